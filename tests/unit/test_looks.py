@@ -1,7 +1,8 @@
 """How many seeds an experiment's headline claims have at each look."""
 
-from outagefl.study.expand import Member, looks, with_more_seeds
+from outagefl.study.expand import Member
 from outagefl.study.resolve import seeds_of
+from outagefl.study.sequential import looks, with_more_seeds
 
 STUDY = {"seeds": 3, "looks": [5, 20], "experiments": {"usual": {}, "many": {"seeds": list(range(10))}}}
 

@@ -12,11 +12,12 @@ from outagefl.data.catalog import sources
 from outagefl.errors import OutageflError
 from outagefl.execution import jobs
 from outagefl.execution.gpu import usable_gpus
-from outagefl.execution.plan import Plan, make_plan, wanted_seeds
+from outagefl.execution.plan import Plan, make_plan
 from outagefl.execution.results_lock import check_folders, lock_results
 from outagefl.execution.job_log import in_words, repeat_failures
 from outagefl.study import config as configuration
 from outagefl.study.expand import idle_overrides
+from outagefl.study.sequential import wanted_seeds
 
 RESULTS = Path("results")
 

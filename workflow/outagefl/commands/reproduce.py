@@ -23,13 +23,13 @@ from outagefl.commands.progress import Progress, job_seconds
 from outagefl.commands.shared import CONFIG, RESULTS, add_config, configured, show
 from outagefl.execution.fingerprint import used
 from outagefl.execution.jobs import plan_jobs, size_of_jobs
-from outagefl.execution.plan import Plan, is_finished, make_plan, more_seeds_file
+from outagefl.execution.plan import Plan, is_finished, make_plan
 from outagefl.execution.steps import Step, write_record
 from outagefl.files import write_json
 from outagefl.live import View, follow
 from outagefl.study.claims import declared_claims, named_methods, restrictions
 from outagefl.study.config import given, read_yaml
-from outagefl.study.expand import looks
+from outagefl.study.sequential import looks, more_seeds_file
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

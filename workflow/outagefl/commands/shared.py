@@ -11,9 +11,10 @@ from snakemake.utils import update_config
 
 from outagefl import plugins
 from outagefl.data.catalog import sources
-from outagefl.execution.plan import Plan, make_plan, wanted_seeds
+from outagefl.execution.plan import Plan, make_plan
 from outagefl.study import config
 from outagefl.study.checks import check
+from outagefl.study.sequential import wanted_seeds
 
 CONFIG = Path("config")
 RESULTS = Path("results")

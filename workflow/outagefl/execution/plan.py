@@ -5,7 +5,6 @@ down to the checksum of the source its data come from. What exists under its add
 """
 
 import hashlib
-import json
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
@@ -17,7 +16,7 @@ from outagefl import components
 from outagefl.data.catalog import Source
 from outagefl.errors import ConfigError, unknown
 from outagefl.execution.fingerprint import closure
-from outagefl.study import expand
+from outagefl.study import expand, sequential
 from outagefl.study.resolve import chosen_option, parts, validation_specs, with_parts
 
 
@@ -172,23 +171,12 @@ class Plan:
         return path
 
 
-def more_seeds_file(scale: str) -> Path:
-    """The file with the claims that want more seeds; ``commands.reproduce`` writes it before every further look."""
-    return Path(f"results/{scale}/more_seeds/wanted.json")
-
-
-def wanted_seeds(scale: str) -> dict[str, Any]:
-    """Experiment → the claims that want more seeds, as ``make_plan`` takes them."""
-    file = more_seeds_file(scale)
-    return dict(json.loads(file.read_text(encoding="utf-8"))) if file.exists() else {}
-
-
 def make_plan(
     config: Mapping[str, Any], catalog: Mapping[str, Source], wanted: Mapping[str, Any] | None = None
 ) -> Plan:
     """Plan all experiments of a resolved configuration (``outagefl.study.config.load``).
 
-    ``wanted``: experiment → the claims that want more seeds than it has, see ``expand.with_more_seeds``.
+    ``wanted``: experiment → the claims that want more seeds than it has, see ``sequential.with_more_seeds``.
     """
     plan = Plan(catalog)
     for study, settings in config["study_settings"].items():
@@ -199,7 +187,7 @@ def make_plan(
             if declared.get("skip", False):
                 continue
             runs = [(plan.add_run(member.spec, member.method), member) for member in checked]
-            claimed = expand.with_more_seeds(checked, (wanted or {}).get(f"{study}/{name}", []))
+            claimed = sequential.with_more_seeds(checked, (wanted or {}).get(f"{study}/{name}", []))
             more = [(plan.add_run(member.spec, member.method), member) for member in claimed]
             plan.experiments[f"{study}/{name}"] = Experiment(study, name, declared["title"], analysis, runs, more)
     for what, settings in expand.described(config):

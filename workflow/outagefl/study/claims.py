@@ -11,7 +11,7 @@ from outagefl import components
 from outagefl.errors import ConfigError, require_known
 from outagefl.study.checks import check
 from outagefl.study.config import read_claims, read_yaml
-from outagefl.study.expand import looks
+from outagefl.study.sequential import looks
 from outagefl.study.resolve import COMPONENTS, chosen_option, component, in_full
 from outagefl.study.spec import RUNS
 

@@ -2,10 +2,10 @@
 
 import json
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from copy import deepcopy
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from itertools import chain, product
 from pathlib import Path
 from typing import Any
@@ -64,31 +64,6 @@ def members(study: str, settings: Mapping[str, Any], experiment: str) -> Iterato
     for key, level in sorted(idle):
         keys = ", ".join(presets[key][level])
         raise ConfigError(f"{where}.factors.{key}: {level!r} changes nothing here: no run has any of {keys}")
-
-
-def with_more_seeds(members: Sequence[Member], wanted: Iterable[Mapping[str, Any]]) -> Iterator[Member]:
-    """The members of an experiment that claims want beside its own.
-
-    ``wanted``: of each claim the ``methods`` and ``levels`` (factor → levels) that it compares, and how many ``seeds``.
-    """
-    seeds = list(dict.fromkeys(member.seed for member in members))
-    for member in members:
-        if member.seed != seeds[0]:
-            continue
-        counts = [
-            claim["seeds"]
-            for claim in wanted
-            if member.method in claim["methods"]
-            and all(member.factors.get(factor, levels[0]) in levels for factor, levels in claim["levels"].items())
-        ]
-        for seed in seeds_of(seeds, max(counts, default=0))[len(seeds) :]:
-            yield replace(member, seed=seed, spec={**member.spec, "seed": seed})
-
-
-def looks(settings: Mapping[str, Any], experiment: str) -> list[int]:
-    """The numbers of seeds with which an experiment's headline claims are tested, its ordinary one first."""
-    ordinary = len(seeds_of(settings["experiments"][experiment].get("seeds", settings["seeds"])))
-    return [ordinary, *(count for count in settings.get("looks", []) if count > ordinary)]
 
 
 def _check_names(settings: Mapping[str, Any], declared: Mapping[str, Any], fields: Iterable[str], where: str) -> None:
