@@ -2,7 +2,7 @@
 # DFL-AA: asynchronous gossip over links that lose parts of models.
 # These are the numbers of the full study. A smaller scale replaces some of them. "Our choice" marks values on which the
 # paper is silent.
-title: "DFL-AA: gossip without common rounds, over links that lose parts of models"
+title: "DFL-AA: asynchronous decentralised learning over lossy links"
 engine: events
 
 setting:

@@ -2,7 +2,7 @@
 # FedSWE: a server with clients that come and go. How often depends on their data.
 # These are the numbers of the full study. A smaller scale replaces some of them. "Our choice" marks values on which the
 # paper is silent.
-title: "FedSWE: a server that averages clients which come and go"
+title: "FedSWE: federated learning under non-stationary client availability"
 engine: server
 
 setting:

@@ -2,8 +2,9 @@
 # SFG: Self-inclusive Freshness-weighted Gossip under client outages (synchronous, decentralized).
 # These are the numbers of the full study. A smaller scale replaces some of them. "Our choice" marks values on which the
 # article is silent.
-title: "SFG: gossip in which stale models count less, a client's own included"
+title: "SFG: self-inclusive freshness-weighted gossip under client outages"
 engine: gossip
+own_settings: true            # the article gives no settings
 
 setting:
   clients: 100                # our choice

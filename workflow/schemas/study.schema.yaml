@@ -6,6 +6,9 @@ required: [title, engine, setting, methods, seeds, analysis, experiments]
 properties:
   title: {type: string}
   engine: {type: string}
+  own_settings:
+    type: boolean
+    description: "true or false: whether the source gives no settings, so that the study's are our own"
   setting:
     type: object
     additionalProperties: false
