@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import sys
+from argparse import Namespace
 from pathlib import Path
 
 import pandas as pd
 import pytest
 from tensorboard.backend.event_processing.event_multiplexer import EventMultiplexer
 
-from outagefl.commands.watch import TAG, Curves
+from outagefl.commands.watch import TAG, Curves, execute
+from outagefl.errors import OutageflError
 from tests.unit.recorded_results import write
 
 
@@ -45,3 +48,9 @@ def test_a_curve_grows_during_the_training_and_is_whole_afterwards(
     table.to_parquet(folder / "metrics.parquet")
     shown.update()
     assert curves(tmp_path / "curves") == {"sfg-s0.5": [(round_, 12.5 * round_) for round_ in range(1, 7)]}
+
+
+def test_without_tensorboard_the_error_says_what_to_install(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setitem(sys.modules, "tensorboard", None)
+    with pytest.raises(OutageflError, match=r"extra 'watch'.*pip install tensorboard"):
+        execute(Namespace(port="6006"))

@@ -8,12 +8,14 @@ import argparse
 import subprocess
 import sys
 import time
+from importlib.util import find_spec
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
 from outagefl.analysis.runs import curve
 from outagefl.commands.shared import RESULTS
+from outagefl.errors import OutageflError
 from outagefl.execution.job_log import rounds
 from outagefl.execution.plan import is_finished
 
@@ -27,7 +29,12 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def execute(arguments: argparse.Namespace) -> int:
-    """Serve the page; returns the exit status."""
+    """Serve the page; returns the exit status. Raises OutageflError without TensorBoard."""
+    if find_spec("tensorboard") is None:
+        raise OutageflError(
+            "watch needs TensorBoard, which is not installed; install outagefl with its extra 'watch', "
+            f"or run: {sys.executable} -m pip install tensorboard"
+        )
     with TemporaryDirectory() as folder:
         curves = Curves(Path(folder))
         page = ["--logdir", folder, "--host", "localhost", "--port", arguments.port, "--reload_interval", str(SECONDS)]
