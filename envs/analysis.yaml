@@ -10,7 +10,9 @@ dependencies:
       - scipy==1.17.1
       - pandas==3.1.1
       - pyarrow==26.0.1
+      - statsmodels==0.15.0
       - matplotlib==3.11.2
+      - seaborn==0.13.2
       - jinja2==3.1.6
       - markupsafe==3.0.4
       - jsonschema==4.26.0

@@ -27,6 +27,7 @@ from pathlib import Path
 SLOW_TO_IMPORT = (
     *("torch", "pandas", "pyarrow.parquet", "scipy.stats", "sklearn.datasets", "networkx", "matplotlib.pyplot"),
     *("snakemake.cli", "snakemake.report", "smart_open", "nbformat", "jsonschema", "pydantic", "jinja2"),
+    *("statsmodels.stats.weightstats", "statsmodels.stats.proportion", "statsmodels.stats.multitest", "seaborn"),
 )
 FORKS = get_context("fork")
 # Hands its arguments, folder, environment and streams to the process that forks, and ends as the fork does.
