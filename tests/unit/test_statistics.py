@@ -1,5 +1,8 @@
 """Statistics on frozen numbers, against textbook examples, hand calculations and the libraries called directly."""
 
+import gc
+import subprocess
+import sys
 from pathlib import Path
 
 import numpy as np
@@ -7,7 +10,9 @@ import pandas as pd
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from scipy import stats
 
+from outagefl.analysis import effects
 from outagefl.analysis.comparisons import ALL, comparisons
 from outagefl.analysis.comparisons import compare as compare_pairs
 from outagefl.analysis.effects import holm, sign_test, t_half_width
@@ -35,6 +40,8 @@ def test_students_sleep_data():
     assert (result["wins"], result["losses"]) == (0, 9)
     # One pair is tied; of the 2⁹ sign patterns of the rest only two are as extreme.
     assert result["p_sign"] == pytest.approx(2 / 2**9)
+    assert result["p_wilcoxon"] == pytest.approx(2 / 2**9)
+    assert result["effect"] == pytest.approx(-4.0621 / np.sqrt(10), abs=1e-4)  # t / √n
 
 
 def test_sleep_t_interval():
@@ -149,3 +156,37 @@ def test_frozen_experiment():
     for column in expected.columns[2:]:
         numbers = found[column].astype(float)
         assert numbers.to_numpy() == pytest.approx(expected[column].to_numpy(), rel=1e-6, nan_ok=True), column
+
+
+@pytest.mark.parametrize("values", [[3], [1, -1], [1, 1, -2, 0, 3, 3, -3], [1, -2, 3, 4], [1, -1, 2, 3] * 4])
+def test_the_signed_rank_test_drops_zeros_and_allows_for_ties(values):
+    expected = stats.wilcoxon([value for value in values if value]).pvalue
+    assert compare(values, margin=1)["p_wilcoxon"] == pytest.approx(expected)
+
+
+@pytest.mark.parametrize(("values", "p"), [([0, 0, 0], 1), ([2, 2, 2], 0.25), ([3], 1)])
+def test_differences_without_spread_have_ranks_but_no_effect_size(values, p):
+    result = compare(values, margin=1)
+    assert result["p_wilcoxon"] == p
+    assert np.isnan(result["effect"])
+
+
+def test_an_infinite_bound_leaves_a_one_sided_test():
+    expected = stats.ttest_1samp(SLEEP_2, 1, alternative="greater").pvalue
+    assert effects.between(SLEEP_2, 1, np.inf) == pytest.approx(expected)
+
+
+def test_holm_collects_no_garbage_and_leaves_the_collector_as_it_was(monkeypatch):
+    calls = []
+    monkeypatch.setattr(gc, "collect", lambda: calls.append("collect"))
+    assert holm([0.01, 1.5]) == pytest.approx([0.02, 1])
+    assert not calls
+    gc.collect()
+    assert calls
+
+
+def test_commands_and_planning_start_without_the_libraries_of_statistics():
+    code = "import sys, outagefl.__main__, outagefl.analysis.outputs; print(*sys.modules)"
+    loaded = subprocess.check_output([sys.executable, "-c", code], cwd=DATA.parents[2] / "workflow", text=True).split()
+    assert "outagefl.analysis.outputs" in loaded
+    assert not {"statsmodels", "seaborn"} & set(loaded)

@@ -15,8 +15,8 @@ from outagefl.analysis.styles import label
 from outagefl.analysis.writers import DASH
 
 ALL = "all settings"
-TESTS = ["p_t", "p_sign", "p_equivalence"]
-COMPARED = ["n", "wins", "losses", "difference", "low", "high", *TESTS]  # what ``compare`` returns
+TESTS = ["p_t", "p_wilcoxon", "p_sign", "p_equivalence"]
+COMPARED = ["n", "wins", "losses", "difference", "low", "high", "effect", *TESTS]  # what ``compare`` returns
 
 
 def comparisons(scores: pd.DataFrame, baselines: Sequence[str], margin: float) -> pd.DataFrame:
@@ -61,10 +61,12 @@ def compare(pairs: pd.DataFrame, margin: float) -> dict[str, float]:
 
     n, wins, losses: numbers of pairs; equal ones are neither. The settings of a seed are not independent, so all else
     is computed over seeds: the mean difference with its 95 % t interval (low, high), and the p-values of the paired
-    t-test, of the exact sign test, and of equivalence to zero within ± ``margin``.
+    t-test, of the exact sign test, and of equivalence to zero within ± ``margin``. Cohen's d_z (effect) and
+    Wilcoxon's signed-rank test describe independent pairs: they are NaN where a seed has several.
     """
     gains, means = pairs["value"], effects.seed_means(pairs["value"], pairs["seed"])
     low, high = np.clip(effects.t_interval(means), *effects.POINTS)
+    independent = len(means) == len(gains)
     return {
         "n": len(gains),
         "wins": (gains > 0).sum(),
@@ -72,7 +74,9 @@ def compare(pairs: pd.DataFrame, margin: float) -> dict[str, float]:
         "difference": means.mean(),
         "low": low,
         "high": high,
+        "effect": effects.effect_size(means) if independent else np.nan,
         "p_t": effects.unequal(means),
+        "p_wilcoxon": effects.signed_rank_test(means) if independent else np.nan,
         "p_sign": effects.sign_test(*effects.sides_of_seeds(gains, pairs["seed"])),
         "p_equivalence": effects.between(means, -margin, margin),
     }

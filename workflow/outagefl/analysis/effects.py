@@ -9,14 +9,20 @@ counting once.
 
 Too little data is no evidence. A number that cannot be computed, such as the interval of one pair, is NaN. ``holm``
 passes over it, and no verdict counts it as significant.
+
+Tests, intervals and Holm's correction are statsmodels'; the signed-rank test, which it lacks, is SciPy's. They take a
+second to import, and every command imports this module, so each function imports what it uses.
 """
 
-from typing import TypeAlias
+# ruff: noqa: PLC0415
+
+import gc
+from functools import cache
+from typing import Any, TypeAlias
 
 import numpy as np
 import pandas as pd
 from numpy.typing import ArrayLike, NDArray
-from scipy import special  # not scipy.stats, which takes a second to import
 
 from outagefl.analysis.runs import factors
 from outagefl.errors import DataError
@@ -28,6 +34,7 @@ LEVEL = 0.95  # of intervals
 PERCENT, POINTS = (0.0, 100.0), (-100.0, 100.0)  # where accuracies and their differences can be
 ALPHA = 0.05  # p-values below it are significant
 DECIMALS = 9  # differences are rounded, so that equal accuracies give an exact zero in whatever order they were summed
+ENUMERATED = 13  # up to so many seeds the signed-rank test counts all patterns of signs, as SciPy does with ties
 
 # Pairs
 
@@ -82,6 +89,18 @@ def seed_means(values: ArrayLike, seeds: ArrayLike) -> Seeds:
     return np.round(means, DECIMALS)
 
 
+def _sample(values: Seeds) -> Any:
+    """The values as statsmodels tests them."""
+    from statsmodels.stats.weightstats import DescrStatsW
+
+    return DescrStatsW(values)
+
+
+def _has_spread(values: Seeds) -> bool:
+    """Whether the values have a finite standard deviation above zero, as a t statistic needs."""
+    return bool(len(values) > 1 and np.isfinite(values).all() and np.ptp(values) > 0)
+
+
 def above(values: Seeds, bound: float) -> float:
     """The p-value of the one-sided t-test for a mean above ``bound``.
 
@@ -99,8 +118,8 @@ def above(values: Seeds, bound: float) -> float:
         return at_least((values > bound).sum(), len(values))
     if np.ptp(values) == 0:
         return float(bound >= 0) if values[0] == 0 else np.nan
-    error = values.std(ddof=1) / np.sqrt(len(values))
-    return float(special.stdtr(len(values) - 1, (bound - values.mean()) / error))
+    _, p, _ = _sample(values).ttest_mean(bound, alternative="larger")
+    return float(p)
 
 
 def below(values: Seeds, bound: float) -> float:
@@ -115,11 +134,17 @@ def two_sided(p: float) -> float:
 
 def unequal(values: Seeds) -> float:
     """The p-value of the two-sided t-test for a mean other than zero."""
+    if _has_spread(values):
+        _, p, _ = _sample(values).ttest_mean(0)
+        return float(p)
     return two_sided(min(above(values, 0), below(values, 0)))
 
 
 def between(values: Seeds, low: float, high: float) -> float:
     """The p-value for a mean between two bounds, by two one-sided t-tests (Schuirmann 1987)."""
+    if np.isfinite([low, high]).all() and _has_spread(values):
+        p, _, _ = _sample(values).ttost_mean(low, high)
+        return float(p)
     return float(np.maximum(above(values, low), below(values, high)))  # unlike max, NaN for any NaN
 
 
@@ -127,13 +152,16 @@ def t_interval(values: Seeds, level: float = LEVEL) -> tuple[float, float]:
     """The t interval of the mean; NaN for one value and for infinite ones, the value itself where all are equal."""
     if len(values) < 2 or not np.isfinite(values).all():
         return np.nan, np.nan
-    half = t_half_width(values.std(ddof=1), len(values), level)
-    return float(values.mean() - half), float(values.mean() + half)
+    low, high = _sample(values).tconfint_mean(alpha=1 - level)
+    return float(low), float(high)
 
 
 def t_half_width(deviation: ArrayLike, n: ArrayLike, level: float = LEVEL) -> np.ndarray:
     """Half the t interval of means of ``n`` values with standard deviation ``deviation``; NaN where n < 2."""
-    half: np.ndarray = special.stdtrit(np.subtract(n, 1), (1 + level) / 2) * np.asarray(deviation, float) / np.sqrt(n)
+    from statsmodels.stats.weightstats import _tconfint_generic  # unlike DescrStatsW, for many sizes at once
+
+    error = np.asarray(deviation, float) / np.sqrt(n)
+    half: np.ndarray = _tconfint_generic(0, error, np.subtract(n, 1), 1 - level, "two-sided")[1]
     return half
 
 
@@ -149,14 +177,41 @@ def over_seeds(values: pd.DataFrame, *keys: str, possible: tuple[float, float]) 
     return table.assign(low=(table["mean"] - half).clip(*possible), high=(table["mean"] + half).clip(*possible))
 
 
+def effect_size(values: Seeds) -> float:
+    """Cohen's d_z of paired differences, their mean over their standard deviation; NaN without any spread."""
+    return float(values.mean() / values.std(ddof=1)) if _has_spread(values) else np.nan
+
+
+def signed_rank_test(values: Seeds) -> float:
+    """The two-sided p-value of Wilcoxon's signed-rank test. Zeros are dropped; 1 where fewer than two values remain.
+
+    It is exact up to 50 values without ties and up to ``ENUMERATED`` with ties, else the normal approximation.
+    """
+    from scipy import stats
+
+    values = values[values != 0]
+    if len(values) < 2:
+        return 1.0
+    ranks = stats.rankdata(np.abs(values))
+    if len(values) > ENUMERATED or len(set(ranks)) == len(ranks):
+        return float(stats.wilcoxon(values).pvalue)
+    # ``wilcoxon`` gives the same, but ranks every pattern of signs anew, which takes seconds.
+    signed_ranks = np.sign(values) * ranks
+    test = stats.permutation_test((signed_ranks,), np.sum, permutation_type="samples", n_resamples=2**ENUMERATED)
+    return float(test.pvalue)
+
+
 def sign_test(wins: int, losses: int) -> float:
     """The two-sided p-value of the exact sign test; 1 without any win or loss."""
     return two_sided(at_least(max(wins, losses), wins + losses))
 
 
+@cache
 def at_least(wins: int, tosses: int) -> float:
     """How probable so many wins or more are in the tosses of a fair coin."""
-    return float(special.bdtrc(wins - 1, tosses, 0.5)) if wins else 1.0
+    from statsmodels.stats.proportion import binom_test
+
+    return float(binom_test(wins, tosses, alternative="larger")) if wins else 1.0
 
 
 def sides_of_seeds(differences: ArrayLike, seeds: ArrayLike) -> tuple[int, int]:
@@ -170,8 +225,13 @@ def sides_of_seeds(differences: ArrayLike, seeds: ArrayLike) -> tuple[int, int]:
 
 def holm(p_values: ArrayLike) -> np.ndarray:
     """Holm's (1979) corrected p-values of a family (n,); NaN stays NaN and does not count as a test."""
+    from unittest.mock import patch
+
+    from statsmodels.stats.multitest import multipletests
+
     p = np.array(p_values, dtype=float)
-    ascending = p.argsort()[: np.count_nonzero(~np.isnan(p))]  # NaN comes last
-    hypotheses_left = np.arange(len(ascending), 0, -1)
-    p[ascending] = np.minimum(1, np.maximum.accumulate(hypotheses_left * p[ascending]))
+    tested = ~np.isnan(p)
+    # statsmodels collects all garbage in every call, which takes a thousand times as long as the correction.
+    with patch.object(gc, "collect", lambda: 0):
+        p[tested] = multipletests(p[tested], method="holm")[1]
     return p
