@@ -13,6 +13,7 @@ from typing import Any
 from outagefl import components
 from outagefl.errors import ConfigError, require_known, unknown
 from outagefl.study.config import load, merge, typed
+from outagefl.study.overridden import Cell
 from outagefl.study.resolve import COMPONENTS, NESTED, component, resolve, seeds_of
 from outagefl.study.spec import DEFAULTS, Training
 
@@ -33,6 +34,7 @@ def members(study: str, settings: Mapping[str, Any], experiment: str) -> Iterato
     """The members of one experiment, factors slowest, seeds fastest; ConfigError for a name that does not exist.
 
     A factor is a field of the setting, the name of presets, or a dotted option of a component, such as ``rule.gamma``.
+    One that a method or a preset overrides is refused, see ``study.overridden``.
     """
     declared = settings["experiments"][experiment]
     where = f"studies.{study}.experiments.{experiment}"
@@ -53,6 +55,11 @@ def members(study: str, settings: Mapping[str, Any], experiment: str) -> Iterato
             method: resolve(study, settings, merge(setting, methods[method]), options, f"{where}, method {method}")
             for method in declared["methods"]
         }
+        if not declared.get("skip", False):  # a skipped experiment labels no run, so it need not suit the methods
+            cell = Cell(settings, factors, setting, options, where)
+            for method, (spec, _) in resolved.items():
+                cell.check_method(method, methods[method], spec)
+            cell.check_presets()
         _require_used(options, resolved.values(), f"{where}.factors", "factor")
         unused = set.intersection(*(unused for _, unused in resolved.values()))
         idle -= {(key, str(setting[key])) for key in presets if presets[key][str(setting[key])].keys() - unused}

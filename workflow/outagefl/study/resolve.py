@@ -38,18 +38,28 @@ def resolve(
     Every component is written in full. Then come the presets that the setting chooses, such as a protocol, and then the
     ``changes``. Both map dotted keys to values. Every value is checked, see ``check_spec``.
     """
-    engine, named, presets = settings["engine"], settings.get("named", {}), settings.get("presets", {})
-    require_known("engine", [engine], RUNS, f"studies.{study}.engine")
+    require_known("engine", [settings["engine"]], RUNS, f"studies.{study}.engine")
+    fields, unused = assemble(settings, setting, changes, where)
+    spec = {"study": study, "engine": settings["engine"], **fields}
+    check_spec({**spec, "seed": 0}, where)
+    _require_own_seeds(spec, settings, where)
+    return spec, unused
+
+
+def assemble(
+    settings: Mapping[str, Any], setting: Mapping[str, Any], changes: Mapping[str, Any], where: str
+) -> tuple[dict[str, Any], set[str]]:
+    """The fields and unused keys of ``resolve``, before their values are checked."""
+    engine = settings["engine"]
+    named = settings.get("named", {})
+    presets = settings.get("presets", {})
     chosen = {field: str(setting[field]) for field in presets if field in setting}  # a name may look like a number
     for field, name in chosen.items():
         require_known("preset", [name], presets[field], f"{where}: {field}")
     spec = in_full({key: value for key, value in setting.items() if key not in presets}, engine, named, where)
     layers = [*(presets[field][name] for field, name in chosen.items()), changes]
     unused = {key for layer in layers for key, value in layer.items() if not _assign(spec, key, value)}
-    spec = {"study": study, "engine": engine, **in_full(spec, engine, named, where)}
-    check_spec({**spec, "seed": 0}, where)
-    _require_own_seeds(spec, settings, where)
-    return spec, unused
+    return in_full(spec, engine, named, where), unused
 
 
 def check_spec(spec: Any, where: str) -> None:
