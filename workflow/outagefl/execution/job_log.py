@@ -39,6 +39,8 @@ def logged(log_file: str) -> Iterator[None]:
         log.info("on %s", ", ".join(f"{name}={value}" for name, value in slurm.items()))
     try:
         yield
+    except KeyboardInterrupt:  # not a handler: a SystemExit within a step would end only that step
+        sys.exit("outagefl: interrupted by SIGINT")
     except (OutageflError, MemoryError, OSError) as error:
         line = f"outagefl: {in_words(error)}\n"
         try:

@@ -188,13 +188,18 @@ def _conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         yield "partition", "the option test_images, too, for clients of this engine are tested on images of their own"
     if "topology" in spec and spec["topology"]["kind"].startswith("directed_") != (spec["engine"] == "events"):
         yield "topology.kind", f"a kind of {'directed' if spec['engine'] == 'events' else 'undirected'} graph"
-    graph, clients = spec.get("topology", {}), spec["clients"]
-    for option in {"degree", "neighbors", "attachments"} & graph.keys():
-        if graph[option] >= clients:
-            yield f"topology.{option}", f"less than the number of clients, {clients}"
-        if graph[option] % 2 and (option == "neighbors" or (graph["kind"] == "random_regular" and clients % 2)):
-            yield f"topology.{option}", f"an even number with {clients} clients"
+    yield from _graph_conflicts(spec.get("topology", {}), spec["clients"])
     yield from _outage_conflicts(spec)
+
+
+def _graph_conflicts(topology: Mapping[str, Any], clients: int) -> Iterator[tuple[str, str]]:
+    for option in {"degree", "neighbors", "attachments"} & topology.keys():
+        if topology[option] >= clients:
+            yield f"topology.{option}", f"less than the number of clients, {clients}"
+    if topology.get("neighbors", 0) % 2:
+        yield "topology.neighbors", "an even number"
+    if topology.get("kind") == "random_regular" and topology["degree"] * clients % 2:
+        yield "topology.degree", f"an even number, since there are {clients} clients"
 
 
 def _outage_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
