@@ -60,6 +60,11 @@ def minutes_left(shown: Progress) -> float:
     return float(count) / {"s": 60, "min": 1, "h": 1 / 60}[unit]
 
 
+def test_the_step_that_lists_runs_is_no_run() -> None:
+    shown = Progress({**SECONDS, "analysis/runs": {"runs/quick": 1.0}}, 1, View())
+    assert "0 of 4 runs" in next(shown.lines())
+
+
 def test_the_time_left_follows_the_speed_of_this_machine(clock: Clock) -> None:
     shown = Progress(SECONDS, 1, View())
     assert minutes_left(shown) == pytest.approx(250 / 60, rel=0.1)  # by recorded costs

@@ -20,6 +20,7 @@ from outagefl.execution.jobs import Jobs
 from outagefl.execution.plan import Plan, is_finished
 from outagefl.live import View
 
+RUN = re.compile(r"runs/[^/]+/.+")  # runs/<study>/<run>; runs/<scale> is the step that lists them
 START_SECONDS = 1.5  # of a job that trains nothing
 STEP_SECONDS = {"input": 0.01, "theory": 2.0, "comparisons": 1.3, "figure": 1.2, "claims": 10.0, "report": 2.0}
 USUAL_SECONDS = 0.4  # of steps with other scripts
@@ -33,7 +34,7 @@ class Progress:
     def __init__(self, seconds: Mapping[str, Mapping[str, float]], cores: int, view: View) -> None:
         """``seconds``: see ``job_seconds``."""
         self._seconds, self._cores, self._view = seconds, cores, view
-        self._runs = {path for parts in seconds.values() for path in parts if path.startswith("runs/")}
+        self._runs = {path for parts in seconds.values() for path in parts if RUN.fullmatch(path)}
         self._finished: set[str] = set()  # runs and steps
         self._began: dict[str, float] = {}  # job → when
         self._ended: dict[str, float] = {}
