@@ -59,7 +59,9 @@ properties:
     description: a list of numbers of seeds with which headline claims are tested that are still open
   analysis:
     $ref: "#/$defs/analysis"
-    required: [baseline, tail, equivalence_margin]
+    required: [baseline, equivalence_margin]
+    if: {required: [last_rounds]}
+    else: {required: [tail], description: tail or last_rounds}
   theory:
     type: object
     propertyNames:
@@ -109,6 +111,10 @@ $defs:
   analysis:
     type: object
     additionalProperties: false
+    dependentSchemas:
+      last_rounds:
+        properties:
+          tail: {not: {}, description: "tail or last_rounds, not both"}
     properties:
       score:
         type: string
@@ -123,6 +129,10 @@ $defs:
         type: number
         exclusiveMinimum: 0
         description: "the last rounds that a score, the mean accuracy over all clients, is averaged over: a share of all up to 1, above 1 so many"
+      last_rounds:
+        type: integer
+        minimum: 1
+        description: "a whole number, 1 or more: how many of the last rounds a score is averaged over, in place of tail"
       equivalence_margin:
         type: number
         exclusiveMinimum: 0

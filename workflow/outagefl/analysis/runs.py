@@ -21,6 +21,7 @@ from outagefl.analysis.styles import SEPARATOR, label, symbol
 from outagefl.errors import DataError
 from outagefl.files import checksum
 from outagefl.simulation.scores import final, means, metrics, score
+from outagefl.study.expand import LAST_ROUND
 
 INDEX_COLUMNS = ("study", "experiment", "method", "seed", "run", "checksum")  # all others are factors
 AREA = "AUC"  # the area under the curve of the test accuracy
@@ -115,6 +116,8 @@ def first_round(curve: pd.DataFrame, target: float) -> float:
 
 def last_rounds(tail: float) -> str:
     """The rounds that a score is averaged over, for captions: ``last 10 % of the rounds``, ``last 50 rounds``."""
+    if tail <= LAST_ROUND:
+        return "last round"
     return f"last {tail:g} rounds" if tail > 1 else f"last {100 * tail:g} % of the rounds"
 
 

@@ -8,7 +8,8 @@ Layers of a study, from the weakest to the strongest:
 4. ``overrides`` in ``config/config.yaml``, or in Snakemake's ``--config`` and ``--configfile``
 
 Mappings are merged key by key. Lists and components (mappings with a ``kind``) are replaced whole. ``methods+: [mine]``
-adds to the list ``methods``. ``null`` removes a key.
+adds to the list ``methods``. ``null`` removes a key. In an ``analysis``, ``tail`` and ``last_rounds`` replace each
+other.
 
 A source is out of reach if it has no ``local`` path, and either ``offline`` is true or some other source that could be
 downloaded does have a local path, as on a machine without internet. So the runs depend on the configuration alone, not
@@ -26,6 +27,7 @@ from outagefl.errors import ConfigError, require_known, unknown
 from outagefl.study.checks import check
 
 MORE = "+"  # ends a key whose list is added to another
+SCORED_ROUNDS = ("tail", "last_rounds")  # keys of an analysis that say the same in two ways
 
 
 class _Loader(yaml.CSafeLoader):  # written in C: ten times as fast as SafeLoader
@@ -89,6 +91,9 @@ def merge(base: Mapping[str, Any], overlay: Mapping[str, Any], where: str = "con
     Raises ConfigError for an addition to something that is no list in ``base``; ``where``: the overlay's place.
     """
     merged = dict(base)
+    if where.endswith(".analysis") and any(overlay.get(key) is not None for key in SCORED_ROUNDS):
+        for key in set(SCORED_ROUNDS) - overlay.keys():
+            merged.pop(key, None)
     for key, value in overlay.items():
         place, name = f"{where}.{key}", key.removesuffix(MORE)
         if value is None:

@@ -1,7 +1,7 @@
 """Experiments → runs: the product of factors, methods and seeds, and the analysis that an experiment asks for."""
 
 import json
-import re
+import math
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from copy import deepcopy
@@ -18,6 +18,8 @@ from outagefl.study.resolve import COMPONENTS, NESTED, component, resolve, seeds
 from outagefl.study.spec import DEFAULTS, Training
 
 SHOWN = {"figures": "figure", "tables": "table"}  # key of an analysis → family of the components it lists
+# The tail of `last_rounds: 1`. A tail of 1 is all rounds; this share holds only the last, which always counts.
+LAST_ROUND = 1e-9
 
 
 @dataclass(frozen=True)
@@ -173,11 +175,13 @@ def shown_options(analysis: Mapping[str, Any], family: str, kind: str) -> dict[s
 def analysis_of(study: str, settings: Mapping[str, Any], experiment: str) -> dict[str, Any]:
     """The analysis of an experiment: the study's, with the experiment's own keys laid over it. ``baseline`` is a list.
 
+    ``last_rounds`` comes back as the ``tail`` that selects those rounds in ``simulation.scores.final``.
+
     Raises ConfigError for a baseline that is not among the methods, a group of methods with an unknown one, a ``level``
     or ``levels`` that are no factors or not numbers, and a figure or table that does not exist or lacks an option.
     """
     declared = settings["experiments"][experiment]
-    analysis = {**settings["analysis"], **declared.get("analysis", {})}
+    analysis = _with_tail(settings["analysis"]) | _with_tail(declared.get("analysis", {}))
     if isinstance(analysis["baseline"], str):
         analysis["baseline"] = [analysis["baseline"]]
     where = f"studies.{study}.experiments.{experiment}"
@@ -189,13 +193,29 @@ def analysis_of(study: str, settings: Mapping[str, Any], experiment: str) -> dic
         require_known("factor", names, factors, f"{where}.analysis.{key}")
         for name in names:
             for level in factors[name]:
-                if not re.fullmatch(r"[-+]?[\d.]+(e[-+]?\d+)?", str(level)):
+                if not _is_number(level):
                     raise ConfigError(f"{where}.analysis.{key}: {name}: {level!r} is not a number")
     for key, family in SHOWN.items():
         for kind in analysis.get(key, []):
             options = shown_options(analysis, family, kind)
             components.check(family, {"kind": kind, **options}, f"{where}.analysis.{key}")
     return analysis
+
+
+def _with_tail(analysis: Mapping[str, Any]) -> dict[str, Any]:
+    """A copy with ``tail`` in place of ``last_rounds``."""
+    keys = dict(analysis)
+    if count := keys.pop("last_rounds", None):
+        keys["tail"] = count if count > 1 else LAST_ROUND
+    return keys
+
+
+def _is_number(level: Any) -> bool:
+    """Whether a factor's level is a finite number, or a name that reads as one."""
+    try:
+        return math.isfinite(float(str(level)))
+    except ValueError:
+        return False
 
 
 def idle_overrides(config: Mapping[str, Any], folder: Path) -> Iterator[str]:
