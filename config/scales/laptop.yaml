@@ -1,4 +1,4 @@
-# laptop: real images, with fewer clients, rounds and seeds than the full studies. One to two hours on two cores.
+# laptop: real images, with fewer clients, rounds and seeds than the full studies. Over two hours on two cores.
 runs_per_job: {cpu: 12, gpu: 48}
 hours: 2.5                    # for more seeds, where headline claims are open
 studies:
@@ -29,18 +29,10 @@ studies:
   # The experiments that decide claims, on EMNIST with a small network. Fewer and smaller steps than published.
   # Experiments with skip: true would take longer.
   fedswe:
-    # All methods learn at the same effective rate. Short runs at the rates of Table 6 would rank these rates, not the methods.
-    #   effective rate = learning rate × server learning rate × share of a round's mean progress that the rule keeps
-    # The learning rate is the same for all. The server learning rate makes up for the share:
-    #   method               share                           server learning rate
-    #   FedSWE with k = m    m / (m + k) = 1/2               2
-    #   gFedAvg              10, its amplification           0.1
-    #   FedAvg (known p)     1; with two groups by turns     1 and 2
-    #                        1/2, as only one is weighted
-    #   FedAvg (all)         the share of clients online     1: the paper says that it is slow
-    #   all others           1                               1
-    # With a learning rate of 1, 150 rounds of 5 steps get about as far as the paper's 2,000 rounds of 10 steps at 0.1: the
-    # learning rates of all steps sum up to 300 and 260. docs/fedswe.md has results with other rates.
+    # All methods have one learning rate. Server learning rates bring their mean effective rates within 15 % of it, but for
+    # FedAvg (all) (docs/fedswe.md, "Learning rates at small scales").
+    # The learning rates of all steps sum to 300, and to 260 in the paper. Each step is ten times as large as there, so these
+    # runs are demonstrations.
     setting:
       task: emnist
       training: {batch_size: 32, steps: 5, learning_rate: 1.0}

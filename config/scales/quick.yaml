@@ -32,7 +32,8 @@ studies:
       returning: {seeds: 1, skip: true}
       clients: {factors: {clients: [10, 20]}, seeds: 1, skip: true}
   fedswe:
-    # All methods learn at the same effective rate; laptop.yaml has the arithmetic.
+    # Server learning rates are those of laptop.yaml. These runs are too short for them to give equal effective rates: FedAU and
+    # FedSWE with k = m stay below FedAvg, and F3AST's rate depends on the seed (docs/fedswe.md, "Learning rates at small scales").
     setting:
       task: digits
       clients: 20

@@ -1,4 +1,4 @@
-"""The FedSWE study as the small scales have it: no method learns faster than another by its learning rate alone."""
+"""The FedSWE study as the small scales have it: the effective learning rates of its methods."""
 
 from importlib import import_module
 from pathlib import Path
@@ -46,18 +46,37 @@ def effective_rate(spec, seed):
     return -float(model) / rounds
 
 
+def relative_rates(scale, experiment, seeds):
+    """Method → effective rate ÷ learning rate for each seed, over as many rounds as the scale trains."""
+    return {
+        method: np.array([effective_rate(spec, seed) for seed in range(seeds)]) / spec["training"]["learning_rate"]
+        for method, spec in specs(scale, experiment).items()
+    }
+
+
 @pytest.mark.parametrize("experiment", ["dynamics", "periodic"])
-@pytest.mark.parametrize("scale", ["quick", "laptop"])
-def test_methods_have_the_same_effective_rate(scale, experiment):
-    rates = {}
-    for method, spec in specs(scale, experiment).items():
-        # quick's own 20 rounds are too few for estimates of availability to settle
-        spec["rounds"] = max(spec["rounds"], 300)
-        rates[method] = np.mean([effective_rate(spec, seed) for seed in range(4)])
-    learning_rate = spec["training"]["learning_rate"]
+def test_effective_rates_agree_at_laptop(experiment):
+    rates = {method: each.mean() for method, each in relative_rates("laptop", experiment, 4).items()}
     slow = rates.pop("fedavg_all", 0)  # by definition
-    assert rates == pytest.approx(dict.fromkeys(rates, learning_rate), rel=0.15)
-    assert slow < learning_rate / 2
+    assert rates == pytest.approx(dict.fromkeys(rates, 1), rel=0.15)
+    assert slow < 1 / 2
+
+
+@pytest.mark.parametrize(
+    ("experiment", "documented"),
+    [
+        ("dynamics", {"fedswe_k0": 1, "fedavg_active": 0.98, "fedswe_km": 0.84, "fedau": 0.53}),
+        ("periodic", {"fedswe_k0": 1, "fedavg_active": 0.97, "fedswe_km": 0.94, "fedau": 0.77}),
+    ],
+)
+def test_effective_rates_differ_at_quick(experiment, documented):
+    rates = relative_rates("quick", experiment, 40)
+    assert {method: rates[method].mean() for method in documented} == pytest.approx(documented, abs=0.01)
+
+
+def test_the_effective_rate_of_f3ast_depends_on_the_seed_at_quick():
+    rates = relative_rates("quick", "dynamics", 40)["f3ast"]
+    assert [rates.min(), rates.max()] == pytest.approx([0.53, 3.84], abs=0.01)
 
 
 def test_the_rates_of_table_6_are_kept_at_full_size():
