@@ -1,6 +1,6 @@
 # The documentation site, `make site`. Its pages lie as in this repository, so links lead to the same files on both.
 site_name: outagefl
-site_description: Does a federated-learning paper about unreliable devices really hold?
+site_description: Reruns federated-learning papers about unreliable clients and links
 docs_dir: site/pages # links to the repository's folders
 exclude_docs: __pycache__/
 site_dir: site/html
@@ -14,9 +14,11 @@ nav:
       - DFL-AA: docs/dflaa.md
       - Evidence: docs/evidence/README.md
   - Use it:
+      - Running: docs/running.md
       - From Python: docs/library.md
       - Rules, images and traces of your own: docs/your_own.md
       - Results: docs/results.md
+      - Verdicts: docs/verdicts.md
       - Data: docs/data.md
       - GPUs and clusters: docs/cluster.md
       - What is computed again: docs/incremental.md

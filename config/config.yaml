@@ -32,7 +32,7 @@ local: {}
 # More data sets and traces for `make describe`, besides those in use, e.g. [cifar100, femnist, fedscale].
 describe: []
 
-# Folders with rules, networks or other components of your own, e.g. [my_rules] (README, "Add your own rule").
+# Folders with rules, networks or other components of your own, e.g. [my_rules] (docs/your_own.md, "Add your own rule").
 plugins: []
 
 # Changes to a study; they win over those of the scale: {sfg: {setting: {rounds: 50}, seeds: 3}}.

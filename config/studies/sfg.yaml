@@ -163,7 +163,7 @@ experiments:
     title: What a client does in its first round back
     factors: {returning: [trains_and_mixes, only_mixes, only_trains]}
     methods: *some
-  # How much depends on the order of a round. The study had the wrong one at first (docs/sfg.md).
+  # How much depends on the order of a round (docs/sfg.md).
   order_of_a_round:
     title: Whether a round begins with mixing or with training
     factors:

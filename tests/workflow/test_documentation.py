@@ -14,6 +14,7 @@ from outagefl.study.claims import declared_claims
 from tests.workflow.conftest import REPOSITORY, two_runs, whole
 
 PAGES = [REPOSITORY / "README.md", REPOSITORY / "config" / "README.md", *sorted((REPOSITORY / "docs").rglob("*.md"))]
+RUNNING = REPOSITORY / "docs" / "running.md"
 BLOCK = re.compile(r"(?:^ {4}.*\n)+", re.MULTILINE)
 COMMAND = re.compile(r"^ {4}((?:make|\.venv/bin/python -m snakemake|snakemake) .*?)(?: {2,}#.*)?$", re.MULTILINE)
 
@@ -59,8 +60,9 @@ def call(project, command: str) -> str:
     return done.stdout + done.stderr
 
 
-def test_every_command_of_the_readme_works_as_printed(as_it_is, tiny_everywhere, subtests):
-    printed = commands(REPOSITORY / "README.md")
+def test_the_commands_for_running_work_as_printed(as_it_is, tiny_everywhere, subtests):
+    setup, submit, *_ = commands(REPOSITORY / "docs" / "cluster.md")
+    printed = [*commands(REPOSITORY / "README.md"), *commands(RUNNING), setup, submit]
     assert len(printed) >= 10
     for command in printed:
         with subtests.test(command):
@@ -119,12 +121,12 @@ def test_targets_that_pages_name_exist():
 
 
 @pytest.mark.parametrize("scale", ["quick", "laptop", "paper"])
-def test_the_readme_counts_runs_and_claims_rightly(scale):
+def test_the_docs_count_runs_and_claims_rightly(scale):
     settings, plan = configured({"scale": scale}, REPOSITORY / "config")
-    readme = (REPOSITORY / "README.md").read_text()
-    [row] = [line for line in readme.splitlines() if line.startswith(f"| `{scale}`")]
+    page = RUNNING.read_text()
+    [row] = [line for line in page.splitlines() if line.startswith(f"| `{scale}`")]
     assert f"| {len(plan.runs):,} |" in row
-    assert f"has {sum(map(len, declared_claims(settings, REPOSITORY / 'config').values()))} claims" in readme
+    assert f"has {sum(map(len, declared_claims(settings, REPOSITORY / 'config').values()))} claims" in page
 
 
 def test_the_page_about_the_configuration_has_every_key():

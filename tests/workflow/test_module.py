@@ -69,16 +69,16 @@ def outagefl(project: Project, *arguments: str) -> subprocess.CompletedProcess[s
 
 
 def printed() -> list[list[str]]:
-    """The commands of the README's section, for what was published."""
-    readme = (REPOSITORY / "README.md").read_text()
-    [block] = re.findall(r"## Use it from your own workflow\n\n```sh\n(.*?)```", readme, re.DOTALL)
+    """The commands that the docs print, for what was published."""
+    page = (REPOSITORY / "docs" / "your_own.md").read_text()
+    [block] = re.findall(r"## Use it from your own workflow\n\n```sh\n(.*?)```", page, re.DOTALL)
     block = block.replace("OWNER", "someone").replace("TAG", "v1")
     return [shlex.split(line, comments=True) for line in block.splitlines()]
 
 
 @pytest.fixture
 def deployed(tmp_path: Path, monkeypatch) -> Project:
-    """A deployment as the README says, with the tiny scale beside the others."""
+    """A deployment as the docs say, with the tiny scale beside the others."""
     pytest.importorskip("snakedeploy", reason="snakedeploy needs Python 3.11 or 3.12")
     publish(tmp_path / "host" / "someone" / "outagefl", monkeypatch)
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))

@@ -1,4 +1,4 @@
-"""A rule and images of one's own, outside the repository, exactly as README and docs print it."""
+"""A rule and images of one's own, outside the repository, exactly as the docs print it."""
 
 import hashlib
 import json
@@ -12,7 +12,7 @@ from PIL import Image
 from tests.workflow.conftest import REPOSITORY, outagefl, two_runs
 
 
-def printed(language: str, page: str = "README.md", section: str = "Add your own rule") -> str:
+def printed(language: str, page: str = "docs/your_own.md", section: str = "Add your own rule") -> str:
     """The code in this language that a section of a page prints."""
     section = (REPOSITORY / page).read_text().partition(f"## {section}\n")[2].partition("\n## ")[0]
     [code] = re.findall(rf"```{language}\n(.*?)```", section, re.DOTALL)
@@ -20,7 +20,7 @@ def printed(language: str, page: str = "README.md", section: str = "Add your own
 
 
 def add_rule(project) -> None:
-    """Follow the README in this project."""
+    """Follow the docs in this project."""
     rule = project.root / "my_rules" / "simulation" / "rules" / "gossip" / "half_life.py"
     rule.parent.mkdir(parents=True)
     rule.write_text(printed("python"))
