@@ -111,6 +111,12 @@ def test_a_curve_follows_the_rounds_though_a_seed_lacks_some():
     assert list(panels["s"].lines[0].get_xdata()) == [1, 2, 3]
 
 
+def test_a_curve_has_a_gap_where_no_seed_has_a_value():
+    values = pd.DataFrame({"setting": "s", "method": "sfg", "round": [1, 2, 3, 4], "value": [1, 2, np.nan, 4]})
+    _, panels = curves.draw_panels(values, "round", "x", "y", ANY)
+    assert [list(line.get_xdata()) for line in panels["s"].lines] == [[1, 2], [4]]
+
+
 def test_a_single_seed_has_lines_without_interval(tmp_path):
     values = pd.DataFrame({"setting": "s", "method": "m", "seed": 0, "round": [1, 2], "value": [3.0, 4.0]})
     table = over_seeds(values, "round", possible=ANY)
@@ -134,10 +140,11 @@ def test_paired_differences_show_every_seed(tmp_path):
     dots = axes.collections[0].get_offsets()
     assert len(dots) == 5
     assert dots[:, 0].mean() == pytest.approx(4, abs=0.5)
-    zero, interval, mean = axes.lines
+    zero, mean, interval = axes.lines
     assert list(zero.get_xdata()) == [0, 0]
     assert mean.get_xdata()[0] == pytest.approx(dots[:, 0].mean())
-    assert interval.get_xdata()[0] < mean.get_xdata()[0] < interval.get_xdata()[1]
+    expected = stats.t.interval(0.95, 4, dots[:, 0].mean(), stats.sem(dots[:, 0]))
+    assert list(interval.get_xdata()) == pytest.approx(expected)
 
 
 def test_the_baseline_alone_is_said_to_be_alone(tmp_path):
@@ -219,10 +226,11 @@ def test_local_lag_does_not_squeeze_the_others(tmp_path):
     assert len(with_local.lines) == 2
 
 
-def test_files_are_the_same_byte_for_byte(tmp_path):
-    index = read_index(write_runs(tmp_path, TWO, seeds=2))
+@pytest.mark.parametrize("name", ["effective_lag", "paired_differences"])
+def test_files_are_the_same_byte_for_byte(tmp_path, name):
+    index = read_index(write_runs(tmp_path, TWO, seeds=3))
     for attempt in ("one", "two"):
-        drawing.save(effective_lag.draw(index, tmp_path), tmp_path / attempt / "f.pdf", tmp_path / attempt / "f.png")
+        drawing.save(DRAW[name](index, tmp_path), tmp_path / attempt / "f.pdf", tmp_path / attempt / "f.png")
     for file in ("f.pdf", "f.png"):
         assert (tmp_path / "one" / file).read_bytes() == (tmp_path / "two" / file).read_bytes()
     assert (tmp_path / "one" / "f.pdf").read_bytes().startswith(b"%PDF")

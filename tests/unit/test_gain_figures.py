@@ -1,6 +1,7 @@
 """Figures of gains by one and by two factors: what they show, and that all of it is seen."""
 
 import pytest
+from matplotlib.collections import LineCollection, PathCollection
 from scipy import stats
 
 from outagefl.analysis.effects import pair
@@ -42,7 +43,11 @@ def test_a_gain_is_the_mean_over_pairs_with_its_interval(sweep):
         by_clients = [own.loc[own["clients"] == level, "value"] for level in ("2", "10", "30")]
         [line] = [line for line in axes.get_lines() if line.get_color() == "#d55e00"]
         assert line.get_ydata() == pytest.approx([values.mean() for values in by_clients])
-        ends = {end[1] for lines in axes.collections for piece in lines.get_segments() for end in piece}
+        dots = axes.findobj(PathCollection)[-1].get_offsets()
+        assert len(set(dots[:, 0])) == len(own)
+        for place, values in enumerate(by_clients):
+            assert list(dots[dots[:, 0].round() == place, 1]) == pytest.approx(list(values))
+        ends = {end[1] for lines in axes.findobj(LineCollection) for piece in lines.get_segments() for end in piece}
         expected = stats.t.interval(0.95, 3, by_clients[0].mean(), stats.sem(by_clients[0]))
         assert all(any(abs(end - one) < 1e-9 for one in ends) for end in expected)
     assert figure.axes[0].get_ylabel() == "gain over DFedAvg (points)"
@@ -50,6 +55,7 @@ def test_a_gain_is_the_mean_over_pairs_with_its_interval(sweep):
         "Local only",
         "SFG",
         "SFG-Cut",
+        "a seed",
         "95 % interval",
     ]
 
@@ -82,14 +88,26 @@ def test_a_heat_map_tells_the_gain_of_every_cell(tmp_path):
     axes = figure.axes[0]
     assert axes.get_title() == "SFG-Cut"
     assert (axes.get_xlabel(), axes.get_ylabel()) == ("margin", "γ")
-    cells = {text.get_position(): text.get_text() for text in axes.texts}
+    cells = {tuple(map(int, text.get_position())): text.get_text() for text in axes.texts}
     assert len(cells) == 6
     for column, margin in enumerate(["0", "3", "16"]):
         own = pairs[(pairs["method"] == "sfg_cut") & (pairs["rule.gamma"] == "1") & (pairs["rule.margin"] == margin)]
         half = stats.t.ppf(0.975, 2) * stats.sem(own["value"])
         assert cells[column, 1] == f"{own['value'].mean():+.1f}\n±{half:.1f}"
-        assert axes.images[0].get_array()[1, column] == pytest.approx(own["value"].mean())
+        assert axes.collections[0].get_array()[1, column] == pytest.approx(own["value"].mean())
     assert_nothing_is_cut_off_or_overlaps(figure)
+
+
+def test_a_heat_map_shows_every_seed_in_its_cell_on_one_scale(tmp_path):
+    index = grid(tmp_path)
+    axes = heat_map(index, tmp_path).axes[0]
+    pairs = pair(scores(index, tmp_path, 0.1), "dfedavg").query("method == 'sfg_cut'")
+    dots = [dot for strip in axes.findobj(PathCollection) for dot in strip.get_offsets()]
+    assert len(dots) == len(pairs)
+    assert axes.get_ylim() == (0, 2)
+    own = pairs.loc[(pairs["rule.gamma"] == "1") & (pairs["rule.margin"] == "16"), "value"]
+    shown = [(x - 2.5) / gain_by_two_factors.STRIP for x, y in dots if x > 2 and y > 1]
+    assert shown == pytest.approx(list(own / pairs["value"].abs().max()))
 
 
 def test_a_heat_map_of_what_changes_nothing_shows_every_method(tmp_path):

@@ -94,11 +94,9 @@ def test_published_values_are_marks_on_their_method_and_level(runs):
 def test_rounds_until_a_target_and_never(runs):
     index, root = runs
     axes = rounds_by_level.draw(index, root, level="rule.k", target=60).axes[0]
-    swe, fedavg = (line.get_ydata() for line in axes.lines[:2])
-    assert np.isnan(swe[0])
-    assert list(swe[1:]) == [200, 100]
-    assert np.isnan(fedavg).all()
-    crosses = [line.get_xdata() for line in axes.lines[2:]]
+    [swe] = (line for line in axes.lines if line.get_marker() != "x")  # FedAvg never reaches the target
+    assert np.rint(swe.get_xydata()).tolist() == [[1, 200], [2, 100]]
+    crosses = [line.get_xdata() for line in axes.lines if line.get_marker() == "x"]
     assert np.rint(np.concatenate(crosses)).tolist() == [0, 0, 1, 2]
     assert [text.get_text() for text in axes.texts] == ["never"]
     reached = rounds_by_level.draw(index, root, level="rule.k", target=40).axes[0]

@@ -6,7 +6,9 @@ They run over rounds or time (``draw_over_time``), or over a factor whose levels
 from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Any
 
+import numpy as np
 import pandas as pd
+import seaborn as sns
 from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
@@ -19,6 +21,7 @@ from outagefl.analysis.styles import SEPARATOR, look, symbol
 
 FEW = 12  # points that are marked one by one
 SPREAD = 0.2  # the part of a class over which methods stand side by side, so that their intervals are told apart
+SPREAD_WITH_SEEDS = 0.6  # the same where the dots of seeds stand between them
 INTERVAL = Line2D([], [], linestyle="", marker="|", markersize=11, markeredgewidth=1.5, color="#777777")
 INTERVAL.set_label("95 % interval")
 LAYERS = {"-": 2.0, ":": 2.2}  # broken lines lie over whole ones, so that both are seen where methods agree
@@ -40,6 +43,7 @@ def draw_panels(
     columns: int | None = None,
     styles: Callable[[str], Mapping[str, Any]] = look,
     more: Sequence[Artist] = (),
+    seeds: bool = False,
 ) -> tuple[Figure, dict[str, Axes]]:
     """Draw ``over_seeds(values, x)``: the figure, and the panel of every setting with a line for every method.
 
@@ -47,7 +51,8 @@ def draw_panels(
     ``classes`` (0, 1, …) every point has one; else only a curve's last point has, drawn to the right of the curves.
 
     ``possible``: the range of the values. ``settings``: the panels, if not those with values; ``columns``: panels in a
-    row; ``styles``: colour and line of a method; ``more``: further entries of the legend.
+    row; ``styles``: colour and line of a method; ``more``: further entries of the legend; ``seeds``: whether
+    each seed's value is a dot beside the mean of its class.
     """
     # A metric may be missing in some rounds of some seeds.
     table = over_seeds(values, x, possible=possible).sort_values(x, kind="stable")
@@ -55,12 +60,16 @@ def draw_panels(
     settings = list(dict.fromkeys(values["setting"])) if settings is None else settings
     figure, axes_of_settings = drawing.panels(settings, xlabel, ylabel, columns=columns)
     panels = dict(zip(settings, axes_of_settings, strict=True))
+    room = SPREAD_WITH_SEEDS if seeds else SPREAD
     for where, axes in panels.items():
-        for method, shift in side_by_side(methods, SPREAD if classes else 0.15 * last).items():
+        for method, shift in side_by_side(methods, room if classes else 0.15 * last).items():
             curve = table[(table["setting"] == where) & (table["method"] == method)]
-            marker, style = "o" if len(curve) <= FEW else "", styles(method)
-            points, layer = curve[x] + shift * classes, LAYERS.get(style["linestyle"], 2.1)
-            axes.plot(points, curve["mean"], linewidth=1.5, marker=marker, markersize=3.5, zorder=layer, **style)
+            style = styles(method)
+            _line(axes, curve[x].to_numpy(float) + shift * classes, curve["mean"].to_numpy(float), style)
+            if seeds:
+                own = values[(values["setting"] == where) & (values["method"] == method)]
+                beside = room / max(len(methods), 3) * (0.2 + 0.5 * drawing.lanes(own["seed"]))
+                drawing.seed_dots(axes, own[x] + shift + beside, own["value"], style["color"])
             ends = (curve if classes else curve.tail(1)).dropna(subset="low")
             points = ends[x] + shift + (0 if classes else 0.105 * last)
             if not classes:
@@ -69,8 +78,31 @@ def draw_panels(
         if not classes:
             axes.set_xticks([tick for tick in axes.get_xticks() if 0 <= tick <= last])
     entries = [*drawing.lines(methods, styles), *more]
+    if seeds:
+        entries.append(drawing.SEED)
     drawing.legend(figure, [*entries, INTERVAL] if table["low"].notna().any() else entries)
     return figure, panels
+
+
+def _line(axes: Axes, places: np.ndarray, means: np.ndarray, style: Mapping[str, Any]) -> None:
+    """Draw one method's means (n,), with a gap wherever one is missing."""
+    missing = ~np.isfinite(means)
+    if missing.all():
+        return
+    sns.lineplot(
+        x=places,
+        y=means,
+        units=missing.cumsum(),  # else seaborn joins the neighbours of a gap
+        estimator=None,
+        linewidth=1.5,
+        marker="o" if len(means) <= FEW else "",
+        markersize=4.5,
+        markeredgewidth=0,
+        zorder=LAYERS.get(style["linestyle"], 2.1),
+        legend=False,
+        ax=axes,
+        **style,
+    )
 
 
 def draw_over_time(values: pd.DataFrame, ylabel: str, **more: Any) -> tuple[Figure, dict[str, Axes]]:

@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import Any, Literal
 
 import matplotlib as mpl
-import matplotlib.style
 import numpy as np
+import seaborn as sns
 from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.axis import Axis
@@ -18,6 +18,7 @@ from matplotlib.backends.backend_pdf import FigureCanvasPdf
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 from matplotlib.ticker import FuncFormatter, LogLocator, NullLocator
+from numpy.typing import ArrayLike
 from PIL import Image
 
 from outagefl.analysis.styles import label, look
@@ -27,16 +28,18 @@ PIXELS_PER_INCH = 160
 WIDTH = 8.0  # inches, of a figure with several columns: 1280 pixels
 SINGLE = 6.4  # inches, of a figure with one column
 PERCENT = FuncFormatter(lambda share, _: f"{100 * share:.3g} %")  # of an axis with shares
+SEED = Line2D([], [], linestyle="", marker="o", markersize=3.5, alpha=0.5, color="#777777", label="a seed")
 
 
 @contextmanager
 def theme() -> Iterator[None]:
     """The drawing parameters, in force inside the ``with`` block only."""
-    # Seaborn's marks have no edge, and so crosses and hollow marks would not be seen.
-    ours = {"font.family": "DejaVu Sans", "pdf.fonttype": 42, "grid.color": "#e4e4e4", "lines.markeredgewidth": 1}
+    ours: dict[Any, Any] = {"font.family": "DejaVu Sans", "pdf.fonttype": 42, "grid.color": "#e4e4e4"}
     ours |= dict.fromkeys(("font.size", "axes.titlesize", "axes.labelsize", "legend.title_fontsize"), 10)
     ours |= dict.fromkeys(("xtick.labelsize", "ytick.labelsize", "legend.fontsize"), 9.4)
-    with mpl.style.context(["seaborn-v0_8-whitegrid", "seaborn-v0_8-notebook", ours]):
+    ours |= dict.fromkeys(("xtick.major.size", "ytick.major.size"), 3)  # hidden, but labels keep this distance
+    ours |= {"legend.frameon": False, "patch.force_edgecolor": False}  # white edges would hide narrow bars
+    with sns.axes_style("whitegrid"), sns.plotting_context("notebook"), mpl.rc_context(ours):
         yield
 
 
@@ -69,6 +72,20 @@ def panels(
         if place % columns == 0:
             axes.set_ylabel(ylabel)
     return figure, list(grid[: len(titles)])
+
+
+def lanes(seeds: ArrayLike) -> np.ndarray:
+    """A place between 0 and 1 for each of the seeds (n,), by its rank, so that equal values do not hide each other.
+
+    It stands in for seaborn's jitter, which is random and would change the file with every drawing.
+    """
+    names, ranks = np.unique(np.asarray(seeds), return_inverse=True)
+    return (ranks + 0.5) / len(names)
+
+
+def seed_dots(axes: Axes, x: ArrayLike, y: ArrayLike, colour: str) -> None:
+    """Draw a dot for each seed's value; ``SEED`` explains them in a legend."""
+    sns.scatterplot(x=np.asarray(x), y=np.asarray(y), color=colour, s=10, alpha=0.55, linewidth=0, ax=axes)
 
 
 def plain_numbers(axis: Axis) -> None:

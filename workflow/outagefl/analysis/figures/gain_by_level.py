@@ -13,10 +13,10 @@ from outagefl.analysis.runs import scores
 
 
 def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: float, level: str) -> Figure:
-    """Draw the gains in final accuracy, in points; of several baselines over the first."""
+    """Draw the gains in final accuracy, in points, with a dot per seed; of several baselines over the first."""
     gains = by_level(index, level, lambda runs: pair(scores(runs, root, tail), baseline[0]))
     ylabel = f"gain over {styles.label(baseline[0])} (points)"
-    figure, panels = draw_by_level(gains, index, level, ylabel, possible=POINTS)
+    figure, panels = draw_by_level(gains, index, level, ylabel, possible=POINTS, seeds=True)
     for axes in panels.values():
         axes.axhline(0, color="#222222", linewidth=1, zorder=1)
     return figure

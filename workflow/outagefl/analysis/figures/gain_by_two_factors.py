@@ -5,8 +5,10 @@ from pathlib import Path
 
 import numpy as np
 import pandas as pd
+import seaborn as sns
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
+from matplotlib.lines import Line2D
 
 from outagefl.analysis import drawing, styles
 from outagefl.analysis.curves import levels_of
@@ -15,31 +17,39 @@ from outagefl.analysis.layout import signed
 from outagefl.analysis.runs import factors, scores, setting
 from outagefl.analysis.styles import SEPARATOR, symbol
 
+STRIP = 0.44  # how far the strip of seeds reaches to either side of the middle of a cell, whose width is 1
+
 
 def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: float, levels: Sequence[str]) -> Figure:
     """Draw the gains in final accuracy over the baseline, in points; of several over the first.
 
     ``levels``: two factors, upright and across. There is a panel per setting of the other factors and method that
-    depends on the two. Cells hold the mean over seeds ± half its 95 % t interval from three seeds on.
+    depends on the two. Cells hold the mean over seeds ± half its 95 % t interval from three seeds on, and below
+    it a strip with a dot per seed. All strips have the same scale.
     """
     rows, columns = (levels_of(index, factor) for factor in levels)
     others = index.drop(columns=list(levels))
     runs = scores(index, root, tail).assign(setting=setting(others) if factors(others) else "")
-    tables = {
-        title: over_seeds(pairs, *levels, possible=POINTS).set_index(list(levels))
-        for title, pairs in _by_title(pair(runs, baseline[0])).items()
-    }
+    pairs = _by_title(pair(runs, baseline[0]))
+    tables = {title: over_seeds(own, *levels, possible=POINTS).set_index(list(levels)) for title, own in pairs.items()}
+    widest = max((own["value"].abs().max() for own in pairs.values()), default=1.0) or 1.0
     reach = max((table["mean"].abs().max() for table in tables.values()), default=1.0) or 1.0
     names = [symbol(factor) for factor in levels]
-    figure, panels = drawing.panels(list(tables), names[1], names[0], height=0.42 * len(rows) + 0.6)
-    for axes, table in zip(panels, tables.values(), strict=True):
+    figure, panels = drawing.panels(list(tables), names[1], names[0], height=0.6 * len(rows) + 0.6)
+    for axes, table, own in zip(panels, tables.values(), pairs.values(), strict=True):
         table["half"] = table["high"] - table["mean"]
         mean, half = (table[part].unstack().loc[rows, columns].to_numpy() for part in ("mean", "half"))
         _heat_map(axes, mean, half, reach)
-        axes.set_xticks(range(len(columns)), columns)
-        axes.set_yticks(range(len(rows)), rows)
+        for (row, column), cell in own.groupby(list(levels)):
+            place = rows.index(str(row)), columns.index(str(column))
+            _strip(axes, *place, cell.assign(value=cell["value"] / widest), _ink(mean[place], reach))
+        axes.set_xticks(np.arange(len(columns)) + 0.5, columns)
+        axes.set_yticks(np.arange(len(rows)) + 0.5, rows, rotation=0)
     if panels:
-        figure.colorbar(panels[0].images[0], ax=panels, label=f"gain over {styles.label(baseline[0])} (points)")
+        figure.colorbar(panels[0].collections[0], ax=panels, label=f"gain over {styles.label(baseline[0])} (points)")
+        scale = f"{signed(-widest)} to {signed(widest)} points, with a tick at 0"
+        strip = Line2D([], [], color="#777777", linewidth=0.6, marker="|", label=scale)
+        drawing.legend(figure, [drawing.SEED, strip])
     return figure
 
 
@@ -55,9 +65,33 @@ def _by_title(pairs: pd.DataFrame) -> dict[str, pd.DataFrame]:
 
 def _heat_map(axes: Axes, mean: np.ndarray, half: np.ndarray, reach: float) -> None:
     """Colour and number the cells (rows, columns), the first row at the bottom; colours end at ± ``reach``."""
-    axes.imshow(mean, cmap="PuOr_r", vmin=-reach, vmax=reach, origin="lower", aspect="auto")
+    labels = {"xlabel": axes.get_xlabel(), "ylabel": axes.get_ylabel()}  # seaborn clears them
+    sns.heatmap(
+        mean,
+        cmap="PuOr_r",
+        vmin=-reach,
+        vmax=reach,
+        cbar=False,
+        linewidths=1,
+        xticklabels=False,
+        yticklabels=False,
+        ax=axes,
+    )
+    axes.set(ylim=(0, len(mean)), **labels)
     axes.grid(visible=False)
     for (row, column), value in np.ndenumerate(mean):
         text = signed(value, 1) + ("" if np.isnan(half[row, column]) else f"\n±{half[row, column]:.1f}")
-        colour = "white" if abs(value) > 0.7 * reach else "#222222"
-        axes.text(column, row, text, ha="center", va="center", fontsize=8, color=colour)
+        axes.text(column + 0.5, row + 0.64, text, ha="center", va="center", fontsize=8, color=_ink(value, reach))
+
+
+def _strip(axes: Axes, row: int, column: int, pairs: pd.DataFrame, colour: str) -> None:
+    """Draw a cell's seeds at its foot, with zero in the middle; the values of ``pairs`` lie between −1 and 1."""
+    middle = column + 0.5
+    scale = [middle - STRIP, middle, middle + STRIP]
+    axes.plot(scale, [row + 0.2] * 3, color=colour, linewidth=0.4, marker="|", markevery=[1])
+    drawing.seed_dots(axes, middle + STRIP * pairs["value"], row + 0.07 + 0.26 * drawing.lanes(pairs["seed"]), colour)
+
+
+def _ink(value: float, reach: float) -> str:
+    """A colour that can be read on the cell of this value."""
+    return "white" if abs(value) > 0.7 * reach else "#222222"

@@ -3,8 +3,9 @@
 from collections.abc import Sequence
 from pathlib import Path
 
-import numpy as np
 import pandas as pd
+import seaborn as sns
+from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
@@ -27,21 +28,45 @@ def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: floa
     figure, panels = drawing.panels(settings, xlabel, "", height=0.8 + 0.26 * len(methods))
     for axes, where in zip(panels, settings, strict=True):
         axes.axvline(0, color="#222222", linewidth=1)
-        for place, method in enumerate(methods):
-            gains = pairs.loc[(pairs["setting"] == where) & (pairs["method"] == method), "value"]
-            mean = table[(table["setting"] == where) & (table["method"] == method)].iloc[0]
-            colour = styles.look(method)["color"]
-            beside = np.linspace(0.12, 0.36, len(gains)) if len(gains) > 1 else np.zeros(1)
-            axes.scatter(gains, place + beside, s=11, color=colour, alpha=0.5, linewidth=0)
-            axes.plot(mean[["low", "high"]], (place, place), color=colour, linewidth=2.2)
-            axes.plot(mean["mean"], place, "|", color=colour, markersize=11, markeredgewidth=2.2)
+        if methods:
+            _panel(axes, pairs[pairs["setting"] == where], methods)
         axes.set_yticks(range(len(methods)), map(styles.label, methods))
         if not methods:
             axes.text(0.5, 0.5, "no method beside the baseline", ha="center", transform=axes.transAxes)
         axes.set_ylim(max(len(methods), 1) - 0.5, -0.5)
-    entries = [Line2D([], [], linestyle="", marker="o", markersize=4, color="#777777", label="a seed")]
+    entries = [drawing.SEED]
     entries.append(Line2D([], [], linestyle="", marker="|", markersize=11, color="#777777", label="mean"))
     if table["low"].notna().any():
         entries.append(Line2D([], [], color="#777777", linewidth=2.2, label="95 % interval"))
     drawing.legend(figure, entries)
     return figure
+
+
+def _panel(axes: Axes, pairs: pd.DataFrame, methods: Sequence[str]) -> None:
+    """Draw the pairs of one setting, a row per method: the mean with its interval, and the seeds below it."""
+
+    def interval(gains: "pd.Series[float]") -> tuple[float, float]:
+        row = over_seeds(gains.to_frame("value").assign(setting="", method=""), possible=POINTS).iloc[0]
+        return row["low"], row["high"]
+
+    colours = {method: styles.look(method)["color"] for method in methods}
+    for place, method in enumerate(methods):
+        own = pairs[pairs["method"] == method]
+        drawing.seed_dots(axes, own["value"], place + 0.12 + 0.3 * drawing.lanes(own["seed"]), colours[method])
+    rows = pairs["method"].map(methods.index).to_numpy()
+    sns.pointplot(
+        x=pairs["value"].to_numpy(),
+        y=rows,
+        hue=pairs["method"].to_numpy(),
+        palette=colours,
+        orient="y",
+        native_scale=True,
+        errorbar=interval,
+        err_kws={"linewidth": 2.2},
+        linestyle="none",
+        marker="|",
+        markersize=11,
+        markeredgewidth=2.2,
+        legend=False,
+        ax=axes,
+    )
