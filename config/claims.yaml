@@ -1,33 +1,5 @@
 # Every published claim that can be checked, and how: study → id → claim.
-#
-# A claim names the experiment that decides it, what is compared, and what is said about the comparison. The rules for
-# verdicts are in workflow/outagefl/analysis/verdicts.py. If a scale lacks the experiment, a method or a level, the verdict
-# is "not run at this scale".
-#
-# statistic   the comparison, made within each seed and setting (workflow/outagefl/analysis/contrasts.py)
-# measure     the number that is compared, one per run (…/analysis/measures.py). Without it: the final accuracy
-# ratio       true: compare by ratios, not by differences
-# says        effect     above zero, and about as large as published (the default)
-#             at least, at most, about
-#                        the published value, give or take `within`
-#             wins       the share of pairs that are above zero, in %; equal pairs count half
-# within      a difference this small counts as none. Without it, for points: the study's margin of equivalence
-# each        factors. The claim must hold at each of their levels, not only on average
-# any         true: one of several comparisons is enough. Without it all must hold
-# where       the levels that the claim is about. A single level must be run; of a list, those that are run count
-# scale       the only scale that has the published setting, for claims about absolute values
-# finding     statements of a theory check, by their first words. They replace the experiment
-# published   the published value, or one that follows from published numbers (the text says so). null: only a direction
-# least       true: the published value is the least of several, or the paper says "over" it. A larger effect is then no
-#             sign of another regime
-# quote       the paper's own words, with … for omissions
-# headline    what is measured, in words for a newcomer. Such a claim carries the paper's message. The headline claims of a
-#             study are corrected as a family
-# role        lead: answers "does this paper hold?". reason: answers "is the paper's reason right?". The first claim of a
-#             study with the role that is run at a scale answers there
-# misprint    where the same paper has it right. Such a slip is listed under Errata and counts as no claim
-#
-# Effects are stated upwards. A claim that something falls, or is smaller, has it on the other side of the difference.
+# docs/verdicts.md explains the keys and the rule for verdicts.
 
 sfg:
   # --- The worked example and the theory, which the article states in words
@@ -90,7 +62,7 @@ sfg:
     source: results
     text: SFG-Cut improves mean personalized accuracy over decentralized federated averaging by 4.0 points
     quote: "SFG-Cut improves mean personalized accuracy over decentralized federated averaging by 4.0 percentage points"
-    headline: Gain over plain gossip
+    headline: Gain of SFG-Cut over DFedAvg
     role: lead
     experiment: outages
     statistic: {kind: gain, method: sfg_cut, baseline: dfedavg}
@@ -101,7 +73,7 @@ sfg:
     source: results
     text: SFG-Cut is ahead of decentralized federated averaging in 119 of 120 paired runs
     quote: "by 4.0 percentage points in 119 of 120 paired runs"
-    headline: Paired runs in which it beats plain gossip
+    headline: Paired runs in which SFG-Cut beats DFedAvg
     experiment: outages
     statistic: {kind: gain, method: sfg_cut, baseline: dfedavg}
     says: wins
@@ -141,7 +113,7 @@ sfg:
     source: results
     text: SFG-Cut is ahead of the best baseline by age of information, by 2.2 points (4.0 less 1.8)
     quote: "SFG-Cut improves … by 4.0 percentage points … The best age-of-information baseline gains 1.8 points."
-    headline: Lead over the best rule that goes by age
+    headline: Lead over the best age-of-information baseline
     experiment: outages
     statistic: {kind: ordering, order: [sfg_cut, [aoi_received, aoi_inclusive]]}
     published: 2.2
@@ -175,9 +147,8 @@ fedswe:
     published: 0.5
     least: true
     unit: points
-    note: &short short runs with large steps probably hurt FedSWE, which counts a returning client's update many times (docs/fedswe.md)
   F2-km:
-    headline: Lead over the best rival without memory
+    headline: Lead over the best baseline without memory
     role: lead
     source: Table 2 and text of 7.2
     quote: FedSWE consistently outperforms the algorithms not aided by heavy memory or known statistics
@@ -188,7 +159,6 @@ fedswe:
     published: 1.2
     least: true
     unit: points
-    note: *short
   F2-train:
     source: Table 2, columns Train
     text: FedSWE (k = 100) also outperforms them in training accuracy (least lead 1.6)
@@ -199,7 +169,6 @@ fedswe:
     published: 1.6
     least: true
     unit: points
-    note: *short
   F2-active:
     source: Table 2
     text: FedSWE (k = 100) gains 3.7 points over FedAvg over active clients (mean over Table 2)
@@ -207,7 +176,6 @@ fedswe:
     statistic: {kind: gain, method: fedswe_km, baseline: fedavg_active}
     published: 3.7
     unit: points
-    note: *short
   F2-all:
     source: Table 2
     text: FedAvg over all clients is behind every other algorithm in every column (least lead 4.4)
@@ -225,7 +193,6 @@ fedswe:
     statistic: {kind: gain, method: fedswe_km, baseline: fedswe_k0}
     published: 0.32
     unit: points
-    note: *short
   F2-exception:
     source: text of 7.2
     quote: their performances are close, with accuracy differences of less than 1%
@@ -247,7 +214,6 @@ fedswe:
     any: true
     published: null
     unit: points
-    note: *short
   F2-known:
     source: text of 7.2
     quote: FedSWE attains competitive or even better performance than FedAvg with known probability
@@ -258,7 +224,6 @@ fedswe:
     within: 1
     published: 0
     unit: points
-    note: *short
   # Some cells of Table 2, in the paper's setting only. The uncertainty with three seeds is about ±2 points.
   F2-cell-svhn-stationary: &cell
     source: Table 2
@@ -467,7 +432,7 @@ fedswe:
     unit: ×
     note: the ratio from one k to the next; a larger k also slows learning, which makes the error smaller, too
   FP-order:
-    headline: Lead over the best rival when clients take turns
+    headline: Lead over the best baseline, cyclic participation
     source: Figures 7 and 10, text of 7.1
     quote: generates relatively smooth trajectories and outperforms all the baseline algorithms on both SVHN … and CIFAR-10 data sets
     text: FedSWE with k = 100 outperforms all the baselines, with memory or known probabilities, too
@@ -477,7 +442,7 @@ fedswe:
     published: null
     unit: points
   FP-interpolation:
-    headline: Gain from mixing in the old model if clients take turns
+    headline: Gain from interpolation under cyclic participation
     role: reason
     source: Figures 7 and 10, text of 7.1
     quote: interpolation is necessary for information diffusion over rounds under periodic unavailability
@@ -739,7 +704,7 @@ dflaa:
     published: 5.91
     unit: points
   D3-order:
-    headline: Lead over its best rival, whatever share is lost
+    headline: Least lead over a baseline at any packet loss
     role: lead
     source: VI-A, Table III
     quote: DFL-AA achieves the highest accuracy in every configuration across both datasets.
@@ -795,7 +760,7 @@ dflaa:
   # asynchronous. Both protocols have local fill and asynchronous nodes. If these are the reason, Soft-DSGD is behind under
   # both. If it is behind only with the released code's, the reason is something else in that code.
   D3-local-fill:
-    headline: How far Soft-DSGD, which only fills gaps, is behind
+    headline: Lead of SWIFT and AD-PSGD over Soft-DSGD
     source: VI-A, VI-B
     quote: validating that local-fill reconstruction alone cannot be robust in asynchronous environments
     text: Soft-DSGD, which has nothing but local fill against losses, is behind SWIFT and AD-PSGD when nodes are asynchronous
@@ -906,7 +871,7 @@ dflaa:
   # --- The gain of each factor. The paper infers it from the lead over SWIFT, but SWIFT also weighs a node's own model
   # differently. These rules isolate the factors. Soft-DSGD, under the paper's protocol, is DFL-AA without either.
   D3-ipw:
-    headline: Inverse weighting gains more at 50 % loss than at 10 %
+    headline: Extra gain of inverse weighting from 10 to 50 % loss
     role: reason
     source: VI-B
     quote: confirming that IPW correction becomes proportionally more effective as channel quality worsens

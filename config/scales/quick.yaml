@@ -54,8 +54,6 @@ studies:
     analysis: {tail: 0.25}
     theory:
       fedavg_bias: {repetitions: 400}
-      interpolation: {rounds: 2000}
-      speed_up: {rounds: 400}
     experiments:
       dynamics:
         factors: {task: [digits], availability: [sine]}
@@ -109,7 +107,7 @@ studies:
     theory:
       local_fill: {repetitions: 1000}
       inverse_weighting: {repetitions: 500}
-      reception_rate: {repetitions: 50, messages: 400}
+      reception_rate: {repetitions: 50}
     experiments:
       loss:
         factors: {task: [digits], protocol: [paper], links.loss: [0.1, 0.5]}

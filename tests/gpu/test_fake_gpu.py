@@ -72,6 +72,6 @@ def test_quick_gives_the_answers_of_a_cpu(
     monkeypatch.undo()
     runs = (project.root / "results" / "runs").glob("*/*/run.json")
     assert {json.loads(run.read_text())["device"] for run in runs} == {"Fake GPU"}
-    tables = project.root / "results" / "quick" / "claims.csv", HERE.parents[1] / "docs" / "quick.csv"
-    found, expected = (pd.read_csv(table, index_col="id")["verdict"] for table in tables)
-    pd.testing.assert_series_equal(found[expected.index], expected)
+    tables = project.root / "results" / "quick" / "claims.csv", HERE.parent / "data" / "quick.csv"
+    found, expected = (pd.read_csv(table, index_col="id")[["verdict", "ours"]] for table in tables)
+    pd.testing.assert_frame_equal(found.loc[expected.index], expected, atol=0.2)

@@ -1,12 +1,13 @@
 """The answers in words, made from tables of claims where the truth is known."""
 
+import re
 from textwrap import indent
 
 import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis.answers import in_words, papers
+from outagefl.analysis.answers import capitalised, in_words, papers, short
 from outagefl.analysis.claims import COLUMNS
 from outagefl.analysis.claims_figure import draw
 from outagefl.analysis.claims_table import read_claims as read_claims_table
@@ -23,7 +24,7 @@ RAN = {"sfg": "EMNIST; 100 clients; 100 rounds", "fedswe": "EMNIST; 100 clients;
 RAN |= {"dflaa": "EMNIST; 20 clients; 120 seconds; 3 batches at a time"}
 
 
-def results(outcomes, seeds=10):
+def results(outcomes, seeds=10, fidelity="as published"):
     """The table of all headline claims. ``outcomes``: id → verdict, our value and half the width of its interval.
 
     A claim without an outcome was not run.
@@ -42,6 +43,8 @@ def results(outcomes, seeds=10):
                     "n": 0 if verdict == NOT_RUN or "finding" in claim else seeds,
                     "ran": RAN[study],
                     "minutes": 12.0,
+                    "level": 0.95,
+                    "fidelity": "" if verdict == NOT_RUN else fidelity,
                 }
                 rows.append(row)
     return pd.DataFrame(rows).reindex(columns=COLUMNS).astype({"published": float})
@@ -68,57 +71,56 @@ def answers(outcomes, **more):
     """Study → the sentences that answer whether it holds and whether its idea helps, and the conditions."""
     return {
         paper.study: [
-            *(" ".join(answer[1:]).replace("\u00a0", " ") for answer in (paper.lead, paper.reason)),
+            *(" ".join(answer[1:3]).replace("\u00a0", " ") for answer in (paper.lead, paper.reason)),
             paper.tested,
         ]
         for paper in papers(results(outcomes, **more))
     }
 
 
-MARGIN = "The article chose its margin after results for two candidates were known."  # the claim's note
-GAIN, SELF = "Gain over plain gossip", "Gain from discounting a client's own stale model"
+GAIN = "Gain of SFG-Cut over DFedAvg"
 
 
 @pytest.mark.parametrize(
-    ("lead", "reason", "expected"),
+    ("verdict", "fidelity", "word"),
     [
-        (
-            ("reproduced", 4.3, 0.5),
-            ("reproduced", 1.4, 0.5),
-            [f"Yes. {GAIN}: 4.3 points, published 4.0.", f"Yes. {SELF}: 1.4 points."],
-        ),
-        (
-            ("direction only", 3.0, 0.5),
-            ("not reproduced", -1.0, 0.5),
-            [f"Yes, smaller. {GAIN}: 3.0 points, published 4.0.", f"No. {SELF}: −1.0 points."],
-        ),
-        (
-            ("larger than published", 12.3, 0.5),
-            ("negligible", 0.01, 0.005),
-            [f"Yes, larger. {GAIN}: 12.3 points, published 4.0.", f"Hardly. {SELF}: 0.0 points."],
-        ),
-        (
-            ("unresolved", -0.04, 2),
-            ("unresolved", 0.3, 2),
-            [f"Not decided. {GAIN}: 0.0 points, published 4.0. {MARGIN}", f"Not decided. {SELF}: 0.3 points."],
-        ),
-        (
-            ("not reproduced", -2.0, 0.5),
-            (NOT_RUN, np.nan, np.nan),
-            [f"No. {GAIN}: −2.0 points, published 4.0. {MARGIN}", f"Not run at this scale. {SELF}."],
-        ),
+        ("reproduced", "as published", "Yes"),
+        ("direction only", "as published", "Yes, smaller"),
+        ("direction holds, size open", "as published", "The direction holds, the size is open"),
+        ("not reproduced", "as published", "No"),
+        ("not reproduced", "reduced", "In reduced runs, no"),
+        ("reproduced", "reduced", "In reduced runs, yes"),
     ],
 )
-def test_a_paper_is_answered_by_the_verdicts_of_its_lead_and_its_reason(lead, reason, expected):
-    assert answers({"S3": lead, "S3-self": reason})["sfg"] == [
-        *expected,
-        "EMNIST; 100 clients; 100 rounds; 10 seeds; 12 CPU-minutes",
+def test_a_paper_is_answered_by_the_verdicts_of_its_lead_and_its_reason(verdict, fidelity, word):
+    assert answers({"S3": (verdict, 3.0, 0.5), "S3-self": (verdict, -2.0, 0.5)}, fidelity=fidelity)["sfg"] == [
+        f"{word}. {GAIN}: 3.0 points (95 % CI 2.5 to 3.5), published 4.0.",
+        f"{word}. Gain from discounting a client's own stale model: −2.0 points (95 % CI −2.5 to −1.5).",
+        "EMNIST; 100 clients; 100 rounds; 10 seeds; 12.0 CPU-minutes",
     ]
 
 
-def test_who_has_no_lead_is_said_to_be_behind():
-    told = "No. Lead over the best rival without memory: 2.0 points behind, published 1.2 ahead."
-    assert answers({"F2-km": ("not reproduced", -2.04, 1.3)})["fedswe"][0].startswith(told)
+def test_a_demonstration_says_neither_yes_nor_no():
+    outcomes = {name: ("demonstration", *numbers) for name, (_, *numbers) in MIXED.items()}
+    table = results(outcomes, fidelity="demonstration")
+    figure = draw(table)
+    drawn = " ".join([figure.get_suptitle(), *(text.get_text() for axes in figure.axes for text in axes.texts)])
+    for text in (in_words(table), drawn):
+        assert "does not judge the paper" in " ".join(text.split())
+        assert "−2.0" in text
+        assert not re.search(r"\b(yes|no|holds?|help|reproduced|published)\b", text, re.IGNORECASE)
+
+
+def test_stored_verdicts_without_a_fidelity_are_no_answers(tmp_path):
+    results(MIXED).drop(columns="fidelity").to_csv(tmp_path / "claims.csv")
+    told = in_words(read_claims_table(tmp_path / "claims.csv"))
+    assert f"Measured. {GAIN}: 3.0" in told
+    assert "Does it hold?" not in told
+
+
+def test_numbers_and_symbols_keep_their_meaning():
+    assert [short(value) for value in (0.019, 1234, -2.04, 0, np.inf)] == ["0.019", "1,234", "−2.0", "0.0", "∞"]
+    assert [capitalised(text) for text in ("β is small", "gain")] == ["β is small", "Gain"]
 
 
 def test_what_was_not_run_answers_nothing():
@@ -132,10 +134,10 @@ def test_what_was_not_run_answers_nothing():
 
 def test_of_two_leading_claims_the_first_that_was_run_answers():
     order = ("reproduced", 1.2, 0.5)
-    assert answers({"D3-order": order})["dflaa"][0].startswith("Yes. Lead over its best rival")
+    assert answers({"D3-order": order})["dflaa"][0].startswith("Yes. Least lead")
     both = answers({"D3-order": order, "D3-emnist-50": ("not reproduced", -1.0, 0.5)}, seeds=1)["dflaa"]
     assert both[0].startswith("No. Lead over SWIFT")
-    assert both[2].endswith("; 1 seed; 12 CPU-minutes")
+    assert both[2].endswith("; 1 seed; 12.0 CPU-minutes")
 
 
 def test_runs_under_the_protocol_of_the_released_code_answer_nothing():
@@ -154,14 +156,14 @@ def test_an_answer_that_rests_on_diverged_runs_says_so():
 def test_a_close_call_says_how_many_seeds_it_would_take():
     table = results({"S3": ("too close to call here", 0.3, 0.5)})
     table.loc[table["id"] == "S3", "seeds_needed"] = 61.0
-    assert next(papers(table)).lead.word == "Too close to call here, which would take about 61 seeds."
+    assert next(papers(table)).lead.word == "Too close to call here (about 61 seeds would tell)."
 
 
 def test_a_terminal_shows_the_same_answers():
     lines = in_words(results(MIXED)).splitlines()
-    assert lines[0] == "SFG: gossip in which stale models count less, a client's own included"
+    assert lines[0].startswith("SFG: ")
     assert lines[1].split(maxsplit=3)[:3] == ["Does", "it", "hold?"]
-    assert lines[1].endswith("published 4.0.")
+    assert lines[2].endswith("4.0.")
     assert lines.count("") == 2
 
 
@@ -182,10 +184,10 @@ def test_the_figure_of_one_claim_with_an_endless_interval(verdict):
 
 def test_the_figure_of_claims_that_were_all_not_run():
     [text] = draw(results({})).texts
-    assert text.get_text() == "No headline claim was run at scale laptop."
+    assert text.get_text() == "No headline claim was run."
 
 
 def test_the_readme_shows_the_answers_of_quick():
-    """``docs/quick.csv`` has the headline claims of a whole run."""
-    answers = in_words(read_claims_table(REPOSITORY / "docs" / "quick.csv"))
+    """``quick.csv`` has the headline claims of a whole run."""
+    answers = in_words(read_claims_table(REPOSITORY / "tests" / "data" / "quick.csv"))
     assert indent(answers, "    ") in (REPOSITORY / "README.md").read_text()

@@ -9,8 +9,10 @@ import pandas as pd
 import pytest
 import yaml
 
-from outagefl.analysis.claims import COLUMNS, Experiment, contrasts, evaluate
+from outagefl.analysis.claims import COLUMNS, Claim, Experiment, evaluate
+from outagefl.analysis.evidence import contrasts
 from outagefl.analysis.runs import read_index
+from outagefl.analysis.verdicts import SIZE_OPEN
 from outagefl.errors import ConfigError
 from tests.unit.synthetic_runs import write_runs
 
@@ -52,11 +54,11 @@ def runs(tmp_path_factory):
 def test_known_truths(runs):
     claims = {
         "True": gain(4.0),
-        "Smaller": gain(3.0),
+        "Near": gain(3.7),
         "Larger": gain(12.0),
         "Twice": gain(1.5),
         "Twice-a-ratio": gain(1.03, ratio=True, unit="×"),
-        "Negligible": gain(5.0, within=4.8),
+        "Negligible": gain(8.0, within=4.8),
         "Opposite": gain(**of("gain", method="dfedavg", baseline="sfg_cut")),
         "Nothing": gain(**of("gain", method="same", baseline="dfedavg")),
         "Order": gain(
@@ -71,9 +73,10 @@ def test_known_truths(runs):
         "Not-only": gain(1.8, says="at most"),
         "Reached": gain(50.0, says="at least", within=3, unit="%", **of("value", method="sfg_cut")),
         "Not-reached": gain(90.0, says="at least", unit="%", **of("value", method="sfg_cut")),
-        "Ratio": gain(1.05, ratio=True, unit="×"),
+        "Ratio": gain(1.08, ratio=True, unit="×"),
     }
     expected = dict.fromkeys(claims, "reproduced") | {
+        "Best": SIZE_OPEN,  # six seeds do not pin it to ± 0.45 in so large a family
         "Larger": "direction only",
         "Twice": "larger than published",
         "Twice-a-ratio": "larger than published",
@@ -89,7 +92,7 @@ def test_known_truths(runs):
 def test_a_share_of_pairs_is_tested_over_seeds(runs):
     found = table({"Wins": gain(99.2, says="wins", unit="%")}, runs).loc["Wins"]
     assert (found["verdict"], found["ours"], found["note"]) == (
-        "reproduced",
+        SIZE_OPEN,
         100,
         "12 of 12 pairs; by seed 6 won, 0 lost",
     )
@@ -121,7 +124,7 @@ def test_p_values_are_corrected_over_the_tested_claims_of_a_study(runs):
 
 def test_headline_claims_are_corrected_by_themselves(runs):
     alone = table({"A": gain()}, runs).loc["A", "p"]
-    claims = {"A": gain(headline=True), "B": gain(3.0), "C": gain(2.0), "D": gain(1.0)}
+    claims = {"A": gain(headline="Gain"), "B": gain(3.0), "C": gain(2.0), "D": gain(1.0)}
     found = table(claims, runs)
     assert list(found["family"]) == ["headline", "other", "other", "other"]
     assert list(found["p"]) == pytest.approx([alone, *[3 * alone] * 3])
@@ -137,16 +140,16 @@ HARD = of("gain", method="aoi_received", baseline="dfedavg")  # half a point, wi
 
 
 def test_a_claim_is_decided_at_a_look_and_keeps_its_numbers(many, runs):
-    found = table({"Easy": gain(headline=True), "Hard": gain(None, headline=True, **HARD)}, many)
+    found = table({"Easy": gain(None, headline="Gain"), "Hard": gain(None, headline="Gain", within=0, **HARD)}, many)
     assert list(found["verdict"]) == ["reproduced"] * 2
     assert list(found["n"]) == [3, 6]
     assert list(found["level"]) == pytest.approx([1 - 0.05 / 3] * 2)
     assert list(found["minutes"]) == [2 * 2 * 3 / 2, 2 * 2 * 6 / 2]  # settings, methods, seeds, minutes a run
     later = replace(many, index=many.index[many.index["seed"] < 6])
     assert (
-        table({"Easy": gain(headline=True)}, later)
+        table({"Easy": gain(None, headline="Gain")}, later)
         .loc["Easy"]
-        .equals(table({"Easy": gain(headline=True)}, many).loc["Easy"])
+        .equals(table({"Easy": gain(None, headline="Gain")}, many).loc["Easy"])
     )
 
 
@@ -158,7 +161,7 @@ def test_other_claims_keep_the_ordinary_seeds(many):
 def test_a_claim_without_all_runs_of_a_look_stays_at_the_one_before(many):
     has_run = (many.index["seed"] < 3) | (many.index["method"] == "same")
     lost = replace(many, index=many.index[has_run | ((many.index["seed"] < 6) & (many.index["method"] != "dfedavg"))])
-    nothing = gain(headline=True, **of("gain", method="same", baseline="dfedavg"), within=0.01)
+    nothing = gain(headline="Gain", **of("gain", method="same", baseline="dfedavg"), within=0.01)
     found = table({"C": nothing}, lost).loc["C"]
     assert (found["n"], found["verdict"]) == (3, "unresolved")
     found = table({"C": nothing}, many).loc["C"]
@@ -170,7 +173,7 @@ def test_no_effect_is_less_than_a_published_one(runs):
     found = table(
         {"Margin": gain(), "Small": gain(0.3), "Said": gain(0.3, within=0.1), "Bound": gain(0.3, says="at most")}, runs
     )
-    assert list(found["within"]) == [0.5, 0.3, 0.1, 0.5]
+    assert list(found["within"]) == pytest.approx([0.5, 0.225, 0.1, 0.5])
 
 
 @pytest.mark.parametrize(
@@ -263,7 +266,11 @@ def test_a_run_that_never_reaches_its_target_confirms_no_bound(tmp_path, method,
     runs = experiment(tmp_path, {"dfedavg": 0.0, "worse": -0.1, "better": 0.1})
     found = table({"C": claim}, runs).loc["C"]
     assert found["verdict"] == verdict
-    assert np.isnan(found["ours"]) == ("some runs never get there" in found["note"]) == (target > 30)
+    assert (
+        (not np.isfinite(np.log(found["ours"] or np.nan)))
+        == ("some runs never get there" in found["note"])
+        == (target > 30)
+    )
 
 
 GRID = [{"topology": where, "level": level} for where in ("ring", "regular4") for level in ("0", "1", "2")]
@@ -301,9 +308,12 @@ def test_levels_with_names_are_taken_in_the_order_declared(tmp_path):
     found = experiment(tmp_path, {"dfedavg": 0.0}, settings=settings)
     values = found.values(found.index, {"kind": "final", "metric": "accuracy"})
     steps = {"statistic": {"kind": "steps", "method": "dfedavg", "factor": "speeds", "falling": True}}
-    assert list(contrasts(steps, values)) == ["DFedAvg, low − medium", "DFedAvg, medium − high"]
+    assert list(dict(contrasts(Claim(None, "points", **steps), values))[""]) == [
+        "DFedAvg, low − medium",
+        "DFedAvg, medium − high",
+    ]
     steps["statistic"]["level"] = ["medium", "low"]
-    assert list(contrasts(steps, values)) == ["DFedAvg, medium − low"]
+    assert list(dict(contrasts(Claim(None, "points", **steps), values))[""]) == ["DFedAvg, medium − low"]
     steps["statistic"]["level"] = ["high", "low", "none"]
     assert "none is not among the levels of speeds" in table({"C": gain(None, **steps)}, found).loc["C", "note"]
 
@@ -363,6 +373,6 @@ def test_a_slip_of_the_text_is_an_erratum_with_its_right_place(runs):
 def test_the_whole_registry_on_these_runs(runs):
     claims = yaml.safe_load((Path(__file__).parents[2] / "config" / "claims.yaml").read_text())["sfg"]
     found = table({name: claim for name, claim in claims.items() if "finding" not in claim}, runs)["verdict"]
-    tested = dict.fromkeys(["S3", "S3-wins", "S4", "S4-behind"], "reproduced")
+    tested = dict.fromkeys(["S3", "S4", "S4-behind"], "reproduced") | {"S3-wins": SIZE_OPEN}
     assert found[list(tested)].to_dict() == tested
     assert set(found.drop(tested)) == {"not run at this scale"}

@@ -54,8 +54,8 @@ def evaluated(count=40):
 
 def test_decided_claims_come_first_then_open_ones_and_those_that_were_not_run_last():
     verdicts = list(in_order(evaluated())["verdict"])
-    assert set(verdicts[24:32]) == {"unresolved", "too close to call here"}
-    assert not {"unresolved", "too close to call here"} & set(verdicts[:24])
+    is_open = [verdict in ("unresolved", "too close to call here", "demonstration") for verdict in verdicts[:32]]
+    assert is_open == sorted(is_open) != [False] * 32
     assert set(verdicts[32:]) == {NOT_RUN}
 
 
@@ -96,7 +96,7 @@ def test_lines_fit_a_terminal_and_show_every_claim_that_was_tested():
     [
         (None, "claims.csv: no such file; `make reproduce SCALE=tiny` writes it"),
         ("", "not a table of claims"),
-        ("id,study\n", "it lacks the column 'paper'"),
+        ("id,study\n", "it lacks the column 'verdict'"),
     ],
 )
 def test_what_is_no_table_of_claims_is_told(tmp_path, content, message):

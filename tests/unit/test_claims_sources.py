@@ -8,9 +8,10 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis.claims import by_protocol, contrasts, estimate, select_runs
+from outagefl.analysis.claim_runs import Experiment, by_protocol, select_runs
+from outagefl.analysis.evidence import comparisons, contrasts, in_unit, weigh
 from outagefl.analysis.published import fits, read_published
-from outagefl.study.claims import measured, required_levels
+from outagefl.study.claim import Claim
 from outagefl.study.config import load, read_claims, read_yaml
 from outagefl.study.expand import members
 
@@ -78,10 +79,12 @@ def tabled(study: str, measure: dict) -> pd.DataFrame:
 
 def from_tables(study: str, claim: dict) -> float:
     """The claim's own statistic of what the paper's tables have in place of runs; NaN where they lack a value."""
-    facts = tabled(study, measured(claim))
+    claim = Claim(**claim)
+    facts = tabled(study, claim.measure)
     keys = [key for key in facts if key not in ("table", "method", "metric", "target", "mean", "sd")]
-    rows, gap = select_runs(claim, next(by_protocol(runs(study, claim["experiment"]), ""))[1])
-    for factor, levels in required_levels(claim).items():
+    experiment = Experiment(runs(study, claim.experiment), None, 0.1, 0.5)
+    rows, gap = select_runs(claim, next(by_protocol(claim, experiment))[1])
+    for factor, levels in claim.required_levels.items():
         rows = rows[rows[factor].isin(levels)]
     values = []
     for method, spec in zip(rows["method"], rows["spec"], strict=True):
@@ -89,7 +92,8 @@ def from_tables(study: str, claim: dict) -> float:
         values.append(next((fact["mean"] for fact in own if fits(fact, keys, spec)), np.nan))
     if gap or np.isnan(values).any():
         return np.nan
-    return estimate(claim, contrasts(claim, rows.drop(columns="spec").assign(value=values)), margin=0.5).ours
+    compared = comparisons(claim, contrasts(claim, rows.drop(columns="spec").assign(value=values)))
+    return in_unit(claim, weigh(claim, compared, experiment.margin).extreme.value)
 
 
 def from_quotation(name: str, claim: dict) -> list[float]:

@@ -8,6 +8,7 @@ import pandas as pd
 import pytest
 
 from outagefl.analysis.claims import evaluate
+from outagefl.analysis.fidelity import Fidelity
 from outagefl.analysis.runs import factors
 from outagefl.study.config import read_claims
 
@@ -32,6 +33,9 @@ class Known:
 
     def values(self, rows, measure):
         return rows[[*factors(rows.drop(columns="value")), "method", "seed"]].assign(value=rows["value"])
+
+    def fidelity(self, claim, rows, protocol):
+        return Fidelity("as published")
 
     def facts(self, rows):
         return {"ran": "emnist", "data": "", "diverged": ""}

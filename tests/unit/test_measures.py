@@ -5,6 +5,7 @@ import pandas as pd
 import pytest
 
 from outagefl import components
+from outagefl.analysis import measures
 from outagefl.errors import DataError
 
 
@@ -54,3 +55,11 @@ def test_what_was_not_measured_is_told(run):
     function, options = components.load("measure", {"kind": "final", "metric": "loss"})
     with pytest.raises(DataError, match="holds no metric 'loss'"):
         function(run, 0.1, **options)
+
+
+def test_two_evaluations_have_no_area_and_no_jumps(run):
+    pd.read_parquet(run / "metrics.parquet").head(2).to_parquet(run / "metrics.parquet")
+    with pytest.raises(measures.TooLittleError, match="an area needs 5 evaluations, and these runs have 2"):
+        measures.area(run, 0.1, metric="accuracy")
+    with pytest.raises(measures.TooLittleError, match="jumps need 4 evaluations"):
+        measures.jumps(run, 0.1, metric="accuracy", apart=2)

@@ -16,7 +16,8 @@ from markupsafe import Markup
 from PIL import Image
 
 from outagefl import components
-from outagefl.analysis.answers import HEADINGS, papers
+from outagefl.analysis import fidelity
+from outagefl.analysis.answers import headings, papers
 from outagefl.analysis.claims_table import page_rows
 from outagefl.analysis.report import page, sections
 from outagefl.analysis.report.sections import Item, commit_name, environment
@@ -162,9 +163,10 @@ def test_claims_are_linked_and_have_keys_to_be_sorted_by():
 def test_a_row_shows_its_numbers_and_what_it_rests_on():
     row = page_rows(evaluated().assign(p=0.5, p_against=0.25, experiment="e"), [])[0]
     assert row["remarks"] == "protocol: released; digits; JPEG"
-    assert list(row["numbers"].items())[-3:] == [
+    assert list(row["numbers"].items())[-4:] == [
         ("p", ("0.500", 0.5)),
         ("p against", ("0.250", 0.25)),
+        ("p size", ("–", "")),
         ("seeds", ("3", 3)),
     ]
 
@@ -194,9 +196,14 @@ def test_the_page_lists_errata_apart_from_the_claims():
     origin = dict.fromkeys(names, ())
     shown = (page_rows(table[rows], {"dflaa/theory/slips"}) for rows in (~is_erratum, is_erratum))
     overview = dict(zip(("rows", "errata"), shown, strict=True))
-    overview |= {"headings": HEADINGS, "papers": list(papers(table)), "studies": ["sfg", "dflaa"], "meanings": MEANINGS}
+    overview |= {
+        "headings": headings([]),
+        "papers": list(papers(table)),
+        "studies": ["sfg", "dflaa"],
+        "meanings": MEANINGS,
+    }
     overview |= {"figure": Item("picture", "All claims", Markup(), origin, table=Markup()), "origin": origin}
-    overview |= {"facts": {}, "caption": ""}
+    overview |= {"facts": {}, "notices": [], "fidelities": {}, "caption": ""}
     page = environment().get_template("overview.html.jinja").render(overview=overview)
     before, _, errata = page.partition('<section id="errata"')
     errata = errata.partition("</section>")[0]
@@ -208,10 +215,10 @@ def test_the_page_lists_errata_apart_from_the_claims():
     assert before.count('<span class="unit">headline</span>') == 1
 
 
-def test_the_readme_says_of_verdicts_what_the_page_says():
-    readme = (REPOSITORY / "README.md").read_text()
-    rows = "".join(f"| {verdict} | {meaning} |\n" for verdict, meaning in MEANINGS.items())
-    assert f"| verdict | meaning |\n|---|---|\n{rows}\n" in readme
+@pytest.mark.parametrize("meanings", [MEANINGS, fidelity.MEANINGS])
+def test_the_manual_says_of_verdicts_what_the_page_says(meanings):
+    rows = "".join(f"| {name} | {meaning} |\n" for name, meaning in meanings.items())
+    assert f"|---|---|\n{rows}\n" in (REPOSITORY / "docs" / "verdicts.md").read_text()
 
 
 @pytest.mark.parametrize(("family", "rule"), [("figure", "figure"), ("table", "table"), ("theory check", "theory")])

@@ -1,4 +1,4 @@
-"""Verdicts: the rule itself, the tests it rests on, and how often it is wrong where the truth is known."""
+"""Verdicts: the rule, the tests that it rests on, and how often it is wrong where the truth is known."""
 
 from itertools import product
 
@@ -9,187 +9,212 @@ from hypothesis import given
 from hypothesis import strategies as st
 from scipy import stats
 
-from outagefl.analysis.effects import ALPHA, above, below, t_interval
-from outagefl.analysis.verdicts import allowed, estimate, evidence, judge, seeds_needed, wins
-from tests.unit.simulated_studies import KINDS, misled, uneven, verdicts
+from outagefl.analysis import claims
+from outagefl.analysis.claims_figure import draw
+from outagefl.analysis.effects import ALPHA
+from outagefl.analysis.judgement import seeds_needed
+from outagefl.analysis.samples import Wins
+from outagefl.analysis.verdicts import SIZE_OPEN, from_table, to_table
+from simulated_studies import FAMILIES, KINDS, SIZES, World, simulate
+
+BASE = 50.0
+
+
+class Given(claims.Experiment):
+    """An experiment whose index has the values."""
+
+    def values(self, runs, measure):
+        return runs
+
+    def facts(self, runs):
+        return {}
+
+
+def results(gains, looks=(), levels=({},), kind="gain", **claim):
+    """The rows of a claim on methods that gain so much over a baseline, seed by seed."""
+    gains = gains if isinstance(gains, dict) else {"a": gains}
+    every = {**gains, "base": np.zeros(len(next(iter(gains.values()))))}
+    rows = [
+        {**level, "method": method, "seed": seed, "value": BASE + gain}
+        for level, method in product(levels, every)
+        for seed, gain in enumerate(every[method])
+    ]
+    statistic = {"kind": kind, "method": list(gains), "baseline": "base"}
+    claim = {"experiment": "e", "published": None, "unit": "points", "statistic": statistic, **claim}
+    experiment = Given(pd.DataFrame(rows), None, 0.1, 0.5, "", looks)
+    return from_table(claims.evaluate({"s": {"C": claim}}, {"s/e": experiment}, None, "quick"))
+
+
+def judged(gains, **more):
+    [result] = results(gains, **more)
+    return result
+
+
+def around(mean, spread=0.1, seeds=10):
+    return mean + spread * np.resize([1.0, -1.0], seeds)
 
 
 @pytest.mark.parametrize(
-    ("says", "published", "interval", "p", "p_against", "verdict"),
+    ("gains", "claim", "verdict"),
     [
-        ("effect", 4.0, (2.0, 4.2), 0.01, 1.0, "reproduced"),
-        ("effect", 4.0, (7.9, 12.0), 0.01, 1.0, "reproduced"),  # larger, but perhaps not twice as large
-        ("effect", 4.0, (8.1, 12.0), 0.01, 1.0, "larger than published"),
-        ("effect", 4.0, (1.0, 3.9), 0.01, 1.0, "direction only"),
-        ("effect", 4.0, (0.1, 0.3), 0.01, 0.01, "negligible"),
-        ("effect", np.nan, (0.1, 0.3), 0.01, 0.01, "negligible"),
-        ("effect", 4.0, (-3.0, -1.0), 1.0, 0.01, "not reproduced"),
-        ("effect", 4.0, (-1.0, 5.0), 0.2, 0.8, "unresolved"),
-        ("effect", 4.0, (0.0, 5.0), 0.05, 1.0, "unresolved"),  # the level itself is not below it
-        ("effect", 4.0, (np.nan, np.nan), np.nan, np.nan, "unresolved"),  # a single seed
-        ("effect", np.nan, (50.0, 60.0), 0.01, 1.0, "reproduced"),  # a direction alone
-        ("wins", 99.2, (60.0, 98.0), 0.01, 1.0, "direction only"),
-        ("wins", 50.0, (90.0, 100.0), 0.01, 1.0, "reproduced"),
-        ("at most", 1.7, (0.1, 1.0), 0.01, 1.0, "reproduced"),  # a bound has no size to fall short of
-        ("at least", 1.7, (9.0, 10.0), 0.01, 1.0, "reproduced"),  # nor one to exceed
-        ("about", 80.0, (78.0, 79.0), 0.01, 1.0, "reproduced"),
-        ("about", 80.0, (70.0, 79.0), 0.5, 0.01, "not reproduced"),
+        (around(4), {"published": 4}, "reproduced"),
+        (around(3.2), {"published": 4}, "reproduced"),
+        (around(3.2), {"published": 4, "size_within": 0.1}, "direction only"),
+        (around(4, 2), {"published": 4}, SIZE_OPEN),
+        (around(3), {"published": 4}, SIZE_OPEN),
+        (around(2.8), {"published": 4}, "direction only"),
+        (around(5.2), {"published": 4}, "larger than published"),
+        (around(9), {"published": 4, "least": True}, "reproduced"),
+        (around(2), {"published": 4, "least": True}, "direction only"),
+        (around(0.2), {"published": 4}, "negligible"),
+        (around(0.28, 0.01), {"published": 0.3}, "reproduced"),  # though below the study's margin
+        (around(-2), {"published": 4}, "not reproduced"),
+        (around(1, 5), {"published": 4}, "unresolved"),
+        (around(2), {}, "reproduced"),
+        (around(0.43, 0.3), {}, SIZE_OPEN),  # above zero, but perhaps of no interest
+        (around(0.2), {}, "negligible"),
+        (around(0.2), {"within": 0}, "reproduced"),
+        (around(25), {"published": 1.5, "ratio": True, "unit": "×"}, "reproduced"),
+        (around(15), {"published": 1.5, "ratio": True, "unit": "×"}, "direction only"),
+        (around(0.5), {"published": 1.7, "says": "at most"}, "reproduced"),
+        (around(9), {"published": 1.7, "says": "at least"}, "reproduced"),
+        (around(2), {"published": 1.8, "says": "about"}, "reproduced"),
+        (around(3), {"published": 1.8, "says": "about"}, "not reproduced"),
+        ([0, 0, 0], {}, "not reproduced"),  # methods that do the same leave no doubt
+        ([1e-13, 0, -1e-13], {"published": 0, "says": "about"}, "reproduced"),
+        ([40] * 10, {}, "reproduced"),  # no spread: the sign test
+        ([40] * 3, {}, "unresolved"),
+        ([40], {}, "unresolved"),
     ],
 )
-def test_rule(says, published, interval, p, p_against, verdict):
-    assert judged(says, published, interval, p, p_against) == verdict
+def test_rule(gains, claim, verdict):
+    assert judged(gains, **claim).verdict == verdict
 
 
-def judged(says, published, interval, p, p_against, ratio=False, least=False):
-    low, high = interval
-    claim = {"says": says, "published": published, "low": low, "high": high, "ratio": ratio, "least": least}
-    return judge(claim | {"p": p, "p_against": p_against})
+def test_p_values_and_interval_are_those_of_scipy():
+    gains = [3.5, 4.4, 3.9, 3.6, 4.1]
+    found = judged(gains, published=4)
+    assert found.p == pytest.approx(stats.ttest_1samp(gains, 0).pvalue)
+    assert found.p_size == pytest.approx(stats.ttest_1samp(gains, 3).pvalue)
+    assert (found.low, found.high) == pytest.approx(stats.ttest_1samp(gains, 0).confidence_interval())
+    assert (found.size_low, found.size_high) == (3, 5)
 
 
-def test_twice_a_ratio_is_its_square():
-    for low, verdict in ((2.2, "reproduced"), (2.3, "larger than published")):
-        assert judged("effect", 1.5, (low, 4.0), 0.01, 1.0, ratio=True) == verdict
+@given(st.floats(2, 6), st.floats(0.01, 2))
+def test_a_size_is_reproduced_just_if_its_interval_lies_within_the_bounds(mean, spread):
+    found = judged(around(mean, spread), published=4)
+    assert (found.verdict == "reproduced") == (3 < found.low < found.high < 5)
 
 
-def test_more_than_the_least_of_several_published_values_is_no_other_regime():
-    assert judged("effect", 0.5, (2.0, 4.0), 0.01, 1.0, least=True) == "reproduced"
+def test_an_open_size_gets_more_seeds_and_stopping_early_does_not_reproduce_it():
+    gains = around(2.4, 0.8, 40)
+    claim = {"published": 4, "headline": "Gain", "looks": (6, 40)}
+    early = judged(gains[:6], **claim)
+    assert (early.verdict, early.next_seeds) == (SIZE_OPEN, 40)
+    assert 6 < early.seeds_needed < 40
+    late = judged(gains, **claim)
+    assert (late.verdict, late.n) == ("direction only", 40)
+    assert np.isnan([late.next_seeds, late.seeds_needed]).all()
 
 
-SEEDS = np.array([1.0, 2.5, 2.0, 3.5])
+def test_a_run_that_misses_its_target_reproduces_no_size():
+    found = judged([np.inf, *around(0.5, seeds=9)], ratio=True, published=5, unit="×")
+    assert found.verdict == "direction only"
+    assert (found.low, found.ours, found.high) == pytest.approx((1.008, 1.012, 1.012))
 
 
-def test_one_sided_tests_are_those_of_scipy():
-    for bound in (0, 2, 5):
-        assert above(SEEDS, bound) == pytest.approx(stats.ttest_1samp(SEEDS, bound, alternative="greater").pvalue)
-        assert below(SEEDS, bound) == pytest.approx(stats.ttest_1samp(SEEDS, bound, alternative="less").pvalue)
-    expected = stats.ttest_1samp(SEEDS, 0).confidence_interval(0.95)
-    assert t_interval(SEEDS, 0.95) == pytest.approx((expected.low, expected.high))
+def test_values_that_are_all_infinite_can_be_drawn():
+    found = judged([np.inf] * 10, ratio=True, published=5, unit="×", headline="Rounds")
+    assert found.verdict == "larger than published"
+    assert np.isfinite(draw(to_table([found])).axes[0].get_xlim()).all()
 
 
-def p_values(values, says, published, within):
-    """The p-values for a claim and against it."""
-    low, high = allowed(says, published, within)
-    return evidence(np.asarray(values), low, high, low)
+@pytest.mark.parametrize("order", ["ac", "ca"])
+def test_wins_must_hold_for_every_method(order):
+    gains = {"a": around(5), "c": around(-5)}
+    found = judged({name: gains[name] for name in order}, says="wins", published=90, unit="%")
+    assert (found.verdict, found.ours) == ("not reproduced", 0)
 
 
-@given(st.lists(st.floats(-9, 9), min_size=2, max_size=9).filter(lambda x: np.ptp(x) > 0.01), st.floats(-9, 9))
-def test_a_claim_and_its_opposite_cannot_both_be_supported(values, bound):
-    for says in ("at least", "at most"):
-        p = p_values(values, says, bound, 0)
-        assert max(p) == 1 or min(p) > 0.9
-    assert max(p_values(values, "about", bound, 1)) >= 0.5
-    assert max(p_values(values, "effect", bound, 0)) >= 0.5
+@pytest.mark.parametrize(
+    ("protocols", "claim", "rows"),
+    [
+        (["async"], {}, ["async"]),
+        (["async", "sync"], {}, ["async", "sync"]),
+        (["paper", "only_fill"], {"where": {"protocol": "only_fill"}}, ["only_fill"]),
+    ],
+)
+def test_no_claim_vanishes_under_other_protocols(protocols, claim, rows):
+    found = results(around(4), levels=[{"protocol": name} for name in protocols], **claim)
+    assert [(each.protocol, each.verdict) for each in found] == [(name, "reproduced") for name in rows]
 
 
-def contrast(*by_seed, settings=1):
-    index = pd.MultiIndex.from_product([range(settings), range(len(by_seed))], names=["place", "seed"])
-    return pd.Series(np.tile(by_seed, settings), index=index, dtype=float)
+def test_a_peak_without_a_distant_level_says_so():
+    peak = {"kind": "peak", "method": "a", "factor": "k", "at": 2}
+    found = judged(around(4), levels=[{"k": k} for k in "123"], statistic=peak)
+    assert (found.verdict, found.note) == ("not run at this scale", "a peak needs a level of k that is not next to 2")
 
 
-def estimate_effect(contrasts, smallest=0.5, any_of=False):
-    return estimate(contrasts, 0, np.inf, smallest, any_of)
+def test_of_several_comparisons_the_one_that_sets_the_p_value_is_shown():
+    noisy = around(3, 9)
+    found = judged({"tight": around(2), "noisy": noisy})
+    assert (found.verdict, found.ours, found.comparison) == ("unresolved", 3, "noisy against base")
+    assert found.p == judged(noisy).p
+    assert (found.low, found.high) == pytest.approx(stats.ttest_1samp(noisy, 0).confidence_interval(0.975))
+    found = judged({"tight": around(-1), "noisy": -noisy})
+    assert (found.verdict, found.ours) == ("not reproduced", pytest.approx(-1))
+    assert found.p_against / judged(around(-1)).p_against == pytest.approx(2)
 
 
-@pytest.mark.parametrize("n", [2, 3, 5, 10, 40])
-@pytest.mark.parametrize("p", [1e-9, 0.01, 0.06, 0.2, 0.5, 0.9])
-def test_an_open_claim_needs_more_seeds_than_it_has_and_they_mostly_decide_it(n, p):
-    needed = seeds_needed({"n": n, "p": p, "p_against": np.nan, "looks": 1}, tests=1)
-    assert needed > n
-    effect = stats.t.isf(p / 2, n - 1) / np.sqrt(n)
-    power = stats.nct.sf(stats.t.isf(0.025, needed - 1), needed - 1, effect * np.sqrt(needed))
-    assert power > 0.7
-    assert needed == n + 1 or power < 0.9
-
-
-def test_of_several_all_must_hold_and_the_weakest_is_shown():
-    strong, weak = contrast(9, 8, 9.5), contrast(0.5, -0.2, 0.6)
-    found = estimate_effect({"strong": strong, "weak": weak})
-    assert found.note == "worst of 2 comparisons: weak"
-    assert found.ours == pytest.approx(0.3)
-    assert found.p == estimate_effect({"weak": weak}).p
-    alone = stats.ttest_1samp(weak, 0).confidence_interval(0.975)  # one of two at once
-    assert (found.low, found.high) == pytest.approx((alone.low, alone.high))
-    opposite = contrast(-9, -8, -9.5)
-    found = estimate_effect({"strong": strong, "opposite": opposite})
-    assert found.p == 1
-    assert found.p_against == pytest.approx(2 * estimate_effect({"opposite": opposite}).p_against)
-
-
-def test_of_any_the_best_pays_for_the_choice():
-    strong, weak = contrast(9, 8, 9.5), contrast(0.5, -0.2, 0.6)
-    found = estimate_effect({"strong": strong, "weak": weak}, any_of=True)
-    assert found.note == "best of 2 comparisons: strong"
-    assert found.p == pytest.approx(2 * estimate_effect({"strong": strong}).p)
+@pytest.mark.parametrize("claim", [{"any": True}, {"kind": "best_gain"}])
+def test_the_best_of_several_pays_for_its_selection(claim):
+    found = judged({"weak": around(0), "strong": around(2, 2), "other": around(-1)}, **claim)
+    assert found.ours == 2
+    assert found.p == pytest.approx(3 * judged(around(2, 2)).p)
 
 
 def test_settings_of_a_seed_are_not_independent():
-    one, many = estimate_effect({"": contrast(1, 2.5, 2)}), estimate_effect({"": contrast(1, 2.5, 2, settings=50)})
-    assert (one.p, one.n) == (many.p, many.n) == (pytest.approx(stats.ttest_1samp([1, 2.5, 2], 0).pvalue), 3)
+    many = judged([1, 2.5, 2], levels=[{"place": str(place)} for place in range(50)])
+    assert (many.p, many.n) == (pytest.approx(stats.ttest_1samp([1, 2.5, 2], 0).pvalue), 3)
 
 
-def test_too_little_data_is_no_evidence():
-    found = estimate_effect({"": contrast(9.0)})
-    assert np.isnan([found.p, found.p_against, found.low]).all()
-    assert found.note == "one seed: no interval and no test"
-    found = estimate_effect({"": contrast(2, 2, 2)})
-    assert np.isnan([found.p, found.p_against]).all()
-    assert found.note == "the same for every seed: no spread to test with"
+@pytest.mark.parametrize("n", [2, 3, 10, 40])
+@pytest.mark.parametrize("p", [1e-9, 0.01, 0.06, 0.5, 0.9])
+def test_an_open_claim_needs_more_seeds_than_it_has_and_they_mostly_decide_it(n, p):
+    needed = seeds_needed(n, p, ALPHA)
+    assert needed > n
+    effect = stats.t.isf(p / 2, n - 1) / np.sqrt(n)
+    before, power = (stats.nct.sf(stats.t.isf(0.025, m - 1), m - 1, effect * np.sqrt(m)) for m in (needed - 1, needed))
+    assert needed == n + 1 or before < 0.8 <= power
 
 
-def test_evidence_of_one_side_alone_counts_twice():
-    for bound, off in ((5.0, below(SEEDS, 4)), (0.0, above(SEEDS, 1))):
-        assert p_values(SEEDS, "about", bound, 1)[1] == pytest.approx(2 * off)
+def uneven(won, lost, tied=0, pairs=(12, 5)):
+    """So many seeds won, lost and tied in 12 settings: how many ``pairs`` the first and second win; all others tie."""
+    kinds = [np.where(np.arange(12) < ahead, 1.0, -1.0) for ahead in pairs]
+    by_seed = np.repeat([*kinds, np.zeros(12)], (won, lost, tied), axis=0)
+    index = pd.MultiIndex.from_product([range(len(by_seed)), range(12)], names=["seed", "place"])
+    return Wins("", pd.Series(by_seed.ravel(), index))
 
 
-def test_any_of_several_is_corrected_for_their_number_even_of_those_without_a_test():
-    strong, untested = contrast(1, 2.5, 2, 3.5), contrast(2, 2, 2, 2)
-    found = estimate_effect({"untested": untested, "strong": strong}, any_of=True)
-    assert found.p == pytest.approx(2 * estimate_effect({"strong": strong}).p)
-    weak = contrast(0.5, -0.2, 0.6, -0.7)
-    assert estimate_effect({"one": weak, "other": weak, "third": weak}, any_of=True).p == 1
-
-
-def test_runs_that_differ_by_rounding_alone_are_the_same():
-    same = contrast(0.1 + 0.2 - 0.3, 0, 0.3 - 0.2 - 0.1)
-    assert np.ptp(same) > 0
-    assert (estimate_effect({"": same}).p, estimate_effect({"": same}).p_against) == (1, 0)
-
-
-def test_methods_that_do_the_same_leave_no_doubt():
-    found = estimate_effect({"": contrast(0, 0, 0)})
-    assert (found.p, found.p_against) == (1, 0)
-    parity = estimate({"": contrast(0, 0)}, -0.5, 0.5, -0.5)
-    assert (parity.p, parity.p_against) == (0, 1)
-
-
-def test_a_sign_test_says_when_it_has_too_few_seeds():
-    found = wins(contrast(1, 1, 1, 1, 1, settings=4))
-    few = "by seed 5 won, 0 lost: too few to decide, no p-value of a sign test over them is below 0.0625"
-    assert found.note == f"20 of 20 pairs; {few}"
-    assert (found.ours, found.n, found.p) == (100, 5, 0.0625)
-    found = wins(contrast(1, 1, 1, -1, 1, 1, 1, 1, 1))
-    assert found.note == "8 of 9 pairs; by seed 8 won, 1 lost"
+def test_a_share_of_wins_has_exact_tests():
+    found = judged([1] * 8 + [-1], says="wins", published=90, unit="%")
+    assert (found.verdict, found.note) == (SIZE_OPEN, "8 of 9 pairs; by seed 8 won, 1 lost")
     assert found.p == pytest.approx(stats.binomtest(8, 9).pvalue)
-    expected = stats.binomtest(8, 9).proportion_ci(method="exact")
-    assert (found.low, found.high) == pytest.approx((100 * expected.low, 100 * expected.high))
+    assert (found.low / 100, found.high / 100) == pytest.approx(stats.binomtest(8, 9).proportion_ci(method="exact"))
+    assert judged([1] * 40, says="wins", published=99, unit="%").verdict == "reproduced"
+    assert judged([1] * 40, says="wins", published=60, unit="%").verdict == "larger than published"
 
 
 def test_wins_are_decided_on_the_side_of_the_seeds():
     """Few seeds that win everything outweigh many that lose narrowly, in the share of pairs alone."""
-    for sign, better, worse in ((1, "p", "p_against"), (-1, "p_against", "p")):
-        found = wins(sign * uneven(4, 16))
-        assert sign * (found.ours - 50) == pytest.approx(100 * (128 / 240 - 0.5))
-        assert getattr(found, better) == 1
-        assert getattr(found, worse) == pytest.approx(stats.binomtest(4, 20).pvalue)
-    assert judged("wins", 90, (found.low, found.high), found.p, found.p_against) == "direction only"
+    found = uneven(4, 16)
+    assert found.value == pytest.approx(100 * 128 / 240)
+    assert 2 * found.below(50) == pytest.approx(stats.binomtest(4, 20).pvalue)
 
 
 def test_pairs_that_are_equal_count_half_and_for_no_side():
-    found = wins(contrast(*[1] * 8, *[0] * 12))
-    assert (found.ours, found.p, found.p_against) == (70, pytest.approx(2 / 2**8), 1)
-    assert found.note == "8 of 20 pairs, 12 equal; by seed 8 won, 0 lost"
-    found = wins(contrast(*[0] * 20))
-    assert (found.ours, found.p, found.p_against) == (50, 1, 1)
+    found = uneven(8, 0, 12)
+    assert (found.value, found.above(50), found.below(50)) == pytest.approx((70, 1 / 2**8, 1))
 
 
 @pytest.mark.parametrize("tied", [0, 0.4])
@@ -200,28 +225,24 @@ def test_neither_side_of_wins_is_taken_too_often_where_seeds_win_and_lose_alike(
     for won, lost in filter(lambda seeds: sum(seeds) <= 20, product(range(21), repeat=2)):
         seeds = (won, lost, 20 - won - lost)
         if chance := stats.multinomial.pmf(seeds, 20, [(1 - tied) / 2, (1 - tied) / 2, tied]):
-            found = wins(uneven(*seeds, pairs))
-            wrong += chance * np.array([found.p < ALPHA, found.p_against < ALPHA])
+            found = uneven(*seeds, pairs)
+            wrong += chance * (np.array([found.above(50), found.below(50)]) < ALPHA / 2)
     assert wrong.max() <= ALPHA / 2
 
 
-STUDIES, SLACK = 80, 0.05 + 3 * np.sqrt(0.05 * 0.95 / 80)  # 5 % and three standard deviations of so many draws
+STUDIES = 80  # benchmarks/verdicts.py has 1,000
+SLACK = 0.05 + 3 * np.sqrt(0.05 * 0.95 / STUDIES)  # 5 % and three standard deviations of so many draws
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_what_is_not_true_is_seldom_reproduced_and_what_is_true_often(kind):
-    """``benchmarks/verdicts.py`` measures it with 1,000 studies of 3, 5, 10 and 30 seeds."""
-    claim, published, null, reverse = KINDS[kind]
-    key = list(KINDS).index(kind)
-    assert verdicts(claim, null, 10, STUDIES, key)["reproduced"] / STUDIES < SLACK
-    reversed_, true = (verdicts(claim, truth, 10, 30, key) for truth in (reverse, published))
-    assert reversed_["reproduced"] == 0
-    assert reversed_["not reproduced"] > 20
-    assert true["reproduced"] > 10
-    assert true["not reproduced"] < 3
+def test_what_is_not_true_is_seldom_affirmed_and_what_is_true_often(kind):
+    claim, published, _, reverse = KINDS[kind]
+    assert simulate([World.untrue(kind)], [10], STUDIES).wrong_direction < SLACK
+    assert simulate([World(claim, reverse, ())], [10], 20).affirmed == 0
+    assert simulate([World(claim, published, ())], [10], 20).affirmed > 0.4
 
 
-@pytest.mark.parametrize("looks", [[5], [5, 10, 20]])
-@pytest.mark.parametrize("truths", [[False] * 4, [False, True] * 7])
-def test_few_studies_affirm_any_untrue_claim_of_a_family(truths, looks):
-    assert misled(truths, looks, STUDIES) < SLACK
+@pytest.mark.parametrize("worlds", [[SIZES["true 3, published 4"]], FAMILIES["4 claims, mixed"]])
+def test_few_studies_affirm_a_wrong_direction_or_size_at_any_interim_analysis(worlds):
+    rates = simulate(worlds, [5, 10, 20], STUDIES)
+    assert max(rates.wrong_direction, rates.wrong_size) < SLACK

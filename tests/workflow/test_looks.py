@@ -5,7 +5,7 @@ import pytest
 from tests.workflow.conftest import Project, outagefl
 
 # Two or three seeds cannot decide it.
-WINS = "SFG-Cut is ahead of decentralized federated averaging in 119 of 120 paired runs"
+WINS = "sfg: Paired runs in which SFG-Cut beats DFedAvg"
 
 
 def reproduce(project: Project, hours: str) -> str:
@@ -25,14 +25,14 @@ def test_open_claims_get_more_seeds_and_nothing_else_does(finished):
     finished.change(lambda study: study.update(looks=[3]))
     ordinary = trained(finished)
     output = reproduce(finished, "0")
-    assert f"  2, 3: {WINS}" in output
-    assert f"unresolved with 2 seeds: {WINS}" in output
+    assert f"  {WINS}: 2, 3" in output
+    assert f"{WINS}, 2 seeds: Demonstration" in output
     assert "more than is left of 0 hours" in output
     assert trained(finished) == ordinary
 
     before = finished.metrics()
     output = reproduce(finished, "1")
-    assert f"too close to call here with 3 seeds: {WINS}" in output
+    assert f"{WINS}, 3 seeds: Demonstration" in output
     assert trained(finished) - ordinary == {("dfedavg", 102), ("sfg_cut", 102)}
     assert before.items() < finished.metrics().items()
     assert finished.planned() == {}  # every command sees the same plan
@@ -44,5 +44,5 @@ def test_open_claims_get_more_seeds_and_nothing_else_does(finished):
     assert finished.planned()["train"] == 1
     finished.change(lambda study: study["experiments"]["outages"]["methods"].append("local"))
     before = trained(finished)
-    assert f"too close to call here with 3 seeds: {WINS}" in reproduce(finished, "1")
+    assert f"{WINS}, 3 seeds: Demonstration" in reproduce(finished, "1")
     assert trained(finished) - before == {("local", 100), ("local", 101)}

@@ -167,11 +167,13 @@ def test_claims_that_were_computed_are_chosen_apart_from_those_that_runs_decide(
 
 
 def test_the_first_screen_answers(opened):
-    """Whether the paper holds, whether its idea helps, and what was tested, without scrolling."""
+    """What was measured, on what, and that it is no verdict, without scrolling."""
     cells = opened.find_elements(By.CSS_SELECTOR, ".answers tbody > tr > *")
     assert len(cells) == 4
     assert cells[0].text.startswith("SFG: ")
-    assert "Gain over plain gossip: " in cells[1].text
+    assert cells[1].text.startswith("Demonstration. Gain of SFG-Cut over DFedAvg: ")
+    assert "does not judge the paper" in opened.find_element(By.CLASS_NAME, "notice").text
+    assert opened.title == "What these runs measured"
     assert "digits; 5 clients; 5 rounds; 2 seeds; " in cells[3].text
     for cell in cells:
         assert script(opened, "(cell => cell.scrollWidth <= cell.clientWidth)(arguments[0])", cell)

@@ -72,6 +72,11 @@ additionalProperties:
         type: number
         minimum: 0
         description: how far off may count as none, in the unit; of ratios a factor from 1
+      size_within:
+        type: number
+        exclusiveMinimum: 0
+        exclusiveMaximum: 1
+        description: the share of the published effect by which ours may be off, above 0 and below 1
       any: {type: boolean, description: whether the claim says it of at least one contrast only}
       each: {type: array, minItems: 1, items: {type: string}, description: factors; the claim is about each of their levels}
       where:
@@ -92,6 +97,7 @@ additionalProperties:
         where: *of_experiments
         scale: *of_experiments
         least: *of_experiments
+        size_within: *of_experiments
     else:
       required: [experiment, statistic]
       properties: {misprint: {not: {}, description: "no such key without 'finding': a computation shows a misprint"}}
@@ -102,3 +108,5 @@ additionalProperties:
           then: {properties: {ratio: &of_effects {not: {}, description: no such key in a claim that counts pairs}, any: *of_effects, each: *of_effects, within: *of_effects, published: {minimum: 50, maximum: 100}}}
         - if: {required: [ratio], properties: {ratio: {const: true}}}
           then: {properties: {within: {minimum: 1}}}
+        - if: {required: [size_within]}
+          then: {properties: {says: {enum: [effect, wins]}, published: {type: number, description: the size that size_within is a share of}}}

@@ -1,35 +1,49 @@
-"""The answers in words: whether a paper holds, whether its idea helps, and under which conditions we say so.
+"""The answers in words: what was measured for each paper, how far the runs are from it, and what follows.
 
-Two claims of a study answer, those with a ``role`` in the registry. Their verdicts and numbers fill one template.
+Two claims of a study answer, those with a ``role`` in the registry. A demonstration gives its numbers and no verdict.
 """
 
+import math
 import textwrap
-from collections.abc import Iterator, Mapping
-from typing import Any, NamedTuple
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 import pandas as pd
 
-from outagefl.analysis import verdicts
+from outagefl.analysis import fidelity, verdicts
 from outagefl.analysis.styles import counted
+from outagefl.analysis.verdicts import ClaimResult
 from outagefl.analysis.writers import DASH, NO_BREAK
+from outagefl.study.claim import HEADLINE, WINS
 
 WORDS = {  # the other verdicts are answers as they are
     verdicts.REPRODUCED: "Yes",
+    verdicts.SIZE_OPEN: "The direction holds, the size is open",
     verdicts.LARGER: "Yes, larger",
     verdicts.DIRECTION_ONLY: "Yes, smaller",
     verdicts.NEGLIGIBLE: "Hardly",
     verdicts.NOT_REPRODUCED: "No",
     verdicts.UNRESOLVED: "Not decided",
 }
-HEADINGS = ("Paper", "Does it hold?", "Does its idea help?", "Tested on")
+QUESTIONS = ("Does it hold?", "Does its idea help?")
+MEASUREMENTS = ("Main comparison", "Ablation")  # in place of the questions, where runs cannot answer them
+NOTICES = {
+    fidelity.DEMONSTRATION: "A demonstration has another schedule or scenario than the paper. It reports what it "
+    "measured, and does not judge the paper.",
+    fidelity.NOT_RECORDED: "An earlier release stored these results, without their distance from the papers' settings. "
+    "They do not judge the papers until `make reproduce` has analysed them again.",
+}
+NAMED_DIFFERENCES = 4  # the table of claims has all
+WIDTH = 110  # characters
 
 
 class Answer(NamedTuple):
-    """A verdict in one or a few words, and the sentence that gives its numbers."""
+    """A verdict in one or a few words, the sentence that gives its numbers, and what it is the answer to."""
 
     verdict: str
     word: str
     numbers: str
+    heading: str
 
 
 class Paper(NamedTuple):
@@ -40,70 +54,130 @@ class Paper(NamedTuple):
     lead: Answer
     reason: Answer | None
     tested: str
+    distance: str
 
 
 def papers(evaluated: pd.DataFrame) -> Iterator[Paper]:
     """The answer of each study that has a leading claim; ``evaluated``: as ``claims.evaluate`` has them."""
-    claims = headline_claims(evaluated).sort_values("verdict", key=lambda each: each == verdicts.NOT_RUN, kind="stable")
+    claims = sorted(headline_claims(evaluated), key=lambda each: (each.verdict == verdicts.NOT_RUN, not judges(each)))
     for study in evaluated["study"].unique():
-        of_study = claims[claims["study"] == study]
-        first = {row["role"]: row for row in reversed(of_study.to_dict("records"))}  # the last one written stays
+        first = {each.role: each for each in reversed(claims) if each.study == study}  # the last one written stays
         if lead := first.get("lead"):
             reason = answer(first["reason"]) if "reason" in first else None
-            yield Paper(study, lead["paper"], answer(lead), reason, conditions(lead))
+            yield Paper(study, lead.paper, answer(lead), reason, conditions(lead), distance(lead))
 
 
-def headline_claims(evaluated: pd.DataFrame) -> pd.DataFrame:
-    """The claims that carry the papers' messages, each as the paper has it, not as its released code does."""
-    return evaluated[(evaluated["family"] == verdicts.HEADLINE) & (evaluated["protocol"] != "released")]
+def headline_claims(evaluated: pd.DataFrame) -> list[ClaimResult]:
+    """The claims that carry the papers' messages; under the released code's protocol only if under no other."""
+    claims = [each for each in verdicts.from_table(evaluated) if each.family == HEADLINE]
+    as_written = {(each.study, each.id) for each in claims if each.protocol != "released"}
+    return [each for each in claims if each.protocol != "released" or (each.study, each.id) not in as_written]
 
 
-def answer(row: Mapping[Any, Any]) -> Answer:
-    """What a headline claim answers, such as "Yes, smaller. Gain over plain gossip: 3.0 points, published 4.0.".
-
-    Where it is no yes, the claim's note gives the reason.
-    """
-    sentences = [f"{row['headline']}{measured(row)}"]
-    if pd.notna(row["note"]) and pd.notna(row["ours"]) and not word(row).startswith("Yes"):
-        sentences += [each for each in row["note"].split("; ") if " comparisons: " not in each]  # which the table has
-    return Answer(row["verdict"], f"{word(row)}.", " ".join(f"{each[0].upper()}{each[1:]}." for each in sentences))
+def judges(result: ClaimResult) -> bool:
+    """Whether a result says anything about the paper."""
+    return result.verdict != verdicts.NOT_RUN and result.fidelity not in NOTICES
 
 
-def word(row: Mapping[Any, Any]) -> str:
-    """The verdict as an answer, with the seeds that an open one needs and a warning where training diverged."""
-    needed = f", which would take about {row['seeds_needed']:.0f} seeds" if pd.notna(row["seeds_needed"]) else ""
-    doubt = f", but {row['diverged']}" if pd.notna(row["diverged"]) and row["diverged"] else ""
-    return f"{WORDS.get(row['verdict'], row['verdict'].capitalize())}{needed}{doubt}"
+def notices(evaluated: pd.DataFrame) -> list[str]:
+    """What a reader must know before any of these results."""
+    return [notice for level, notice in NOTICES.items() if level in set(evaluated["fidelity"])]
 
 
-def measured(row: Mapping[Any, Any]) -> str:
-    """Our value and the published one, as the end of a sentence; empty for a claim that was not run."""
-    if pd.isna(row["ours"]):
+def answer(result: ClaimResult) -> Answer:
+    """What a headline claim answers."""
+    sentences = [f"{result.headline}{measured(result)}"]
+    if result.comparison:
+        sentences.append(f"Shown: {result.comparison}")
+    headings = QUESTIONS if judges(result) else MEASUREMENTS
+    numbers = " ".join(f"{capitalised(each)}." for each in sentences)
+    return Answer(result.verdict, f"{word(result)}.", numbers, headings[result.role == "reason"])
+
+
+def word(result: ClaimResult) -> str:
+    """The verdict as an answer, with its limits: reduced runs, the seeds that it needs, training that diverged."""
+    if result.fidelity == fidelity.NOT_RECORDED:
+        return "Measured"
+    text = WORDS.get(result.verdict, capitalised(result.verdict))
+    is_reduced = result.fidelity == fidelity.REDUCED
+    if judges(result) and result.says == verdicts.FINDING:
+        text = f"In a {'reduced ' if is_reduced else ''}computation without training, {text.lower()}"
+    elif is_reduced:
+        text = f"In reduced runs, {text.lower()}"
+    if not math.isnan(result.seeds_needed):
+        text += f" (about {result.seeds_needed:,.0f} seeds would tell)"
+    return f"{text}, but {result.diverged}" if result.diverged else text
+
+
+def measured(result: ClaimResult, *, interval: bool = True) -> str:
+    """Our value as the end of a sentence, with the published one where they compare; empty if there is none."""
+    if math.isnan(result.ours):
         return ""
-    unit = "% of pairs" if row["says"] == verdicts.WINS else row["unit"]
-    no_lead = row["headline"].startswith("Lead") and row["ours"] < 0
-    behind, ahead = (" behind", " ahead") if no_lead else ("", "")
-    published = "" if pd.isna(row["published"]) else f", published {short(row['published'])}{ahead}"
-    return f": {short(abs(row['ours']) if no_lead else row['ours'])}{NO_BREAK}{unit}{behind}{published}"
+    text = f": {short(result.ours)}{NO_BREAK}{unit(result)}"
+    if interval and not math.isnan(result.low):
+        level = "interval" if math.isnan(result.level) else f"{100 * result.level:.4g}{NO_BREAK}% CI"
+        text += f" ({level} {short(result.low)} to {short(result.high)})"
+    if judges(result) and not math.isnan(result.published):
+        text += f", published {short(result.published)}"
+    return text
+
+
+def unit(result: ClaimResult) -> str:
+    """The unit of a claim's values, for readers."""
+    return "% of pairs" if result.says == WINS else result.unit
 
 
 def short(value: float) -> str:
-    """A number for a sentence, with a decimal unless it is large."""
-    return (f"{value:z.1f}" if abs(value) < 10 else f"{value:.3g}").replace("-", "−")
+    """A number for a sentence: at least two significant digits, and no exponent."""
+    if math.isinf(value):
+        return "∞" if value > 0 else "−∞"
+    decimals = 0 if abs(value) >= 100 else 1
+    if 0 < abs(value) < 1:
+        decimals = 1 - math.floor(math.log10(abs(value)))
+    return f"{value:z,.{decimals}f}".replace("-", "−")
 
 
-def conditions(row: Mapping[Any, Any]) -> str:
+def capitalised(text: str) -> str:
+    """The text as the start of a sentence. A Greek letter is a symbol, and keeps its case."""
+    return text[:1].upper() + text[1:] if text[:1].isascii() else text
+
+
+def conditions(result: ClaimResult) -> str:
     """Data, size, seeds and computing time behind a claim, or a dash for one that was not run."""
-    parts = row["ran"], counted(f"{row['n']:.0f}", "seeds"), f"{short(row['minutes'])} CPU-minutes"
-    return "; ".join(parts) if row["n"] else DASH
+    if not result.n:
+        return DASH
+    protocol = "protocol of the released code" if result.protocol == "released" else ""
+    minutes = "" if math.isnan(result.minutes) else f"{short(result.minutes)} CPU-minutes"
+    return "; ".join(filter(None, [result.ran, result.data, protocol, counted(f"{result.n:.0f}", "seeds"), minutes]))
+
+
+def distance(result: ClaimResult) -> str:
+    """A claim's fidelity with the gravest differences, or a dash for one that has none."""
+    if not result.fidelity:
+        return DASH
+    differences = [each for each in result.differences.split("; ") if each and each != fidelity.OWN_SETTINGS]
+    text = capitalised(result.fidelity)
+    if differences:
+        text += ": " + "; ".join(differences[:NAMED_DIFFERENCES])
+    if more := differences[NAMED_DIFFERENCES:]:
+        text += f"; and {len(more)} more"
+    if fidelity.OWN_SETTINGS in result.differences:
+        text += f". {capitalised(fidelity.OWN_SETTINGS)}"
+    return f"{text}."
+
+
+def headings(answered: Sequence[Paper]) -> tuple[str, ...]:
+    """The columns of the table of answers. It asks whether papers hold only if it can answer for all of them."""
+    asks = all(paper.lead.heading in QUESTIONS for paper in answered)
+    return ("Paper", *(QUESTIONS if asks else MEASUREMENTS), "Tested on")
 
 
 def in_words(evaluated: pd.DataFrame) -> str:
     """The table of answers as lines for a terminal, a paragraph for each paper."""
-    paragraphs = []
+    paragraphs = [textwrap.fill(notice, WIDTH) for notice in notices(evaluated)]
     for paper in papers(evaluated):
-        cells = [" ".join(each[1:]) if each else DASH for each in (paper.lead, paper.reason)]
-        lines = zip(HEADINGS[1:], [*cells, paper.tested], strict=True)
-        rows = [textwrap.fill(f"  {heading:<21} {cell}", 110, subsequent_indent=" " * 24) for heading, cell in lines]
+        cells = [(each.heading, f"{each.word} {each.numbers}") for each in (paper.lead, paper.reason) if each]
+        cells += [("Tested on", paper.tested), ("Fidelity", paper.distance)]
+        rows = [textwrap.fill(f"  {heading:<21} {cell}", WIDTH, subsequent_indent=" " * 24) for heading, cell in cells]
         paragraphs.append("\n".join([paper.title, *rows]))
     return "\n\n".join(paragraphs)

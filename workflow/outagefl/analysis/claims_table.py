@@ -1,31 +1,42 @@
 """The claims and their verdicts in words and numbers, for the report's page and the command line."""
 
-from collections.abc import Collection, Mapping
+import math
+from collections.abc import Collection
+from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
 from outagefl.analysis import verdicts
-from outagefl.analysis.claims import COLUMNS
+from outagefl.analysis.answers import notices
+from outagefl.analysis.fidelity import NOT_RECORDED
 from outagefl.analysis.runs import read_table
+from outagefl.analysis.verdicts import COLUMNS, THEORY, ClaimResult
 from outagefl.analysis.writers import DASH, NO_BREAK, p_value
 from outagefl.errors import ConfigError
+from outagefl.study.claim import ABOUT, AT_LEAST, AT_MOST, ERRATA, HEADLINE
 
 BY_RUNS, BY_COMPUTATION = "by runs", "by computation"  # how a claim is decided
-SIGNS = {verdicts.AT_LEAST: "≥", verdicts.AT_MOST: "≤", verdicts.ABOUT: "≈"}
-THEORY = "theory: "  # before the check that a claim rests on
+SIGNS = {AT_LEAST: "≥", AT_MOST: "≤", ABOUT: "≈"}
 NUMBERS = {  # heading → the column that is shown there
     **{"published": "published", "ours": "ours", "interval": "low"},
-    **{"p": "p", "p against": "p_against", "seeds": "n"},
+    **{"p": "p", "p against": "p_against", "p size": "p_size", "seeds": "n"},
 }
+REQUIRED = ("id", "study", "verdict", "text", "says", "published", "unit", "ours", "n")  # every release has them
+# The columns that fit on paper, and their shares of the line after that of the claims' names.
+PRINTED = ("what is claimed", "verdict", "fidelity", "published", "ours", "interval", "seeds")
+WIDTHS = (0.12, 0.2, 0.16, 0.16, 0.11, 0.09, 0.09, 0.07)
 
 
 def read_claims(path: Path) -> pd.DataFrame:
-    """The verdicts that a workflow wrote; ConfigError where there are none, DataError for a file that has none."""
+    """The verdicts that any release wrote; ConfigError where there are none, DataError for a file that has none."""
     if not path.is_file():
         raise ConfigError(f"{path}: no such file; `make reproduce SCALE={path.parent.name}` writes it")
-    return read_table(path, "a table of claims", COLUMNS)
+    table = read_table(path, "a table of claims", REQUIRED)
+    if "fidelity" not in table:
+        table["fidelity"] = [NOT_RECORDED if seeds else "" for seeds in table["n"]]
+    return table.reindex(columns=COLUMNS)
 
 
 def in_order(evaluated: pd.DataFrame) -> pd.DataFrame:
@@ -33,38 +44,50 @@ def in_order(evaluated: pd.DataFrame) -> pd.DataFrame:
 
     Of each, headline claims come first, and claims that runs decide come before those that a computation does.
     """
-    place = 16 * (evaluated["family"] == verdicts.ERRATA) + 8 * (evaluated["verdict"] == verdicts.NOT_RUN)
-    place += 4 * evaluated["verdict"].isin([verdicts.UNRESOLVED, verdicts.TOO_CLOSE])
-    place += 2 * (evaluated["family"] != verdicts.HEADLINE) + (evaluated["says"] == verdicts.FINDING)
+    place = 16 * (evaluated["family"] == ERRATA) + 8 * (evaluated["verdict"] == verdicts.NOT_RUN)
+    place += 4 * evaluated["verdict"].isin([verdicts.UNRESOLVED, verdicts.TOO_CLOSE, verdicts.DEMONSTRATION])
+    place += 2 * (evaluated["family"] != HEADLINE) + (evaluated["says"] == verdicts.FINDING)
     return evaluated.iloc[place.argsort(kind="stable")]
 
 
 # One claim in words
 
 
-def name(row: Mapping[Any, Any]) -> str:
-    """A claim's id; one that is tested under the released code's protocol, too, says so in that row."""
-    return f"{row['id']}{' (released)' if row['protocol'] == 'released' else ''}"
+def name(row: ClaimResult) -> str:
+    """A claim's id, with the protocol if that is not the paper's."""
+    return row.id if row.protocol in ("", "paper") else f"{row.id} ({row.protocol})"
 
 
-def numbers(row: Mapping[Any, Any], unit: str) -> dict[str, str]:
+def numbers(row: ClaimResult, unit: str) -> dict[str, str]:
     """The numbers of a claim as text, by their headings; the published value and ours have the ``unit``."""
-    sign = SIGNS[row["says"]] + NO_BREAK if row["says"] in SIGNS else ""
-    ends = f"{number(row['low'])}{NO_BREAK}…{NO_BREAK}{number(row['high'])}"
+    sign = SIGNS[row.says] + NO_BREAK if row.says in SIGNS else ""
+    ends = f"{number(row.low)}{NO_BREAK}… {number(row.high)}"
     return {
-        "published": sign + number(row["published"], unit),
-        "ours": number(row["ours"], unit),
-        "interval": DASH if pd.isna(row["low"]) else ends,
-        "p": p_value(row["p"]),
-        "p against": p_value(row["p_against"]),
-        "seeds": f"{row['n']:.0f}" if row["n"] else DASH,
+        "published": sign + number(row.published, unit),
+        "ours": number(row.ours, unit),
+        "interval": DASH if pd.isna(row.low) else ends,
+        "p": p_value(row.p),
+        "p against": p_value(row.p_against),
+        "p size": p_value(row.p_size),
+        "seeds": f"{row.n:.0f}" if row.n else DASH,
     }
 
 
 def number(value: float, unit: str = "") -> str:
     """Three significant digits with a real minus and the unit, or a dash where there is no number."""
-    text = f"{value:.3g}" if abs(value) < 1e-3 or abs(value) >= 1000 else f"{value:#.3g}".rstrip(".")
-    return DASH if pd.isna(value) else text.replace("-", "−") + (NO_BREAK + unit if unit else "")
+    if math.isnan(value):
+        return DASH
+    if abs(value) >= 100:
+        text = f"{value:,.0f}".replace("inf", "∞")
+    else:
+        text = f"{value:.3g}" if abs(value) < 1e-3 else f"{value:#.3g}".rstrip(".")
+    return text.replace("-", "−") + (NO_BREAK + unit if unit else "")
+
+
+def remarks(row: ClaimResult) -> str:
+    """What a claim's numbers rest on."""
+    protocol = f"protocol: {row.protocol}" if row.protocol else ""
+    return "; ".join(filter(None, [protocol, row.ran, row.data, row.diverged, row.note]))
 
 
 # All claims
@@ -78,20 +101,38 @@ def page_rows(evaluated: pd.DataFrame, places: Collection[str]) -> list[dict[Any
     numbers: heading → text and the number to sort by, empty for none.
     """
     rows = []
-    for row in in_order(evaluated).to_dict("records"):
-        place = f"{row['study']}/{row['experiment'].replace(THEORY, 'theory/')}"
-        protocol = f"protocol: {row['protocol']}" if pd.notna(row["protocol"]) and row["protocol"] else ""
-        remarks = [protocol, *(row[key] for key in ("ran", "data", "diverged", "note") if pd.notna(row[key]))]
+    for row in verdicts.from_table(in_order(evaluated)):
+        place = f"{row.study}/{row.experiment.replace(THEORY, 'theory/')}"
         texts = numbers(row, unit="")
         shown = {
             "name": name(row),
-            "anchor": f"{row['study']}-{name(row).replace(' (released)', '-released')}",
-            "rank": verdicts.VERDICTS.index(row["verdict"]),
-            "kind": BY_COMPUTATION if row["says"] == verdicts.FINDING else BY_RUNS,
-            "remarks": "; ".join(filter(None, remarks)),
-            "group": f"{row['study']}/theory" if row["experiment"].startswith(THEORY) else place,
+            "anchor": f"{row.study}-{name(row).replace(' (', '-').rstrip(')')}",
+            "rank": verdicts.VERDICTS.index(row.verdict),
+            "kind": BY_COMPUTATION if row.says == verdicts.FINDING else BY_RUNS,
+            "remarks": remarks(row),
+            "group": f"{row.study}/theory" if row.experiment.startswith(THEORY) else place,
             "place": place if place in places else "",
-            "numbers": {key: (text, "" if text == DASH else row[NUMBERS[key]]) for key, text in texts.items()},
+            "numbers": {key: (text, "" if text == DASH else getattr(row, NUMBERS[key])) for key, text in texts.items()},
         }
-        rows.append(row | shown)
+        rows.append(asdict(row) | shown)
     return rows
+
+
+def claims_table(evaluated: pd.DataFrame) -> pd.DataFrame:
+    """All claims as text, a row each, for ``claims.html`` and ``claims.tex``."""
+    results = verdicts.from_table(in_order(evaluated))
+    columns = ["study", "what is claimed", "verdict", "fidelity", *NUMBERS, "differences", "remarks"]
+    rows = []
+    for row in results:
+        claimed = f"{row.text} ({row.source}; unit: {row.unit})"
+        values = numbers(row, unit="").values()
+        rows.append([row.study, claimed, row.verdict, row.fidelity or DASH, *values, row.differences, remarks(row)])
+    return pd.DataFrame(rows, index=[name(row) for row in results], columns=columns)
+
+
+def caption(evaluated: pd.DataFrame) -> str:
+    """What a reader of ``claims_table`` must know."""
+    if evaluated.empty:
+        return "These studies make no claims."
+    what = f"Published claims beside our values at scale {evaluated['scale'].iloc[0]}."
+    return " ".join([what, "The intervals of a claim hold together with 95 % confidence.", *notices(evaluated)])

@@ -17,10 +17,15 @@ import pandas as pd
 
 from outagefl.analysis import effects
 from outagefl.analysis.effects import Contrast
+from outagefl.analysis.measures import TooLittleError
 from outagefl.analysis.styles import label
 
 Contrasts: TypeAlias = dict[str, Contrast]  # by name
 Names: TypeAlias = str | Sequence[str]
+
+
+class Candidates(Contrasts):
+    """Contrasts of which only the largest is meant. Its test needs them all, to allow for the selection."""
 
 
 def value(values: pd.DataFrame, *, method: Names) -> Contrasts:
@@ -34,10 +39,8 @@ def gain(values: pd.DataFrame, *, method: Names, baseline: str) -> Contrasts:
 
 
 def best_gain(values: pd.DataFrame, *, method: Sequence[str], baseline: str) -> Contrasts:
-    """By how much the best method, that with the highest mean over all runs, exceeds the baseline."""
-    gains = _curves(values, method, baseline)
-    best = max(gains, key=lambda name: gains[name].mean())
-    return {best: gains[best]}
+    """By how much the best of the methods exceeds the baseline."""
+    return Candidates(_curves(values, method, baseline))
 
 
 def ordering(values: pd.DataFrame, *, order: Sequence[Names]) -> Contrasts:
@@ -86,6 +89,8 @@ def steps(
 
     def neighbours(curve: Contrast) -> list[tuple[str, str]]:
         order = [str(each) for each in level] if level else _levels(curve, factor)
+        if len(order) < 2:
+            raise TooLittleError(f"a step needs two levels of {factor}")
         return [(low, high) if falling else (high, low) for low, high in pairwise(order)]
 
     return _between_levels(_curves(values, method, baseline), factor, neighbours)
@@ -110,7 +115,10 @@ def peak(values: pd.DataFrame, *, method: Names, factor: str, at: object) -> Con
     def others(curve: Contrast) -> list[tuple[str, str]]:
         order = _levels(curve, factor)
         place = order.index(str(at))
-        return [(str(at), level) for away, level in enumerate(order) if abs(away - place) > 1]
+        distant = [level for away, level in enumerate(order) if abs(away - place) > 1]
+        if not distant:
+            raise TooLittleError(f"a peak needs a level of {factor} that is not next to {at}")
+        return [(str(at), level) for level in distant]
 
     return _between_levels(_curves(values, method, None), factor, others)
 

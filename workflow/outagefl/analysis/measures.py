@@ -7,6 +7,13 @@ keyword-only. Results are in the metric's unit, accuracies in %.
 from pathlib import Path
 
 from outagefl.analysis import runs
+from outagefl.errors import DataError
+
+AREA_EVALUATIONS = 5  # with fewer, an area says little more than the final value
+
+
+class TooLittleError(DataError):
+    """Sound runs that have too few evaluations, levels or methods to test a claim."""
 
 
 def final(folder: Path, tail: float, *, metric: str) -> float:
@@ -21,7 +28,10 @@ def largest(folder: Path, tail: float, *, metric: str) -> float:
 
 def area(folder: Path, tail: float, *, metric: str) -> float:
     """The area under the curve: who is ahead all along (AUC in the tables of the DFL-AA paper)."""
-    return runs.area(runs.curve(folder, metric))
+    curve = runs.curve(folder, metric)
+    if len(curve) < AREA_EVALUATIONS:
+        raise TooLittleError(f"an area needs {AREA_EVALUATIONS} evaluations, and these runs have {len(curve)}")
+    return runs.area(curve)
 
 
 def first_round(folder: Path, tail: float, *, target: float) -> float:
@@ -41,4 +51,6 @@ def jumps(folder: Path, tail: float, *, metric: str, apart: int) -> float:
     """
     curve = runs.curve(folder, metric)
     second_half = curve.loc[curve["time"] > curve["time"].max() / 2, "value"]
+    if len(second_half) < apart + 2:
+        raise TooLittleError(f"jumps need {apart + 2} evaluations in a run's second half, not {len(second_half)}")
     return float(second_half.diff(apart).std())

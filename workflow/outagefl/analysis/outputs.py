@@ -18,6 +18,7 @@ from outagefl.execution.jobs import metrics_file
 from outagefl.execution.plan import Experiment, Plan, short_hash, to_describe
 from outagefl.execution.steps import Step
 from outagefl.study import claims
+from outagefl.study.config import read_yaml
 from outagefl.study.expand import shown_options
 
 FORMATS = {"table": ("csv", "tex", "html"), "figure": ("pdf", "png")}
@@ -42,7 +43,9 @@ def result_steps(settings: Mapping[str, Any], plan: Plan, folder: Path) -> dict[
     ``settings``: the resolved configuration. ``folder``: ``config/``. Raises ConfigError for theory checks or claims
     that cannot be used.
     """
-    return Results(settings, plan, claims.declared_checks(settings), claims.declared_claims(settings, folder)).jobs()
+    checks = claims.declared_checks(settings)
+    full = {study: read_yaml(folder / "studies" / f"{study}.yaml") for study in settings["studies"]}
+    return Results(settings, plan, checks, claims.declared_claims(settings, folder), full).jobs()
 
 
 @dataclass(frozen=True)
@@ -50,12 +53,14 @@ class Results:
     """All that the files of a scale are made from, beside runs.
 
     ``settings``: the resolved configuration. ``checks``: of theory, by ``<study>/<check>``. ``registry``: the claims.
+    ``full``: the studies before any scale or override.
     """
 
     settings: Mapping[str, Any]
     plan: Plan
     checks: Mapping[str, Mapping[str, Any]]
     registry: Mapping[str, Any]
+    full: Mapping[str, Any]
 
     @property
     def folder(self) -> str:
@@ -158,10 +163,12 @@ class Results:
         }
         return self._step(
             "claims",
-            {suffix: f"{self.folder}/claims.{suffix}" for suffix in ("csv", "pdf", "png")},
+            {suffix: f"{self.folder}/claims.{suffix}" for suffix in ("csv", "html", "tex", "pdf", "png")},
             {"indexes": self._indexes(), "findings": [f"{self.folder}/findings.csv"] if self.checks else []},
             ["outagefl.analysis.contrasts", "outagefl.analysis.measures"],
             claims=self.registry,
+            full=self.full,
+            checks={study: settings.get("theory", {}) for study, settings in self.settings["study_settings"].items()},
             titles={study: settings["title"] for study, settings in self.settings["study_settings"].items()},
             scale=self.settings["scale"],
             experiments=experiments,

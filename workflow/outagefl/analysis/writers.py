@@ -1,7 +1,7 @@
 """Write a frame for machines (CSV), papers (LaTeX) and readers (HTML); a file appears complete or not at all."""
 
 import html
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -100,6 +100,24 @@ def write_latex(
     table = table.replace(r"\begin{tabular}", f"{FIT}\n\\begin{{tabular}}").replace(r"\end{tabular}", "\\end{tabular}}")
     with replacing(path) as new:
         new.write_text("% needs the packages booktabs and graphicx\n" + table, encoding="utf-8")
+
+
+def write_long_latex(frame: pd.DataFrame, path: Path | str, caption: str, name: str, widths: Sequence[float]) -> None:
+    """As ``write_latex``, over several pages and with cells that wrap.
+
+    ``widths``: of the rows' names and of each column, as shares of the line.
+    """
+    columns = [rf">{{\raggedright\arraybackslash}}p{{\dimexpr{width}\linewidth-2\tabcolsep}}" for width in widths]
+    table = _escaped(frame, _latex).style.to_latex(
+        environment="longtable",
+        hrules=True,
+        column_format="".join(columns),
+        caption=_latex(caption),
+        label=f"tab:{name}",
+    )
+    small = "{\\scriptsize\\setlength{\\tabcolsep}{2pt}\n" + table + "}\n"
+    with replacing(path) as new:
+        new.write_text("% needs the packages array, booktabs and longtable\n" + small, encoding="utf-8")
 
 
 def write_html(frame: pd.DataFrame, path: Path | str, caption: str, marks: pd.DataFrame | None = None) -> None:

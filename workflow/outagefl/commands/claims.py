@@ -1,25 +1,28 @@
 """Print the verdicts on the published claims, from results that are there.
 
 A line per tested claim: the published value (≥, ≤, ≈: at least, at most, about), ours with its interval, the
-corrected p-values of the evidence for and against the claim, the number of seeds. Decided claims come first. The
-report has all claims with their sources and notes.
+corrected p-values of the evidence for and against the claim and for its size, the number of seeds. Decided claims come
+first. The report has all claims with their sources and notes.
 """
 
 import argparse
 import shutil
 import sys
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
+import textwrap
+from collections.abc import Iterator, Sequence
 
 import pandas as pd
 
+from outagefl.analysis.answers import notices
 from outagefl.analysis.claims_table import in_order, name, numbers, read_claims
-from outagefl.analysis.verdicts import ERRATA, NOT_RUN
+from outagefl.analysis.fidelity import REDUCED
+from outagefl.analysis.verdicts import NOT_RUN, ClaimResult, from_table
 from outagefl.analysis.writers import DASH
 from outagefl.commands.shared import add_folder, results_folder, show
+from outagefl.study.claim import ERRATA
 
-HEADINGS = ("claim", "verdict", "published", "ours", "p", "against", "n", "")
-NARROWEST = 120  # characters; the numbers need a hundred
+HEADINGS = ("claim", "verdict", "published", "ours", "p", "against", "size", "n", "")
+NARROWEST = 140  # characters; the numbers need most of them
 
 add_arguments = add_folder
 
@@ -33,18 +36,21 @@ def execute(arguments: argparse.Namespace) -> int:
 
 def in_words(claims: pd.DataFrame, width: int) -> str:
     """A table of each study's tested claims, in lines of at most ``width`` characters."""
-    lines: list[str] = []
+    if claims.empty:
+        return "These studies make no claims."
+    lines = [line for notice in notices(claims) for line in (*textwrap.wrap(notice, width), "")]
     for study, of_study in claims[claims["family"] != ERRATA].groupby("study", sort=False):
         tested = of_study[of_study["verdict"] != NOT_RUN]
         lines.append(f"{study}: {len(tested)} of {len(of_study)} claims were tested, report.html has the others")
-        lines += [*_aligned([HEADINGS, *map(_cells, in_order(tested).to_dict("records"))], width), ""]
+        lines += [*_aligned([HEADINGS, *map(_cells, from_table(in_order(tested)))], width), ""]
     return "\n".join(lines[:-1])
 
 
-def _cells(row: Mapping[Any, Any]) -> tuple[str, ...]:
-    published, ours, interval, *others = numbers(row, row["unit"]).values()
+def _cells(row: ClaimResult) -> tuple[str, ...]:
+    published, ours, interval, *others = numbers(row, row.unit).values()
     ours += f" [{interval}]" if interval != DASH else ""
-    return name(row), row["verdict"], published, ours, *others, row["text"]
+    verdict = f"{row.verdict} ({REDUCED})" if row.fidelity == REDUCED else row.verdict
+    return name(row), verdict, published, ours, *others, row.text
 
 
 def _aligned(rows: Sequence[Sequence[str]], width: int) -> Iterator[str]:

@@ -5,6 +5,7 @@ those of the next look, if that fits into the time. Stop it whenever you like: t
 """
 
 import argparse
+import math
 import sys
 import time
 from collections.abc import Iterator, Mapping, Sequence
@@ -12,12 +13,13 @@ from typing import Any
 
 import pandas as pd
 
-from outagefl.analysis.claims import select_runs
+from outagefl.analysis.answers import word
+from outagefl.analysis.claim_runs import select_runs
 from outagefl.analysis.claims_table import read_claims
 from outagefl.analysis.outputs import result_steps
 from outagefl.analysis.runs import computing_seconds
 from outagefl.analysis.styles import counted
-from outagefl.analysis.verdicts import HEADLINE, UNRESOLVED
+from outagefl.analysis.verdicts import ClaimResult, from_table
 from outagefl.commands.estimate import count_cores, duration
 from outagefl.commands.progress import Progress, job_seconds
 from outagefl.commands.shared import CONFIG, RESULTS, add_config, configured, show
@@ -27,9 +29,10 @@ from outagefl.execution.plan import Plan, is_finished, make_plan
 from outagefl.execution.steps import Step, write_record
 from outagefl.files import write_json
 from outagefl.live import View, follow
-from outagefl.study.claims import declared_claims, named_methods, restrictions
+from outagefl.study.claim import HEADLINE, Claim
+from outagefl.study.claims import declared_claims
 from outagefl.study.config import given, read_yaml
-from outagefl.study.sequential import looks, more_seeds_file
+from outagefl.study.sequential import looks, more_seeds_file, request
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -52,23 +55,23 @@ def execute(arguments: argparse.Namespace) -> int:
     if more_seeds_file(scale).exists() and not all(is_finished(RESULTS / run) for run in ordinary):
         write_wanted({}, scale)  # runs have changed, and perhaps fewer seeds will do now
         plan = make_plan(settings, plan.catalog)
-    show("Headline claims, and the numbers of seeds to decide them with:")
-    show("\n".join(to_decide(settings, plan, registry)))
+    if planned := list(to_decide(settings, plan, registry)):
+        show("\n".join(["Headline comparisons, and the seeds of their interim analyses:", *planned]))
     command = [sys.executable, "-m", "snakemake", "--cores", arguments.cores, *arguments.options]
     command += ["--config", *arguments.config] if arguments.config else []
     while not (status := run(command, settings, plan, cores)):
         if not all(is_finished(RESULTS / path) for path in plan.runs):  # options such as --dry-run
             break
-        claims = read_claims(RESULTS / scale / "claims.csv").fillna({"protocol": ""})
-        claims = claims[(claims["family"] == HEADLINE) & (claims["n"] > 0)]
-        for row in claims.itertuples():
-            show(f"  {row.verdict} with {counted(f'{row.n:.0f}', 'seeds')}: {row.text}")
+        claims = from_table(read_claims(RESULTS / scale / "claims.csv"))
+        claims = [result for result in claims if result.family == HEADLINE and result.n]
+        for result in claims:
+            show(f"  {result.study}: {result.headline}, {counted(f'{result.n:.0f}', 'seeds')}: {word(result)}")
         wanted = next_look(claims, settings["study_settings"], registry)
         following = make_plan(settings, plan.catalog, wanted)
         if following.runs.keys() <= plan.runs.keys():
             break
         seconds = expected_seconds(following) / cores
-        look = f"The next look at open claims takes about {duration(seconds)}"
+        look = f"The next interim analysis takes about {duration(seconds)}"
         if seconds and time.monotonic() - started + seconds > 3600 * hours:
             show(f"{look}, which is more than is left of {hours:g} hours. A larger HOURS goes on.")
             break
@@ -89,26 +92,24 @@ def run(command: Sequence[str], settings: Mapping[str, Any], plan: Plan, cores: 
 def to_decide(settings: Mapping[str, Any], plan: Plan, registry: Mapping[str, Any]) -> Iterator[str]:
     """A line for each headline claim whose runs are planned."""
     for study, claims in registry.items():
-        for claim in claims.values():
-            experiment = plan.experiments.get(f"{study}/{claim.get('experiment')}")
-            if not claim.get("headline") or experiment is None:
+        for claim in (Claim(**entry) for entry in claims.values()):
+            experiment = plan.experiments.get(f"{study}/{claim.experiment}")
+            if not claim.headline or experiment is None:
                 continue
             _, gap = select_runs(claim, pd.DataFrame(experiment.rows(experiment.members)))
             if not gap:
                 counts = looks(settings["study_settings"][study], experiment.name)
-                yield f"  {', '.join(map(str, counts))}: {claim['text']}"
+                yield f"  {study}: {claim.headline}: {', '.join(map(str, counts))}"
 
 
-def next_look(claims: pd.DataFrame, studies: Mapping[str, Any], registry: Mapping[str, Any]) -> dict[str, Any]:
+def next_look(claims: Sequence[ClaimResult], studies: Mapping[str, Any], registry: Mapping[str, Any]) -> dict[str, Any]:
     """Experiment → its claims with the seeds that each wants: open ones more than now, decided ones as many."""
     wanted: dict[str, Any] = {}
-    for row in claims.to_dict("records"):
-        claim, counts = registry[row["study"]][row["id"]], looks(studies[row["study"]], row["experiment"])
-        later = [count for count in counts if count > row["n"] and row["verdict"] == UNRESOLVED]
-        if (seeds := int([*later, row["n"]][0])) > counts[0]:
-            levels = {"protocol": [row["protocol"]], **restrictions(claim)}
-            compared = {"methods": named_methods(claim["statistic"]), "levels": levels, "seeds": seeds}
-            wanted.setdefault(f"{row['study']}/{row['experiment']}", []).append(compared)
+    for result in claims:
+        seeds = int(result.n if math.isnan(result.next_seeds) else result.next_seeds)
+        if seeds > looks(studies[result.study], result.experiment)[0]:
+            claim = Claim(**registry[result.study][result.id])
+            wanted.setdefault(f"{result.study}/{result.experiment}", []).append(request(claim, result.protocol, seeds))
     return wanted
 
 

@@ -1,4 +1,4 @@
-"""Say whether the papers hold, and which files have the rest."""
+"""Say what was found for each paper, and which files have the rest."""
 
 import argparse
 

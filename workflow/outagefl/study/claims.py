@@ -3,21 +3,19 @@
 A claim is checked against its study at full size. It may name an experiment or method that a scale leaves out.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
 from outagefl import components
 from outagefl.errors import ConfigError, require_known
 from outagefl.study.checks import check
+from outagefl.study.claim import ABOUT, AT_LEAST, AT_MOST, EFFECT, POINTS, RATIO, WINS, Claim
 from outagefl.study.config import read_claims, read_yaml
-from outagefl.study.sequential import looks
 from outagefl.study.resolve import COMPONENTS, chosen_option, component, in_full
+from outagefl.study.sequential import looks
 from outagefl.study.spec import RUNS
 
-ACCURACY = {"kind": "final", "metric": "accuracy"}  # the measure of a claim that names none
-RATIO = "×"
-POINTS = ("points", "%")  # units of the studies' margin of equivalence
 UNITS = {"loss": "nats", "consensus_error": "square norm", "consensus_distance": "square norm"}
 
 
@@ -40,7 +38,7 @@ def declared_claims(config: Mapping[str, Any], folder: Path) -> dict[str, dict[s
     for study, claims in chosen.items():
         declared = read_yaml(folder / "studies" / f"{study}.yaml")
         for name, claim in claims.items():
-            _check(claim, declared, scales, f"{path}: {study}.{name}")
+            _check(Claim(**claim), declared, scales, f"{path}: {study}.{name}")
     return chosen
 
 
@@ -57,97 +55,54 @@ def settings(config: Mapping[str, Any], name: str, analysis: Mapping[str, Any]) 
     }
 
 
-def measured(claim: Mapping[str, Any]) -> dict[str, Any]:
-    """The measure that a claim takes of each run."""
-    return dict(claim.get("measure", ACCURACY))
-
-
-def named_methods(statistic: Mapping[str, Any]) -> list[str]:
-    """The methods that a statistic compares."""
-    return [method for key in ("method", "baseline", "order") for method in _flat(statistic.get(key, []))]
-
-
-def required_levels(claim: Mapping[str, Any]) -> dict[str, list[str]]:
-    """Factor → the levels without which a claim cannot be judged: those compared, and a single one in ``where``."""
-    statistic = claim["statistic"]
-    required = {factor: [str(level)] for factor, level in claim.get("where", {}).items() if not isinstance(level, list)}
-    if "factor" in statistic:
-        compared = [str(level) for key in ("base", "level", "at") for level in _flat(statistic.get(key, []))]
-        required[statistic["factor"]] = [*required.get(statistic["factor"], []), *compared]
-    return required
-
-
-def restrictions(claim: Mapping[str, Any]) -> dict[str, list[str]]:
-    """Factor → the levels that a claim is restricted to: those in ``where``, and those that a change is between."""
-    statistic, levels = claim["statistic"], claim.get("where", {})
-    if statistic["kind"] == "change":
-        levels = {**levels, statistic["factor"]: [statistic["base"], statistic["level"]]}
-    return {factor: [str(level) for level in _flat(of_factor)] for factor, of_factor in levels.items()}
-
-
-def named_factors(claim: Mapping[str, Any]) -> list[str]:
-    """The factors that an experiment must have for a claim to be judged."""
-    return [*required_levels(claim), *restrictions(claim), *claim.get("each", [])]
-
-
-def _flat(names: Any) -> Iterator[Any]:
-    if isinstance(names, list):
-        for name in names:
-            yield from _flat(name)
-    else:
-        yield names
-
-
-def _check(claim: Mapping[str, Any], study: Mapping[str, Any], scales: Iterable[str], where: str) -> None:
-    if "finding" in claim:
-        require_known("check", [claim["finding"]["check"]], study.get("theory", {}), f"{where}.finding.check")
+def _check(claim: Claim, study: Mapping[str, Any], scales: Iterable[str], where: str) -> None:
+    if claim.finding:
+        require_known("check", [claim.finding["check"]], study.get("theory", {}), f"{where}.finding.check")
         return
-    require_known("scale", [claim.get("scale", "paper")], scales, f"{where}.scale")
-    require_known("experiment", [claim["experiment"]], study["experiments"], f"{where}.experiment")
-    experiment = study["experiments"][claim["experiment"]]
-    statistic, factors = claim["statistic"], experiment.get("factors", {})
-    components.check("statistic", statistic, f"{where}.statistic")
-    components.check("measure", measured(claim), f"{where}.measure")
-    methods = named_methods(statistic)
-    require_known(f"method of {claim['experiment']}", methods, experiment["methods"], f"{where}.statistic")
-    _require_others(statistic, f"{where}.statistic")
-    require_known(f"factor of {claim['experiment']}", named_factors(claim), factors, where)
-    for levels_of in (required_levels(claim), restrictions(claim)):
+    require_known("scale", filter(None, [claim.scale]), scales, f"{where}.scale")
+    require_known("experiment", [claim.experiment], study["experiments"], f"{where}.experiment")
+    experiment = study["experiments"][claim.experiment]
+    factors = experiment.get("factors", {})
+    components.check("statistic", claim.statistic, f"{where}.statistic")
+    components.check("measure", claim.measure, f"{where}.measure")
+    require_known(f"method of {claim.experiment}", claim.methods, experiment["methods"], f"{where}.statistic")
+    _require_others(claim, f"{where}.statistic")
+    require_known(f"factor of {claim.experiment}", claim.factors, factors, where)
+    for levels_of in (claim.required_levels, claim.restrictions):
         for factor, levels in levels_of.items():
             require_known(f"level of {factor}", levels, map(str, factors[factor]), where)
-    if claim["unit"] != (expected := _unit(claim)):
-        raise ConfigError(f"{where}.unit: {claim['unit']!r}, expected {expected!r}")
-    says, null = claim.get("says", "effect"), 1 if claim.get("ratio") else 0
-    if says in ("at least", "at most", "about") and "within" not in claim and expected not in POINTS:
+    if claim.unit != (expected := _unit(claim)):
+        raise ConfigError(f"{where}.unit: {claim.unit!r}, expected {expected!r}")
+    null = 1 if claim.ratio else 0
+    if claim.says in (AT_LEAST, AT_MOST, ABOUT) and claim.within is None and expected not in POINTS:
         raise ConfigError(f"{where}: 'within' is missing: only for {' and '.join(POINTS)} the study has a margin")
-    if says == "effect" and claim["published"] is not None and claim["published"] <= null:
+    if claim.says == EFFECT and claim.published is not None and claim.published <= null:
         raise ConfigError(
-            f"{where}.published: {claim['published']}, expected more than {null}: an effect is stated upwards"
+            f"{where}.published: {claim.published}, expected more than {null}: an effect is stated upwards"
         )
 
 
-def _require_others(statistic: Mapping[str, Any], where: str) -> None:
+def _require_others(claim: Claim, where: str) -> None:
     """Raise ConfigError for a method or level that is compared with itself."""
-    for keys in (("method", "baseline", "order"), ("base", "level")):
-        compared = [str(name) for key in keys for name in _flat(statistic.get(key, []))]
+    for compared in (claim.methods, claim.levels):
         for name in compared:
             if compared.count(name) > 1:
                 raise ConfigError(f"{where}: {name!r} is compared with itself; expected another one")
 
 
-def _unit(claim: Mapping[str, Any]) -> str:
+def _unit(claim: Claim) -> str:
     """The unit that the published value of a claim must have."""
-    measure, says = measured(claim), claim.get("says", "effect")
-    if says == "wins":
+    measure = claim.measure
+    if claim.says == WINS:
         return "%"
-    if claim.get("ratio"):
+    if claim.ratio:
         return RATIO
     metric = measure.get("metric", "")
     if not metric.endswith("accuracy"):
         return "rounds" if measure["kind"] == "first_round" else UNITS.get(metric, metric)
     if measure["kind"] == "area":
         return "% · s"
-    return "%" if claim["statistic"]["kind"] == "value" and measure["kind"] != "jumps" else "points"
+    return "%" if claim.statistic["kind"] == "value" and measure["kind"] != "jumps" else "points"
 
 
 def declared_checks(config: Mapping[str, Any]) -> dict[str, dict[str, Any]]:

@@ -9,15 +9,17 @@ from typing import Any
 
 from markupsafe import Markup
 
-from outagefl.analysis.answers import HEADINGS, papers
+from outagefl.analysis import fidelity
+from outagefl.analysis.answers import QUESTIONS, headings, notices, papers
 from outagefl.analysis.claims_figure import STYLES
 from outagefl.analysis.claims_table import page_rows, read_claims
 from outagefl.analysis.report import TEMPLATES, sections
 from outagefl.analysis.runs import read_index
 from outagefl.analysis.styles import label
-from outagefl.analysis.verdicts import ERRATA, MEANINGS, NOT_RUN
+from outagefl.analysis.verdicts import MEANINGS, NOT_RUN
 from outagefl.execution.records import RUNS, Record, Records
 from outagefl.files import replacing
+from outagefl.study.claim import ERRATA
 from outagefl.study.config import read_yaml
 
 COLOURS = {verdict: style["color"] for verdict, style in STYLES.items()}
@@ -41,7 +43,9 @@ def write_results(
     for row in overview["rows"]:
         if row["verdict"] != NOT_RUN:
             decided.setdefault(row["group"], []).append(row)
-    title = "Does this paper hold?" if len(studies) == 1 else "Do these papers hold?"
+    title = "What these runs measured"
+    if overview["papers"] and QUESTIONS[0] in overview["headings"]:
+        title = "Does this paper hold?" if len(studies) == 1 else "Do these papers hold?"
     lead = f"Federated learning with unreliable devices. Scale: {scale}. Points are points of test accuracy."
     _write(target, title, lead, scale=scale, sections=studies, overview=overview, decided=decided)
 
@@ -71,9 +75,12 @@ def _overview(tree: Records, configuration: Mapping[str, Any], studies: Sequence
     compared = {f"results/{run}/metrics.parquet" for run in read_index(tree.at(index))["run"]}
     figure = sections.item(tree, f"{folder}/claims.png", "picture", "claims_figure", "The papers' headline claims")
     places = {group.anchor for group in groups} | {each.anchor for each in items}
+    answered = list(papers(evaluated))
     return {
-        "headings": HEADINGS,
-        "papers": list(papers(evaluated)),
+        "headings": headings(answered),
+        "papers": answered,
+        "notices": notices(evaluated),
+        "fidelities": fidelity.MEANINGS,
         "studies": list(evaluated["study"].unique()),
         "meanings": MEANINGS,
         "figure": figure,

@@ -5,6 +5,7 @@ An item holds its figure or table whole, so that the page does not depend on any
 
 import base64
 import hashlib
+import re
 import struct
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -163,13 +164,13 @@ class Section:
 def environment() -> Environment:
     """The templates of page and captions; text is escaped, and a name that has no value is an error.
 
-    The filters ``label`` and ``symbol`` print names of methods and factors.
+    The filters ``label`` and ``symbol`` print names of methods and factors; ``slug`` makes a name for CSS.
     """
     loader = FileSystemLoader(TEMPLATES)
     templates = Environment(
         loader=loader, autoescape=True, undefined=StrictUndefined, trim_blocks=True, lstrip_blocks=True
     )
-    templates.filters |= {"label": label, "symbol": symbol}
+    templates.filters |= {"label": label, "symbol": symbol, "slug": lambda text: re.sub(r"\W+", "-", text)}
     return templates
 
 

@@ -1,0 +1,103 @@
+"""How far runs are from the paper, and what a claim may say then."""
+
+import json
+from dataclasses import replace
+
+import numpy as np
+import pytest
+
+from outagefl.analysis.fidelity import OWN_SETTINGS, FullExperiment, of_check
+from outagefl.study.config import load, read_yaml
+from outagefl.study.expand import analysis_of, members
+from tests.unit.test_claims import TIMES, experiment, gain, table
+from tests.unit.test_config import CONFIG, main_config
+
+EXPERIMENTS = {"sfg": "outages", "fedswe": "nonstationarity", "dflaa": "ablation"}
+
+
+def full(study, name):
+    return FullExperiment(study, name, read_yaml(CONFIG / "studies" / f"{study}.yaml"))
+
+
+def fidelity(study, scale="paper", about=None, note="", **override):
+    config = main_config(scale=scale, studies=[study], overrides={study: override})
+    settings = load(config, CONFIG)["study_settings"][study]
+    name = EXPERIMENTS[study]
+    runs = [run for run in members(study, settings, name) if run.seed == 100]
+    return full(study, name).fidelity(runs, about or {}, analysis_of(study, settings, name)["tail"], note)
+
+
+@pytest.mark.parametrize("study", EXPERIMENTS)
+def test_the_scales(study):
+    levels = [fidelity(study, scale).level for scale in ("quick", "laptop", "paper")]
+    assert levels == ["demonstration", "demonstration", "as published"]
+    assert (OWN_SETTINGS in fidelity(study).differences) == (study == "sfg")
+
+
+@pytest.mark.parametrize(
+    ("override", "level", "words"),
+    [
+        ({"seeds": 1}, "as published", "precision bf16 instead of float32"),
+        ({"setting": {"training": {"batch_size": 32}}}, "reduced", "batch size 32 instead of 128"),
+        ({"presets": {"task": {"svhn": {"dataset": "digits"}}}}, "reduced", "data set digits instead of SVHN"),
+        ({"named": {"model": {"cnn_svhn": {"hidden": [9], "channels": []}}}}, "reduced", "network dense (hidden [9])"),
+        ({"analysis": {"tail": 20}}, "reduced", "scored on the last 20 rounds instead of the last 50 rounds"),
+        ({"note": "images JPEG-recompressed"}, "reduced", "images JPEG-recompressed"),
+        ({"setting": {"rounds": 150}}, "demonstration", "rounds 150 instead of 2000"),
+        ({"setting": {"clients": 20}}, "demonstration", "clients 20 instead of 100"),
+        ({"setting": {"training": {"steps": 5}}}, "demonstration", "local steps 5 instead of 10"),
+        (
+            {"methods": {"fedau": {"training": {"learning_rate": 1}}}},
+            "demonstration",
+            "learning rate 1 instead of 0.05",
+        ),
+        ({"named": {"probability": {"sine": {"period": 4}}}}, "demonstration", "availability probability period 4"),
+        ({"setting": {"partition": {"alpha": 9}}}, "demonstration", "partition alpha 9 instead of 0.1"),
+    ],
+)
+def test_overrides_count(override, level, words):
+    found = fidelity("fedswe", **override)
+    assert found.level == level
+    assert found.differences.startswith(words)
+
+
+def test_a_part_of_the_settings_is_reduced_unless_the_claim_is_about_that_part():
+    emnist = {"ablation": {"factors": {"task": ["emnist"]}}}
+    found = fidelity("dflaa", experiments=emnist)
+    assert (found.level, found.differences.split("; ")[0]) == ("reduced", "4 of the claim's 8 settings")
+    assert fidelity("dflaa", about={"task": ["emnist"]}, experiments=emnist).level == "as published"
+
+
+def test_a_level_that_the_paper_lacks_is_another_scenario():
+    assert fidelity("dflaa", experiments={"ablation": {"factors": {"links.loss": [0.9]}}}).level == "demonstration"
+
+
+def test_theory_checks_have_a_fidelity():
+    options = {"kind": "toy", "repetitions": 100, "rounds": 50}
+    changes = ({}, {"repetitions": 10}, {"rounds": 5})
+    levels = [of_check(options | change, "toy", {"theory": {"toy": options}}).level for change in changes]
+    assert levels == ["as published", "reduced", "demonstration"]
+
+
+@pytest.mark.parametrize(
+    ("change", "lead", "level", "verdict"),
+    [
+        ({}, 0.04, "as published", "reproduced"),
+        ({"dataset": {"kind": "digits"}}, -0.04, "reduced", "not reproduced"),
+        ({"rounds": 20}, 0.04, "demonstration", "demonstration"),
+        ({"rounds": 20}, -0.04, "demonstration", "demonstration"),
+    ],
+)
+def test_the_records_of_runs_decide_what_a_claim_may_say(tmp_path, change, lead, level, verdict):
+    reference = full("sfg", "outages")
+    levels = reference.members[0].factors
+    specs = {run.method: run.spec for run in reference.members if run.factors == levels}
+    runs = replace(experiment(tmp_path, {"dfedavg": 0, "sfg_cut": lead}, settings=[levels]), full=reference)
+    for run in runs.index.itertuples():
+        record = {"spec": specs[run.method] | change, "data_note": "", **TIMES}
+        (tmp_path / run.run / "run.json").write_text(json.dumps(record))
+    found = table({"C": gain(where=levels), "Full": gain(where=levels, scale="paper")}, runs, scale="paper")
+    assert list(found.loc["C", ["fidelity", "verdict"]]) == [level, verdict]
+    assert found.loc["C", "ours"] == pytest.approx(100 * lead, abs=0.3)
+    assert np.isnan(found.loc["C", "p"]) == (level == "demonstration")
+    assert found.loc["Full", "verdict"] == ("not run at this scale" if level == "reduced" else verdict)

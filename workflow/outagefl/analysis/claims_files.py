@@ -1,0 +1,56 @@
+"""Make a scale's files of claims from its indexes of runs and its findings."""
+
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+
+from outagefl.analysis import claims_table, fidelity
+from outagefl.analysis.claims import Experiment, evaluate
+from outagefl.analysis.claims_figure import draw
+from outagefl.analysis.drawing import save, theme
+from outagefl.analysis.runs import read_index
+from outagefl.analysis.writers import write_csv, write_html, write_long_latex
+
+
+def write_claims(
+    output: Mapping[str, str], indexes: Iterable[str], findings: Iterable[str], root: Path, params: Mapping[str, Any]
+) -> None:
+    """Evaluate the claims, and write them to ``output``: csv, html, tex, pdf and png.
+
+    ``params``: ``claims``, ``scale`` and ``titles`` as ``claims.evaluate`` takes them; the settings of ``experiments``
+    and ``checks`` at this scale; and ``full``: study → the content of its file.
+    """
+    full = params["full"]
+    experiments = {}
+    for (study, name), index in _by_experiment(indexes).items():
+        settings = params["experiments"][f"{study}/{name}"]
+        reference = fidelity.FullExperiment(study, name, full[study])
+        experiments[f"{study}/{name}"] = Experiment(index, root, **settings, full=reference)
+    checks = {
+        f"{study}/{name}": fidelity.of_check(options, name, full[study])
+        for study, of_study in params["checks"].items()
+        for name, options in of_study.items()
+    }
+    found = [pd.read_csv(path) for path in findings]
+    theory = pd.concat(found) if found else None
+    evaluated = evaluate(params["claims"], experiments, theory, params["scale"], params["titles"], checks)
+    write_csv(evaluated, output["csv"])
+    shown = claims_table.claims_table(evaluated)
+    caption = claims_table.caption(evaluated)
+    write_html(shown, output["html"], caption)
+    write_long_latex(shown[list(claims_table.PRINTED)], output["tex"], caption, "claims", claims_table.WIDTHS)
+    with theme():
+        figure = draw(evaluated)
+    save(figure, output["pdf"], output["png"])
+
+
+def _by_experiment(indexes: Iterable[str]) -> dict[tuple[str, str], pd.DataFrame]:
+    """Study and experiment → all its runs. The index of further seeds comes last, with the factors of them all."""
+    merged: dict[tuple[str, str], pd.DataFrame] = {}
+    for path in indexes:
+        for (study, name), rows in read_index(path).groupby(["study", "experiment"], sort=False):
+            key = (str(study), str(name))
+            merged[key] = pd.concat([merged[key], rows[merged[key].columns]]) if key in merged else rows
+    return merged

@@ -1,0 +1,175 @@
+"""How far results are from the paper: the settings of their runs against those of the study at full size.
+
+The study's own file is the reference. Whatever a scale or an override changes is a difference. Only the keys that are
+listed here can differ in a run that judges the paper, so a new field counts as part of the scenario.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+from outagefl.analysis.runs import last_rounds
+from outagefl.analysis.styles import label
+from outagefl.errors import ConfigError
+from outagefl.study.expand import Member, analysis_of, members
+from outagefl.study.spec import DEFAULTS
+
+AS_PUBLISHED = "as published"
+REDUCED = "reduced"
+DEMONSTRATION = "demonstration"
+MEANINGS = {  # the nearest first
+    AS_PUBLISHED: "the runs have the study's full settings",
+    REDUCED: "rounds, local steps, step sizes, clients and availability are the paper's. Network, batch, data or "
+    "evaluation are smaller or stand-ins, or only some of the claim's settings were run",
+    DEMONSTRATION: "the schedule or the scenario differs too, so the runs say nothing about the paper",
+}
+LEVELS = tuple(MEANINGS)
+NOT_RECORDED = "not recorded"  # in tables of releases that did not compute it
+OWN_SETTINGS = "the source gives no settings, so the full ones are our own"
+
+ROUNDING = ("training.precision",)
+REDUCTIONS = (
+    *("dataset", "model", "partition.test_images"),
+    *("training.batch_size", "training.augmentation", "training.flip"),
+    *("evaluation.every", "evaluation.last", "evaluation.last_every", "evaluation.images", "evaluation.train_images"),
+    *("repetitions", "draws", "graphs", "problems"),  # the sample sizes of theory checks
+)
+NAMES = {
+    "dataset": "data set",
+    "model": "network",
+    "horizon": "simulated seconds",
+    "chunk": "parameters in a packet",
+    "training.steps": "local steps",
+    "partition.test_images": "test images of a client",
+    "evaluation.every": "evaluation interval",
+    "evaluation.last": "densely evaluated rounds",
+    "evaluation.images": "evaluated test images",
+    "evaluation.train_images": "evaluated training images",
+}
+
+
+@dataclass(frozen=True)
+class Difference:
+    """One way in which runs differ from the paper's, and the best fidelity that it allows."""
+
+    level: str
+    words: str
+
+
+@dataclass(frozen=True)
+class Fidelity:
+    """One of ``LEVELS``, and the differences in words. Both are empty where there is no paper to compare with."""
+
+    level: str = ""
+    differences: str = ""
+
+    @classmethod
+    def of(cls, differences: Iterable[Difference]) -> "Fidelity":
+        """The fidelity that the gravest difference allows; the gravest are named first."""
+        ordered = sorted(dict.fromkeys(differences), key=lambda each: -LEVELS.index(each.level))
+        return cls(ordered[0].level if ordered else AS_PUBLISHED, "; ".join(each.words for each in ordered))
+
+
+@dataclass(frozen=True)
+class FullExperiment:
+    """An experiment as its study's file has it, before any scale or override. ``settings``: that file's content."""
+
+    study: str
+    name: str
+    settings: Mapping[str, Any]
+
+    @cached_property
+    def members(self) -> list[Member]:
+        """Its runs of one seed; none for a study that only a scale completes."""
+        one_seed = {**self.settings["experiments"][self.name], "seeds": 1}
+        try:
+            return list(members(self.study, {**self.settings, "experiments": {self.name: one_seed}}, self.name))
+        except ConfigError:
+            return []
+
+    def fidelity(
+        self, runs: Iterable[Member], about: Mapping[str, Sequence[str]], tail: float, data_note: str
+    ) -> Fidelity:
+        """How far a claim's runs are from the paper's. ``about``: factor → the levels that the claim is about."""
+        claimed = [
+            member
+            for member in self.members
+            if all(member.factors[factor] in about[factor] for factor in about.keys() & member.factors.keys())
+        ]
+        differences: list[Difference] = []
+        covered = set()
+        for run in runs:
+            counterpart = _nearest(run, claimed or self.members)
+            if counterpart is None:
+                return Fidelity(DEMONSTRATION, f"the study's file has no full setting for {label(run.method)}")
+            differences += _between(run, counterpart)
+            covered.add(tuple(counterpart.factors.values()))
+        settings = {tuple(member.factors.values()) for member in claimed}
+        if len(covered) < len(settings):
+            differences.append(Difference(REDUCED, f"{len(covered)} of the claim's {len(settings)} settings"))
+        full_tail = analysis_of(self.study, self.settings, self.name)["tail"]
+        if tail != full_tail:
+            words = f"scored on the {last_rounds(tail)} instead of the {last_rounds(full_tail)}"
+            differences.append(Difference(REDUCED, words))
+        for note in filter(None, data_note.split("; ")):
+            # The official CINIC-10 has grey images, which every reader converts.
+            differences.append(Difference(AS_PUBLISHED if " converted to " in note else REDUCED, note))
+        return Fidelity.of([*differences, *_caveats(self.settings)])
+
+
+def of_check(options: Mapping[str, Any], name: str, study: Mapping[str, Any]) -> Fidelity:
+    """How far a theory check with these options is from the one of this name in the study's file."""
+    return Fidelity.of([*_differences(options, study.get("theory", {}).get(name, {})), *_caveats(study)])
+
+
+def _caveats(study: Mapping[str, Any]) -> list[Difference]:
+    return [Difference(AS_PUBLISHED, OWN_SETTINGS)] if study.get("own_settings") else []
+
+
+def _nearest(run: Member, full: Iterable[Member]) -> Member | None:
+    """The paper's run that ours stands for: of its method, at the same levels if there are such, else the nearest."""
+
+    def distance(other: Member) -> tuple[int, int, int]:
+        differences = _between(run, other)
+        other_levels = len(run.factors.items() - other.factors.items())
+        return other_levels, sum(each.level == DEMONSTRATION for each in differences), len(differences)
+
+    return min((member for member in full if member.method == run.method), key=distance, default=None)
+
+
+def _between(run: Member, full: Member) -> list[Difference]:
+    ours = {**run.spec, "training": DEFAULTS | run.spec["training"], "seed": full.seed}
+    return list(_differences(ours, full.spec))
+
+
+def _differences(ours: Any, full: Any, key: str = "") -> Iterator[Difference]:
+    """Where two settings differ. Networks, and components of different kinds, are compared as a whole."""
+    if ours == full:
+        return
+    are_alike = isinstance(ours, Mapping) and isinstance(full, Mapping) and ours.get("kind") == full.get("kind")
+    if are_alike and key not in REDUCTIONS:
+        for name in dict.fromkeys((*full, *ours)):
+            yield from _differences(ours.get(name), full.get(name), f"{key}.{name}" if key else name)
+        return
+    level = DEMONSTRATION
+    if key in ROUNDING:
+        level = AS_PUBLISHED
+    elif key in REDUCTIONS:
+        level = REDUCED
+    name = NAMES.get(key) or key.removeprefix("training.").replace(".", " ").replace("_", " ")
+    yield Difference(level, f"{name} {_value(ours, key)} instead of {_value(full, key)}")
+
+
+def _value(value: Any, key: str) -> str:
+    if value is None:
+        return "all" if key.endswith("images") else "none"
+    if not isinstance(value, Mapping):
+        return str(value)
+    kind = label(str(value.get("kind", "")))
+    if key not in REDUCTIONS:
+        return kind
+    if kind == "cnn" and not value.get("channels"):
+        kind = "dense"
+    options = ", ".join(f"{name} {each}" for name, each in value.items() if name != "kind" and each != [])
+    return f"{kind} ({options})" if options else kind
