@@ -8,6 +8,8 @@ import os
 from importlib import import_module
 from typing import Any
 
+__version__ = "0.2.0"
+
 # On a GPU torch would compile a kernel for batches of one image, which needs a C compiler. It reads this when imported.
 os.environ.setdefault("TORCH_DISABLE_NATIVE_JIT", "1")
 
