@@ -1,9 +1,5 @@
 """Save the resolved configuration."""
 
-import yaml
+from outagefl.analysis.write.configuration import write_configuration
 
-from outagefl.files import replacing
-
-with replacing(step.output["config"]) as new:
-    text = yaml.safe_dump(step.params["settings"], sort_keys=False, allow_unicode=True)
-    new.write_text(text, encoding="utf-8")
+write_configuration(step.output["config"], step.params["settings"])

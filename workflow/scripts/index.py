@@ -1,10 +1,7 @@
 """Write the index of one experiment: which run stands for which factors, method and seed."""
 
-import pandas as pd
+from pathlib import Path
 
-from outagefl.analysis.writers import write_csv
-from outagefl.files import checksum
+from outagefl.analysis.write.indexes import write_index
 
-index = pd.DataFrame(step.params["rows"], dtype=object)
-checksums = {run: checksum(f"results/{run}/metrics.parquet") for run in index["run"].unique()}
-write_csv(index.assign(checksum=index["run"].map(checksums)), step.output["index"])
+write_index(step.output["index"], step.params["rows"], Path("results"))

@@ -1,0 +1,37 @@
+"""The comparison of every method of an experiment with each baseline."""
+
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from outagefl.analysis.comparisons import comparison_table, comparisons
+from outagefl.analysis.runs import data_note, divergence_note, read_index, scores
+from outagefl.analysis.styles import label
+from outagefl.analysis.writers import write_csv, write_html, write_latex
+
+
+def write_comparisons(
+    output: Mapping[str, str],
+    index_file: Path | str,
+    root: Path,
+    *,
+    analysis: Mapping[str, Any],
+    experiment: str,
+    title: str,
+) -> None:
+    """Write ``comparisons`` (CSV), ``tex`` and ``html``. ``analysis``: baseline, tail and equivalence_margin."""
+    baselines = analysis["baseline"]
+    index = read_index(index_file)
+    table = comparisons(scores(index, root, analysis["tail"]), baselines, analysis["equivalence_margin"])
+    caption = (
+        f"{title}: mean ± half the 95 % t interval over seeds, paired differences to "
+        f"{' and to '.join(map(label, baselines))}; paired t-test, Holm-corrected: * p < .05, ** p < .01, *** p < .001."
+    )
+    if diverged := divergence_note(index, root):
+        caption += f" Runs whose training diverged, and which count as guessing from then on: {diverged}."
+    if note := data_note(index, root):
+        caption += f" Data: {note}."
+    write_csv(table, output["comparisons"])
+    shown = comparison_table(table)
+    write_latex(shown, output["tex"], caption, experiment.replace("/", "-"))
+    write_html(shown, output["html"], caption)

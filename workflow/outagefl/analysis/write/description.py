@@ -1,0 +1,32 @@
+"""The table and the figure that describe a data set, partition or trace."""
+
+from collections.abc import Mapping
+from pathlib import Path
+
+from outagefl.analysis.describe import datasets, traces
+from outagefl.analysis.drawing import save, theme
+from outagefl.analysis.writers import write_csv
+from outagefl.data import image_data
+from outagefl.data import trace as trace_files
+from outagefl.simulation.scenario.inputs import load_partition
+
+
+def write_description(output: Mapping[str, str], inputs: Mapping[str, str], what: str, title: str) -> None:
+    """Write the files that ``outputs.DESCRIBED`` names for ``what``. ``inputs``: kind of input → its path."""
+    notes = [title]
+    with theme():
+        if what == "trace":
+            trace = trace_files.load(Path(inputs["trace"]))
+            write_csv(traces.summary(trace), output["statistics"])
+            figure = traces.draw(trace)
+        else:
+            data = image_data.load(Path(inputs["dataset"]))
+            notes.append(data.note)
+            if what == "dataset":
+                write_csv(datasets.class_counts(data), output["classes"])
+                figure = datasets.sample_sheet(data)
+            else:
+                partition = load_partition(Path(inputs["partition"]))
+                write_csv(datasets.client_counts(partition, data), output["clients"])
+                figure = datasets.classes_by_client(partition, data)
+    save(figure, output["pdf"], output["png"], note="; ".join(filter(None, notes)))

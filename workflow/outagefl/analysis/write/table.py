@@ -1,0 +1,31 @@
+"""One further table of an experiment."""
+
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from outagefl import components
+from outagefl.analysis.runs import data_note, read_index
+from outagefl.analysis.writers import write_csv, write_html, write_latex
+
+
+def write_table(
+    output: Mapping[str, str],
+    index_file: Path | str,
+    root: Path,
+    settings: Mapping[str, Any],
+    *,
+    experiment: str,
+    title: str,
+) -> None:
+    """Write ``csv``, ``tex`` and ``html``. ``settings``: the table's kind and options."""
+    index = read_index(index_file)
+    tabulate, options = components.load("table", settings)
+    table = tabulate(index, root, **options)
+    caption = f"{title}: {table.caption}"
+    if note := data_note(index, root):
+        caption += f" Data: {note}."
+    name = f"{experiment}-{settings['kind']}".replace("/", "-").replace("_", "-")
+    write_csv(table.tidy, output["csv"])
+    write_latex(table.shown, output["tex"], caption, name, table.marks)
+    write_html(table.shown, output["html"], caption, table.marks)
