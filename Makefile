@@ -135,6 +135,9 @@ lint: $(VENV)/.ready ## check formatting, style, types, the workflow, licences a
 	$(RUN) reuse lint --quiet
 	$(RUN) check_jsonschema --builtin-schema vendor.citation-file-format CITATION.cff
 
+declare: $(VENV)/.ready ## for maintainers: declare the simulator as released, if the recorded runs agree
+	PYTHONPATH=workflow $(RUN) tests.recorded declare
+
 options: $(VENV)/.ready ## write docs/options.md and the editors' schema from the declarations in the code
 	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_options.py
 

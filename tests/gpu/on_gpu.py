@@ -26,7 +26,7 @@ from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.network import initial_model
 from outagefl.simulation.training.stacked import trainer_class
 from tests.gpu.emulation import Emulation
-from tests.unit.test_recorded_runs import RECORDED, RUNS, by_metric
+from tests.recorded import RECORDED, RUNS, by_metric
 
 # Every engine, optimiser and kind of network, and a pack of two: mifa and fedau.
 NAMES = ["gossip_train_then_mix", "server_mifa", "server_fedau", "events_adam", "events_nesterov"]
@@ -128,7 +128,7 @@ def test_interrupted_runs_and_packs_give_what_was_recorded_on_a_cpu(
         monkeypatch.setattr(interrupts._process, "asked", "")
         with suppress(Interrupted):
             train_missing(plan.runs, tmp_path, "cuda")
-    recorded = pd.read_csv(RECORDED / "metrics.csv", index_col="run")
+    recorded = pd.read_csv(RECORDED / "metrics.csv", index_col="run").drop(columns="key")
     for path, name in names.items():
         metrics = by_metric(pd.read_parquet(tmp_path / path / "metrics.parquet")).rename_axis(columns=None)
         expected = recorded.loc[name].dropna(axis=1, how="all").reset_index(drop=True)

@@ -73,7 +73,7 @@ SPEC = {
 @pytest.fixture
 def planned(monkeypatch):
     """Plans a run of ``SPEC`` with changes; the code of its engine does not matter here."""
-    monkeypatch.setattr("outagefl.execution.plan.run_code", lambda spec: {})
+    monkeypatch.setattr("outagefl.execution.plan.run_revision", lambda spec: {})
 
     def plan_with(**changes):
         plan = Plan(sources(CATALOG, {}))

@@ -22,7 +22,7 @@ from outagefl.simulation.training.batches import ImageLoader
 from outagefl.simulation.training.network import FlatNetwork, initial_model
 from outagefl.simulation.training.stacked import StackedTrainer
 from outagefl.study.checks import check_run
-from tests.unit.test_recorded_runs import RUNS
+from tests.recorded import RUNS
 from tests.unit.test_resumed_runs import IMAGES, SERVED, server_run
 
 MODEL = {"kind": "mlp", "hidden": [8]}

@@ -15,7 +15,7 @@ from outagefl.simulation.scenario.partition import dirichlet_common_test
 from outagefl.simulation.scenario.partition.dirichlet import split
 from outagefl.simulation.scenario.partitions import Partition, label_counts
 from outagefl.study.checks import check_run
-from tests.unit.test_recorded_runs import RUNS
+from tests.recorded import RUNS
 
 
 def labels(*sizes):

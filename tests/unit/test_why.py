@@ -6,7 +6,7 @@ import pytest
 
 from outagefl.commands.why import differences, why_run
 from outagefl.errors import DataError
-from outagefl.execution.plan import Run, run_code
+from outagefl.execution.plan import Run, run_revision
 
 SPEC = {
     "study": "sfg",
@@ -22,7 +22,7 @@ FOLDER = "runs/sfg/sfg-digits-markov-s3-00000000"
 
 def record(**changed):
     """The ``run.json`` of a finished run like RUN, with changes."""
-    return {"spec": SPEC, "inputs": RUN.inputs, "code": run_code(SPEC), "commit": "0123456789abcdef", **changed}
+    return {"spec": SPEC, "inputs": RUN.inputs, "code": run_revision(SPEC), "commit": "0123456789abcdef", **changed}
 
 
 def finish(root, name, **changed):
@@ -41,7 +41,7 @@ def test_settings_that_differ_are_dotted_with_both_values():
 
 
 def test_code_and_inputs_that_differ_are_named():
-    code = {**run_code(SPEC), "outagefl.simulation.rules.gossip.sfg": "0", "outagefl.gone": "0"}
+    code = {**run_revision(SPEC), "outagefl.simulation.rules.gossip.sfg": "0", "outagefl.gone": "0"}
     assert differences(record(code=code, inputs={"partition": "inputs/partition/a-2"}), RUN) == [
         "code since commit 01234567: outagefl.gone, outagefl.simulation.rules.gossip.sfg",
         "other inputs: partition",

@@ -10,7 +10,7 @@ from outagefl import plugins
 from outagefl.analysis.outputs import result_steps
 from outagefl.data.catalog import sources
 from outagefl.errors import OutageflError
-from outagefl.execution import jobs
+from outagefl.execution import jobs, superseded
 from outagefl.execution.gpu import usable_gpus
 from outagefl.execution.plan import Plan, make_plan
 from outagefl.execution.results_lock import check_folders, lock_results
@@ -57,6 +57,7 @@ if workflow.is_main_process:
         notes.append(f"local: {source}: not read, since no run at scale {SCALE} uses it")
     for key in idle_overrides(config, Path("config")):
         notes.append(f"overrides: {key}: changes nothing at scale {SCALE}")
+    notes += superseded.notes(PLAN, RESULTS)
     if not PLAN.runs:
         notes.append(f"no experiment runs at scale {SCALE}")
     for note in notes:

@@ -1,4 +1,4 @@
-# Tiny runs that together use every engine and way of training; ../../unit/test_recorded_runs.py says what they are for.
+# Tiny runs that together use every engine and way of training; ../../recorded.py says what they are for.
 # Each is a spec as `python -m outagefl run` takes it.
 settings:
   gossip: &gossip
@@ -137,3 +137,44 @@ runs:
     model: *batch_norm
     training: {<<: *momentum, nesterov: false}
     rule: {kind: soft_dsgd, over: in_neighbours}
+
+# The other rules and scenarios, on dense networks.
+components:
+  dfedavg: &dense_gossip
+    <<: *gossip
+    rounds: 4
+    model: &dense {kind: cnn, channels: [], hidden: [8]}
+    order: mix_then_train
+    returning: trains_and_mixes
+    availability: &markov {kind: markov, mean_on: 2, mean_off: 1.5}
+    training: *plain
+    rule: {kind: dfedavg}
+  aoi_inclusive: {<<: *dense_gossip, rule: {kind: aoi_inclusive, gamma: 0.5}, topology: {kind: complete}}
+  aoi_received: {<<: *dense_gossip, rule: {kind: aoi_received, gamma: 0.5}, topology: {kind: erdos_renyi, degree: 3}}
+  freshest: {<<: *dense_gossip, rule: {kind: freshest}, topology: {kind: ring}, availability: {kind: bernoulli, probability: 0.7}}
+  limited_merge: {<<: *dense_gossip, rule: {kind: limited_merge, limit: 0}, topology: {kind: watts_strogatz, neighbors: 4, rewiring: 0.3}}
+  local: {<<: *dense_gossip, rule: {kind: local}, availability: {kind: smartphone, drop_never_online: true}}
+  metropolis: {<<: *dense_gossip, rule: {kind: metropolis}, topology: {kind: barabasi_albert, attachments: 2}, availability: {kind: always}}
+  sfg: {<<: *dense_gossip, rule: {kind: sfg, gamma: 0.5}, availability: {kind: coupled, of: *markov, coupling: 1, communities: {kind: fluid, count: 2}}}
+  fedavg_active: &dense_server
+    <<: *server
+    rounds: 4
+    model: *dense
+    availability: {kind: independent, probability: {kind: stationary, base: {kind: common, probability: 0.6}}}
+    training: {<<: *fedswe, augmentation: none}
+    rule: {kind: fedavg_active}
+  fedavg_all: {<<: *dense_server, rule: {kind: fedavg_all}, partition: {kind: iid}, training: *momentum}
+  fedprox: {<<: *dense_server, rule: {kind: fedprox, mu: 0.1}, partition: {kind: quantity_skew, alpha: 1.0}}
+  scaffold: {<<: *dense_server, rule: {kind: scaffold}, partition: {kind: shards, shards: 2}}
+  ad_psgd: &dense_events
+    <<: *events
+    horizon: 3
+    model: {kind: mlp, hidden: [8, 8], dropout: 0.1}
+    training: *plain
+    rule: {kind: ad_psgd}
+  aoi_only: {<<: *dense_events, rule: {kind: aoi_only, tau: 5, c_min: 0.1}}
+  dflaa_additive: {<<: *dense_events, rule: {<<: *dflaa, kind: dflaa_additive}}
+  fedavg_drop: {<<: *dense_events, rule: {kind: fedavg_drop, over: in_neighbours, if_lossy: complete}, links: {kind: homogeneous, loss: 0.02}}
+  ipw_only: {<<: *dense_events, rule: {kind: ipw_only, beta: 0.05, c_min: 0.1, q_floor: 0.05, update_on: reception}}
+  swift: {<<: *dense_events, rule: {kind: swift, own_weight: 0.5}, topology: {kind: directed_complete}}
+  swift_adaptive: {<<: *dense_events, rule: {kind: swift_adaptive}, topology: {kind: directed_ring, both_ways: true}}

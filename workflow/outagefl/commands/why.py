@@ -10,8 +10,9 @@ from outagefl.analysis.outputs import result_steps
 from outagefl.commands.shared import CONFIG, RESULTS, add_config, configured, show
 from outagefl.errors import ConfigError, DataError, unknown
 from outagefl.execution.jobs import Jobs, metrics_file, plan_jobs, size_of_jobs
-from outagefl.execution.plan import Plan, Run, run_code
+from outagefl.execution.plan import Plan, Run
 from outagefl.execution.steps import changes, differing, listed
+from outagefl.execution.superseded import code_changes
 from outagefl.study import config
 
 
@@ -81,10 +82,7 @@ def jobs_for(files: Collection[str], jobs: Jobs) -> list[str]:
 
 def differences(record: Mapping[str, Any], run: Run) -> list[str]:
     """The settings, code and inputs in which a run differs from a finished one, given by its ``run.json``."""
-    lines = list(changes(record["spec"], run.spec))
-    if edited := differing(run_code(run.spec), record["code"]):
-        since = f" since commit {record['commit'][:8]}" if record.get("commit") else ""
-        lines.append(f"code{since}: {listed(edited, 8)}")
+    lines = [*changes(record["spec"], run.spec), *code_changes(record, run)]
     if inputs := differing(run.inputs, record["inputs"]):
         lines.append(f"other inputs: {', '.join(inputs)}")
     return lines

@@ -60,7 +60,24 @@ class Source:
             raise DataError(
                 f"config: local: the source {self.name!r} has no download; expected {self.name}: <path>. {advice}"
             )
-        return " ".join(file["checksum"] for file in self.downloads.values()) or "bundled"
+        return self.official_identity
+
+    @property
+    def official_identity(self) -> str:
+        """The identity that the source has without a local path."""
+        return " ".join(file["checksum"] for file in self.entry.get("files", [])) or "bundled"
+
+    @cached_property
+    def is_official_copy(self) -> bool:
+        """Whether the local path is the file that would be downloaded, or a folder of just those files."""
+        official = self.entry.get("files", [])
+        if not self.local or not official:
+            return False
+        cached = CACHE / _sha256([self.identity, self.official_identity])
+        if not cached.exists():
+            with replacing(cached) as new:
+                new.write_text(str(_is_copy(self.local, official)), encoding="utf-8")
+        return cached.read_text(encoding="utf-8") == "True"
 
 
 def sources(file: Path, local: Mapping[str, str]) -> dict[str, Source]:
@@ -105,6 +122,18 @@ def verify(path: Path, checksum: str) -> None:
         actual = file_checksum(path, algorithm)
     if actual != expected:
         raise DataError(f"{path}: its {algorithm} is {actual}, expected {expected}")
+
+
+def _is_copy(path: Path, official: list[dict[str, Any]]) -> bool:
+    copies = {file.name: file for file in path.glob("[!.]*")} if path.is_dir() else {official[0]["name"]: path}
+    if copies.keys() != {file["name"] for file in official}:
+        return False
+    try:
+        for file in official:
+            verify(copies[file["name"]], file["checksum"])
+    except (DataError, IsADirectoryError):
+        return False
+    return True
 
 
 def _local_checksum(path: Path) -> str:

@@ -30,7 +30,7 @@ from outagefl.simulation.engines.common import Checkpoint
 
 log = logging.getLogger(__name__)
 
-FORMAT = 2  # raise it when the layout of the file changes
+FORMAT = 2  # raise it when the layout of the file or of an engine's state changes: runs keep their addresses
 SHARE = 20  # a run trains for at least this many times as long as its last checkpoint took
 DIGEST = 64  # hex digits of SHA-256
 

@@ -34,6 +34,8 @@ def _is_docstring(node: object) -> bool:
 
 def _text(node: object) -> str:
     """A syntax tree as text, without empty fields: newer versions of Python have more of them."""
+    if isinstance(node, ast.JoinedStr):  # Python 3.12.1 adds empty texts to nested formats
+        node = ast.JoinedStr([each for each in node.values if getattr(each, "value", None) != ""])
     if isinstance(node, ast.AST):
         fields = ((name, value) for name, value in ast.iter_fields(node) if value is not None and value != [])
         return f"{type(node).__name__}({', '.join(f'{name}={_text(value)}' for name, value in fields)})"
@@ -69,7 +71,8 @@ def _read(path: Path) -> tuple[str, frozenset[str]]:
     return hashlib.sha256(_text(tree).encode()).hexdigest(), frozenset(names)
 
 
-def _with_parents(module: str) -> set[str]:
+def with_parents(module: str) -> set[str]:
+    """A dotted name and the packages above it."""
     parts = module.split(".")
     return {".".join(parts[: length + 1]) for length in range(len(parts))}
 
@@ -85,22 +88,34 @@ def closure(modules: Iterable[str], scripts: Iterable[str | Path] = ()) -> dict[
 @cache
 def _closure(modules: tuple[str, ...], scripts: tuple[str | Path, ...], roots: tuple[Path, ...]) -> dict[str, str]:
     digests: dict[str, str] = {}
-    waiting = {parent for module in modules for parent in _with_parents(module)}
+    waiting = {parent for module in modules for parent in with_parents(module)}
     for script in scripts:
         digests[f"{SCRIPT}{Path(script).name}"], names = _read(SCRIPTS / script)
-        waiting |= {parent for name in names for parent in _with_parents(name)}
+        waiting |= {parent for name in names for parent in with_parents(name)}
     while waiting:
         module = waiting.pop()
         path = _file_of(module, roots)
         if path is not None and module not in digests and module not in IGNORED:
-            digests[module], names = _read(path)
-            package = module if path.name == "__init__.py" else module.rpartition(".")[0]
-            absolute = {resolve_name(name, package) for name in names}
-            for name in (each for each in absolute if each.startswith(f"{PACKAGE.name}.")):
-                if not _file_of(name, roots) and not _file_of(name.rpartition(".")[0], roots):
-                    raise ConfigError(f"{path}: imports {name!r}, which does not exist")
-            waiting |= {parent for name in absolute for parent in _with_parents(name)} - digests.keys()
+            digests[module] = _read(path)[0]
+            waiting |= _imports(module, roots) - digests.keys()
     return dict(sorted(digests.items()))
+
+
+def imports(module: str) -> frozenset[str]:
+    """The modules of this package that one imports itself, with the packages above them."""
+    return _imports(module, (PACKAGE, *folders()))
+
+
+def _imports(module: str, roots: tuple[Path, ...]) -> frozenset[str]:
+    path = _file_of(module, roots)
+    if path is None:
+        return frozenset()
+    package = module if path.name == "__init__.py" else module.rpartition(".")[0]
+    absolute = {resolve_name(name, package) for name in _read(path)[1]}
+    for name in (each for each in absolute if each.startswith(f"{PACKAGE.name}.")):
+        if not _file_of(name, roots) and not _file_of(name.rpartition(".")[0], roots):
+            raise ConfigError(f"{path}: imports {name!r}, which does not exist")
+    return frozenset(each for name in absolute for each in with_parents(name) if _file_of(each, roots)) - IGNORED
 
 
 def used(modules: Iterable[str] = (), scripts: Iterable[str] = ()) -> dict[str, Any]:

@@ -1,7 +1,8 @@
 """The plan: which runs and inputs a configuration asks for, each under an address made from all that can change it.
 
-A run's address is a hash of its spec, the code it uses and the addresses of its inputs; an input's address likewise,
-down to the checksum of the source its data come from. What exists under its address is therefore never out of date.
+A run's address is a hash of its spec, the revision of its code (``revisions``) and the addresses of its inputs; an
+input's address likewise, down to the checksum of the source its data come from.
+What exists under its address is therefore never out of date.
 """
 
 import hashlib
@@ -16,6 +17,7 @@ from outagefl import components
 from outagefl.data.catalog import Source
 from outagefl.errors import ConfigError, unknown
 from outagefl.execution.fingerprint import closure
+from outagefl.execution.revisions import revision
 from outagefl.study import expand, sequential
 from outagefl.study.resolve import chosen_option, parts, validation_specs, with_parts
 
@@ -47,7 +49,7 @@ INPUTS = {
 MADE_FROM = dict.fromkeys([*INPUTS, *(name for kind in INPUTS.values() for name in kind.fields)])  # fields of a spec
 HALVING = ("cnn", "residual_cnn")  # networks that halve the image once for each of their channels
 CHOICE_MODULES = ["outagefl.simulation.scores"]  # the modules that make a choice
-FORMAT = 1  # raise it when the layout of result files changes
+FORMAT = 1  # part of every address, so it never changes; records have a format of their own
 CHECKPOINTS = ".checkpoints"  # below the results folder; no output of any job
 
 
@@ -157,14 +159,30 @@ class Plan:
                 raise ConfigError(f"config/sources.yaml: {unknown('source', source, self.catalog)}")
             self.sources[source] = self.catalog[source]
         planned = Input(what, {what: spec[what], **{key: spec[key] for key in INPUTS[what].fields}}, needs, source)
-        path = _input_path(planned, self.sources[source].identity if source else "")
+        path = self._source_path(planned, self.sources[source]) if source else _input_path(planned, "")
         self.inputs[path] = planned
         return path
+
+    def _source_path(self, planned: Input, source: Source) -> str:
+        """The path of a data set or trace. A local copy of the official files has that of their download.
+
+        Up to a1b42fe such a copy had a path of its own. It keeps that where stored runs were made from it.
+        """
+        own = _input_path(planned, source.identity)
+        if own in self.inputs or not source.is_official_copy:
+            return own
+        official = _input_path(planned, source.official_identity)
+        records = Path("results").glob("runs/*/*/run.json")
+        if planned.what == "trace":  # runs name only the availability that follows it
+            records = Path("results").glob("provenance/input/availability/*.json")
+        if official not in self.inputs and any(own.encode() in file.read_bytes() for file in records):
+            return own
+        return official
 
     def _add_choice(self, spec: dict[str, Any], option: str) -> str:
         settings = spec["rule"][option]
         choice = Choice(settings, tuple(self.add_run(each) for each in validation_specs(spec)))
-        code = closure(CHOICE_MODULES)
+        code = revision(CHOICE_MODULES, spec)
         address = short_hash({"format": FORMAT, "choice": settings, "runs": choice.runs, "code": code})
         path = f"choices/{spec['study']}/{_slug(spec['rule'], option, settings, spec['dataset'])}-{address}.json"
         self.choices[path] = choice
@@ -211,10 +229,19 @@ def run_code(spec: Mapping[str, Any]) -> dict[str, str]:
 
     All of them are in ``simulation`` and ``data``, but for ``randomness``: an edit anywhere else retrains nothing.
     """
+    return closure(_run_modules(spec))
+
+
+def run_revision(spec: Mapping[str, Any]) -> dict[str, str]:
+    """What stands for a run's code in its address."""
+    return revision(_run_modules(spec), spec)
+
+
+def _run_modules(spec: Mapping[str, Any]) -> list[str]:
     loaded = {"engine": spec["engine"], "model": spec["model"]["kind"], f"{spec['engine']} rule": spec["rule"]["kind"]}
     if "channel" in spec:
         loaded["channel"] = spec["channel"]["kind"]
-    return closure(["outagefl.simulation.run", *(components.module_name(*component) for component in loaded.items())])
+    return ["outagefl.simulation.run", *(components.module_name(*component) for component in loaded.items())]
 
 
 def run_path(run: Run) -> str:
@@ -223,7 +250,7 @@ def run_path(run: Run) -> str:
     failing = "availability" if "availability" in spec else "links"
     outages = [settings for family, settings in with_parts(failing, spec[failing]) if family in INPUTS]
     slug = _slug(spec["rule"], spec["dataset"], *outages, f"s{spec['seed']}")
-    address = short_hash({"format": FORMAT, "spec": spec, "code": run_code(spec), "inputs": run.inputs})
+    address = short_hash({"format": FORMAT, "spec": spec, "code": run_revision(spec), "inputs": run.inputs})
     return f"runs/{spec['study']}/{slug}-{address}"
 
 
@@ -237,7 +264,12 @@ def input_modules(planned: Input) -> list[str]:
 
 def _input_path(planned: Input, source_identity: str) -> str:
     spec, settings = planned.spec, planned.spec[planned.what]
-    content = {"spec": spec, "needs": planned.needs, "code": closure(input_modules(planned)), "source": source_identity}
+    content = {
+        "spec": spec,
+        "needs": planned.needs,
+        "code": revision(input_modules(planned), spec),
+        "source": source_identity,
+    }
     address = short_hash({"format": FORMAT, **content})
     options = [value for key, value in settings.items() if key != "kind"]
     slug = _slug(settings, *options, *([f"s{spec['seed']}"] if "seed" in spec else []))

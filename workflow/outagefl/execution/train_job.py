@@ -21,7 +21,17 @@ from outagefl.execution.checkpoints import RunCheckpoint, discard
 from outagefl.execution.interrupts import Interrupted, deferred
 from outagefl.execution.job_log import ROUND, in_words
 from outagefl.execution.jobs import pack_of
-from outagefl.execution.plan import FORMAT, Plan, Run, checkpoint_file, is_finished, make_input, run_code, run_path
+from outagefl.execution.plan import (
+    FORMAT,
+    Plan,
+    Run,
+    checkpoint_file,
+    is_finished,
+    make_input,
+    run_code,
+    run_path,
+    run_revision,
+)
 from outagefl.execution.records import allocation, checksum, environment, sealed
 from outagefl.files import locked, replacing, write_json
 from outagefl.simulation.engines.common import Checkpoint
@@ -130,6 +140,7 @@ def train(
             "data_note": image_data.load(inputs["dataset"]).note,
             "allocation": allocation(),
             "code": run_code(run.spec),
+            "revision": run_revision(run.spec),
             "device": device_name(device),
             "packed_runs": packed,  # runs that shared the device in this process, and so its time and memory
             **environment(started),
