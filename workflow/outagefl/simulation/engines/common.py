@@ -68,15 +68,15 @@ def tidy(metrics: Mapping[str, NDArray[np.float64]], times: NDArray[np.float64])
     columns = [_with_mean(metrics[name]) if metrics[name].ndim == 2 else metrics[name][:, None] for name in names]
     width = max(column.shape[1] for column in columns)
     padding = [np.full((len(times), width - column.shape[1]), np.nan) for column in columns]
-    cube = np.stack([np.hstack(both) for both in zip(columns, padding, strict=True)], axis=-1)
-    rounds, clients, kinds = np.nonzero(~np.isnan(cube))
+    stacked = np.stack([np.hstack(both) for both in zip(columns, padding, strict=True)], axis=-1)
+    rounds, clients, kinds = np.nonzero(~np.isnan(stacked))
     return pd.DataFrame(
         {
             "round": (rounds + 1).astype(np.int32),
             "time": times[rounds],
             "client": (clients + MEAN).astype(np.int32),
             "metric": pd.Categorical.from_codes(kinds, pd.Index(names)),
-            "value": cube[rounds, clients, kinds],
+            "value": stacked[rounds, clients, kinds],
         }
     )
 

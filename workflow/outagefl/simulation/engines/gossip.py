@@ -38,7 +38,7 @@ from outagefl.simulation.training.devices import moved
 from outagefl.simulation.training.local_trainer import LocalTrainer
 
 # Of every client. Write down a new one with ``state.record``, also once training has diverged. Then name
-# it in docs/results.md, and record the runs in tests/data/runs anew (tests/unit/test_recorded_runs.py).
+# it in docs/results.md, and release it as a correction (docs/incremental.md, "Releases").
 METRICS = ("accuracy", "loss", "online", "lag", "age", "self_weight", "neighbours", "diverged")
 
 COLUMNS = {"cpu": 1 << 11, "cuda": 1 << 16}  # numbers of each model to mix at a time: on a CPU they stay in its cache
