@@ -1,6 +1,6 @@
-"""Write docs/options.md and the schema that editors use for studies, both from the declarations in the code.
+"""Write docs/options.md and the schemas for editors and catalogs, all from the declarations in the code.
 
-Call it as ``make options`` after a change of ``study/spec.py`` or of a component's options.
+Call it as ``make options`` after a change of a model in ``study/`` or of a component's options.
 """
 
 import json
@@ -9,12 +9,15 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
+import yaml
+
 from outagefl import components
 from outagefl.study.checks import allowed, definitions, schema
 from outagefl.study.spec import RUNS
 
 PAGE = Path("docs/options.md")
 EDITORS = Path("config/study.schema.json")
+CATALOG = Path("workflow/schemas/config.schema.yaml")  # where the Snakemake workflow catalog looks
 # Component families, and the class in ``study.spec`` that declares their options.
 FAMILIES = {
     **{
@@ -25,8 +28,9 @@ FAMILIES = {
 }
 HEAD = """# All options
 
-What a study can say of its runs. `make options` writes this page from `workflow/outagefl/study/spec.py` and the
-components, so change it there. [Changing things](your_own.md) shows how a study is written.
+The keys of the configuration, of scales, of studies and of their runs. `make options` writes this page from the models
+in `workflow/outagefl/study/` and the components, so change it there. [Changing things](your_own.md) shows how a study
+is written.
 
 A study's `setting` holds the fields of its runs, but for the `rule`, which a method has. A component, such as a graph
 or a rule, is a mapping with a `kind` and options, or a short name that the study gives to one under `named`.
@@ -42,10 +46,21 @@ def editors() -> str:
     return json.dumps(content, indent=1, ensure_ascii=False) + "\n"
 
 
+def catalog() -> str:
+    """The schema of the main configuration as YAML."""
+    content = yaml.safe_dump(schema("config"), sort_keys=False, allow_unicode=True, width=120)
+    return f"# Written by `make options` from outagefl.study.schema.Config, for catalogs and editors.\n{content}"
+
+
 def page() -> str:
     """All options as Markdown."""
     declared = definitions()
-    lines = [HEAD]
+    study = schema("study")
+    lines = [HEAD, *_keys("The configuration", schema("config")), *_keys("A scale", schema("scale"))]
+    lines += _keys("A study", study)
+    for title, name in {"A method": "Method", "An experiment": "Experiment", "An analysis": "StudyAnalysis"}.items():
+        lines += _keys(title, study["$defs"][name])
+    lines += ["A study's analysis also needs `tail` or `last_rounds`. In an experiment's, every key is optional.\n"]
     shared = set.intersection(*(set(declared[run.__name__]["properties"]) for run in RUNS.values()))
     common = shared - {"study", "engine", "seed", "training", "evaluation"}
     lines += ["## Every run\n", *_fields(declared["GossipRun"], common)]
@@ -61,6 +76,15 @@ def page() -> str:
         used = {option for options in components.signatures(family).values() for option in options}
         lines += _fields(declared[name], used)
     return "\n".join(lines).rstrip() + "\n"
+
+
+def _keys(title: str, declared: Mapping[str, Any]) -> Iterator[str]:
+    """A section with the keys of a mapping in a file."""
+    yield f"## {title}\n\n| key | default | value |\n|---|---|---|"
+    for name, field in declared["properties"].items():
+        default = f"`{json.dumps(field['default'])}`" if "default" in field else ""
+        yield f"| `{name}` | {'required' if name in declared['required'] else default} | {field['description']} |"
+    yield ""
 
 
 def _fields(declared: Mapping[str, Any], names: set[str] | None = None) -> Iterator[str]:
@@ -93,3 +117,4 @@ def _kinds(family: str) -> Iterator[str]:
 if __name__ == "__main__":
     PAGE.write_text(page(), encoding="utf-8")
     EDITORS.write_text(editors(), encoding="utf-8")
+    CATALOG.write_text(catalog(), encoding="utf-8")

@@ -57,7 +57,7 @@ def write(path: str, content: str | bytes) -> None:
 
 def make_project(folder: Path, monkeypatch, scale: str = "quick") -> Path:
     """A data set, a partition, two runs, a choice and what is told of them, in what becomes the current folder."""
-    for name in ("config", "workflow/outagefl", "workflow/scripts", "workflow/schemas", "envs"):
+    for name in ("config", "workflow/outagefl", "workflow/scripts", "envs"):
         shutil.copytree(REPOSITORY / name, folder / name, ignore=shutil.ignore_patterns("__pycache__"))
     shutil.copy(REPOSITORY / "workflow" / "Snakefile", folder / "workflow")
     monkeypatch.chdir(folder)

@@ -13,7 +13,7 @@ from outagefl.study.config import load, read_yaml
 from outagefl.study.expand import members
 from outagefl.study.resolve import candidate_specs
 from outagefl.study.spec import RUNS
-from write_options import EDITORS, FAMILIES, PAGE, editors, page
+from write_options import CATALOG, EDITORS, FAMILIES, PAGE, catalog, editors, page
 
 REPOSITORY = Path(__file__).parents[2]
 CONFIG = REPOSITORY / "config"
@@ -69,3 +69,7 @@ def test_every_declared_option_belongs_to_a_component(name):
 )
 def test_allowed_values_in_words(schema, words):
     assert allowed(schema) == words
+
+
+def test_the_schema_for_catalogs_is_up_to_date():
+    assert (REPOSITORY / CATALOG).read_text(encoding="utf-8") == catalog()

@@ -7,10 +7,10 @@ import subprocess
 from pathlib import Path
 
 import pytest
-import yaml
 
 from outagefl.commands.shared import configured
 from outagefl.study.claims import declared_claims
+from outagefl.study.schema import Config
 from tests.workflow.conftest import REPOSITORY, two_runs, whole
 
 PAGES = [REPOSITORY / "README.md", REPOSITORY / "config" / "README.md", *sorted((REPOSITORY / "docs").rglob("*.md"))]
@@ -130,6 +130,5 @@ def test_the_docs_count_runs_and_claims_rightly(scale):
 
 
 def test_the_page_about_the_configuration_has_every_key():
-    schema = yaml.safe_load((REPOSITORY / "workflow" / "schemas" / "config.schema.yaml").read_text())
     page = (REPOSITORY / "config" / "README.md").read_text()
-    assert sorted(re.findall(r"^\| `(\w+)` \|", page, re.MULTILINE)) == sorted(schema["properties"])
+    assert sorted(re.findall(r"^\| `(\w+)` \|", page, re.MULTILINE)) == sorted(Config.model_fields)

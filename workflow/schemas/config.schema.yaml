@@ -1,50 +1,77 @@
+# Written by `make options` from outagefl.study.schema.Config, for catalogs and editors.
 $schema: https://json-schema.org/draft/2020-12/schema
-title: The main configuration, config/config.yaml
-type: object
 additionalProperties: false
-required: [scale, studies, device]
+description: a main configuration, with scale, studies and device
 properties:
   scale:
-    type: string
-    pattern: "^[a-z0-9_-]+$"
     description: the name of a file in config/scales
+    pattern: ^[a-z0-9_-]+$
+    type: string
   studies:
-    type: array
-    minItems: 1
-    uniqueItems: true
-    items: {type: string, pattern: "^[a-z0-9_-]+$"}
     description: a list of names of files in config/studies
+    items:
+      pattern: ^[a-z0-9_-]+$
+      type: string
+    minItems: 1
+    type: array
+    uniqueItems: true
   device:
-    enum: [auto, cpu, cuda]
+    description: cpu, cuda, or auto for the GPU if there is one
+    enum:
+    - auto
+    - cpu
+    - cuda
+    type: string
   runs_per_job:
-    type: integer
-    minimum: 1
     description: how many runs of a study on one data set a training job takes, 1 or more
-  jobs_per_gpu:
-    type: integer
     minimum: 1
+    type: integer
+  jobs_per_gpu:
     description: how many training jobs share a GPU, 1 or more
+    minimum: 1
+    type: integer
   checkpoint_minutes:
-    type: number
-    minimum: 0
+    default: 10
     description: minutes of training between two checkpoints of a run, or 0 for none before a job is asked to end
+    minimum: 0
+    type: number
   offline:
+    default: false
+    description: 'true or false: whether the network is never used'
     type: boolean
   local:
+    additionalProperties:
+      description: '<source>: <path>, with a space after the colon'
+      type: string
+    default: {}
+    description: a mapping of a source's name to the path of a file or folder
     type: object
-    additionalProperties: {type: string, description: "<source>: <path>, with a space after the colon"}
-    description: "a mapping of a source's name to the path of a file or folder"
   plugins:
-    type: array
-    uniqueItems: true
-    items: {type: string}
+    default: []
     description: a list of folders with components of your own
-  describe:
+    items:
+      type: string
     type: array
     uniqueItems: true
-    items: {type: string}
+  describe:
+    default: []
     description: a list of kinds or short names of data sets and traces
+    items:
+      type: string
+    type: array
+    uniqueItems: true
   overrides:
-    type: [object, "null"]
-    additionalProperties: {type: object}
-    description: "a mapping of a study's name to settings laid over it"
+    anyOf:
+    - additionalProperties:
+        additionalProperties: true
+        type: object
+      type: object
+    - type: 'null'
+    default: {}
+    description: a mapping of a study's name to settings laid over it
+required:
+- scale
+- studies
+- device
+title: Config
+type: object

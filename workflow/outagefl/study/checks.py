@@ -1,6 +1,6 @@
 """Checks of configuration files and specs, and the words in which a mistake is told.
 
-A schema is a file in ``workflow/schemas`` or is made from the declarations in ``study.spec``.
+Every schema is made from the models in ``study.schema`` and ``study.spec``.
 """
 
 import ast
@@ -12,16 +12,16 @@ from pathlib import Path
 from typing import Any
 
 import pydantic
-import yaml
 from jsonschema import Draft202012Validator, validators
 from jsonschema.exceptions import ValidationError
 
 from outagefl import components
 from outagefl.errors import ConfigError, require_known, unknown
+from outagefl.study.keys import BadKeyError, FileSchema
+from outagefl.study.schema import FILES
+from outagefl.study.schema.study import COMPONENT
 from outagefl.study.spec import DEFAULTS, RUNS, Choice, Fields
 
-SCHEMAS = Path(__file__).parents[2] / "schemas"
-COMPONENT = "a name, or a mapping with a kind and its options"
 LIMITS = {
     "minimum": "{} or more",
     "exclusiveMinimum": "above {}",
@@ -106,21 +106,29 @@ def definitions() -> dict[str, Any]:
 
 
 @cache
+def _model(name: str) -> pydantic.TypeAdapter[Any]:
+    return pydantic.TypeAdapter(FILES[name])
+
+
+@cache
 def schema(name: str) -> dict[str, Any]:
     """The schema of a kind of file, such as ``study``, or of a class in ``study.spec``, such as ``GossipRun``."""
-    declared = definitions()
-    if name in declared:
-        return {**declared[name], "$defs": declared}
-    content: dict[str, Any] = yaml.load((SCHEMAS / f"{name}.schema.yaml").read_bytes(), yaml.CSafeLoader)
+    if name not in FILES:
+        return {**definitions()[name], "$defs": definitions()}
+    content = {"$schema": FileSchema.schema_dialect, **_model(name).json_schema(schema_generator=FileSchema)}
+    for each in (content, *content.get("$defs", {}).values()):
+        if sentence := each.get("description"):  # a docstring, which follows "expected:" in messages
+            each["description"] = sentence[0].lower() + sentence[1:].rstrip(".")
     if name == "study":
         # A study says in several places what a run has, so none of them needs all of it; components go by short names.
         partial = {
             kind: {**each, "required": [], "type": ["string", "object"] if each["additionalProperties"] else "object"}
-            for kind, each in declared.items()
+            for kind, each in definitions().items()
         }
         fields = {field: each for run in RUNS for field, each in partial[RUNS[run].__name__]["properties"].items()}
         setting = {field: each for field, each in fields.items() if field not in NO_SETTING}
-        content["properties"]["setting"]["properties"] |= {**setting, "evaluation": {"type": "object"}}
+        content["$defs"]["Setting"]["additionalProperties"] = False
+        content["$defs"]["Setting"]["properties"] |= {**setting, "evaluation": {"type": "object"}}
         content["$defs"] |= partial
     return content
 
@@ -151,6 +159,25 @@ def check(content: Any, name: str, where: str, *, partial: bool = False) -> None
     if errors := [e for e in errors if not (partial and e.validator in ("required", "minProperties"))]:
         first = min(errors, key=lambda e: (e.validator != "additionalProperties", e.path))
         raise ConfigError(_explain(_innermost(first), where))
+    if name in FILES and not partial:
+        _check_together(content, name, where)
+
+
+def _check_together(content: Any, name: str, where: str) -> None:
+    """Raise ConfigError for keys that are right each on its own, but that a validator of the model refuses."""
+    try:
+        _model(name).validate_python(content)
+    except pydantic.ValidationError as error:
+        first = error.errors()[0]
+        cause = first.get("ctx", {}).get("error", first["msg"])
+        path = []
+        for part in first["loc"]:  # among them the names that pydantic gives to the members of a union
+            if isinstance(part, int) or (isinstance(content, Mapping) and part in content):
+                content = content[part]
+                path.append(str(part))
+        if isinstance(cause, BadKeyError):
+            path.append(cause.key)
+        raise ConfigError(f"{where}: {'.'.join(path)}: {cause}") from None
 
 
 def check_run(spec: Mapping[str, Any], where: str) -> None:

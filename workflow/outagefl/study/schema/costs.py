@@ -1,0 +1,39 @@
+"""What training costs on a machine, as ``benchmarks/costs.py`` records it in ``costs.yaml``."""
+
+from typing import Any
+
+from outagefl.study.keys import Keys, Unset
+from outagefl.study.spec import Count, Positive
+
+
+class NetworkCost(Keys):
+    """The measured cost of one network and way of training."""
+
+    engine: str
+    images: list[int]
+    classes: int
+    model: dict[str, Any]
+    batch_size: int
+    optimiser: str
+    augmentation: str
+    parameters: Count
+    step_ms: Positive
+    image_ms: Positive
+    memory_mb: Positive
+
+
+class DeviceCosts(Keys):
+    """The measurements on one device."""
+
+    device: str
+    torch: str
+    date: str
+    job_s: Positive
+    networks: list[NetworkCost]
+
+
+class Costs(Keys):
+    """Measurements by kind of device."""
+
+    cpu: DeviceCosts | Unset = None
+    cuda: DeviceCosts | Unset = None

@@ -1,0 +1,56 @@
+"""The main configuration and the scales."""
+
+from typing import Annotated, Any, Literal
+
+from pydantic import Field
+
+from outagefl.study.keys import Distinct, Keys, Some, Unset
+from outagefl.study.spec import Count, NotNegative
+
+FileName = Annotated[str, Field(pattern="^[a-z0-9_-]+$")]
+LocalPath = Annotated[str, Field(description="<source>: <path>, with a space after the colon")]
+Overlays = dict[str, dict[str, Any]]
+
+OVERLAYS = "a mapping of a study's name to settings laid over it"
+RUNS_PER_JOB = "how many runs of a study on one data set a training job takes, 1 or more"
+JOBS_PER_GPU = "how many training jobs share a GPU, 1 or more"
+
+
+class Config(Keys):
+    """A main configuration, with scale, studies and device."""
+
+    scale: FileName = Field(description="the name of a file in config/scales")
+    studies: Some[FileName] = Field(description="a list of names of files in config/studies")
+    device: Literal["auto", "cpu", "cuda"] = Field(description="cpu, cuda, or auto for the GPU if there is one")
+    runs_per_job: Count | Unset = Field(default=None, description=RUNS_PER_JOB)
+    jobs_per_gpu: Count | Unset = Field(default=None, description=JOBS_PER_GPU)
+    checkpoint_minutes: NotNegative = Field(
+        default=10,
+        description="minutes of training between two checkpoints of a run, or 0 for none before a job is asked to end",
+    )
+    offline: bool = Field(default=False, description="true or false: whether the network is never used")
+    local: dict[str, LocalPath] = Field(
+        default={}, description="a mapping of a source's name to the path of a file or folder"
+    )
+    plugins: Distinct[str] = Field(default=[], description="a list of folders with components of your own")
+    describe: Distinct[str] = Field(default=[], description="a list of kinds or short names of data sets and traces")
+    overrides: Overlays | None = Field(default={}, description=OVERLAYS)
+
+
+class ByDevice(Keys):
+    """A number for each kind of device."""
+
+    cpu: Count
+    gpu: Count
+
+
+class Scale(Keys):
+    """A scale, with runs_per_job and studies."""
+
+    runs_per_job: Count | ByDevice = Field(description=f"{RUNS_PER_JOB}, or {{cpu: N, gpu: N}}")
+    jobs_per_gpu: Count = Field(default=1, description=JOBS_PER_GPU)
+    hours: NotNegative | Unset = Field(default=None, description="hours that `reproduce` may take for more seeds")
+    studies: Overlays = Field(description=OVERLAYS)
+    without: dict[str, Overlays] = Field(
+        default={}, description="a mapping of a source's name to more such studies, for when it is out of reach"
+    )

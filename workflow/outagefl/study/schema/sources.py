@@ -1,0 +1,62 @@
+"""An entry of the catalog of sources, ``sources.yaml``."""
+
+from typing import Annotated, Literal, Self
+
+from pydantic import Field, model_validator
+
+from outagefl.study.keys import Keys, Some, Unset
+from outagefl.study.spec import Count, Index
+
+Url = Annotated[str, Field(pattern="^https?://", description="an address that begins with https:// or http://")]
+
+
+class File(Keys):
+    """A file with either bytes or bytes_at_most."""
+
+    name: str = Field(pattern="^[^/]+$", description="a file name without folders")
+    urls: Some[Url] = Field(description="mirrors, tried in order")
+    bytes: Count | Unset = Field(
+        default=None, description="the size of the file in bytes, left out where it is not published"
+    )
+    bytes_at_most: Count | Unset = Field(
+        default=None, description="in place of bytes, the number of bytes after which no more are received"
+    )
+    checksum: str = Field(
+        pattern="^(md5:[0-9a-f]{32}|sha256:[0-9a-f]{64}|git-blob:[0-9a-f]{40})$",
+        description="md5:, sha256: or git-blob: followed by the digest in lower-case hex",
+    )
+
+    @model_validator(mode="after")
+    def _has_one_size(self) -> Self:
+        self.require_one("bytes", "bytes_at_most")
+        return self
+
+
+class Images(Keys):
+    """Of a data set: shape of an image, number of classes, of training and of test images as published."""
+
+    shape: list[Count] = Field(min_length=3, max_length=3, description="height, width and channels")
+    classes: int = Field(ge=2)
+    train: Count
+    test: Index
+    writers: Count | Unset = None
+
+
+class Source(Keys):
+    """Either files to download, bundled: true, or local_only."""
+
+    title: str
+    bundled: Literal[True] | Unset = Field(
+        default=None, description="true: comes with a package, nothing is downloaded"
+    )
+    local_only: str = Field(default="", description="how to get the file or folder whose path the user gives")
+    files: Some[File] | Unset = None
+    images: Images | Unset = None
+    licence: str
+    citation: str
+    note: str = ""
+
+    @model_validator(mode="after")
+    def _has_one_origin(self) -> Self:
+        self.require_one("files", "bundled", "local_only")
+        return self

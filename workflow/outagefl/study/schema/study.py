@@ -1,0 +1,185 @@
+"""A study: its setting, methods, experiments and their analysis."""
+
+from typing import Annotated, Any, Literal, Self
+
+from pydantic import ConfigDict, Field, WrapValidator, model_validator
+
+from outagefl.study import spec
+from outagefl.study.keys import BadKeyError, Distinct, Keys, Some, T, Unset, named_like
+from outagefl.study.spec import Count, Index, Positive
+
+# A study says in several places what a run has, so each may hold only some of it, or a short name. The keys that it has
+# are checked with the file (``checks.schema``), and the whole when a run is put together.
+Part = Annotated[T, WrapValidator(lambda value, _: value)]
+Percentage = Annotated[float, Field(ge=0, le=100, description="a number from 0 to 100")]
+Levels = Annotated[Some[Any], Field(description="a list of the values this factor takes")]
+Preset = Annotated[
+    dict[str, Any],
+    Field(description="a mapping of keys, dotted where they are within others (training.clip_norm), to values"),
+]
+
+COMPONENT = "a name, or a mapping with a kind and its options"
+NAME = "up to 60 lower-case letters, digits and underscores"
+SEEDS = "a number of seeds (100, 101, …) or a list of them"
+
+
+class Setting(Keys):
+    """Fields of runs, and the presets that they take."""
+
+    model_config = ConfigDict(extra="allow")  # ``checks.schema`` adds the fields that ``study.spec`` declares
+
+    task: str = Field(default="", description="a name under presets.task")
+    protocol: str = Field(default="", description="a name under presets.protocol")
+
+
+class Named(Keys):
+    """Short names of components, by family."""
+
+    dataset: dict[str, Part[spec.Dataset]] = Field(default={})
+    partition: dict[str, Part[spec.Partition]] = Field(default={})
+    topology: dict[str, Part[spec.Topology]] = Field(default={})
+    links: dict[str, Part[spec.Links]] = Field(default={})
+    speeds: dict[str, Part[spec.Speeds]] = Field(default={})
+    channel: dict[str, Part[spec.Channel]] = Field(default={})
+    availability: dict[str, Part[spec.Availability]] = Field(default={})
+    trace: dict[str, Part[spec.Trace]] = Field(default={})
+    probability: dict[str, Part[spec.Probabilities]] = Field(default={})
+    base: dict[str, Part[spec.Base]] = Field(default={})
+    communities: dict[str, Part[spec.Communities]] = Field(default={})
+    model: dict[str, Part[spec.Model]] = Field(default={})
+
+
+class Component(Keys):
+    """A mapping with a kind and its options."""
+
+    model_config = ConfigDict(extra="allow")
+
+    kind: str
+
+
+class RuleOptions(Component):
+    """A rule's options. A missing kind is told later, with the kinds that the engine has."""
+
+    kind: str = ""
+
+
+class Method(Keys):
+    """A rule, and what its runs have in place of the setting's."""
+
+    rule: str | RuleOptions = Field(description=COMPONENT)
+    availability: Part[spec.Availability] | Unset = Field(default=None, description="its own availability")
+    training: Part[spec.Training] | Unset = Field(default=None, description="its own keys of training")
+    server_learning_rate: Positive | Unset = Field(default=None, description="a number above 0: the server's step size")
+
+
+class Targets(Keys):
+    """Every (rounds between evaluations) and accuracy (a list of targets in %)."""
+
+    every: Count = Field(description="a whole number, 1 or more")
+    accuracy: list[Percentage] = Field(min_length=1)
+
+
+class Analysis(Keys):
+    """How runs are scored, compared and shown."""
+
+    score: str = Field(default="", description="what the accuracy of a run is, in words")
+    baseline: str | Some[str] = Field(
+        default="", description="the method every other one is compared with, or a list of such methods"
+    )
+    tail: Positive | Unset = Field(
+        default=None,
+        description="the last rounds that a score, the mean accuracy over all clients, is averaged over: "
+        "a share of all up to 1, above 1 so many",
+    )
+    last_rounds: Count | Unset = Field(
+        default=None,
+        description="a whole number, 1 or more: how many of the last rounds a score is averaged over, in place of tail",
+    )
+    equivalence_margin: Positive | Unset = Field(
+        default=None, description="the largest difference that counts as none, in percentage points, above 0"
+    )
+    figures: Distinct[str] = Field(default=[], description="a list of names of figures")
+    tables: Distinct[str] = Field(default=[], description="a list of names of tables")
+    metrics: Some[Literal["train", "test", "loss", "AUC"]] | Unset = Field(
+        default=None,
+        description="columns of the accuracy table: accuracy on training and test images, loss, area under the curve",
+    )
+    aided: Distinct[str] = Field(default=[], description="a list of names of methods that tables rank apart")
+    published: str | None = Field(default=None, description="the path of a table of published values")
+    curves: str | None = Field(default=None, description="the path of a table of published curves")
+    control: str = Field(
+        default="", description="the method that is the baseline without what it adds to plain averaging"
+    )
+    level: str = Field(default="", description="a factor whose levels are numbers")
+    levels: Annotated[Distinct[str], Field(min_length=2, max_length=2)] | Unset = Field(
+        default=None, description="a list of two factors whose levels are numbers"
+    )
+    target: Percentage | Unset = Field(default=None, description="a number from 0 to 100: the accuracy to reach")
+    chance: Percentage | Unset = Field(default=None, description="a number from 0 to 100: the accuracy of guessing")
+    targets: dict[str, Targets] = Field(
+        default={}, description="data set → every (rounds between evaluations) and accuracy (a list of targets in %)"
+    )
+
+    @model_validator(mode="after")
+    def _scores_one_way(self) -> Self:
+        if self.tail and self.last_rounds:
+            raise BadKeyError("tail", self.tail, "tail or last_rounds, not both")
+        return self
+
+
+class StudyAnalysis(Analysis):
+    """An analysis with baseline, equivalence_margin, and tail or last_rounds."""
+
+    baseline: str | Some[str] = Field(description=Analysis.model_fields["baseline"].description)
+    equivalence_margin: Positive = Field(description=Analysis.model_fields["equivalence_margin"].description)
+
+    @model_validator(mode="after")
+    def _scores(self) -> Self:
+        if not self.tail and not self.last_rounds:
+            raise ValueError("'tail' is a required property (expected: tail or last_rounds)")
+        return self
+
+
+class Experiment(Keys):
+    """An experiment that the study has, or a new one with a title and methods."""
+
+    title: str = Field(description="its heading in the report")
+    skip: bool = Field(default=False, description="whether it is declared and checked but not run")
+    factors: dict[str, Levels] = Field(
+        default={}, description="a mapping of dotted keys of the setting to lists of values"
+    )
+    methods: Some[str] = Field(description="a list of methods of the study")
+    method_settings: dict[str, dict[str, Any]] = Field(
+        default={}, description="what some methods have otherwise in this experiment, laid over their settings"
+    )
+    seeds: Count | Some[Index] | Unset = Field(default=None, description=SEEDS)
+    setting: Setting | Unset = Field(default=None, description="keys laid over the study's setting")
+    analysis: Analysis | Unset = Field(default=None, description="keys laid over the study's analysis")
+
+
+class Study(Keys):
+    """A study, with title, engine, setting, methods, seeds, analysis and experiments."""
+
+    title: str = Field(description="its heading in the report")
+    engine: str = Field(description=f"one of {', '.join(spec.RUNS)}")
+    own_settings: bool = Field(
+        default=False,
+        description="true or false: whether the source gives no settings, so that the study's are our own",
+    )
+    setting: Setting = Field(description="the fields of its runs, and the `task` and `protocol` among its presets")
+    named: Named | Unset = Field(default=None, description="family → short name → component")
+    presets: dict[str, dict[str, Preset]] = Field(
+        default={}, description="fields of the setting that each stand for a set of others"
+    )
+    methods: dict[str, Method] = Field(description="a mapping of names to methods")
+    seeds: Count | Some[Index] = Field(description=SEEDS)
+    looks: Distinct[Count] = Field(
+        default=[], description="a list of numbers of seeds with which headline claims are tested that are still open"
+    )
+    analysis: StudyAnalysis = Field(description="the analysis of every experiment")
+    theory: Annotated[
+        dict[str, Component], named_like("^[a-z][a-z0-9_]{0,59}(?<!_values)$", f"{NAME}, not ending in _values")
+    ] = Field(default={}, description="a mapping of names to theory checks, each a kind and its options")
+    experiments: Annotated[dict[str, Experiment], named_like("^[a-z][a-z0-9_]{0,59}$", NAME)] = Field(
+        min_length=1, description="a mapping of names to experiments"
+    )
