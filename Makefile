@@ -1,5 +1,5 @@
 # outagefl: every target sets up what it needs. `make help` lists them.
-# A scale in place of the one in config/config.yaml: make reproduce SCALE=laptop
+# A scale in place of the configured one: make reproduce SCALE=laptop
 SCALE ?=
 CORES ?= all
 PYTHON ?= python3
@@ -22,16 +22,12 @@ unexport PYTHONDONTWRITEBYTECODE
 VENV := .venv
 # Programs run as modules: the scripts in .venv/bin hold the path that this folder had when they were installed.
 RUN := $(VENV)/bin/python -m
-quoted = $(subst ','\'',$(1)) # for the shell, within single quotes
-# CONFIG as words for the shell. Each key=value gets quotes, since a value may have blanks: studies=[sfg, dflaa]. Where the user
-# has set quotes, CONFIG stays as it is. Where it does not begin with a key, PAIRS is empty.
-KEY := [A-Za-z_][A-Za-z_0-9]*=
-PAIRS := $(if $(findstring ',$(CONFIG)),$(CONFIG),$(if $(CONFIG),$(shell \
-  printf '%s\n' '$(CONFIG)' | sed -n "s/ *$$//; s/  *\($(KEY)\)/' '\1/g; s/^\($(KEY).*\)/'\1'/p")))
-KEYS := $(PAIRS) $(if $(SCALE),scale=$(SCALE)) $(if $(LOCAL),'local={$(call quoted,$(LOCAL))}') $(if $(DESCRIBE),'describe=[$(call quoted,$(DESCRIBE))]')
-SETTINGS := $(if $(strip $(KEYS)),--config $(KEYS))
-SNAKEMAKE := $(RUN) snakemake
-OPTIONS := --cores $(CORES) $(ARGS) $(SETTINGS)
+# An option with its value as one word for the shell; nothing without a value.
+flag = $(if $(2),$(1) '$(subst ','\'',$(2))')
+SETTINGS := $(call flag,--pairs,$(CONFIG)) $(call flag,--scale,$(SCALE))
+SETTINGS += $(call flag,--config,$(if $(LOCAL),local={$(LOCAL)}))
+SETTINGS += $(call flag,--config,$(if $(DESCRIBE),describe=[$(DESCRIBE)]))
+LAUNCH := $(SETTINGS) --cores='$(CORES)' -- $(ARGS)
 OUTAGEFL := PYTHONPATH=workflow $(RUN) outagefl
 SOURCES := workflow/outagefl workflow/scripts envs tests benchmarks docs
 
@@ -42,32 +38,8 @@ ifneq ($(filter-out $(KNOWN),$(GIVEN)),)
 $(error $(firstword $(filter-out $(KNOWN),$(GIVEN))): unknown variable; expected one of $(KNOWN). Keys of the configuration: CONFIG="key=value …")
 endif
 
-ifneq ($(filter --config -C,$(ARGS)),)
-$(error --config in ARGS would replace SCALE and LOCAL; give keys of the configuration as CONFIG="key=value …")
-endif
-
-ifeq ($(if $(CONFIG),$(PAIRS),none),)
-$(error CONFIG=$(CONFIG): expected key=value, with a key of config/config.yaml)
-endif
-
-ifneq ($(words $(filter-out 0 -%,$(CORES))),1)
-$(error CORES=$(CORES): expected all or a number above 0)
-endif
-
-ifneq ($(filter-out 0 1,$(words $(SCALE))),)
-$(error SCALE=$(SCALE): expected the name of one scale, such as quick)
-endif
-
-ifneq ($(filter-out 0 1,$(words $(HOURS)))$(filter -% nan,$(HOURS)),)
-$(error HOURS=$(HOURS): expected a number, 0 or more)
-endif
-
-ifneq ($(filter-out 0 1,$(words $(TARGET))),)
-$(error TARGET=$(TARGET): expected one file or experiment, such as sfg/outages)
-endif
-
 .DEFAULT_GOAL := help
-.PHONY: help setup estimate costs reproduce watch describe claims dry-run why verify archive orphans test lint options site lock clean-results
+.PHONY: help setup estimate costs init reproduce report watch describe claims dry-run why verify archive orphans test lint options site lock clean-results
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 18
@@ -75,25 +47,33 @@ help: ## list the targets
 
 setup: $(VENV)/.ready ## create .venv from the pinned lock
 
-$(VENV)/.ready: envs/requirements.lock envs/requirements-dev.lock $(VENV)/bin/python
+$(VENV)/.ready: envs/requirements.lock envs/requirements-dev.lock $(VENV)/bin/python | $(VENV)/bin/outagefl
 	@echo 'Installing PyTorch, Snakemake and what they need into $(VENV): two to five minutes, 7 GB of disk.'
 	@PYTHONPATH=workflow $(VENV)/bin/python envs/install.py envs/requirements.lock envs/requirements-dev.lock
 	@touch $@
+
+$(VENV)/bin/outagefl: | $(VENV)/bin/python
+	@install envs/outagefl.sh $@
 
 # Missing, or a link to a Python that is no longer there.
 $(VENV)/bin/python:
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11) and f"outagefl needs Python 3.11 or newer; {sys.executable} is {sys.version.split()[0]}. Name another one: make PYTHON=python3.12")'
 	$(PYTHON) -m venv --clear $(VENV)
 
+init: $(VENV)/.ready ## write config/local.yaml for your settings, and a Slurm profile
+	@$(OUTAGEFL) init $(ARGS) $(SETTINGS)
+
 estimate: $(VENV)/.ready ## say what `reproduce` would take: time, memory, downloads
-	@$(OUTAGEFL) estimate $(OPTIONS)
+	@$(OUTAGEFL) estimate --cores='$(CORES)' $(ARGS) $(SETTINGS)
 
 costs: $(VENV)/.ready ## measure what training at SCALE costs on this machine, for `estimate`
-	$(VENV)/bin/python benchmarks/costs.py results/costs.yaml $(SETTINGS)
+	@$(OUTAGEFL) costs $(ARGS) $(SETTINGS)
 
 reproduce: $(VENV)/.ready ## run the studies at SCALE and write the report
-	@$(OUTAGEFL) reproduce --cores $(CORES) $(HOURS:%=--hours %) $(SETTINGS) -- $(ARGS)
-	@$(OUTAGEFL) results $(SETTINGS)
+	@$(OUTAGEFL) reproduce $(call flag,--hours,$(HOURS)) $(LAUNCH)
+
+report: $(VENV)/.ready ## write the report and what it lacks, without more seeds for open claims
+	@$(OUTAGEFL) reproduce --hours 0 $(LAUNCH)
 
 watch: $(VENV)/.ready ## show the accuracy of runs in training and of finished ones in the browser
 	@$(OUTAGEFL) watch $(ARGS)
@@ -102,14 +82,13 @@ claims: $(VENV)/.ready ## print the verdicts on the published claims at SCALE
 	@$(OUTAGEFL) claims $(ARGS) $(SETTINGS)
 
 describe: $(VENV)/.ready ## draw the data sets, partitions and traces that SCALE uses
-	$(SNAKEMAKE) describe $(OPTIONS)
-	@$(OUTAGEFL) results $(SETTINGS)
+	@$(OUTAGEFL) describe $(LAUNCH)
 
 dry-run: $(VENV)/.ready ## say what `reproduce` would do
-	$(SNAKEMAKE) --dry-run $(OPTIONS)
+	@$(OUTAGEFL) dry-run $(LAUNCH)
 
 why: $(VENV)/.ready ## say why `reproduce` would run what it would, for TARGET or everything
-	@$(OUTAGEFL) why $(TARGET) $(SETTINGS)
+	@$(OUTAGEFL) why $(call flag,,$(TARGET)) $(ARGS) $(SETTINGS)
 
 verify: $(VENV)/.ready ## say which results at SCALE are missing, damaged or edited
 	@$(OUTAGEFL) verify $(ARGS) $(SETTINGS)
@@ -131,7 +110,7 @@ lint: $(VENV)/.ready ## check formatting, style, types, the workflow, licences a
 	$(RUN) ruff check $(SOURCES)
 	$(RUN) mypy
 	$(RUN) snakefmt --check Snakefile workflow/Snakefile workflow/rules
-	$(SNAKEMAKE) --lint
+	$(RUN) snakemake --lint
 	$(RUN) reuse lint --quiet
 	$(RUN) check_jsonschema --builtin-schema vendor.citation-file-format CITATION.cff
 

@@ -25,13 +25,12 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "workflow"))
 
 from harness import Operations
 from outagefl.commands.estimate import published_images, work
-from outagefl.commands.shared import add_config, configured
+from outagefl.commands.shared import add_config, configured, given_settings
 from outagefl.data.image_data import ImageData
 from outagefl.execution.jobs import pack_of, runs_by_job, size_of_jobs
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.network import initial_model
 from outagefl.simulation.training.stacked import trainer_class
-from outagefl.study.config import given
 
 BANDWIDTH = {"H200": 4.8e12, "A100": 2.0e12}  # bytes a second
 SPEED = {  # operations a second; those in bfloat16 count half, since they take half as long as in TF32
@@ -144,12 +143,12 @@ class Hours:
 def main() -> None:
     """Print the hours of each study and network, and what bounds them."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("scale", nargs="?", default="paper")
+    parser.add_argument("named_scale", metavar="scale", nargs="?", default="paper")
     parser.add_argument("--chip", choices=SPEED, default="H200")
     parser.add_argument("--precision", choices=SPEED["H200"], help="in place of the configured one")
     add_config(parser)
     arguments = parser.parse_args()
-    settings, plan = configured({**given(arguments.config), "scale": arguments.scale, "device": "cuda"})
+    settings, plan = configured({"scale": arguments.named_scale, **given_settings(arguments), "device": "cuda"})
     of = Hours(arguments.chip, settings["jobs_per_gpu"], arguments.precision)
     hours: dict[str, Counter[str]] = {}
     runs: Counter[str] = Counter()

@@ -1,4 +1,4 @@
-# The main configuration. Every key can also be given on the command line: snakemake --config scale=laptop
+# The defaults of the main configuration. Your changes go into config/local.yaml, which `outagefl init` writes.
 
 # The size, a file in scales/. quick: bundled digits, minutes, no network. laptop: EMNIST, hours. paper: as published.
 scale: quick
@@ -26,15 +26,16 @@ offline: false
 
 # Data that you have, in place of downloads: {emnist: ~/data/gzip.zip} (docs/data.md). A trace of your own is
 # {custom: /data/my_trace.csv} (docs/your_own.md, "Bring your own trace").
-# On the command line: --config 'local={emnist: /data/gzip.zip}'
+# On the command line: --local emnist=/data/gzip.zip
 local: {}
 
-# More data sets and traces for `make describe`, besides those in use, e.g. [cifar100, femnist, fedscale].
+# More data sets and traces for `outagefl describe`, besides those in use, e.g. [cifar100, femnist, fedscale].
 describe: []
 
 # Folders with rules, networks or other components of your own, e.g. [my_rules] (docs/your_own.md, "Add your own rule").
 plugins: []
 
 # Changes to a study; they win over those of the scale: {sfg: {setting: {rounds: 50}, seeds: 3}}.
+# An experiment with seeds of its own keeps them: {fedswe: {experiments: {dynamics: {seeds: 3}}}} changes those.
 # Faster on the tensor cores of a GPU: {fedswe: {setting: {training: {precision: tf32}}}}, or bf16, as at scale paper.
 overrides: {}

@@ -1,4 +1,4 @@
-# Measured costs of training, for `make estimate`. Written by `make costs` (benchmarks/costs.py).
+# Measured costs of training, for `outagefl estimate`. Written by `outagefl costs`.
 cpu:
   device: AMD EPYC
   torch: 2.14.1+cu130

@@ -1,10 +1,11 @@
-# How Snakemake works on a Slurm cluster. On a login node: make reproduce CORES=1 ARGS="--profile profiles/slurm"
+# How Snakemake works on a Slurm cluster. `outagefl init` makes a copy to edit, profiles/cluster.
+# On a login node: outagefl reproduce --cores 1 --profile profiles/cluster
 # profiles/default holds as well and wins over this file. The command line wins over both. It replaces all values of
 # default-resources and set-resources at once, so change single values of these here.
 
 executor: slurm
 
-# Number of jobs in the queue at the same time. CORES is the number of cores of one job; every job takes one.
+# Number of jobs in the queue at the same time. --cores is the number of cores of one job; every job takes one.
 jobs: 200
 
 # How often a failed job is tried again. The second attempt gets twice the memory and time of the first, the third three times,

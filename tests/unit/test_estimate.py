@@ -107,7 +107,7 @@ def test_the_cost_of_a_run_comes_from_the_first_file_that_has_the_device(tmp_pat
     assert Costs("cuda", (ours, theirs)).section["job_s"] == 3
     assert costs.run(GOSSIP, DIGITS)["seconds"] == pytest.approx(360 * 0.01 + 2400 * 0.0005)
     assert 600 < costs.run(GOSSIP, DIGITS)["memory_mb"] < 601
-    with pytest.raises(ConfigError, match="no recorded costs on cpu; `make costs` measures them here"):
+    with pytest.raises(ConfigError, match="no recorded costs on cpu; `outagefl costs` measures them here"):
         Costs("cpu", (tmp_path / "none.yaml",))
 
 
@@ -154,7 +154,7 @@ def test_the_command_tells_what_is_missing(folder: Path, monkeypatch: pytest.Mon
     assert "on 2 cores" in text
     assert "Downloads" not in text
     assert "Everything" not in text
-    assert "GPU times are unknown until `make costs" in text
+    assert "GPU times are unknown until `outagefl costs" in text
     assert not (folder / "results").exists()
     _, plan = configured({"scale": "quick", "studies": ["dflaa"], **given([ONE])})
     for name in ("metrics.parquet", "run.json"):

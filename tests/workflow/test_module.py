@@ -13,9 +13,9 @@ import pytest
 import yaml
 
 from tests.workflow import warm, workspaces
-from tests.workflow.conftest import REPOSITORY, TINY, Project
+from tests.workflow.conftest import ALL_OF_IT, REPOSITORY, TINY, Project
 
-PARTS = ("config", "workflow", "profiles", "report", "envs", "LICENSE", "README.md", "pyproject.toml")
+PARTS = ("config", "workflow", "profiles", "report", "envs", "Snakefile", *ALL_OF_IT)
 LIBRARY = Path("installed", "outagefl_workflow", "workflow")  # below the folder of a test, as pip lays it out
 CONFIG = "results/tiny/config.yaml"
 MODULE = """

@@ -1,32 +1,96 @@
-"""``python -m outagefl COMMAND``: what can be done with runs and results without Snakemake."""
+"""Reproduce federated-learning papers about unreliable clients and links."""
 
 import argparse
 import logging
 import sys
+from pathlib import Path
 
-from outagefl.commands import archive, claims, estimate, orphans, reproduce, results, run, verify, watch, why
+from outagefl import __version__
+from outagefl.commands import (
+    archive,
+    claims,
+    costs,
+    describe,
+    dry_run,
+    estimate,
+    init,
+    orphans,
+    reproduce,
+    results,
+    run,
+    verify,
+    watch,
+    why,
+)
+from outagefl.commands.shared import enter
 from outagefl.errors import OutageflError
 
-COMMANDS = (run, reproduce, watch, estimate, why, results, claims, verify, orphans, archive)
+COMMANDS = (
+    reproduce,
+    init,
+    estimate,
+    dry_run,
+    why,
+    watch,
+    results,
+    claims,
+    describe,
+    verify,
+    archive,
+    orphans,
+    costs,
+    run,
+)
+EXAMPLES = """examples:
+  outagefl reproduce                       a demonstration of all papers: minutes, offline
+  outagefl estimate --scale laptop         what a larger scale would take
+  outagefl reproduce --scale laptop --study sfg --local emnist=/data/gzip.zip
+  outagefl COMMAND --help                  the flags of a command
+
+Results go to results/ in the current folder. Your settings go into config/local.yaml."""
+
+
+def command_line() -> argparse.ArgumentParser:
+    """The parser of all commands."""
+    common = argparse.ArgumentParser(add_help=False)
+    common.add_argument("--version", action="version", version=f"outagefl {__version__}")
+    common.add_argument(
+        "--directory",
+        type=Path,
+        default=argparse.SUPPRESS,
+        metavar="FOLDER",
+        help="work in this folder; all relative paths begin there",
+    )
+    layout = argparse.RawDescriptionHelpFormatter
+    parser = argparse.ArgumentParser(
+        "outagefl", description=__doc__, epilog=EXAMPLES, parents=[common], formatter_class=layout
+    )
+    subparsers = parser.add_subparsers(title="commands", metavar="COMMAND")
+    for command in COMMANDS:
+        description = command.__doc__ or ""
+        summary = description.partition("\n")[0].rstrip(".")
+        subparser = subparsers.add_parser(
+            command.__name__.rpartition(".")[2].replace("_", "-"),
+            help=summary[:1].lower() + summary[1:],
+            description=description,
+            parents=[common],
+            formatter_class=layout,
+        )
+        command.add_arguments(subparser)
+        subparser.set_defaults(execute=command.execute)
+    return parser
 
 
 def main() -> int:
     """Parse the command line and execute the command; a user's mistake ends in one line and exit status 1."""
-    parser = argparse.ArgumentParser(prog="outagefl", description=__doc__)
-    subparsers = parser.add_subparsers(required=True, metavar="COMMAND")
-    for command in COMMANDS:
-        description = command.__doc__ or ""
-        subparser = subparsers.add_parser(
-            command.__name__.rpartition(".")[2],
-            help=description.split("\n")[0].rstrip(".").lower(),
-            description=description,
-            formatter_class=argparse.RawDescriptionHelpFormatter,
-        )
-        command.add_arguments(subparser)
-        subparser.set_defaults(execute=command.execute)
-    arguments = parser.parse_args()
+    parser = command_line()
     logging.basicConfig(level=logging.INFO, format="%(message)s", stream=sys.stderr)
     try:
+        arguments = parser.parse_args()
+        if "execute" not in arguments:
+            parser.exit(2, parser.format_help())
+        if "directory" in arguments:
+            enter(arguments.directory, create="creates_directory" in arguments)
         status: int = arguments.execute(arguments)
     except (OutageflError, OSError) as error:  # OSError: the machine's, such as a full disk
         sys.exit(f"outagefl: {error}")

@@ -19,7 +19,7 @@ rule download:
         file=one_of(file["name"] for file in DOWNLOADS.values()),
     localrule: True
     conda:
-        "../../envs/train.yaml"
+        "../../envs/environment.yaml"
     params:
         file=lambda w, output: DOWNLOADS[output[0]],
         offline=SETTINGS.get("offline", False),
@@ -39,7 +39,7 @@ rule data:
     wildcard_constraints:
         job="data/.+",
     conda:
-        "../../envs/train.yaml"
+        "../../envs/environment.yaml"
     resources:
         mem_mb=lambda w, attempt: 1500 * attempt,
         runtime=lambda w, attempt: 30 * attempt,

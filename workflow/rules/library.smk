@@ -38,11 +38,12 @@ os.environ.update(
 # Snakemake lets the later of two equal keys win, and does not say in which line a mistake is. So the files of the main
 # configuration are read here first.
 from outagefl.errors import OutageflError
+from outagefl.execution.project import SNAPSHOTS
 from outagefl.study.config import read_yaml
 
 try:
-    for file in map(Path, [*workflow.configfiles, "config/config.yaml"]):
-        if file.exists():
-            read_yaml(file)
+    for file in map(Path, workflow.configfiles):
+        if file.exists() and workflow.is_main_process and file.parent.parent != SNAPSHOTS.absolute():
+            read_yaml(file, may_be_empty=True)
 except OutageflError as error:
     sys.exit(f"outagefl: {error}")

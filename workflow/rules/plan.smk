@@ -6,38 +6,46 @@ import gc
 import re
 from functools import cache
 
-from outagefl import plugins
 from outagefl.analysis.outputs import result_steps
-from outagefl.data.catalog import sources
 from outagefl.errors import OutageflError
 from outagefl.execution import jobs, superseded
 from outagefl.execution.gpu import usable_gpus
-from outagefl.execution.plan import Plan, make_plan
+from outagefl.execution.plan import Plan
+from outagefl.execution.project import RESULTS, Project
 from outagefl.execution.results_lock import check_folders, lock_results
 from outagefl.execution.job_log import in_words, repeat_failures
-from outagefl.study import config as configuration
-from outagefl.study.expand import idle_overrides
-from outagefl.study.sequential import wanted_seeds
 
-RESULTS = Path("results")
+
+def project():
+    """The project of the command or workflow that started this process; else that of Snakemake's configuration."""
+    if inherited := Project.inherited():
+        if workflow.is_main_process:
+            inherited.require_same(config)
+        return inherited
+    if not workflow.modifier.skip_configfile:
+        return Project.resolve(config)
+    # A module gets files and command line in one mapping. Only the latter wins over config/local.yaml.
+    given = {key: config[key] for key in workflow.config_settings.overwrite_config if key in config}
+    return Project.resolve(given, module=config)
+
 
 # Planning makes many objects. Else Python would look for garbage in all that Snakemake has imported, too, again and again.
 gc.freeze()
 try:
-    SETTINGS = configuration.load(config, Path("config"))
-    plugins.use(SETTINGS.get("plugins", []))
-    SCALE = SETTINGS["scale"]
-    CATALOG = sources(Path("config/sources.yaml"), SETTINGS.get("local", {}))
+    PROJECT = project()
+    SETTINGS = PROJECT.settings
+    SCALE = PROJECT.scale
+    config.update(PROJECT.main)  # for the rules of a workflow around this one
     check_folders(RESULTS)
     # A job on a cluster reads the Snakefile again. It plans nothing, which would take seconds at scale paper: its own
     # file in results/.jobs/ says what it does.
-    PLAN = Plan(sources=CATALOG)
+    PLAN = Plan(sources=PROJECT.catalog)
     JOBS, FILES = jobs.Jobs(), []  # what is to be done; all files that can be asked for by name
     if workflow.is_main_process:
-        PLAN = make_plan(SETTINGS, CATALOG, wanted_seeds(SCALE))
+        PLAN = PROJECT.plan()
         if SETTINGS.get("offline", False):
             jobs.require_sources(PLAN, RESULTS)
-        results = result_steps(SETTINGS, PLAN, Path("config"))
+        results = result_steps(SETTINGS, PLAN, PROJECT.folder)
         FILES = [
             path for steps in results.values() for step in steps for path in step.output.values()
         ]
@@ -48,19 +56,7 @@ except OutageflError as error:
     sys.exit(f"outagefl: {error}")
 
 if workflow.is_main_process:
-    notes = [
-        f"{source} has no local path, and offline is true or other downloads have one; "
-        f"what takes its place is in config/scales/{SCALE}.yaml, `without`"
-        for source in SETTINGS["without"]
-    ]
-    for source in sorted(SETTINGS.get("local", {}).keys() - PLAN.sources):
-        notes.append(f"local: {source}: not read, since no run at scale {SCALE} uses it")
-    for key in idle_overrides(config, Path("config")):
-        notes.append(f"overrides: {key}: changes nothing at scale {SCALE}")
-    notes += superseded.notes(PLAN, RESULTS)
-    if not PLAN.runs:
-        notes.append(f"no experiment runs at scale {SCALE}")
-    for note in notes:
+    for note in PROJECT.notes(PLAN):
         print(f"outagefl: note: {note}", file=sys.stderr)
 
 
@@ -110,6 +106,7 @@ def prepare():
         notice_lost_jobs()
     os.environ.update(OUTAGEFL_LATENCY_WAIT=str(workflow.execution_settings.latency_wait))
     try:
+        PROJECT.share()
         jobs.write_jobs(PLAN, JOBS, RESULTS)
     except OSError as error:
         sys.exit(f"outagefl: {in_words(error)}")

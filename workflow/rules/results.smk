@@ -18,7 +18,7 @@ rule analysis:
     wildcard_constraints:
         job="analysis/.+",
     conda:
-        "../../envs/analysis.yaml"
+        "../../envs/environment.yaml"
     script:
         "../scripts/steps.py"
 
@@ -47,7 +47,7 @@ rule report:
     wildcard_constraints:
         job="report/.+",
     conda:
-        "../../envs/analysis.yaml"
+        "../../envs/environment.yaml"
     script:
         "../scripts/steps.py"
 

@@ -17,7 +17,7 @@ rule scenarios:
     wildcard_constraints:
         job="scenarios/.+",
     conda:
-        "../../envs/train.yaml"
+        "../../envs/environment.yaml"
     resources:
         mem_mb=lambda w, attempt: 2000 * attempt,
         runtime=lambda w, attempt: 60 * attempt,
@@ -39,7 +39,7 @@ rule train:
         job="train/.+",
     priority: 1  # the short jobs of theory checks and figures fill the gaps
     conda:
-        "../../envs/train.yaml"
+        "../../envs/environment.yaml"
     threads: 1
     resources:
         mem_mb=lambda w, attempt: (8000 if SETTINGS["device"] == "cuda" else 2000) * attempt,
@@ -64,6 +64,6 @@ rule choice:
         job="choice/.+",
     localrule: True
     conda:
-        "../../envs/train.yaml"
+        "../../envs/environment.yaml"
     script:
         "../scripts/steps.py"

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from outagefl import packaged
 from outagefl.analysis.report import template_files
 from outagefl.analysis.styles import counted, in_words
 from outagefl.data.catalog import without_paths
@@ -44,7 +45,7 @@ def result_steps(settings: Mapping[str, Any], plan: Plan, folder: Path) -> dict[
     that cannot be used.
     """
     checks = claims.declared_checks(settings)
-    full = {study: read_yaml(folder / "studies" / f"{study}.yaml") for study in settings["studies"]}
+    full = {study: read_yaml(packaged.config_file(folder, f"studies/{study}.yaml")) for study in settings["studies"]}
     return Results(settings, plan, checks, claims.declared_claims(settings, folder), full).jobs()
 
 
@@ -124,7 +125,9 @@ class Results:
         for family, suffixes in FORMATS.items():
             for kind in analysis.get(f"{family}s", []):
                 options = shown_options(analysis, family, kind)
-                published = {key: options[key] for key in ("published", "curves") if options.get(key)}
+                published = {
+                    key: str(packaged.find(options[key])) for key in ("published", "curves") if options.get(key)
+                }
                 yield self._step(
                     f"{family}/{name}/{kind}",
                     {suffix: f"{folder}/{family}s/{kind}.{suffix}" for suffix in suffixes},

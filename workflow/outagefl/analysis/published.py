@@ -18,6 +18,7 @@ from typing import Any
 
 import pandas as pd
 
+from outagefl import packaged
 from outagefl.analysis.runs import dotted, read_record, read_table, setting
 from outagefl.errors import DataError, unknown
 
@@ -108,7 +109,7 @@ def _read_facts(
 
     Raises DataError as ``read_table``, and for a number that is missing or none.
     """
-    table = read_table(path, what, columns, dtype=str, keep_default_na=False)
+    table = read_table(packaged.find(path), what, columns, dtype=str, keep_default_na=False)
     for column in (*numbers, *may_be_empty):
         values = pd.to_numeric(table[column], errors="coerce")
         if (wrong := values.isna() & ((table[column] != "") | (column in numbers))).any():

@@ -4,13 +4,14 @@ The time of a run follows from two times that were measured:
 
     seconds = (training steps × step_ms + evaluated images × image_ms) / 1000
 
-They are in config/costs.yaml or, for this machine, in results/costs.yaml, which `make costs` writes.
-Nothing is downloaded, drawn or trained. Call it in the workflow's folder.
+They are in config/costs.yaml or, for this machine, in results/costs.yaml, which `outagefl costs` writes.
+Nothing is downloaded, drawn or trained.
 """
 
 import argparse
+import json
 import os
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from math import ceil, prod
 from pathlib import Path
 from statistics import mean
@@ -18,13 +19,13 @@ from typing import Any
 
 import pandas as pd
 
-from outagefl.commands.shared import RESULTS, add_config, configured, show, size
-from outagefl.data.catalog import Source
+from outagefl import packaged
+from outagefl.commands.shared import RESULTS, add_config, add_cores, configured, given_settings, show, size
 from outagefl.errors import ConfigError
 from outagefl.execution.jobs import runs_by_job, size_of_jobs
 from outagefl.execution.plan import Plan, is_finished
 from outagefl.study.checks import check
-from outagefl.study.config import given, read_yaml
+from outagefl.study.config import read_yaml
 
 COSTS = (RESULTS / "costs.yaml", Path("config/costs.yaml"))  # of this machine, of the repository
 MEASURED = ("parameters", "step_ms", "image_ms", "memory_mb")  # of a network; its other keys say which one it is
@@ -37,13 +38,16 @@ MODELS = {"gossip": 1, "server": 3, "events": 7}  # held in memory for each clie
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare what the command takes."""
-    parser.add_argument("--cores", default="all", help="a number, or all")
+    add_cores(parser)
+    parser.add_argument("--json", action="store_true", help="print numbers for machines")
     add_config(parser)
 
 
 def execute(arguments: argparse.Namespace) -> int:
     """Print the estimate."""
-    show(estimate(*configured(given(arguments.config)), count_cores(arguments.cores)))
+    cores = count_cores(arguments.cores)
+    settings, plan = configured(given_settings(arguments))
+    show(json.dumps(summary(settings, plan, cores), indent=2) if arguments.json else estimate(settings, plan, cores))
     return 0
 
 
@@ -132,14 +136,14 @@ class Costs:
     """The first file with measured costs on a device, ``cpu`` or ``cuda``; ConfigError where there is none."""
 
     def __init__(self, device: str, files: Sequence[Path] = COSTS) -> None:
-        for file in files:
+        for file in map(packaged.find, files):
             content = read_yaml(file) if file.exists() else {}
             check(content, "costs", str(file))
             if device in content:
                 self.device, self.file, self.section = device, file, content[device]
                 return
         where = " and ".join(map(str, files))
-        raise ConfigError(f"{where}: no recorded costs on {device}; `make costs` measures them here")
+        raise ConfigError(f"{where}: no recorded costs on {device}; `outagefl costs` measures them here")
 
     def of(self, wanted: Mapping[str, Any]) -> dict[str, Any]:
         """What was measured of a network; ConfigError if nothing was."""
@@ -150,8 +154,8 @@ class Costs:
         others = ", ".join(f"{key} {wanted[key]}" for key in ("engine", "batch_size", "optimiser", "augmentation"))
         raise ConfigError(
             f"{self.file}: no recorded cost of the network {wanted['model']['kind']} ({options}) on images of "
-            f"{'×'.join(map(str, wanted['images']))} in {wanted['classes']} classes with {others}; `make costs` with "
-            "the same SCALE, LOCAL and CONFIG measures it on this machine"
+            f"{'×'.join(map(str, wanted['images']))} in {wanted['classes']} classes with {others}; "
+            "`outagefl costs` with the same flags measures it on this machine"
         )
 
     def run(self, spec: Mapping[str, Any], images: Mapping[str, Any]) -> dict[str, float]:
@@ -167,7 +171,7 @@ class Costs:
 
 def recorded_costs(device: str) -> Costs:
     """The costs on a GPU if any were recorded and the configured ``device`` may be one, else on a CPU."""
-    on_gpu = device != "cpu" and any(path.exists() and "cuda" in read_yaml(path) for path in COSTS)
+    on_gpu = device != "cpu" and any(path.exists() and "cuda" in read_yaml(path) for path in map(packaged.find, COSTS))
     return Costs("cuda" if on_gpu else "cpu")
 
 
@@ -175,31 +179,60 @@ def estimate(settings: Mapping[str, Any], plan: Plan, cores: int) -> str:
     """The costs of all that is missing, and of everything where that is more, as tables with notes."""
     costs = recorded_costs(settings["device"])
     on_gpu = costs.device == "cuda"
-    run_costs = {path: costs.run(run.spec, published_images(plan, run.spec)) for path, run in plan.runs.items()}
-    unfinished = [path for path in plan.runs if not is_finished(RESULTS / path)]
-    missing, everything = (
-        totals(plan, runs_by_job(plan, paths, size_of_jobs(settings)), run_costs, costs.section["job_s"])
-        for paths in (unfinished, plan.runs)
-    )
+    missing, everything = _missing_and_everything(settings, plan, costs)
     where = "one GPU" if on_gpu else f"{cores} core{'s' * (cores > 1)}"
     wall_seconds = missing["seconds"]["all"] / (1 if on_gpu else min(cores, max(missing["jobs"]["all"], 1)))
     lines = [f"What is missing at scale {settings['scale']}:\n", f"{_table(missing, on_gpu)}\n"]
-    if len(unfinished) < len(plan.runs):
+    if missing["runs"]["all"] < len(plan.runs):
         lines += ["Everything, with what is finished:\n", f"{_table(everything, on_gpu)}\n"]
     lines += [
         f"Wall time of training on {where}: about {duration(wall_seconds)}, within a factor of two.",
         "Inputs, theory, tables and figures take minutes more.",
     ]
     unmade = [made for path, made in plan.inputs.items() if made.source and not (RESULTS / path).exists()]
-    if downloads := _downloads([plan.sources[name] for name in sorted({str(made.source) for made in unmade})]):
+    if downloads := [f"{name} {size(count)}" for name, count in _downloads(plan).items()]:
         prepared = sum(data_bytes(published_images(plan, made.spec)) for made in unmade if made.what == "dataset")
         lines.append(f"Downloads (at most, where no size is published): {', '.join(downloads)}.")
         lines.append(f"Prepared data sets take {size(prepared)} of disk more.")
     measured = f"{costs.section['device']}, torch {costs.section['torch']}, {costs.section['date']} ({costs.file})"
-    lines.append(f"Times were measured on {measured}; `make costs` measures them on this machine.")
+    lines.append(f"Times were measured on {measured}; `outagefl costs` measures them on this machine.")
     if not on_gpu:
-        lines.append('GPU times are unknown until `make costs CONFIG="device=cuda"` was run on one, with this SCALE.')
+        lines.append("GPU times are unknown until `outagefl costs --device cuda` was run on one, at this scale.")
     return "\n".join(lines)
+
+
+def summary(settings: Mapping[str, Any], plan: Plan, cores: int) -> dict[str, Any]:
+    """The estimate as JSON. Times are by device, and null for the one that they were not estimated for."""
+    costs = recorded_costs(settings["device"])
+    missing, everything = _missing_and_everything(settings, plan, costs)
+
+    def parts(table: pd.DataFrame) -> dict[Any, Any]:
+        rows = table.rename(index={"all": "in all"}).to_dict("index")
+        for row in rows.values():
+            for key in ("seconds", "longest"):
+                row[key] = {"cpu": None, "cuda": None, costs.device: row[key]}
+            row["memory_mb"] = round(row["memory_mb"])
+        return rows
+
+    return {
+        "scale": settings["scale"],
+        "downloads": _downloads(plan),
+        "recorded": {costs.device: f"{costs.section['device']} ({costs.file})"},
+        "missing": parts(missing),
+        "everything": parts(everything),
+        "device": costs.device,
+        "cores": cores,
+    }
+
+
+def _missing_and_everything(settings: Mapping[str, Any], plan: Plan, costs: Costs) -> list[pd.DataFrame]:
+    """The ``totals`` of the unfinished runs, and those of all runs."""
+    run_costs = {path: costs.run(run.spec, published_images(plan, run.spec)) for path, run in plan.runs.items()}
+    unfinished = [path for path in plan.runs if not is_finished(RESULTS / path)]
+    return [
+        totals(plan, runs_by_job(plan, paths, size_of_jobs(settings)), run_costs, costs.section["job_s"])
+        for paths in (unfinished, plan.runs)
+    ]
 
 
 def totals(
@@ -214,6 +247,7 @@ def totals(
             "runs": len(runs),
             "jobs": len(own_jobs),
             "seconds": start * len(own_jobs) + sum(run["seconds"] for run in runs),
+            "longest": max((start + sum(run_costs[path]["seconds"] for path in job) for job in own_jobs), default=0),
             "memory_mb": max((run["memory_mb"] for run in runs), default=0),
         }
     return pd.DataFrame.from_dict(rows, orient="index")
@@ -229,13 +263,14 @@ def _table(costs: pd.DataFrame, on_gpu: bool) -> str:
     return pd.DataFrame(columns).to_string()
 
 
-def _downloads(sources: Iterable[Source]) -> list[str]:
-    """The sources that are not downloaded yet, with their sizes."""
+def _downloads(plan: Plan) -> dict[str, int]:
+    """The bytes that are still to be downloaded, by source."""
+    needed = {made.source for path, made in plan.inputs.items() if made.source and not (RESULTS / path).exists()}
     sizes = {}
-    for source in sources:
+    for source in (plan.sources[name] for name in sorted(needed)):
         missing = [file for path, file in source.downloads.items() if not Path(path).exists()]
         sizes[source.name] = sum(file.get("bytes") or file["bytes_at_most"] for file in missing)
-    return [f"{name} {size(count)}" for name, count in sizes.items() if count]
+    return {name: count for name, count in sizes.items() if count}
 
 
 def duration(seconds: float) -> str:

@@ -1,7 +1,7 @@
 """List runs, inputs, choices and checkpoints that nothing asks for any more, and delete them on request.
 
-An orphan is in no experiment of any study at any scale, with config/config.yaml and the settings given, and no existing
-table or figure was made from it. Give the settings that you run with: LOCAL, and CONFIG with overrides.
+An orphan is in no experiment of any study at any scale, with your configuration and the settings given, and no existing
+table or figure was made from it. Give the settings that you run with: --local, --configfile and --config.
 The checkpoint of a run is an orphan when its run is one, or is finished.
 Results of experiments that are no longer declared keep their runs until their folder in results/<scale>/ is deleted.
 Nothing is deleted without --remove, nor while a workflow is at work.
@@ -15,13 +15,13 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from outagefl.commands.shared import CONFIG, RESULTS, add_config, configured, show, size
+from outagefl import packaged
+from outagefl.commands.shared import CONFIG, RESULTS, add_config, configured, given_settings, show, size
 from outagefl.errors import DataError
 from outagefl.execution.plan import CHECKPOINTS, is_finished
 from outagefl.execution.records import Records
 from outagefl.execution.results_lock import lock_results
 from outagefl.files import SCRATCH
-from outagefl.study.config import given
 
 KINDS = {"run": "runs/*/*", "choice": "choices/*/*.json", "input": "inputs/*/*"}
 
@@ -29,6 +29,7 @@ KINDS = {"run": "runs/*/*", "choice": "choices/*/*.json", "input": "inputs/*/*"}
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare what the command takes."""
     parser.add_argument("--remove", action="store_true", help="delete what was listed, after asking")
+    parser.add_argument("--yes", action="store_true", help="with --remove: do not ask")
     add_config(parser)
 
 
@@ -36,15 +37,18 @@ def execute(arguments: argparse.Namespace) -> int:
     """List the orphans, and delete them if that is wanted."""
     if arguments.remove:
         lock_results(RESULTS)
-    planned, used = planned_paths(given(arguments.config), CONFIG), used_paths(RESULTS)
+    planned, used = planned_paths(given_settings(arguments), CONFIG), used_paths(RESULTS)
     orphans = list(find(RESULTS, planned | used))
     show("\n".join(in_words(orphans, kept=sum(path.startswith("runs/") for path in used - planned))))
-    if orphans and arguments.remove:
-        show("Delete these? [y/N] ")
-        if sys.stdin.readline().strip().lower() == "y":
-            remove((path for _, path in orphans), RESULTS)
-            print("Deleted.")
+    if orphans and arguments.remove and (arguments.yes or _agrees()):
+        remove((path for _, path in orphans), RESULTS)
+        print("Deleted.")
     return 0
+
+
+def _agrees() -> bool:
+    show("Delete these? [y/N] ")
+    return sys.stdin.readline().strip().lower() == "y"
 
 
 def planned_paths(settings: Mapping[str, Any], folder: Path) -> set[str]:
@@ -53,10 +57,10 @@ def planned_paths(settings: Mapping[str, Any], folder: Path) -> set[str]:
     ``settings`` are laid over ``config.yaml`` in ``folder``, but for scale and studies. Raises what planning raises:
     where one scale cannot be planned, nothing can be said to be an orphan.
     """
-    studies = sorted(path.stem for path in (folder / "studies").glob("*.yaml"))
+    studies = packaged.config_names(folder, "studies")
     paths: set[str] = set()
-    for scale in sorted((folder / "scales").glob("*.yaml")):
-        _, plan = configured({**settings, "scale": scale.stem, "studies": studies}, folder)
+    for scale in packaged.config_names(folder, "scales"):
+        _, plan = configured({**settings, "scale": scale, "studies": studies}, folder)
         paths |= {*plan.runs, *plan.inputs, *plan.choices}
     return paths
 

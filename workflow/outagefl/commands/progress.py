@@ -4,7 +4,7 @@ Jobs may run on other machines. What is known of them comes from Snakemake's out
 """
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from statistics import mean
@@ -95,7 +95,9 @@ class Progress:
         return sum(total - done[job] or total / 10 for job, total in waiting.items()) / speed / at_once
 
 
-def job_seconds(settings: Mapping[str, Any], plan: Plan, jobs: Jobs, cores: int) -> dict[str, dict[str, float]]:
+def job_seconds(
+    settings: Mapping[str, Any], plan: Plan, jobs: Jobs, cores: int, targets: Sequence[str] = ()
+) -> dict[str, dict[str, float]]:
     """Job → its runs and steps → the core-seconds that each should take, with its share of the start of the job."""
     costs = recorded_costs(settings["device"])
     known: dict[str, float] = {}
@@ -105,7 +107,7 @@ def job_seconds(settings: Mapping[str, Any], plan: Plan, jobs: Jobs, cores: int)
             known[path] = costs.run(spec, published_images(plan, spec))["seconds"]
     usual = mean(known.values() or [10.0])
     seconds = {}
-    for job in jobs_for([f"results/{settings['scale']}/report.html"], jobs):
+    for job in jobs_for(targets or [f"results/{settings['scale']}/report.html"], jobs):
         parts = {path: known.get(path, usual) for path in jobs.runs.get(job, ())}
         parts |= {step.name: STEP_SECONDS.get(step.script, USUAL_SECONDS) for step in jobs.steps.get(job, ())}
         start = costs.section["job_s"] if job in jobs.runs else START_SECONDS

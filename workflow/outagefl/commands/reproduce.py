@@ -1,14 +1,14 @@
-"""Run the workflow, and again with more seeds for headline claims that are still open.
+"""Train what is missing, write the report, and print each paper's answer.
 
-A study says with how many seeds these claims are tested (`looks`). A claim that is decided gets no more. The others get
-those of the next look, if that fits into the time. Stop it whenever you like: the same command goes on.
+Headline claims that are still open get more seeds in interim analyses (`looks` in a study), as long as --hours allows.
+Stop it whenever you like: the same command goes on.
 """
 
 import argparse
 import math
-import sys
 import time
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from typing import Any
 
 import pandas as pd
@@ -16,52 +16,58 @@ import pandas as pd
 from outagefl.analysis.answers import word
 from outagefl.analysis.claim_runs import select_runs
 from outagefl.analysis.claims_table import read_claims
-from outagefl.analysis.outputs import result_steps
 from outagefl.analysis.runs import computing_seconds
 from outagefl.analysis.styles import counted
 from outagefl.analysis.verdicts import ClaimResult, from_table
-from outagefl.commands.estimate import count_cores, duration
-from outagefl.commands.progress import Progress, job_seconds
-from outagefl.commands.shared import CONFIG, RESULTS, add_config, configured, show
+from outagefl.commands.estimate import duration
+from outagefl.commands.launch import add_launch, prepare
+from outagefl.commands.results import show_results
+from outagefl.commands.shared import RESULTS, show
 from outagefl.execution.fingerprint import used
-from outagefl.execution.jobs import plan_jobs, size_of_jobs
 from outagefl.execution.plan import Plan, is_finished, make_plan
 from outagefl.execution.steps import Step, write_record
 from outagefl.files import write_json
-from outagefl.live import View, follow
 from outagefl.study.claim import HEADLINE, Claim
 from outagefl.study.claims import declared_claims
-from outagefl.study.config import given, read_yaml
 from outagefl.study.sequential import looks, more_seeds_file, request
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare what the command takes."""
-    parser.add_argument("--cores", default="all", help="a number, or all")
-    parser.add_argument("--hours", type=float, help="for all looks; without it as the scale says")
-    add_config(parser)
-    parser.add_argument("options", nargs="*", help="options of Snakemake, after --")
+    what = "the time within which interim analyses may add seeds: 0 for none, inf for all; default: the scale's"
+    parser.add_argument("--hours", type=_hours, help=what)
+    add_launch(parser)
+    parser.set_defaults(creates_directory=True)
+
+
+def _hours(text: str) -> float:
+    with suppress(ValueError):
+        if float(text) >= 0:
+            return float(text)
+    raise argparse.ArgumentTypeError(f"{text}: expected a number, 0 or more")
 
 
 def execute(arguments: argparse.Namespace) -> int:
-    """Run Snakemake once for each look; returns its exit status."""
-    started, cores = time.monotonic(), count_cores(arguments.cores)
-    settings, plan = configured(given(arguments.config))
-    scale, registry = settings["scale"], declared_claims(settings, CONFIG)
-    hours = arguments.hours
-    if hours is None:
-        hours = read_yaml(CONFIG / "scales" / f"{scale}.yaml").get("hours", 0)
+    """Run Snakemake once for each interim analysis; returns its exit status."""
+    started = time.monotonic()
+    launch = prepare(arguments)
+    project = launch.project
+    settings = project.settings
+    scale = project.scale
+    plan = project.plan()
+    registry = declared_claims(settings, project.folder)
+    hours = project.hours if arguments.hours is None else arguments.hours
     ordinary = [run for experiment in plan.experiments.values() for run, _ in experiment.members]
     if more_seeds_file(scale).exists() and not all(is_finished(RESULTS / run) for run in ordinary):
         write_wanted({}, scale)  # runs have changed, and perhaps fewer seeds will do now
         plan = make_plan(settings, plan.catalog)
     if planned := list(to_decide(settings, plan, registry)):
         show("\n".join(["Headline comparisons, and the seeds of their interim analyses:", *planned]))
-    command = [sys.executable, "-m", "snakemake", "--cores", arguments.cores, *arguments.options]
-    command += ["--config", *arguments.config] if arguments.config else []
-    while not (status := run(command, settings, plan, cores)):
-        if not all(is_finished(RESULTS / path) for path in plan.runs):  # options such as --dry-run
-            break
+    while not (status := launch.run(plan)):
+        # With --dry-run or a target of the user's, the stored answers may be those of another configuration.
+        is_trained = all(is_finished(RESULTS / path) for path in plan.runs)
+        if not is_trained or (arguments.options and str(project.results / "report.html") in launch.jobs(plan).maker):
+            return 0
         claims = from_table(read_claims(RESULTS / scale / "claims.csv"))
         claims = [result for result in claims if result.family == HEADLINE and result.n]
         for result in claims:
@@ -70,23 +76,17 @@ def execute(arguments: argparse.Namespace) -> int:
         following = make_plan(settings, plan.catalog, wanted)
         if following.runs.keys() <= plan.runs.keys():
             break
-        seconds = expected_seconds(following) / cores
+        seconds = expected_seconds(following) / launch.cores
         look = f"The next interim analysis takes about {duration(seconds)}"
         if seconds and time.monotonic() - started + seconds > 3600 * hours:
-            show(f"{look}, which is more than is left of {hours:g} hours. A larger HOURS goes on.")
+            show(f"{look}, which is more than is left of {hours:g} hours. A larger --hours goes on.")
             break
         show(f"{look}.")
         write_wanted(wanted, scale)
         plan = following
+    if not status:
+        show_results(project.results)
     return status
-
-
-def run(command: Sequence[str], settings: Mapping[str, Any], plan: Plan, cores: int) -> int:
-    """Run Snakemake and show how far it is; returns its exit status."""
-    jobs = plan_jobs(plan, RESULTS, size_of_jobs(settings), result_steps(settings, plan, CONFIG))
-    view = View()
-    progress = Progress(job_seconds(settings, plan, jobs, cores), cores, view)
-    return follow(command, progress.read, progress.lines, view)
 
 
 def to_decide(settings: Mapping[str, Any], plan: Plan, registry: Mapping[str, Any]) -> Iterator[str]:

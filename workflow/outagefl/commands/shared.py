@@ -2,47 +2,113 @@
 
 import argparse
 import os
+import re
+import shlex
 import sys
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from snakemake.utils import update_config
-
-from outagefl import plugins
-from outagefl.data.catalog import sources
-from outagefl.execution.plan import Plan, make_plan
+from outagefl import packaged
+from outagefl.errors import ConfigError
+from outagefl.execution.plan import Plan
+from outagefl.execution.project import CONFIG as CONFIG  # noqa: PLC0414 (commands take the folders from here)
+from outagefl.execution.project import RESULTS as RESULTS  # noqa: PLC0414
+from outagefl.execution.project import Project, layered, main_settings
 from outagefl.study import config
 from outagefl.study.checks import check
-from outagefl.study.sequential import wanted_seeds
-
-CONFIG = Path("config")
-RESULTS = Path("results")
-
-
-def main_settings(given: Mapping[str, Any], folder: Path = CONFIG) -> dict[str, Any]:
-    """The content of ``config.yaml`` in ``folder`` with ``given`` laid over it, as Snakemake does with ``--config``."""
-    settings = config.read_yaml(folder / "config.yaml")
-    update_config(settings, given)
-    return settings
 
 
 def configured(given: Mapping[str, Any], folder: Path = CONFIG) -> tuple[dict[str, Any], Plan]:
     """The resolved configuration and its plan; ConfigError for anything that the workflow would refuse."""
-    settings = config.load(main_settings(given, folder), folder)
-    plugins.use(settings.get("plugins", []))
-    catalog = sources(folder / "sources.yaml", settings.get("local", {}))
-    return settings, make_plan(settings, catalog, wanted_seeds(settings["scale"]))
+    project = Project.resolve(given, folder)
+    return project.settings, project.plan()
 
 
 def add_config(parser: argparse.ArgumentParser) -> None:
-    """Declare keys of the main configuration."""
-    parser.add_argument("--config", nargs="*", default=[], metavar="KEY=VALUE", help="as for Snakemake")
+    """Declare the flags that set keys of the main configuration."""
+    order = "Flags win over --config, that over --configfile, and that over config/local.yaml."
+    group = parser.add_argument_group("configuration", order)
+    group.add_argument("--scale", metavar="NAME", help="quick, laptop, paper, or one of yours in config/scales")
+    group.add_argument(
+        "--study",
+        action="append",
+        default=[],
+        metavar="NAME",
+        help="sfg, fedswe, dflaa, or one of yours; repeat it, or use commas, for several",
+    )
+    group.add_argument(
+        "--local",
+        action="append",
+        default=[],
+        type=_local,
+        metavar="SOURCE=PATH",
+        help="data that you have, in place of a download; may be repeated",
+    )
+    group.add_argument("--device", choices=["auto", "cpu", "cuda"], help="where to train")
+    group.add_argument("--offline", action=argparse.BooleanOptionalAction, help="never use the network")
+    group.add_argument(
+        "--configfile",
+        action="append",
+        default=[],
+        type=Path,
+        metavar="FILE",
+        help="a YAML file with your changes; may be repeated",
+    )
+    group.add_argument(
+        "--config", action="extend", nargs="*", default=[], metavar="KEY=VALUE", help="any key, with a value in YAML"
+    )
+    group.add_argument("--pairs", dest="config", action="extend", type=_pairs, help=argparse.SUPPRESS)
+
+
+def _local(text: str) -> tuple[str, str]:
+    if not (match := re.fullmatch(r"([\w-]+)(?:=|: +)(.+)", text)):
+        raise argparse.ArgumentTypeError(f"{text!r}: expected SOURCE=PATH, such as emnist=/data/gzip.zip")
+    return match[1], match[2]
+
+
+def _pairs(text: str) -> list[str]:
+    """The pairs in Make's CONFIG. Values may have blanks; where the user has set single quotes, those count."""
+    pairs = shlex.split(text) if "'" in text else re.split(r" +(?=[A-Za-z_]\w*=)", text.strip())
+    if not all(re.match(r"\w+=", pair) for pair in pairs):
+        raise ConfigError(f"CONFIG={text}: expected key=value, with a key of config/config.yaml")
+    return pairs
+
+
+def given_settings(arguments: argparse.Namespace) -> dict[str, Any]:
+    """The keys of the main configuration that a command line sets, see ``add_config``."""
+    studies = [name.strip() for names in arguments.study for name in names.split(",")]
+    flags = {
+        "scale": arguments.scale,
+        "studies": list(dict.fromkeys(studies)) or None,
+        "local": dict(arguments.local) or None,
+        "device": arguments.device,
+        "offline": arguments.offline,
+    }
+    return layered(
+        *(config.read_yaml(file, may_be_empty=True) for file in arguments.configfile),
+        *(config.given([pair]) for pair in arguments.config),
+        {key: value for key, value in flags.items() if value is not None},
+    )
+
+
+def add_cores(parser: argparse.ArgumentParser) -> None:
+    """Declare the number of cores."""
+    parser.add_argument("--cores", default="all", metavar="N", help="how many cores to use; default: all")
+
+
+def enter(directory: Path, *, create: bool) -> None:
+    """Make a project's folder the current one; ConfigError where there is none."""
+    if create and not directory.exists():
+        directory.mkdir(parents=True)
+    if not directory.is_dir():
+        raise ConfigError(f"--directory {directory}: expected an existing folder")
+    os.chdir(directory)
 
 
 def add_folder(parser: argparse.ArgumentParser) -> None:
     """Declare the folder of results, and the settings that say where it is when none is given."""
-    what = "a folder of results such as results/quick; without it: that of the scale in config/config.yaml"
+    what = "a folder of results such as results/quick; without it: that of the configured scale"
     parser.add_argument("results", type=Path, nargs="?", help=what)
     add_config(parser)
 
@@ -51,9 +117,9 @@ def results_folder(arguments: argparse.Namespace) -> Path:
     """The folder that was given or, without one, that of the configured scale; ConfigError for an unknown scale."""
     if arguments.results:
         return Path(arguments.results)
-    settings = main_settings(config.given(arguments.config))
-    check(settings, "config", str(CONFIG / "config.yaml"))
-    config.read_yaml(CONFIG / "scales" / f"{settings['scale']}.yaml")
+    settings = config.typed(main_settings(given_settings(arguments)))
+    check(settings, "config", "config")
+    packaged.config_file(CONFIG, f"scales/{settings['scale']}.yaml")
     return Path(RESULTS, settings["scale"])
 
 

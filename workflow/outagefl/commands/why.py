@@ -7,13 +7,12 @@ from pathlib import Path
 from typing import Any
 
 from outagefl.analysis.outputs import result_steps
-from outagefl.commands.shared import CONFIG, RESULTS, add_config, configured, show
+from outagefl.commands.shared import CONFIG, RESULTS, add_config, configured, given_settings, show
 from outagefl.errors import ConfigError, DataError, unknown
 from outagefl.execution.jobs import Jobs, metrics_file, plan_jobs, size_of_jobs
 from outagefl.execution.plan import Plan, Run
 from outagefl.execution.steps import changes, differing, listed
 from outagefl.execution.superseded import code_changes
-from outagefl.study import config
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -26,7 +25,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def execute(arguments: argparse.Namespace) -> int:
     """Print every reason with the runs and files that would be made for it."""
-    settings, plan = configured(config.given(arguments.config))
+    settings, plan = configured(given_settings(arguments))
     steps = result_steps(settings, plan, CONFIG)
     jobs = plan_jobs(plan, RESULTS, size_of_jobs(settings), steps)
     files = [path for of_job in steps.values() for step in of_job for path in step.output.values()]

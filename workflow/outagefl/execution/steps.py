@@ -15,6 +15,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from outagefl import packaged
 from outagefl.errors import DataError, OutageflError
 from outagefl.execution.fingerprint import SCRIPTS, closure, digest_of, planned_digests
 from outagefl.execution.job_log import TERMINATED, in_words
@@ -127,7 +128,8 @@ def write_record(step: Step, started: float) -> None:
 
 def _recorded_names(step: Step) -> dict[str, str]:
     """The inputs by the names that records have for them."""
-    return {OUTSIDE if os.path.isabs(path) or path.startswith("..") else path: path for path in step.inputs}
+    paths = {packaged.portable(path): path for path in step.inputs}
+    return {OUTSIDE if os.path.isabs(name) or name.startswith("..") else name: path for name, path in paths.items()}
 
 
 def out_of_date(step: Step, *, recompute: bool = False) -> str | None:

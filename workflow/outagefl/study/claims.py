@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
-from outagefl import components
+from outagefl import components, packaged
 from outagefl.errors import ConfigError, require_known
 from outagefl.study.checks import check
 from outagefl.study.claim import ABOUT, AT_LEAST, AT_MOST, EFFECT, POINTS, RATIO, WINS, Claim
@@ -26,17 +26,17 @@ def declared_claims(config: Mapping[str, Any], folder: Path) -> dict[str, dict[s
     unknown study, experiment, check, statistic, measure, option, method, factor, level or scale, a wrong unit, an
     effect that is not above its null, and an id that stands twice.
     """
-    path = folder / "claims.yaml"
+    path = packaged.config_file(folder, "claims.yaml")
     registry = read_claims(path)
-    studies = sorted(file.stem for file in (folder / "studies").glob("*.yaml"))
+    studies = packaged.config_names(folder, "studies")
     require_known("study", registry, studies, str(path))
     ids = [name for claims in registry.values() for name in claims]
     if twice := [name for name in ids if ids.count(name) > 1]:
         raise ConfigError(f"{path}: the id {twice[0]!r} stands twice")
     chosen = {study: claims for study, claims in registry.items() if study in config["studies"]}
-    scales = [file.stem for file in (folder / "scales").glob("*.yaml")]
+    scales = packaged.config_names(folder, "scales")
     for study, claims in chosen.items():
-        declared = read_yaml(folder / "studies" / f"{study}.yaml")
+        declared = read_yaml(packaged.config_file(folder, f"studies/{study}.yaml"))
         for name, claim in claims.items():
             _check(Claim(**claim), declared, scales, f"{path}: {study}.{name}")
     return chosen

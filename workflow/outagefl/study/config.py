@@ -5,7 +5,7 @@ Layers of a study, from the weakest to the strongest:
 1. ``config/studies/<study>.yaml``
 2. ``config/scales/<scale>.yaml``, its key ``studies``
 3. the scale's key ``without``, for each source that is out of reach
-4. ``overrides`` in ``config/config.yaml``, or in Snakemake's ``--config`` and ``--configfile``
+4. ``overrides`` in the main configuration
 
 Mappings are merged key by key. Lists and components (mappings with a ``kind``) are replaced whole. ``methods+: [mine]``
 adds to the list ``methods``. ``null`` removes a key. In an ``analysis``, ``tail`` and ``last_rounds`` replace each
@@ -23,6 +23,7 @@ from typing import Any
 
 import yaml
 
+from outagefl import packaged
 from outagefl.errors import ConfigError, require_known, unknown
 from outagefl.study.checks import check
 
@@ -62,7 +63,7 @@ _Loader.add_implicit_resolver(
 )
 
 
-def read_yaml(path: Path) -> dict[str, Any]:
+def read_yaml(path: Path, *, may_be_empty: bool = False) -> dict[str, Any]:
     """Read one YAML mapping; ConfigError for a missing file, bad syntax or a document that is no mapping."""
     try:
         with path.open("rb") as stream:
@@ -73,6 +74,8 @@ def read_yaml(path: Path) -> dict[str, Any]:
     except yaml.YAMLError as error:
         problem = " ".join(str(error).split()).replace(f'in "{path}", ', "in ")
         raise ConfigError(f"{path}: not valid YAML: {problem}") from None
+    if content is None and may_be_empty:
+        return {}
     if not isinstance(content, dict):
         raise ConfigError(f"{path}: expected a mapping of keys to values, found {type(content).__name__}")
     return content
@@ -178,27 +181,28 @@ def load(config: Mapping[str, Any], folder: Path) -> dict[str, Any]:
     """Resolve the configuration: ``config`` with every study's overlaid settings under ``study_settings``.
 
     Values from the command line may be text, see ``typed``. ``without`` lists the sources whose absence
-    changed the settings. ``folder`` holds ``studies/``, ``scales/`` and ``sources.yaml``. Raises ConfigError before
+    changed the settings. Files in ``folder`` take the place of the packaged ones. Raises ConfigError before
     anything is run when a key is unknown or a value cannot be used.
     """
     config = dict(sorted(typed(config).items()))  # the order of keys means nothing
     check(config, "config", "config")
-    scale_file = folder / "scales" / f"{config['scale']}.yaml"
+    scale_file = packaged.config_file(folder, f"scales/{config['scale']}.yaml")
     scale = read_yaml(scale_file)
     check(scale, "scale", str(scale_file))
-    missing = _out_of_reach(config, scale.get("without", {}), read_yaml(folder / "sources.yaml"), scale_file)
+    catalog = read_yaml(packaged.config_file(folder, "sources.yaml"))
+    missing = _out_of_reach(config, scale.get("without", {}), catalog, scale_file)
     layers = [
         (f"{scale_file}: studies", scale["studies"]),
         *((f"{scale_file}: without: {source}", scale["without"][source]) for source in missing),
         ("config: overrides", config.get("overrides") or {}),
     ]
-    valid = [path.stem for path in (folder / "studies").glob("*.yaml")]
+    valid = packaged.config_names(folder, "studies")
     for place, overlays in layers:
         require_known("study", overlays, valid, place)
     defaults = {"runs_per_job": scale["runs_per_job"], "jobs_per_gpu": scale.get("jobs_per_gpu", 1)}
     resolved = {**defaults, **config, "without": missing, "study_settings": {}}
     for name in config["studies"]:
-        study_file = folder / "studies" / f"{name}.yaml"
+        study_file = packaged.config_file(folder, f"studies/{name}.yaml")
         study = read_yaml(study_file)
         check(study, "study", str(study_file))
         for place, overlays in layers:

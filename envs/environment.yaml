@@ -1,6 +1,6 @@
-# Rules that prepare data and inputs and that train.
-# The pins are those of requirements.lock (a test compares them). Used with: snakemake --sdm conda
-channels: [conda-forge, nodefaults]
+# The conda environment of all rules.
+# The pins are those of requirements.lock (a test compares them). Used with: outagefl reproduce -- --sdm conda
+channels: [conda-forge]
 dependencies:
   - python=3.11
   - pip
@@ -20,3 +20,9 @@ dependencies:
       - pydantic==2.14.4
       - typing-extensions==4.16.0
       - pyyaml==6.0.4
+      - statsmodels==0.15.0
+      - matplotlib==3.11.2
+      - seaborn==0.13.2
+      - jinja2==3.1.6
+      - markupsafe==3.0.4
+      - rocrate==0.16.0

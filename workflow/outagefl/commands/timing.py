@@ -1,15 +1,9 @@
-"""Record what training costs on this machine, for ``make estimate``: ``make costs [SCALE=…] [CONFIG="device=cuda"]``.
-
-Measures every network that the configuration trains, with one thread and on random images: milliseconds a step and an
-evaluated image, and the memory of a process that does both. Also measures how long a job takes to start.
-On a CPU times are those that one core spends; they are longer while others keep the machine busy. Writes the section
-``cpu`` or ``cuda`` of the file. Entries of the same device and version of torch from other configurations stay.
-"""
+"""Time the training of networks on this machine, and write a file of costs."""
 
 from __future__ import annotations
 
-import argparse
 import multiprocessing
+import os
 import platform
 import resource
 import subprocess
@@ -28,26 +22,21 @@ import torch
 import yaml
 from threadpoolctl import threadpool_limits
 
-sys.path.insert(0, str(Path(__file__).parents[1] / "workflow"))
-
-from outagefl.commands.estimate import MEASURED, network, published_images
-from outagefl.commands.shared import configured
+from outagefl import packaged
+from outagefl.commands.estimate import MEASURED, network
 from outagefl.data.image_data import ImageData
-from outagefl.errors import OutageflError
-from outagefl.execution.gpu import one_gpu
-from outagefl.execution.jobs import size_of_jobs
 from outagefl.files import replacing
 from outagefl.simulation.scenario.partitions import Partition
-from outagefl.simulation.training.devices import keep_freed_memory, resolve
+from outagefl.simulation.training.devices import keep_freed_memory
 from outagefl.simulation.training.network import initial_model
 from outagefl.simulation.training.stacked import trainer_class
 from outagefl.study.checks import check
-from outagefl.study.config import given, read_yaml
+from outagefl.study.config import read_yaml
 from outagefl.study.expand import canonical
 
 ENOUGH = 0.5  # seconds that a measurement takes at least
 IMAGES = 512  # evaluated by each model
-HEADER = "# Measured costs of training, for `make estimate`. Written by `make costs` (benchmarks/costs.py).\n"
+HEADER = "# Measured costs of training, for `outagefl estimate`. Written by `outagefl costs`.\n"
 
 
 def seconds(call: Callable[[], object], device: torch.device) -> float:
@@ -103,7 +92,7 @@ def of_training(spec: dict[str, Any], images: dict[str, Any], device: torch.devi
 def start_of_a_job() -> float:
     """Seconds of CPU time until a job has imported what it needs."""
     imports = "import snakemake.script, outagefl.execution.train_job, outagefl.simulation.engines.gossip"
-    environment = {"PYTHONPATH": str(Path(__file__).parents[1] / "workflow")}
+    environment = os.environ | {"PYTHONPATH": str(packaged.ROOT / "workflow")}
     before = resource.getrusage(resource.RUSAGE_CHILDREN)
     for _ in range(3):
         subprocess.run([sys.executable, "-c", imports], check=True, env=environment)
@@ -121,26 +110,9 @@ def rounded(content: Any) -> Any:
 def processor() -> str:
     """The name of the CPU."""
     info = Path("/proc/cpuinfo")
-    names = [line.split(":")[1].strip() for line in info.read_text().splitlines() if line.startswith("model name")]
+    lines = info.read_text(encoding="utf-8").splitlines() if info.exists() else []
+    names = [line.split(":")[1].strip() for line in lines if line.startswith("model name")]
     return names[0] if names else platform.processor() or platform.machine()
-
-
-def main() -> None:
-    """Measure what the configuration plans."""
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("file", type=Path, help="YAML file to write, e.g. results/costs.yaml")
-    parser.add_argument("--config", nargs="*", default=[], metavar="KEY=VALUE", help="as for Snakemake")
-    arguments = parser.parse_args()
-    try:
-        settings, plan = configured(given(arguments.config))
-        networks: dict[str, Any] = {}
-        for run in plan.runs.values():
-            images = published_images(plan, run.spec)
-            networks.setdefault(canonical(network(run.spec, images)), (run.spec, images))
-        with one_gpu(settings["device"]) as device:
-            record(arguments.file, resolve(device), networks, size_of_jobs(settings))
-    except OutageflError as error:
-        sys.exit(f"outagefl: {error}")
 
 
 def record(
@@ -184,7 +156,3 @@ def written(device: str, section: dict[str, Any]) -> str:
 
 def _key(entry: dict[str, Any]) -> str:
     return canonical({key: value for key, value in entry.items() if key not in MEASURED})
-
-
-if __name__ == "__main__":
-    main()

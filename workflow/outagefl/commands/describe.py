@@ -1,0 +1,22 @@
+"""Draw the data sets, partitions and traces that the studies use.
+
+Nothing is trained. The key `describe` adds others: --config 'describe=[cifar100, femnist]'.
+"""
+
+import argparse
+
+from outagefl.commands.launch import add_launch, prepare
+from outagefl.commands.results import DESCRIPTIONS, FILES
+from outagefl.commands.shared import show
+
+add_arguments = add_launch
+
+
+def execute(arguments: argparse.Namespace) -> int:
+    """Make the page and say where it is; returns the exit status of Snakemake."""
+    launch = prepare(arguments)
+    page = launch.project.results / DESCRIPTIONS
+    status = launch.run(launch.project.plan(), str(page))
+    if not status and page.is_file():
+        show(f"{page}: {FILES[DESCRIPTIONS]}")
+    return status

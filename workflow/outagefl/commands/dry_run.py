@@ -1,0 +1,16 @@
+"""List the jobs that `reproduce` would start, and run none.
+
+`outagefl why` gives their reasons, and `outagefl estimate` their cost.
+"""
+
+import argparse
+import subprocess
+
+from outagefl.commands.launch import add_launch, prepare
+
+add_arguments = add_launch
+
+
+def execute(arguments: argparse.Namespace) -> int:
+    """Show Snakemake's dry run; returns its exit status."""
+    return subprocess.call(prepare(arguments).command("--dry-run"))
