@@ -10,25 +10,34 @@ import sys
 from pathlib import Path
 
 import pytest
-import yaml
+
+from outagefl.__main__ import command_line, main
+from outagefl.commands.shared import given_settings
+from outagefl.study import config
 
 ROOT = Path(__file__).parents[2]
+
+
+def alias(*arguments: str) -> list[str]:
+    """The arguments that make gives to outagefl."""
+    command = ["make", "--dry-run", *arguments]
+    printed = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout
+    [line] = [line for line in printed.splitlines() if " -m outagefl " in line]
+    return shlex.split(line.partition(" -m outagefl ")[2])
+
+
+def settings(*arguments: str) -> dict:
+    return given_settings(command_line().parse_args(alias(*arguments)))
 
 
 @pytest.mark.parametrize("target", ["reproduce", "describe", "dry-run", "why", "estimate", "costs"])
 @pytest.mark.parametrize("path", ["/data/a.csv", "/data/a, b.csv", "/data/a: b.csv", "/data/it's {1}.csv", "~/a b.csv"])
 def test_a_local_path_arrives_as_it_is(target, path):
-    command = ["make", "--dry-run", target, f'LOCAL=custom: "{path}"', "DESCRIBE=custom, 'svhn'"]
-    printed = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout
-    lines = [shlex.split(line) for line in printed.splitlines() if " --config " in line]
-    assert lines
-    for words in lines:
-        given = dict(word.split("=", 1) for word in words[words.index("--config") + 1 :] if "=" in word)
-        assert yaml.safe_load(given["local"]) == {"custom": path}
-        assert yaml.safe_load(given["describe"]) == ["custom", "svhn"]
+    given = settings(target, f'LOCAL=custom: "{path}"', "DESCRIBE=custom, 'svhn'")
+    assert given == {"local": {"custom": path}, "describe": ["custom", "svhn"]}
 
 
-@pytest.mark.parametrize("target", ["reproduce", "dry-run", "why", "estimate"])
+@pytest.mark.parametrize("target", ["reproduce", "report", "dry-run", "why", "estimate"])
 @pytest.mark.parametrize(
     ("given", "words"),
     [
@@ -39,33 +48,41 @@ def test_a_local_path_arrives_as_it_is(target, path):
     ],
 )
 def test_values_in_config_may_have_blanks(target, given, words):
-    command = ["make", "--dry-run", target, f"CONFIG={given}"]
-    printed = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout
-    line = next(shlex.split(line) for line in printed.splitlines() if " --config " in line)
-    start = line.index("--config") + 1
-    assert line[start : start + len(words)] == words
+    assert settings(target, f"CONFIG={given}") == config.given(words)
 
 
 @pytest.mark.parametrize("cores", ["0", "-1", "", "1 2"])
 @pytest.mark.parametrize("target", ["reproduce", "describe"])
-def test_no_cores_are_refused_before_anything_waits_for_them(target, cores):
-    command = ["make", "--dry-run", target, f"CORES={cores}"]
-    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
-    assert done.returncode != 0
-    assert f"CORES={cores}: expected all or a number above 0" in done.stderr
+def test_no_cores_are_refused_before_anything_waits_for_them(target, cores, monkeypatch):
+    monkeypatch.setattr(sys, "argv", ["outagefl", *alias(target, f"CORES={cores}")])
+    with pytest.raises(SystemExit, match=f"--cores {cores}: expected all or a number above 0"):
+        main()
 
 
 @pytest.mark.parametrize(
     ("given", "told"),
     [
-        ("SCALE=my scale", "SCALE=my scale: expected the name of one scale"),
-        ("TARGET=sfg outages", "TARGET=sfg outages: expected one file or experiment"),
+        ("SCALE=my scale", "scale: 'my scale'"),
+        ("TARGET=sfg outages", "did you mean 'sfg/outages'"),
         ("CONFIG=dflaa", "CONFIG=dflaa: expected key=value"),
         ("CONFIG=partition:alpha=0.1", "CONFIG=partition:alpha=0.1: expected key=value"),
         ("CONFIG=overrides.sfg.seeds=2", "CONFIG=overrides.sfg.seeds=2: expected key=value"),
         ("CONFIG=studies = [sfg]", "CONFIG=studies = [sfg]: expected key=value"),
-        ("HOURS=1 2", "HOURS=1 2: expected a number, 0 or more"),
-        ("HOURS=-1", "HOURS=-1: expected a number, 0 or more"),
+        ("HOURS=1 2", "--hours: 1 2: expected a number, 0 or more"),
+        ("HOURS=-1", "--hours: -1: expected a number, 0 or more"),
+    ],
+)
+def test_a_bad_value_is_refused_by_the_command(given, told, tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(sys, "argv", ["outagefl", *alias("reproduce" if "HOURS" in given else "why", given)])
+    with pytest.raises(SystemExit) as ended:
+        main()
+    assert told in f"{ended.value}{capsys.readouterr().err}"
+
+
+@pytest.mark.parametrize(
+    ("given", "told"),
+    [
         ("SEEDS=3", "SEEDS: unknown variable; expected one of SCALE "),
         ("scale=laptop", "scale: unknown variable; expected one of SCALE "),
     ],
@@ -95,12 +112,9 @@ def test_set_up_makes_an_environment_anew_whose_python_has_gone(tmp_path):
 
 
 def test_orphans_are_looked_for_with_the_settings_given():
-    command = ["make", "--dry-run", "orphans", "SCALE=laptop", 'LOCAL=custom: "/data/a b.csv"', "ARGS=--remove"]
-    printed = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout
-    words = next(shlex.split(line) for line in printed.splitlines() if " orphans " in line)
-    *options, local = words[words.index("orphans") + 1 :]
-    assert options == ["--remove", "--config", "scale=laptop"]
-    assert yaml.safe_load(local.removeprefix("local=")) == {"custom": "/data/a b.csv"}
+    arguments = command_line().parse_args(alias("orphans", "SCALE=laptop", 'LOCAL=custom: "/a b.csv"', "ARGS=--remove"))
+    assert arguments.remove
+    assert given_settings(arguments) == {"scale": "laptop", "local": {"custom": "/a b.csv"}}
 
 
 def test_set_up_shows_how_far_it_is(tmp_path):

@@ -97,6 +97,7 @@ class Project:
         for name in ("config", "workflow", "profiles", "report", "envs"):
             shutil.copytree(REPOSITORY / name, root / name)  # with compiled modules, valid until a test edits them
         shutil.copy(REPOSITORY / "Snakefile", root)
+        (root / "config" / "local.yaml").unlink(missing_ok=True)
         main = root / "config" / "config.yaml"
         main.write_text(yaml.safe_dump({**yaml.safe_load(main.read_text()), "studies": list(studies)}))
         project = cls(root)

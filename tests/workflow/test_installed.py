@@ -1,0 +1,79 @@
+"""The installed package does the main job in an empty folder, far from any checkout."""
+
+import os
+import shutil
+import subprocess
+import sys
+import sysconfig
+import venv
+from pathlib import Path
+
+import pandas as pd
+import pytest
+import yaml
+
+from outagefl import __version__
+from tests.workflow import warm, workspaces
+from tests.workflow.test_module import publish, run
+
+pytestmark = pytest.mark.slow
+
+OFFLINE = ("--quiet", "--no-deps", "--no-build-isolation", "--no-index")
+
+
+def install(folder: Path, kind: str, monkeypatch) -> Path:
+    """Install into a new environment that borrows the dependencies of this one; returns its site-packages."""
+    publish(source := folder / "host" / "someone" / "outagefl", monkeypatch)
+    (source / "config" / "local.yaml").write_text("scale: private\n")
+    venv.create(folder / "venv", symlinks=True)
+    [packages] = folder.glob("venv/lib/python*/site-packages")
+    (packages / "tests.pth").write_text(sysconfig.get_path("purelib"))
+    requirement = f"git+{source.as_uri()}@v1"
+    if kind == "wheel":
+        run(sys.executable, "-m", "pip", "wheel", *OFFLINE, source, cwd=folder)
+        [requirement] = folder.glob(f"outagefl-{__version__}-*.whl")
+    run(folder / "venv" / "bin" / "python", "-m", "pip", "install", *OFFLINE, requirement, cwd=folder)
+    shutil.rmtree(source)
+    return packages
+
+
+@pytest.mark.parametrize(("kind", "study"), [("wheel", "fedswe"), ("git", "dflaa")])  # both show published values
+def test_reproduce_ends_with_the_answers_and_the_report(tmp_path, monkeypatch, kind, study):
+    monkeypatch.delenv("PYTHONPATH", raising=False)
+    installed = install(tmp_path, kind, monkeypatch) / "outagefl_workflow"
+    assert not (installed / "config" / "local.yaml").exists()
+    (empty := tmp_path / "empty").mkdir()
+
+    def call(*command, **variables) -> str:
+        done = subprocess.run(
+            command, cwd=empty, env=os.environ | variables, capture_output=True, text=True, check=False
+        )
+        assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-3000:]
+        return done.stdout
+
+    def outagefl(*arguments) -> str:
+        """The installed code in a Python whose jobs start at once."""
+        return call(warm.python(), "-m", "outagefl", *arguments, PYTHONPATH=str(installed / "workflow"))
+
+    tiny = workspaces.settings()["studies"][study]
+    for experiment in filter(None, tiny["experiments"].values()):
+        experiment["seeds"] = [7]
+    mine = tmp_path / "mine.yaml"
+    mine.write_text(yaml.safe_dump({"studies": [study], "offline": True, "overrides": {study: tiny}}))
+    separator = ["--"] if kind == "git" else []  # as an option of Snakemake's
+    output = outagefl("reproduce", "--cores", "2", "--hours", "0", *separator, "--configfile", mine)
+    assert output.count("Main comparison") == 1
+    assert "sfg" not in output
+    assert output.splitlines()[-1].startswith("results/quick/report.html: ")
+    assert (empty / "results" / "quick" / "report.html").stat().st_size > 50_000
+    assert set(pd.read_csv(empty / "results" / "quick" / "runs.csv")["seed"]) == {7}
+    assert not (empty / "config").exists()
+    assert "Nothing would be run" in call(tmp_path / "venv" / "bin" / "outagefl", "why", "--configfile", mine)
+    assert "all as they were made" in outagefl("verify")
+
+    # An upgrade that changes a packaged file is noticed, and a dry run prints no answers of before.
+    with (installed / "report" / "page.css").open("a") as style:
+        style.write("\n")
+    output = outagefl("reproduce", "--configfile", mine, "--", "--dry-run")
+    assert "job=report/page" in output
+    assert "Main comparison" not in output
