@@ -116,7 +116,7 @@ def test_a_network_without_recorded_cost_is_named(tmp_path: Path) -> None:
     file.write_text(yaml.safe_dump({"cpu": SECTION}))
     other = {**GOSSIP, "model": {"kind": "cnn", "channels": [], "hidden": [5]}}
     with pytest.raises(
-        ConfigError, match=r"costs\.yaml: no recorded cost .* hidden \[5\]\) on images of 8×8×1 .*make costs"
+        ConfigError, match=r"costs\.yaml: no recorded cost .* hidden \[5\]\) on images of 8×8×1 .*outagefl costs"
     ):
         Costs("cpu", (file,)).run(other, DIGITS)
 
