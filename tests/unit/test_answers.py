@@ -171,8 +171,8 @@ def test_the_figure_names_the_headline_claims_in_words(tmp_path):
     figure = draw(results(MIXED))
     assert_nothing_is_cut_off_or_overlaps(figure)
     texts = [text.get_text() for axes in figure.axes for text in axes.texts]
-    assert texts[:2] == [GAIN, "Yes, smaller: 3.0\u00a0points, published 4.0"]
-    assert len(texts) == 2 * len(MIXED)
+    assert texts[:3] == [RAN["sfg"], GAIN, "Yes, smaller: 3.0\u00a0points, published 4.0"]
+    assert len(texts) == 2 * len(MIXED) + len(RAN)
     assert not [text for text in texts if any(name in text.split() for name in MIXED)]
     save(figure, tmp_path / "claims.pdf", tmp_path / "claims.png")
 

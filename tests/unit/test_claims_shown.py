@@ -88,7 +88,7 @@ def test_lines_fit_a_terminal_and_show_every_claim_that_was_tested():
     assert max(map(len, in_words(evaluated(), 160).splitlines())) == 160
     assert all((f"X{place}-claim" in "\n".join(lines)) == (place % 5 != 4) for place in range(40))
     assert [line for line in lines if line.startswith("X1-claim ") and "≈" in line and "reproduced" not in line]
-    assert "sfg: 21 of 26 claims were tested, report.html has the others" in lines
+    assert "sfg: 21 of 26 claims were measured, report.html has the others" in lines
 
 
 @pytest.mark.parametrize(
@@ -140,3 +140,10 @@ def test_a_reader_who_leaves_ends_the_command_quietly(tmp_path):
         process.stdout.close()
         told = process.stderr.read()
     assert (process.returncode, told) == (0, b"")
+
+
+def test_a_verdict_names_its_limits_and_the_runs():
+    told = in_words(evaluated(4).assign(fidelity="reduced", differences="1 of the claim's 12 settings; other"), 999)
+    assert "reproduced (reduced, 1 of 12 settings)" in told
+    assert "(theory, reduced" in told
+    assert "Runs: digits; JPEG" in told

@@ -88,7 +88,7 @@ def test_the_horizon_grows_with_the_number_of_nodes():
 
 def test_results_say_how_much_a_node_trains_at_a_time():
     found = specs(factors={"protocol": ["paper", "epochs"]}).values()
-    assert in_words(found) == "EMNIST; 20 clients; 1000 virtual seconds; 3 batches at a time; 3 epochs at a time"
+    assert in_words(found) == "EMNIST; 20 clients; 1000 simulated seconds; 3 batches at a time; 3 epochs at a time"
 
 
 @pytest.mark.parametrize("scale", ["quick", "laptop", "paper"])

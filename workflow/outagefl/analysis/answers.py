@@ -14,7 +14,7 @@ from outagefl.analysis import fidelity, verdicts
 from outagefl.analysis.styles import counted
 from outagefl.analysis.verdicts import ClaimResult
 from outagefl.analysis.writers import DASH, NO_BREAK
-from outagefl.study.claim import HEADLINE, WINS
+from outagefl.study.claim import EFFECT, HEADLINE, WINS
 
 WORDS = {  # the other verdicts are answers as they are
     verdicts.REPRODUCED: "Yes",
@@ -64,7 +64,11 @@ def papers(evaluated: pd.DataFrame) -> Iterator[Paper]:
         first = {each.role: each for each in reversed(claims) if each.study == study}  # the last one written stays
         if lead := first.get("lead"):
             reason = answer(first["reason"]) if "reason" in first else None
-            yield Paper(study, lead.paper, answer(lead), reason, conditions(lead), distance(lead))
+            tested = conditions(lead)
+            other = first.get("reason", lead)
+            if other.n and (other.ran, other.n) != (lead.ran, lead.n):
+                tested += f". Ablation: {other.ran}; {counted(f'{other.n:.0f}', 'seeds')}"
+            yield Paper(study, lead.paper, answer(lead), reason, tested, distance(lead))
 
 
 def headline_claims(evaluated: pd.DataFrame) -> list[ClaimResult]:
@@ -89,6 +93,8 @@ def answer(result: ClaimResult) -> Answer:
     sentences = [f"{result.headline}{measured(result)}"]
     if result.comparison:
         sentences.append(f"Shown: {result.comparison}")
+    if result.says == EFFECT and result.verdict in (verdicts.UNRESOLVED, verdicts.TOO_CLOSE) and result.p < 1:
+        sentences.append(f"Corrected for the study's other headline claims, p = {result.p:.2f}")
     headings = QUESTIONS if judges(result) else MEASUREMENTS
     numbers = " ".join(f"{capitalised(each)}." for each in sentences)
     return Answer(result.verdict, f"{word(result)}.", numbers, headings[result.role == "reason"])
@@ -149,6 +155,14 @@ def conditions(result: ClaimResult) -> str:
     protocol = "protocol of the released code" if result.protocol == "released" else ""
     minutes = "" if math.isnan(result.minutes) else f"{short(result.minutes)} CPU-minutes"
     return "; ".join(filter(None, [result.ran, result.data, protocol, counted(f"{result.n:.0f}", "seeds"), minutes]))
+
+
+def basis(results: Sequence[ClaimResult]) -> str:
+    """What was run for some claims of one study, each fact once; empty if nothing was trained."""
+    facts = [fact for result in results for fact in f"{result.ran}; {result.data}".split("; ") if fact]
+    if facts and any(fidelity.OWN_SETTINGS in result.differences for result in results):
+        facts.append(fidelity.OWN_SETTINGS)
+    return "; ".join(dict.fromkeys(facts))
 
 
 def distance(result: ClaimResult) -> str:

@@ -13,7 +13,7 @@ from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
 from outagefl.analysis import drawing, verdicts
-from outagefl.analysis.answers import headline_claims, judges, measured, notices, unit, word
+from outagefl.analysis.answers import basis, headline_claims, judges, measured, notices, unit, word
 from outagefl.analysis.verdicts import ClaimResult
 from outagefl.study.claim import EFFECT, RATIO, WINS
 
@@ -29,7 +29,7 @@ STYLES: dict[str, dict[str, Any]] = {  # Okabe and Ito's colours; the shapes say
     verdicts.DEMONSTRATION: {"color": "#777777", "marker": "s"},
 }
 PUBLISHED: dict[str, Any] = {"color": "#111111", "marker": "D", "markersize": 7, "markerfacecolor": "none"}
-WIDTH, ROW, PANEL = 5.0, 0.8, 0.5  # inches: narrow, to be read on a phone; height of a claim and of its panel's axis
+WIDTH, ROW, PANEL = 5.0, 0.8, 0.9  # inches: narrow, to be read on a phone; height of a claim and of its panel's axis
 TITLE = 56  # characters of a title in a line
 SENTENCE = 62  # and of smaller text
 
@@ -57,7 +57,7 @@ def draw(evaluated: pd.DataFrame) -> Figure:
     for axes, ((paper, _), rows) in zip(grid, panels.items(), strict=True):
         if paper not in titled:
             titled.add(paper)
-            axes.set_title(textwrap.fill(paper, TITLE), loc="left", fontsize=10, weight="bold")
+            _draw_title(axes, paper, basis([claim for claim in claims if claim.paper == paper]))
         _draw_panel(axes, rows)
     handles = []
     if not all(math.isnan(claim.published) for claim in claims):
@@ -66,6 +66,12 @@ def draw(evaluated: pd.DataFrame) -> Figure:
     handles.append(Line2D([], [], color="#555555", linestyle=":", label="no effect"))
     figure.legend(handles=handles, loc="outside lower center", ncols=3, frameon=False)
     return figure
+
+
+def _draw_title(axes: Axes, paper: str, ran: str) -> None:
+    lines = textwrap.wrap(ran, SENTENCE)
+    axes.set_title(textwrap.fill(paper, TITLE), loc="left", y=1, pad=4 + 12 * len(lines), fontsize=10, weight="bold")
+    axes.text(0, 1, "\n".join(lines), transform=axes.transAxes, va="bottom", fontsize=9.4, style="italic")
 
 
 def _draw_panel(axes: Axes, rows: Sequence[ClaimResult]) -> None:

@@ -9,8 +9,8 @@ from typing import Any
 import pandas as pd
 
 from outagefl.analysis import verdicts
-from outagefl.analysis.answers import notices
-from outagefl.analysis.fidelity import NOT_RECORDED
+from outagefl.analysis.answers import basis, notices
+from outagefl.analysis.fidelity import COVERAGE, NOT_RECORDED, REDUCED
 from outagefl.analysis.runs import read_table
 from outagefl.analysis.verdicts import COLUMNS, THEORY, ClaimResult
 from outagefl.analysis.writers import DASH, NO_BREAK, p_value
@@ -23,10 +23,14 @@ NUMBERS = {  # heading → the column that is shown there
     **{"published": "published", "ours": "ours", "interval": "low"},
     **{"p": "p", "p against": "p_against", "p size": "p_size", "seeds": "n"},
 }
+LEGEND = (
+    "Theory is computed without training. Intervals are widened from 95 % for a claim's interim analyses and "
+    "comparisons; p-values are also corrected over its family."
+)
 REQUIRED = ("id", "study", "verdict", "text", "says", "published", "unit", "ours", "n")  # every release has them
 # The columns that fit on paper, and their shares of the line after that of the claims' names.
-PRINTED = ("what is claimed", "verdict", "fidelity", "published", "ours", "interval", "seeds")
-WIDTHS = (0.12, 0.2, 0.16, 0.16, 0.11, 0.09, 0.09, 0.07)
+PRINTED = ("what is claimed", "verdict", "published", "ours", "interval", "seeds")
+WIDTHS = (0.12, 0.27, 0.16, 0.12, 0.13, 0.13, 0.07)
 
 
 def read_claims(path: Path) -> pd.DataFrame:
@@ -56,6 +60,15 @@ def in_order(evaluated: pd.DataFrame) -> pd.DataFrame:
 def name(row: ClaimResult) -> str:
     """A claim's id, with the protocol if that is not the paper's."""
     return row.id if row.protocol in ("", "paper") else f"{row.id} ({row.protocol})"
+
+
+def qualified(row: ClaimResult) -> str:
+    """A verdict with its limits: that it rests on no training, on reduced runs, on a part of the claim's settings."""
+    limits = ["theory"] if row.says == verdicts.FINDING else []
+    if row.fidelity == REDUCED:
+        limits.append(REDUCED)
+        limits += [each.replace(COVERAGE, "of") for each in row.differences.split("; ") if COVERAGE in each]
+    return f"{row.verdict} ({', '.join(limits)})" if limits else row.verdict
 
 
 def numbers(row: ClaimResult, unit: str) -> dict[str, str]:
@@ -109,6 +122,7 @@ def page_rows(evaluated: pd.DataFrame, places: Collection[str]) -> list[dict[Any
             "anchor": f"{row.study}-{name(row).replace(' (', '-').rstrip(')')}",
             "rank": verdicts.VERDICTS.index(row.verdict),
             "kind": BY_COMPUTATION if row.says == verdicts.FINDING else BY_RUNS,
+            "limits": qualified(row).removeprefix(row.verdict).strip(" ()"),
             "remarks": remarks(row),
             "group": f"{row.study}/theory" if row.experiment.startswith(THEORY) else place,
             "place": place if place in places else "",
@@ -121,12 +135,12 @@ def page_rows(evaluated: pd.DataFrame, places: Collection[str]) -> list[dict[Any
 def claims_table(evaluated: pd.DataFrame) -> pd.DataFrame:
     """All claims as text, a row each, for ``claims.html`` and ``claims.tex``."""
     results = verdicts.from_table(in_order(evaluated))
-    columns = ["study", "what is claimed", "verdict", "fidelity", *NUMBERS, "differences", "remarks"]
+    columns = ["study", "what is claimed", "verdict", "fidelity", *NUMBERS]
     rows = []
     for row in results:
         claimed = f"{row.text} ({row.source}; unit: {row.unit})"
         values = numbers(row, unit="").values()
-        rows.append([row.study, claimed, row.verdict, row.fidelity or DASH, *values, row.differences, remarks(row)])
+        rows.append([row.study, claimed, qualified(row), row.fidelity or DASH, *values])
     return pd.DataFrame(rows, index=[name(row) for row in results], columns=columns)
 
 
@@ -135,4 +149,6 @@ def caption(evaluated: pd.DataFrame) -> str:
     if evaluated.empty:
         return "These studies make no claims."
     what = f"Published claims beside our values at scale {evaluated['scale'].iloc[0]}."
-    return " ".join([what, "The intervals of a claim hold together with 95 % confidence.", *notices(evaluated)])
+    studies = {study: basis(verdicts.from_table(rows)) for study, rows in evaluated.groupby("study", sort=False)}
+    ran = [f"Runs of {study}: {facts}." for study, facts in studies.items() if facts]
+    return " ".join([what, LEGEND, *notices(evaluated), *ran, "claims.csv names every difference from the papers."])

@@ -26,6 +26,7 @@ MEANINGS = {  # the nearest first
 }
 LEVELS = tuple(MEANINGS)
 NOT_RECORDED = "not recorded"  # in tables of releases that did not compute it
+COVERAGE = "of the claim's"  # in the difference that says how many of its settings were run
 OWN_SETTINGS = "the source gives no settings, so the full ones are our own"
 
 ROUNDING = ("training.precision",)
@@ -40,6 +41,7 @@ NAMES = {
     "model": "network",
     "horizon": "simulated seconds",
     "chunk": "parameters in a packet",
+    "training.order": "order of batches",
     "training.steps": "local steps",
     "partition.test_images": "test images of a client",
     "evaluation.every": "evaluation interval",
@@ -107,7 +109,7 @@ class FullExperiment:
             covered.add(tuple(counterpart.factors.values()))
         settings = {tuple(member.factors.values()) for member in claimed}
         if len(covered) < len(settings):
-            differences.append(Difference(REDUCED, f"{len(covered)} of the claim's {len(settings)} settings"))
+            differences.insert(0, Difference(REDUCED, f"{len(covered)} {COVERAGE} {len(settings)} settings"))
         full_tail = analysis_of(self.study, self.settings, self.name)["tail"]
         if tail != full_tail:
             words = f"scored on the {last_rounds(tail)} instead of the {last_rounds(full_tail)}"

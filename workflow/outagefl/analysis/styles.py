@@ -13,7 +13,11 @@ from typing import Any
 SEPARATOR = " · "  # between the factors' labels in the name of a setting
 # Of factors that end with these names.
 SYMBOLS = {"alpha": "α", "beta": "β", "gamma": "γ", "loss": "packet loss", "probability": "p", "tau": "τ"}
-UNITS = {"clients": "clients", "rounds": "rounds", "horizon": "virtual seconds"}  # of the fields that tell a run's size
+UNITS = {
+    "clients": "clients",
+    "rounds": "rounds",
+    "horizon": "simulated seconds",
+}  # of the fields of a run's size
 
 Dash = str | tuple[int, tuple[float, ...]]
 

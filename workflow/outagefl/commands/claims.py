@@ -13,15 +13,14 @@ from collections.abc import Iterator, Sequence
 
 import pandas as pd
 
-from outagefl.analysis.answers import notices
-from outagefl.analysis.claims_table import in_order, name, numbers, read_claims
-from outagefl.analysis.fidelity import REDUCED
+from outagefl.analysis.answers import basis, notices
+from outagefl.analysis.claims_table import LEGEND, in_order, name, numbers, qualified, read_claims
 from outagefl.analysis.verdicts import NOT_RUN, ClaimResult, from_table
 from outagefl.analysis.writers import DASH
 from outagefl.commands.shared import add_folder, results_folder, show
 from outagefl.study.claim import ERRATA
 
-HEADINGS = ("claim", "verdict", "published", "ours", "p", "against", "size", "n", "")
+HEADINGS = ("claim", "verdict", "published", "ours", "p", "p against", "p size", "n", "")
 NARROWEST = 140  # characters; the numbers need most of them
 
 add_arguments = add_folder
@@ -38,10 +37,11 @@ def in_words(claims: pd.DataFrame, width: int) -> str:
     """A table of each study's tested claims, in lines of at most ``width`` characters."""
     if claims.empty:
         return "These studies make no claims."
-    lines = [line for notice in notices(claims) for line in (*textwrap.wrap(notice, width), "")]
+    lines = [line for notice in (*notices(claims), LEGEND) for line in (*textwrap.wrap(notice, width), "")]
     for study, of_study in claims[claims["family"] != ERRATA].groupby("study", sort=False):
         tested = of_study[of_study["verdict"] != NOT_RUN]
-        lines.append(f"{study}: {len(tested)} of {len(of_study)} claims were tested, report.html has the others")
+        lines.append(f"{study}: {len(tested)} of {len(of_study)} claims were measured, report.html has the others")
+        lines += textwrap.wrap(basis(from_table(tested)), width, initial_indent="Runs: ")
         lines += [*_aligned([HEADINGS, *map(_cells, from_table(in_order(tested)))], width), ""]
     return "\n".join(lines[:-1])
 
@@ -49,8 +49,7 @@ def in_words(claims: pd.DataFrame, width: int) -> str:
 def _cells(row: ClaimResult) -> tuple[str, ...]:
     published, ours, interval, *others = numbers(row, row.unit).values()
     ours += f" [{interval}]" if interval != DASH else ""
-    verdict = f"{row.verdict} ({REDUCED})" if row.fidelity == REDUCED else row.verdict
-    return name(row), verdict, published, ours, *others, row.text
+    return name(row), qualified(row), published, ours, *others, row.text
 
 
 def _aligned(rows: Sequence[Sequence[str]], width: int) -> Iterator[str]:
