@@ -169,7 +169,7 @@ def test_names_of_every_kind_are_seen_where_they_are_bound(tmp_path):
 
 
 def test_a_folder_in_which_nothing_is_read_is_refused(tmp_path):
-    mine = write(tmp_path / "mine", {"rules/gossip/own.py": "def scores(view):\n    return 1\n"})
+    mine = write(tmp_path / "mine", {"gossip/own.py": "def scores(view):\n    return 1\n"})
     with pytest.raises(
         ConfigError, match=f"{mine}: has nothing that is read; expected a file such as {mine}/simulation"
     ):

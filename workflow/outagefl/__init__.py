@@ -5,13 +5,18 @@ The folders follow the path of the data: ``study`` → ``data`` → ``simulation
 """
 
 import os
+import sys
 from importlib import import_module
 from typing import Any
+
+from outagefl.compat.imports import OldModules
 
 __version__ = "0.2.0"
 
 # On a GPU torch would compile a kernel for batches of one image, which needs a C compiler. It reads this when imported.
 os.environ.setdefault("TORCH_DISABLE_NATIVE_JIT", "1")
+
+sys.meta_path.append(OldModules())
 
 
 def __getattr__(name: str) -> Any:

@@ -12,14 +12,15 @@ import inspect
 import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
-from functools import cache
+from functools import cache, partial
 from importlib import import_module
 from pathlib import Path
 from types import ModuleType
 from typing import Any
 
+from outagefl.compat.aliases import FUNCTIONS
 from outagefl.errors import ConfigError, require_known
-from outagefl.plugins import PACKAGE, folders, parsed
+from outagefl.plugins import PACKAGE, folders, parsed, places
 
 # Family → its folder, the function that every module there defines, and how many arguments the caller gives to it.
 # Where the components are the public functions of one module: that module, and None in place of the function.
@@ -75,13 +76,25 @@ def defined(family: str, functions: Iterable[Callable[..., Any]]) -> Iterator[No
 
 def signatures(family: str) -> dict[str, dict[str, bool]]:
     """All components of a family, those of plug-ins among them: name → option → whether it is required."""
-    return _signatures(family, (PACKAGE, *folders())) | _defined.get(family, {})
+    return _old_style(family) | _signatures(FAMILIES[family], (PACKAGE, *folders())) | _defined.get(family, {})
+
+
+def _old_style(family: str) -> dict[str, dict[str, bool]]:
+    """The signatures of the components that have only the function which release 93484b3 asked for."""
+    if family not in FUNCTIONS:
+        return {}
+    roots = (PACKAGE, *folders())  # an archive holds plug-ins within the package
+    old = _signatures(FUNCTIONS[family], roots)
+    return {kind: options for kind, options in old.items() if kind not in _signatures(FAMILIES[family], roots)}
 
 
 @cache
-def _signatures(family: str, roots: tuple[Path, ...]) -> dict[str, dict[str, bool]]:
-    place, function, given = FAMILIES[family]
-    files = [path for root in roots for path in (root / place).glob("*.py")] if function else [PACKAGE / f"{place}.py"]
+def _signatures(declared: tuple[str, str | None, int], roots: tuple[Path, ...]) -> dict[str, dict[str, bool]]:
+    place, function, given = declared
+    if function:
+        files = [path for root in roots for folder in places(root, place) for path in folder.glob("*.py")]
+    else:
+        files = [PACKAGE / f"{place}.py"]
     options = {}
     for path in sorted(files):
         for node in parsed(path).body:
@@ -97,7 +110,7 @@ def _signatures(family: str, roots: tuple[Path, ...]) -> dict[str, dict[str, boo
 
 def module_name(family: str, kind: str) -> str:
     """The dotted name of the module that has a component, e.g. ``outagefl.simulation.rules.gossip.sfg``."""
-    place, function, _ = FAMILIES[family]
+    place, function, _ = FUNCTIONS[family] if kind in _old_style(family) else FAMILIES[family]
     return ".".join(["outagefl", *place.split("/"), *([kind] if function else [])])
 
 
@@ -131,5 +144,10 @@ def ordered(family: str, settings: Mapping[str, Any]) -> dict[str, Any]:
 def load(family: str, settings: Mapping[str, Any]) -> tuple[Callable[..., Any], dict[str, Any]]:
     """The function and the options of a component that has been checked."""
     kind = settings["kind"]
-    function = getattr(import_module(module_name(family, kind)), FAMILIES[family][1] or kind)
+    module = import_module(module_name(family, kind))
+    if kind in _old_style(family):
+        name = FUNCTIONS[family][1]
+        function = partial(getattr(import_module("outagefl.compat.functions"), name), getattr(module, name))
+    else:
+        function = getattr(module, FAMILIES[family][1] or kind)
     return function, {key: value for key, value in settings.items() if key != "kind"}

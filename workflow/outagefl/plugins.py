@@ -3,7 +3,7 @@
 A rule for gossip is ``<folder>/simulation/rules/gossip/<kind>.py``, imported as
 ``outagefl.simulation.rules.gossip.<kind>``. Modules that it needs may lie anywhere below the folder's ``simulation``,
 ``data`` and so on. The key ``plugins`` of the main configuration names the folders. The environment variable
-OUTAGEFL_PLUGINS tells them to every process of the workflow.
+OUTAGEFL_PLUGINS tells them to every process of the workflow. The layout of release 93484b3 is read, too.
 """
 
 import ast
@@ -14,6 +14,7 @@ from importlib import import_module
 from importlib.util import find_spec
 from pathlib import Path
 
+from outagefl.compat.aliases import FOLDERS, GUIDE
 from outagefl.errors import ConfigError
 
 VARIABLE = "OUTAGEFL_PLUGINS"
@@ -43,19 +44,43 @@ def use(named: Iterable[str], base: Path = Path()) -> None:
     used = list(dict.fromkeys([*folders(), *new]))
     owners: dict[str, Path] = {}  # module → the folder that has it
     for folder in (PACKAGE, *used):
-        for module in modules(folder):
+        for module, file in files(folder).items():
             if (owner := owners.setdefault(module, folder)) != folder:
-                raise ConfigError(f"config: plugins: {folder / module}: {owner} has a module of this name, too")
+                raise ConfigError(f"config: plugins: {file}: {owner} has a module of this name, too")
     os.environ[VARIABLE] = os.pathsep.join(map(str, used))
     for folder in new:
         _extend_packages(folder)
 
 
 def modules(folder: Path) -> list[str]:
-    """The modules of a plug-in, as paths from its folder: those in folders that the package has, too."""
-    inside = [path for each in folder.iterdir() if (PACKAGE / each.name).is_dir() for path in each.rglob("*.py")]
-    paths = [path.relative_to(folder) for path in inside]
-    return sorted(str(path) for path in paths if path.name != "__init__.py" or not (PACKAGE / path).exists())
+    """The modules of a plug-in, as the paths that they would have within the package."""
+    return sorted(files(folder))
+
+
+def files(folder: Path) -> dict[str, Path]:
+    """The file of each of a plug-in's ``modules``: those in folders that the package has or had.
+
+    Raises ConfigError for a module that lies both in its old place and in today's.
+    """
+    inside = [each for each in folder.iterdir() if (PACKAGE / each.name).is_dir() or each.name in FOLDERS]
+    found: dict[str, Path] = {}
+    for file in sorted(file for each in inside for file in each.rglob("*.py")):
+        path = file.relative_to(folder)
+        if old := next((str(parent) for parent in path.parents if str(parent) in FOLDERS), None):
+            path = FOLDERS[old] / path.relative_to(old)
+        if path.name == "__init__.py" and (PACKAGE / path).exists():
+            continue
+        if (other := found.setdefault(str(path), file)) != file:
+            raise ConfigError(f"config: plugins: {file} and {other} are the same module; expected one of them")
+    return found
+
+
+def places(folder: Path, path: str) -> list[Path]:
+    """Where a plug-in may keep what has this path within the package: there, or where that used to be."""
+    if folder == PACKAGE:
+        return [folder / path]
+    earlier = [old + path.removeprefix(new) for old, new in FOLDERS.items() if f"{path}/".startswith(f"{new}/")]
+    return [folder / each for each in (path, *earlier)]
 
 
 def parsed(path: Path) -> ast.Module:
@@ -73,6 +98,8 @@ def check_names(path: Path, tree: ast.Module) -> None:
     if missing := [name for name in origins if not find_spec(name.partition(".")[0])]:
         raise ConfigError(f"{path}: imports {missing[0]!r}, which is not installed")
     nodes = list(ast.walk(tree))
+    if any(isinstance(node, ast.Attribute) and ast.unparse(node) == "view.trains" for node in nodes):
+        raise ConfigError(f"{path}: view.trains was removed; its successor is view.age, read before training ({GUIDE})")
     loaded = {node.id for node in nodes if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Load)}
     bound = {node.id for node in nodes if isinstance(node, ast.Name) and not isinstance(node.ctx, ast.Load)}
     fields = ("name", "asname", "arg", "rest")  # of functions, imports, arguments, patterns …
@@ -85,8 +112,7 @@ def check_names(path: Path, tree: ast.Module) -> None:
 def _extend_packages(folder: Path) -> None:
     """Let Python look for the modules of each package of the library also in the same place of a plug-in."""
     for package in (file.parent for file in PACKAGE.glob("*/**/__init__.py")):
-        place = folder / package.relative_to(PACKAGE)
-        if place.is_dir():
+        for place in filter(Path.is_dir, places(folder, str(package.relative_to(PACKAGE)))):
             path = import_module(".".join(package.relative_to(PACKAGE.parent).parts)).__path__
             if str(place) not in path:
                 path.append(str(place))

@@ -61,14 +61,14 @@ properties:
     type: array
     uniqueItems: true
   overrides:
-    anyOf:
-    - additionalProperties:
-        additionalProperties: true
-        type: object
+    additionalProperties:
+      additionalProperties: true
       type: object
-    - type: 'null'
     default: {}
     description: a mapping of a study's name to settings laid over it
+    type:
+    - object
+    - 'null'
 required:
 - scale
 - studies

@@ -6,18 +6,19 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 import pandas as pd
 
-from outagefl.analysis import evidence, verdicts
-from outagefl.analysis.claim_runs import Experiment, by_protocol, select_runs
+from outagefl.analysis import claim_runs, evidence, verdicts
+from outagefl.analysis.claim_runs import Experiment
 from outagefl.analysis.effects import ALPHA
 from outagefl.analysis.fidelity import DEMONSTRATION, REDUCED, Fidelity
 from outagefl.analysis.judgement import Analysis, Judgement, decide
 from outagefl.analysis.measures import TooLittleError
 from outagefl.analysis.verdicts import COLUMNS, ClaimResult
+from outagefl.compat.imports import old_names
 from outagefl.errors import ConfigError
 from outagefl.study.claim import Claim
 from outagefl.study.sequential import Design
@@ -144,7 +145,7 @@ def _under_each_protocol(
     elif experiment is None:
         yield result
     else:
-        for protocol, index in by_protocol(claim, experiment):
+        for protocol, index in claim_runs.by_protocol(claim, experiment):
             of_protocol = replace(result, protocol=protocol)
             try:
                 yield _tested(claim, of_protocol, experiment, index)
@@ -154,7 +155,7 @@ def _under_each_protocol(
 
 def _tested(claim: Claim, result: ClaimResult, experiment: Experiment, index: pd.DataFrame) -> _Tested:
     """Analyse a claim wherever its design has all runs; TooLittleError if the runs cannot test it."""
-    runs, gap = select_runs(claim, index)
+    runs, gap = claim_runs.select_runs(claim, index)
     if gap:
         raise TooLittleError(f"{gap} of {claim.experiment} here")
     fidelity = experiment.fidelity(claim, runs, result.protocol)
@@ -213,3 +214,7 @@ def _measured(tested: _Tested, judgement: Judgement) -> ClaimResult:
     if shown is not analysis.evidence.extreme:
         which = "decisive one"
     return _noted(result, f"{which} of {count} comparisons: {shown.name}" if count > 1 else "", shown.note)
+
+
+if not TYPE_CHECKING:  # or any misspelt name would pass
+    __getattr__ = old_names(__name__)

@@ -6,10 +6,12 @@
 from collections.abc import Iterable
 from dataclasses import asdict, dataclass, fields
 from math import nan
+from typing import TYPE_CHECKING
 
 import pandas as pd
 
 from outagefl.analysis import fidelity
+from outagefl.compat.imports import old_names
 
 REPRODUCED = "reproduced"
 SIZE_OPEN = "direction holds, size open"
@@ -100,3 +102,7 @@ def from_table(table: pd.DataFrame) -> list[ClaimResult]:
     """The results in the rows of a table, which may lack columns."""
     rows = table.reindex(columns=COLUMNS).to_dict("records")
     return [ClaimResult(**{str(key): value for key, value in row.items() if pd.notna(value)}) for row in rows]
+
+
+if not TYPE_CHECKING:  # or any misspelt name would pass
+    __getattr__ = old_names(__name__)

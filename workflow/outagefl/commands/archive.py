@@ -117,7 +117,7 @@ def _project_files(project: Path) -> Iterator[tuple[str, Path | bytes]]:
                 yield path, _without_local(file) if path.startswith("config/") and file.suffix == ".yaml" else file
     plugins.use(read_yaml(project / "config" / "config.yaml").get("plugins", []), project)
     for folder in plugins.folders():
-        yield from ((f"workflow/outagefl/{name}", folder / name) for name in plugins.modules(folder))
+        yield from ((f"workflow/outagefl/{name}", file) for name, file in plugins.files(folder).items())
 
 
 def _without_local(file: Path) -> Path | bytes:

@@ -16,8 +16,9 @@ from importlib.util import resolve_name
 from pathlib import Path
 from typing import Any
 
+from outagefl.compat.imports import reached
 from outagefl.errors import ConfigError, DataError
-from outagefl.plugins import PACKAGE, check_names, folders, parsed
+from outagefl.plugins import PACKAGE, check_names, folders, parsed, places
 
 SCRIPTS = PACKAGE.parent / "scripts"
 SCRIPT = "script:"  # before the names of scripts
@@ -50,7 +51,7 @@ def _file_of(module: str, roots: tuple[Path, ...]) -> Path | None:
     package, *names = module.split(".")
     if package != PACKAGE.name:
         return None
-    stems = [root.joinpath(*names) for root in roots]
+    stems = [stem for root in roots for stem in places(root, "/".join(names))]
     files = [file for stem in stems for file in (stem / "__init__.py", stem.with_suffix(".py")) if file.is_file()]
     return files[0] if files else None
 
@@ -111,7 +112,10 @@ def _imports(module: str, roots: tuple[Path, ...]) -> frozenset[str]:
     if path is None:
         return frozenset()
     package = module if path.name == "__init__.py" else module.rpartition(".")[0]
-    absolute = {resolve_name(name, package) for name in _read(path)[1]}
+    try:
+        absolute = {each for name in _read(path)[1] for each in reached(resolve_name(name, package))}
+    except ImportError as error:
+        raise ConfigError(f"{path}: {error}") from None
     for name in (each for each in absolute if each.startswith(f"{PACKAGE.name}.")):
         if not _file_of(name, roots) and not _file_of(name.rpartition(".")[0], roots):
             raise ConfigError(f"{path}: imports {name!r}, which does not exist")

@@ -11,9 +11,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from importlib import import_module
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from outagefl import components
+from outagefl.compat.imports import old_names
 from outagefl.data.catalog import Source
 from outagefl.errors import ConfigError, unknown
 from outagefl.execution.fingerprint import closure
@@ -319,3 +320,7 @@ def make_input(what: str, spec: Mapping[str, Any], needs: Mapping[str, Path], ta
     module = import_module(INPUTS[what].module)
     create = getattr(module, f"create_{what}", None) or module.create
     create(spec, needs, target)
+
+
+if not TYPE_CHECKING:  # or any misspelt name would pass
+    __getattr__ = old_names(__name__)

@@ -16,6 +16,7 @@ from jsonschema import Draft202012Validator, validators
 from jsonschema.exceptions import ValidationError
 
 from outagefl import components
+from outagefl.compat.settings import advice
 from outagefl.errors import ConfigError, require_known, unknown
 from outagefl.study.keys import BadKeyError, FileSchema
 from outagefl.study.schema import FILES
@@ -158,7 +159,7 @@ def check(content: Any, name: str, where: str, *, partial: bool = False) -> None
     errors = _Validator(schema(name)).iter_errors(content)
     if errors := [e for e in errors if not (partial and e.validator in ("required", "minProperties"))]:
         first = min(errors, key=lambda e: (e.validator != "additionalProperties", e.path))
-        raise ConfigError(_explain(_innermost(first), where))
+        raise ConfigError(_explain(_innermost(first), where) + advice(content, name))
     if name in FILES and not partial:
         _check_together(content, name, where)
 

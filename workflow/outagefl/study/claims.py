@@ -5,9 +5,10 @@ A claim is checked against its study at full size. It may name an experiment or 
 
 from collections.abc import Iterable, Mapping
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from outagefl import components, packaged
+from outagefl.compat.imports import old_names
 from outagefl.errors import ConfigError, require_known
 from outagefl.study.checks import check
 from outagefl.study.claim import ABOUT, AT_LEAST, AT_MOST, EFFECT, POINTS, RATIO, WINS, Claim
@@ -143,3 +144,7 @@ def theory_modules(options: Mapping[str, Any], engine: str) -> list[str]:
     parts = {"theory check": [options], f"{engine} rule": [*options.get("methods", {}).values()]}
     parts |= {field: [options[field]] for field in COMPONENTS if field in options}
     return [components.module_name(family, part["kind"]) for family, chosen in parts.items() for part in chosen]
+
+
+if not TYPE_CHECKING:  # or any misspelt name would pass
+    __getattr__ = old_names(__name__)

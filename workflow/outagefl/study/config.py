@@ -24,6 +24,7 @@ from typing import Any
 import yaml
 
 from outagefl import packaged
+from outagefl.compat.settings import upgraded
 from outagefl.errors import ConfigError, require_known, unknown
 from outagefl.study.checks import check
 
@@ -203,11 +204,12 @@ def load(config: Mapping[str, Any], folder: Path) -> dict[str, Any]:
     resolved = {**defaults, **config, "without": missing, "study_settings": {}}
     for name in config["studies"]:
         study_file = packaged.config_file(folder, f"studies/{name}.yaml")
-        study = read_yaml(study_file)
+        study = upgraded(read_yaml(study_file), str(study_file))
         check(study, "study", str(study_file))
         for place, overlays in layers:
             if name in overlays:  # what does not fit now came with this layer
                 study = merge(study, overlays[name], f"{place}: {name}")
+                study = upgraded(study, f"{place}: {name}")
                 check(study, "study", f"{place}: {name}")
         resolved["study_settings"][name] = study
     return resolved

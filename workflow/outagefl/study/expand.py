@@ -8,9 +8,10 @@ from copy import deepcopy
 from dataclasses import dataclass
 from itertools import chain, product
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from outagefl import components
+from outagefl.compat.imports import old_names
 from outagefl.errors import ConfigError, require_known, unknown
 from outagefl.study.config import load, merge, typed
 from outagefl.study.overridden import Cell
@@ -241,3 +242,7 @@ def _asked_for(study: str, config: Mapping[str, Any], folder: Path) -> list[Any]
     asked = [(settings["experiments"][name]["title"], analysis_of(study, settings, name)) for name in names]
     runs = [list(members(study, settings, name)) for name in names]
     return [settings["title"], settings.get("theory"), settings.get("looks"), asked, runs]
+
+
+if not TYPE_CHECKING:  # or any misspelt name would pass
+    __getattr__ = old_names(__name__)

@@ -47,8 +47,15 @@ class FileSchema(GenerateJsonSchema):
     """Makes schemas whose violations can be told precisely."""
 
     def union_schema(self, schema: core_schema.UnionSchema) -> JsonSchemaValue:
+        """A union as a list of types."""
+        return self._by_types(super().union_schema(schema))
+
+    def nullable_schema(self, schema: core_schema.NullableSchema) -> JsonSchemaValue:
+        """A value or null as a list of types."""
+        return self._by_types(super().nullable_schema(schema))
+
+    def _by_types(self, union: JsonSchemaValue) -> JsonSchemaValue:
         """A list of types in place of ``anyOf``, which would hide the limit that a value breaks."""
-        union = super().union_schema(schema)
         if len(union.get("anyOf", [])) < 2:
             return union
         choices = [self.resolve_ref_schema(each) for each in union["anyOf"] if self._is_ready(each)]
