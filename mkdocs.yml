@@ -22,6 +22,7 @@ nav:
       - Data: docs/data.md
       - GPUs and clusters: docs/cluster.md
       - What is computed again: docs/incremental.md
+      - Upgrading: docs/upgrading.md
   - Look it up:
       - Configuration: config/README.md
       - All options: docs/options.md

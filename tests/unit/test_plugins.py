@@ -118,8 +118,8 @@ def test_folders_are_named_from_where_the_workflow_lies(tmp_path):
             "no gossip rule; expected a function 'scores' in ",
         ),
         (
-            {"rules/gossip/own.py": "def scores(view):\n    return 1\n", "simulation/helping.py": ""},
-            "rules/gossip/own.py",
+            {"gossip/own.py": "def scores(view):\n    return 1\n", "simulation/helping.py": ""},
+            "gossip/own.py",
             "/mine/simulation/rules/gossip/own.py",
         ),
         (
