@@ -9,7 +9,7 @@
 #               replaces any download.
 #
 # Data sets may have
-#   images      shape (height, width, channels) and number of the images. `make estimate` needs them before the download.
+#   images      shape (height, width, channels) and number of the images. `outagefl estimate` needs them before the download.
 
 # --- Data sets -------------------------------------------------------------------------------------------------------
 digits:

@@ -94,7 +94,7 @@ def test_lines_fit_a_terminal_and_show_every_claim_that_was_tested():
 @pytest.mark.parametrize(
     ("content", "message"),
     [
-        (None, "claims.csv: no such file; `make reproduce SCALE=tiny` writes it"),
+        (None, "claims.csv: no such file; `outagefl reproduce --scale tiny` writes it"),
         ("", "not a table of claims"),
         ("id,study\n", "it lacks the column 'verdict'"),
     ],

@@ -16,7 +16,9 @@ from tests.workflow.conftest import REPOSITORY, two_runs, whole
 PAGES = [REPOSITORY / "README.md", REPOSITORY / "config" / "README.md", *sorted((REPOSITORY / "docs").rglob("*.md"))]
 RUNNING = REPOSITORY / "docs" / "running.md"
 BLOCK = re.compile(r"(?:^ {4}.*\n)+", re.MULTILINE)
-COMMAND = re.compile(r"^ {4}((?:make|\.venv/bin/python -m snakemake|snakemake) .*?)(?: {2,}#.*)?$", re.MULTILINE)
+COMMAND = re.compile(
+    r"^ {4}((?:make|outagefl|\.venv/bin/python -m snakemake|snakemake) .*?)(?: {2,}#.*)?$", re.MULTILINE
+)
 
 
 def commands(page: Path) -> list[str]:
@@ -52,6 +54,9 @@ def tiny_everywhere(tmp_path_factory):
 def call(project, command: str) -> str:
     """What a command of the README prints; make takes the environment that there is for the right one."""
     words = shlex.split(command)
+    if words[0] == "outagefl":
+        words[0] = ".venv/bin/outagefl"
+        subprocess.run(["make", "--silent", words[0]], cwd=project.root, check=True)
     make = ["--old-file=.venv/.ready", "CORES=2"] if words[0] == "make" else []
     done = subprocess.run(
         ["timeout", "900", *words, *make], cwd=project.root, capture_output=True, text=True, check=False
@@ -68,9 +73,9 @@ def test_the_commands_for_running_work_as_printed(as_it_is, tiny_everywhere, sub
         with subtests.test(command):
             if command == "make test":  # this very thing
                 assert command in (REPOSITORY / ".ci" / "run").read_text()
-            elif "profiles/slurm" in command:  # submitted for real in tests/slurm
-                call(tiny_everywhere, command.replace("make reproduce", "make dry-run"))
-            elif "make estimate" in command:  # by costs that were recorded for these scales
+            elif "--profile" in command:  # submitted for real in tests/slurm
+                call(tiny_everywhere, command.replace("reproduce", "dry-run"))
+            elif "outagefl estimate" in command:  # by costs that were recorded for these scales
                 assert "Wall time" in call(as_it_is, command)
             else:
                 call(tiny_everywhere, command)

@@ -1,6 +1,5 @@
 """The make targets, really run: wherever the folder is, and at the scale that was chosen."""
 
-import re
 import shutil
 import subprocess
 import sysconfig
@@ -39,8 +38,7 @@ def test_a_folder_may_be_moved_and_have_spaces_and_quotes_in_its_path(tmp_path):
     done = make(moved, "reproduce")
     assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-3000:]
     assert "results/tiny/report.html: the answers, and everything behind them, on one page" in done.stdout
-    answer = done.stdout[done.stdout.rindex("\nSFG: gossip ") :]
-    assert re.search(r"\n  Does it hold\? +Not run at this scale\. Gain over plain gossip\.\n", answer)
+    assert "\n  Main comparison " in done.stdout[done.stdout.rindex("\nSFG: ") :]
     assert len(moved.metrics()) == 2
 
 

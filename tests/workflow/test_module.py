@@ -68,12 +68,12 @@ def outagefl(project: Project, *arguments: str) -> subprocess.CompletedProcess[s
     return subprocess.run(command, cwd=project.root, capture_output=True, text=True, check=False)
 
 
-def printed() -> list[list[str]]:
+def printed(commit: str = "") -> list[list[str]]:
     """The commands that the docs print, for what was published."""
     page = (REPOSITORY / "docs" / "your_own.md").read_text()
-    [block] = re.findall(r"## Use it from your own workflow\n\n```sh\n(.*?)```", page, re.DOTALL)
-    block = block.replace("OWNER", "someone").replace("TAG", "v1")
-    return [shlex.split(line, comments=True) for line in block.splitlines()]
+    [block] = re.findall(r"## Use it from your own workflow\n.*?```sh\n(.*?)```", page, re.DOTALL)
+    block = block.replace("$url", "https://github.com/someone/outagefl").replace("$commit", commit)
+    return [shlex.split(line, comments=True) for line in block.splitlines() if "=$(" not in line]
 
 
 @pytest.fixture
@@ -83,7 +83,8 @@ def deployed(tmp_path: Path, monkeypatch) -> Project:
     publish(tmp_path / "host" / "someone" / "outagefl", monkeypatch)
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     monkeypatch.setenv("PYTHONPATH", str(tmp_path / LIBRARY))
-    (pip, *install), _, (snakedeploy, *deploy), (_, folder), _ = printed()
+    commit = subprocess.check_output(["git", "rev-parse", "HEAD"], cwd=tmp_path / "host/someone/outagefl", text=True)
+    (pip, *install), _, (snakedeploy, *deploy), (_, folder), _ = printed(commit.strip())
     options = ["--quiet", "--no-deps", "--no-build-isolation", "--no-index", "--target", "installed"]
     run(sys.executable, "-m", pip, *install, *options, cwd=tmp_path)
     run(Path(sys.executable).parent / snakedeploy, *deploy, cwd=tmp_path)

@@ -31,7 +31,7 @@ NOTICES = {
     fidelity.DEMONSTRATION: "A demonstration has another schedule or scenario than the paper. It reports what it "
     "measured, and does not judge the paper.",
     fidelity.NOT_RECORDED: "An earlier release stored these results, without their distance from the papers' settings. "
-    "They do not judge the papers until `make reproduce` has analysed them again.",
+    "They do not judge the papers until `outagefl reproduce` has analysed them again.",
 }
 NAMED_DIFFERENCES = 4  # the table of claims has all
 WIDTH = 110  # characters

@@ -36,7 +36,7 @@ WIDTHS = (0.12, 0.27, 0.16, 0.12, 0.13, 0.13, 0.07)
 def read_claims(path: Path) -> pd.DataFrame:
     """The verdicts that any release wrote; ConfigError where there are none, DataError for a file that has none."""
     if not path.is_file():
-        raise ConfigError(f"{path}: no such file; `make reproduce SCALE={path.parent.name}` writes it")
+        raise ConfigError(f"{path}: no such file; `outagefl reproduce --scale {path.parent.name}` writes it")
     table = read_table(path, "a table of claims", REQUIRED)
     if "fidelity" not in table:
         table["fidelity"] = [NOT_RECORDED if seeds else "" for seeds in table["n"]]

@@ -22,7 +22,7 @@ TAIL = 20_000  # bytes, in which a log has a line about each run in training, al
 ROUND = "%s: round %d/%d, accuracy %.3f, ETA %.0f s"  # of a run in training
 _ROUND = re.compile(r"(\S+): round (\d+)/(\d+), accuracy ([\d.]+)")
 TERMINATED = "outagefl: interrupted by SIGTERM"  # the SystemExit that ends a job, not only a step
-MORE_MEMORY = "start fewer jobs at a time (CORES=1), or on a cluster raise mem_mb in profiles/slurm/config.yaml"
+MORE_MEMORY = "start fewer jobs at a time (--cores 1), or on a cluster raise mem_mb in your profile"
 
 
 @contextmanager

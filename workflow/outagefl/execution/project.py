@@ -25,6 +25,7 @@ from outagefl.execution.plan import Plan, make_plan, short_hash
 from outagefl.files import appeared, write_json
 from outagefl.study.config import differences, load, read_yaml, typed
 from outagefl.study.expand import idle_overrides
+from outagefl.study.schema.main import Config
 from outagefl.study.sequential import wanted_seeds
 
 CONFIG = Path("config")
@@ -71,7 +72,7 @@ class Project:
         """Read and check the configuration (see ``main_settings``), and put its plug-ins to use; else ConfigError."""
         main = typed(main_settings(given, folder, module))
         project = cls(main, load(main, folder), folder)
-        plugins.use(project.settings.get("plugins", []))
+        plugins.use(project.config.plugins)
         return project
 
     @classmethod
@@ -106,10 +107,15 @@ class Project:
                 f"expected it in {self.folder / LOCAL} or a --configfile"
             )
 
+    @cached_property
+    def config(self) -> Config:
+        """The main configuration with types, and with defaults for the keys that it leaves out."""
+        return Config.model_validate(self.main)
+
     @property
     def scale(self) -> str:
         """The name of the scale."""
-        return str(self.settings["scale"])
+        return self.config.scale
 
     @property
     def results(self) -> Path:
@@ -124,7 +130,7 @@ class Project:
     @cached_property
     def catalog(self) -> dict[str, Source]:
         """The sources of data, with the user's local copies."""
-        return sources(self.file("sources.yaml"), self.settings.get("local", {}))
+        return sources(self.file("sources.yaml"), self.config.local)
 
     def file(self, name: str) -> Path:
         """A configuration file such as ``claims.yaml``: the user's, else the packaged one."""
@@ -141,7 +147,7 @@ class Project:
                 f"{source} has no local path, and offline is true or other downloads have one; "
                 f"what takes its place is in {self.file(f'scales/{self.scale}.yaml')}, `without`"
             )
-        for source in sorted(self.settings.get("local", {}).keys() - plan.sources):
+        for source in sorted(self.config.local.keys() - plan.sources):
             yield f"local: {source}: not read, since no run at scale {self.scale} uses it"
         for key in idle_overrides(self.main, self.folder):
             yield f"overrides: {key}: changes nothing at scale {self.scale}"
@@ -152,7 +158,7 @@ class Project:
     def _kept_seeds(self) -> Iterator[str]:
         """A note for each study whose overridden ``seeds`` do not reach all of its experiments."""
         for name, study in self.settings["study_settings"].items():
-            overrides = (self.settings.get("overrides") or {}).get(name, {})
+            overrides = (self.config.overrides or {}).get(name, {})
             changed = overrides.get("experiments") or {}
             kept = [
                 f"{experiment} ({declared['seeds']})"

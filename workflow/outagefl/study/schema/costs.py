@@ -1,4 +1,4 @@
-"""What training costs on a machine, as ``benchmarks/costs.py`` records it in ``costs.yaml``."""
+"""What training costs on a machine, as ``outagefl costs`` records it in ``costs.yaml``."""
 
 from typing import Any
 
