@@ -39,7 +39,7 @@ $(error $(firstword $(filter-out $(KNOWN),$(GIVEN))): unknown variable; expected
 endif
 
 .DEFAULT_GOAL := help
-.PHONY: help setup estimate costs init reproduce report watch describe claims dry-run why verify archive orphans test lint options site lock clean-results
+.PHONY: help setup estimate costs init reproduce report watch describe claims dry-run why verify archive orphans test lint options declare site lock clean-results
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 18
