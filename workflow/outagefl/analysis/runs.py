@@ -19,6 +19,7 @@ import pandas as pd
 
 from outagefl.analysis.styles import SEPARATOR, label, symbol
 from outagefl.errors import DataError
+from outagefl.execution.records import check_format
 from outagefl.files import checksum
 from outagefl.simulation.scores import final, means, metrics, score
 from outagefl.study.expand import LAST_ROUND
@@ -183,7 +184,9 @@ def read_record(folder: Path, key: str) -> Any:
     """One entry of a run's ``run.json``, not to be changed; DataError where there is none."""
     path = Path(folder) / "run.json"
     try:
-        return json.loads(path.read_text(encoding="utf-8"))[key]
+        content = json.loads(path.read_text(encoding="utf-8"))
+        check_format(content, path)
+        return content[key]
     except (OSError, ValueError, KeyError) as error:
         raise DataError(f"{path}: not the record of a run ({type(error).__name__}: {error})") from None
 

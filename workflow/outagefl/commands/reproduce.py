@@ -25,6 +25,7 @@ from outagefl.commands.results import show_results
 from outagefl.commands.shared import RESULTS, show
 from outagefl.execution.fingerprint import used
 from outagefl.execution.plan import Plan, is_finished, make_plan
+from outagefl.execution.records import require_readable
 from outagefl.execution.steps import Step, write_record
 from outagefl.files import write_json
 from outagefl.study.claim import HEADLINE, Claim
@@ -50,6 +51,7 @@ def _hours(text: str) -> float:
 def execute(arguments: argparse.Namespace) -> int:
     """Run Snakemake once for each interim analysis; returns its exit status."""
     started = time.monotonic()
+    require_readable(RESULTS)
     launch = prepare(arguments)
     project = launch.project
     settings = project.settings

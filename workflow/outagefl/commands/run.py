@@ -9,6 +9,7 @@ from outagefl.data.catalog import Source, sources
 from outagefl.errors import ConfigError
 from outagefl.execution.gpu import one_gpu
 from outagefl.execution.plan import Plan
+from outagefl.execution.records import check_format
 from outagefl.study.resolve import check_spec, chosen_option, in_full, with_parts
 
 CATALOG = Path(__file__).parents[3] / "config" / "sources.yaml"
@@ -20,6 +21,7 @@ def read_spec(path: Path) -> dict[str, Any]:
         content = json.loads(path.read_text(encoding="utf-8"))
     except (OSError, ValueError) as error:
         raise ConfigError(f"{path}: not readable as JSON ({error})") from None
+    check_format(content, path)
     spec: dict[str, Any] = content.get("spec", content) if isinstance(content, dict) else content
     check_spec(spec, str(path))
     if (option := chosen_option(spec)) and spec["seed"] in (seeds := spec["rule"][option]["seeds"]):

@@ -15,6 +15,7 @@ from outagefl.execution.plan import Plan
 from outagefl.execution.project import CONFIG as CONFIG  # noqa: PLC0414 (commands take the folders from here)
 from outagefl.execution.project import RESULTS as RESULTS  # noqa: PLC0414
 from outagefl.execution.project import Project, layered, main_settings
+from outagefl.execution.records import require_readable
 from outagefl.study import config
 from outagefl.study.checks import check
 
@@ -116,10 +117,13 @@ def add_folder(parser: argparse.ArgumentParser) -> None:
 def results_folder(arguments: argparse.Namespace) -> Path:
     """The folder that was given or, without one, that of the configured scale; ConfigError for an unknown scale."""
     if arguments.results:
+        if arguments.results.is_dir():
+            require_readable(arguments.results.parent)
         return Path(arguments.results)
     settings = config.typed(main_settings(given_settings(arguments)))
     check(settings, "config", "config")
     packaged.config_file(CONFIG, f"scales/{settings['scale']}.yaml")
+    require_readable(RESULTS)
     return Path(RESULTS, settings["scale"])
 
 

@@ -9,6 +9,7 @@ import hashlib
 import json
 import os
 import platform
+import shutil
 import subprocess
 import time
 from collections.abc import Iterable, Mapping
@@ -20,7 +21,7 @@ from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
 from typing import Any
 
-from outagefl import files
+from outagefl import __version__, files
 from outagefl.errors import DataError
 
 PACKAGES = (
@@ -31,7 +32,11 @@ PACKAGES = (
 SLURM = ("SLURM_JOB_ID", "SLURM_JOB_PARTITION", "SLURMD_NODENAME", "SLURM_STEP_GPUS", "CUDA_VISIBLE_DEVICES")
 SEAL = "seal"  # the key with the checksum of all others
 RUNS = "results/runs/"
-SHARED = ("runs", "inputs", "choices", "provenance", "logs", "benchmarks")  # in results/, beside the scales' folders
+KEPT = "kept"  # in results/: earlier reports, each in a results folder that shares STORES with the one around it
+STORES = ("runs", "inputs", "choices")
+SHARED = (*STORES, KEPT, "provenance", "logs", "benchmarks")  # in results/, beside the scales' folders
+FORMAT = 3  # raise it when an earlier release would misread results. It is part of no address.
+UNRECORDED_VERSION = "0.1.0"  # of the releases whose records name none
 
 
 class UnsoundError(Exception):
@@ -47,6 +52,11 @@ class Record:
     code: Mapping[str, str]
     content: Mapping[str, Any]
 
+    @property
+    def version(self) -> str:
+        """The version of outagefl that made the files."""
+        return str(self.content.get("version", UNRECORDED_VERSION))
+
 
 class Records:
     """The records of a folder of results, wherever it lies; files are named as records name them, ``results/…``.
@@ -56,6 +66,9 @@ class Records:
 
     def __init__(self, results: Path) -> None:
         self.results = results
+        around = results.resolve().parent
+        is_kept = around.name == KEPT and not (results / "runs").exists()
+        self._stores = around.parent if is_kept else results
         self.unsound: dict[str, UnsoundError] = {}
         self._steps: dict[str, tuple[str, Record]] = {}  # file that a step made → path of its record, the record
         for path in self.files("results/provenance"):
@@ -67,13 +80,17 @@ class Records:
                 self._steps |= dict.fromkeys(record.made, (path, record))
 
     def at(self, path: str) -> Path:
-        """Where a file or folder is, whether it exists or not."""
-        return self.results / path.removeprefix("results/")
+        """Where a file or folder is, whether it exists or not; DataError for a path that leaves the results."""
+        below = path.removeprefix("results/")
+        if os.path.isabs(below) or ".." in below.split("/"):
+            raise DataError(f"{self.results}: names the file {path!r}; expected one inside the results")
+        return (self._stores if below.partition("/")[0] in STORES else self.results) / below
 
     def files(self, folder: str) -> list[str]:
         """All files in a folder and in those below it, in order, without hidden ones."""
-        paths = (path.relative_to(self.results) for path in self.at(folder).rglob("*") if path.is_file())
-        return sorted(f"results/{path.as_posix()}" for path in paths if not any(name[0] == "." for name in path.parts))
+        place = self.at(folder)
+        paths = (path.relative_to(place) for path in place.rglob("*") if path.is_file())
+        return sorted(f"{folder}/{path.as_posix()}" for path in paths if not any(name[0] == "." for name in path.parts))
 
     def scales(self) -> list[str]:
         """The scales that have results."""
@@ -110,6 +127,14 @@ class Records:
                 waiting |= {source for source in record.inputs if source.startswith("results/")} - reached.keys()
         return reached
 
+    def copy(self, paths: Iterable[str], results: Path) -> None:
+        """Copy files to their places in another results folder."""
+        for path in paths:
+            source = self.at(path)
+            target = results / path.removeprefix("results/")
+            target.parent.mkdir(parents=True, exist_ok=True)
+            shutil.copyfile(source, target)
+
 
 def checksum(path: Path) -> str:
     """SHA-256 of a file's content, or of the names and contents in a folder, but for hidden files."""
@@ -126,12 +151,16 @@ def sealed(content: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def read(path: Path) -> Record:
-    """The record in a file of a job or run; UnsoundError for one that is damaged, edited or without checksums."""
+    """The record in a file of a job or run; UnsoundError for one that is damaged, edited or without checksums.
+
+    Raises DataError for one of a newer format.
+    """
     try:
         content = json.loads(path.read_text(encoding="utf-8"))
         seal = sealed({key: value for key, value in content.items() if key != SEAL})[SEAL]
     except (OSError, ValueError, AttributeError) as error:
         raise UnsoundError(f"damaged: not the record of a step or run ({error})") from None
+    check_format(content, path)
     if SEAL not in content:
         raise UnsoundError("unrecorded: it holds no checksums, such as the record of an earlier version")
     if content[SEAL] != seal:
@@ -139,9 +168,30 @@ def read(path: Path) -> Record:
     return Record(content["made"], content["from"], content["code"], content)
 
 
+def check_format(content: Any, path: Path) -> None:
+    """Raise DataError if the content of a record has a format that this release does not know."""
+    found = content.get("format", FORMAT) if isinstance(content, Mapping) else FORMAT
+    if not isinstance(found, int) or found > FORMAT:
+        raise DataError(
+            f"{path}: has format {found!r}, written by outagefl {content.get('version', 'of an unknown version')}; "
+            f"this is outagefl {__version__}, which reads formats up to {FORMAT}. Upgrade outagefl"
+        )
+
+
+def require_readable(results: Path) -> None:
+    """Raise DataError if a results folder holds anything of a newer format. Damage is left to ``verify``."""
+    for pattern in ("provenance/**/*.json", "runs/*/*/run.json"):
+        with suppress(FileNotFoundError):  # a workflow at work removes its scratch folders
+            for path in results.glob(pattern):
+                with suppress(OSError, ValueError):
+                    check_format(json.loads(path.read_bytes()), path)
+
+
 def environment(started: float) -> dict[str, Any]:
-    """Commit, packages, machine and time of what began at ``started`` (seconds since the epoch) and ends now."""
+    """Format, versions, machine and time of what began at ``started`` (seconds since the epoch) and ends now."""
     return {
+        "format": FORMAT,
+        "version": __version__,
         "commit": _commit(),
         "packages": _packages(),
         "python": platform.python_version(),

@@ -22,7 +22,6 @@ from outagefl.execution.interrupts import Interrupted, deferred
 from outagefl.execution.job_log import ROUND, in_words
 from outagefl.execution.jobs import pack_of
 from outagefl.execution.plan import (
-    FORMAT,
     Plan,
     Run,
     checkpoint_file,
@@ -133,7 +132,6 @@ def train(
         new.mkdir()
         pq.write_table(table, new / "metrics.parquet", compression="zstd")
         record = {
-            "format": FORMAT,
             "spec": run.spec,
             "inputs": run.inputs,
             "choice": choice,  # what was chosen on validation seeds, where the spec has such an option
