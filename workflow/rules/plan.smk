@@ -10,8 +10,10 @@ from outagefl.analysis.outputs import result_steps
 from outagefl.errors import OutageflError
 from outagefl.execution import jobs, superseded
 from outagefl.execution.gpu import usable_gpus
+from outagefl.execution.kept import keep_replaced
 from outagefl.execution.plan import Plan
 from outagefl.execution.project import RESULTS, Project
+from outagefl.execution.records import require_readable
 from outagefl.execution.results_lock import check_folders, lock_results
 from outagefl.execution.job_log import in_words, repeat_failures
 
@@ -42,6 +44,7 @@ try:
     PLAN = Plan(sources=PROJECT.catalog)
     JOBS, FILES = jobs.Jobs(), []  # what is to be done; all files that can be asked for by name
     if workflow.is_main_process:
+        require_readable(RESULTS)
         PLAN = PROJECT.plan()
         if SETTINGS.get("offline", False):
             jobs.require_sources(PLAN, RESULTS)
@@ -106,9 +109,12 @@ def prepare():
         notice_lost_jobs()
     os.environ.update(OUTAGEFL_LATENCY_WAIT=str(workflow.execution_settings.latency_wait))
     try:
+        steps = [step for of_job in results.values() for step in of_job]
+        if kept := keep_replaced(RESULTS, SCALE, PLAN, steps):
+            print(f"outagefl: note: {kept}", file=sys.stderr)
         PROJECT.share()
         jobs.write_jobs(PLAN, JOBS, RESULTS)
-    except OSError as error:
+    except (OSError, OutageflError) as error:
         sys.exit(f"outagefl: {in_words(error)}")
     # Absolute, since Snakemake leaves --directory before it ends.
     atexit.register(jobs.forget_jobs, PLAN, RESULTS.absolute())

@@ -4,6 +4,7 @@ An orphan is in no experiment of any study at any scale, with your configuration
 table or figure was made from it. Give the settings that you run with: --local, --configfile and --config.
 The checkpoint of a run is an orphan when its run is one, or is finished.
 Results of experiments that are no longer declared keep their runs until their folder in results/<scale>/ is deleted.
+So do earlier reports, until their folder in results/kept/ is deleted.
 Nothing is deleted without --remove, nor while a workflow is at work.
 """
 
@@ -18,8 +19,9 @@ from typing import Any
 from outagefl import packaged
 from outagefl.commands.shared import CONFIG, RESULTS, add_config, configured, given_settings, show, size
 from outagefl.errors import DataError
+from outagefl.execution.kept import kept_paths
 from outagefl.execution.plan import CHECKPOINTS, is_finished
-from outagefl.execution.records import Records
+from outagefl.execution.records import Records, require_readable
 from outagefl.execution.results_lock import lock_results
 from outagefl.files import SCRATCH
 
@@ -35,6 +37,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def execute(arguments: argparse.Namespace) -> int:
     """List the orphans, and delete them if that is wanted."""
+    require_readable(RESULTS)
     if arguments.remove:
         lock_results(RESULTS)
     planned, used = planned_paths(given_settings(arguments), CONFIG), used_paths(RESULTS)
@@ -74,7 +77,8 @@ def used_paths(results: Path) -> set[str]:
     for path, error in records.unsound.items():
         raise DataError(f"{path}: {error}; see `outagefl verify`")
     made = [path for scale in records.scales() for path in records.made(scale) if records.at(path).exists()]
-    return {path.removeprefix("results/").removesuffix("/metrics.parquet") for path in records.behind(made)}
+    used = {path.removeprefix("results/").removesuffix("/metrics.parquet") for path in records.behind(made)}
+    return used | kept_paths(results)
 
 
 def find(results: Path, wanted: set[str]) -> Iterator[tuple[str, Path]]:
