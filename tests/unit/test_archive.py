@@ -135,10 +135,9 @@ def test_the_command_refuses_what_verify_finds_fault_with(project, monkeypatch, 
     assert not Path("results/outagefl-quick.zip").exists()
 
 
-def test_the_command_refuses_results_of_a_deployment_which_has_no_code(project, monkeypatch):
-    shutil.rmtree("workflow/outagefl")
-    with pytest.raises(SystemExit, match=r"lacks the code in workflow/outagefl"):
-        command(monkeypatch, "archive", "results/quick")
+def test_a_project_without_code_gets_that_of_the_package(project):
+    shutil.rmtree("workflow")
+    assert {RULE, "workflow/Snakefile", COMPARISONS} <= names(packed(project))
 
 
 def test_local_paths_in_any_configuration_stay_here(project):

@@ -1,8 +1,8 @@
 """Pack the results of a scale into one zip file that others can read, check and repeat.
 
 It has the layout of the workflow's folder: results, the runs and choices they are made of, the records of how all of it
-was made, configuration, code and lock files. Begin with results/<scale>/report.html. SHA256SUMS has the checksums of
-the files (`sha256sum -c SHA256SUMS`); ro-crate-metadata.json lists them for machines (https://w3id.org/ro/crate).
+was made, configuration, code, plug-ins and lock files. Begin with results/<scale>/report.html. SHA256SUMS has the
+checksums (`sha256sum -c SHA256SUMS`); ro-crate-metadata.json lists them for machines (https://w3id.org/ro/crate).
 Only results that `outagefl verify` has nothing to say against are packed. Data that were downloaded are never packed.
 """
 
@@ -11,17 +11,18 @@ import hashlib
 import io
 import os
 import sys
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
 import yaml
 
-from outagefl import plugins
-from outagefl.commands.shared import add_folder, results_folder, show
+from outagefl import packaged, plugins
+from outagefl.commands.shared import add_folder, given_settings, results_folder, show
 from outagefl.commands.verify import SHOWN, check, in_words, unfinished
-from outagefl.errors import DataError
-from outagefl.execution.records import Records
+from outagefl.errors import ConfigError, DataError
+from outagefl.execution.project import LOCAL, layered, main_settings
+from outagefl.execution.records import KEPT, Records
 from outagefl.execution.results_lock import lock_results
 from outagefl.files import replacing
 from outagefl.study.config import read_yaml
@@ -32,6 +33,7 @@ PROJECT = (
 )
 OTHER_RESULTS = "docs/evidence/"
 BINARY = {".parquet", ".png", ".pdf", ".npy", ".npz"}
+MAIN = "config/config.yaml"
 WORKFLOW = "workflow/Snakefile"
 
 
@@ -47,10 +49,8 @@ def execute(arguments: argparse.Namespace) -> int:
     folder = results_folder(arguments)
     checked, faults = check(folder)
     results, scale = folder.absolute().parent, folder.absolute().name
-    if not (results.parent / "workflow" / "outagefl").is_dir():
-        raise DataError(
-            f"{results.parent}: lacks the code in workflow/outagefl; expected a copy of the repository with the results"
-        )
+    if results.parent.name == KEPT:
+        raise DataError(f"{folder}: a kept report has no configuration; pack what `outagefl report {folder}` makes")
     lock_results(results)
     if faults:
         show(in_words(checked, faults, SHOWN))
@@ -58,13 +58,13 @@ def execute(arguments: argparse.Namespace) -> int:
     for note in unfinished(folder):
         print(note, file=sys.stderr)
     target = arguments.output or folder.parent / f"outagefl-{scale}.zip"
-    pack(results, scale, target, with_inputs=arguments.with_inputs)
+    pack(results, scale, target, with_inputs=arguments.with_inputs, given=given_settings(arguments))
     print(target)
     return 0
 
 
-def pack(results: Path, scale: str, target: Path, *, with_inputs: bool) -> None:
-    """Write the archive of a scale; it appears complete or not at all.
+def pack(results: Path, scale: str, target: Path, *, with_inputs: bool, given: Mapping[str, Any] | None = None) -> None:
+    """Write the archive of a scale; it appears complete or not at all. ``given``: settings of the command line.
 
     Raises DataError for a run with a bad record, and for a text that tells a path of this machine.
     """
@@ -76,7 +76,7 @@ def pack(results: Path, scale: str, target: Path, *, with_inputs: bool) -> None:
             is_drawn = all(source.startswith("results/") for source in record.inputs)  # others hold somebody's data
             if not path.startswith("results/inputs/") or (with_inputs and is_drawn):
                 names += records.files(path) or [path]
-    files = {**dict(_project_files(results.parent)), **{path: records.at(path) for path in names}}
+    files = {**_project_files(results.parent, given or {}), **{path: records.at(path) for path in names}}
     sums = ""
     for path, content in sorted(files.items()):
         data = content if isinstance(content, bytes) else content.read_bytes()
@@ -105,27 +105,52 @@ def _crate(scale: str, files: Mapping[str, Path | bytes]) -> Any:
     return crate
 
 
-def _project_files(project: Path) -> Iterator[tuple[str, Path | bytes]]:
-    """Code, configuration and pages; modules of plug-ins lie among those of the package."""
-    for name in PROJECT:
-        for file in [project / name, *sorted((project / name).rglob("*"))]:
-            path = file.relative_to(project).as_posix()
+def _project_files(project: Path, given: Mapping[str, Any]) -> dict[str, Path | bytes]:
+    """Code, configuration, pages and plug-ins. A project that is no checkout gets the installed package's."""
+    is_checkout = (project / "workflow" / "outagefl").is_dir()
+    found = dict(_files_in(project if is_checkout else packaged.ROOT, PROJECT))
+    found.update(_files_in(project, ["config"]))
+    files: dict[str, Path | bytes] = dict(found)
+    places = _plugin_places(project, main_settings(given, project / "config").get("plugins", []))
+    for folder, place in places.items():
+        files |= {f"{place}/{file.relative_to(folder)}": file for file in plugins.files(folder).values()}
+    configurations = {
+        path: read_yaml(file, may_be_empty=True)
+        for path, file in found.items()
+        if path.startswith("config/") and file.suffix == ".yaml"
+    }
+    changed = {path: each for path, each in configurations.items() if each.get("local") or each.get("plugins")}
+    if given or places:
+        changed[f"config/{LOCAL}"] = layered(configurations.get(f"config/{LOCAL}", {}), given)
+    if not is_checkout and (project / MAIN).is_file():  # it takes the place of the packaged defaults
+        changed[MAIN] = layered(read_yaml(packaged.ROOT / MAIN), configurations[MAIN])
+    for path, content in changed.items():
+        portable = {**content, "local": {}, "plugins": list(places.values())}
+        files[path] = yaml.safe_dump(portable, sort_keys=False, allow_unicode=True).encode()
+    return files
+
+
+def _files_in(root: Path, names: Iterable[str]) -> Iterator[tuple[str, Path]]:
+    for name in names:
+        for file in [root / name, *sorted((root / name).rglob("*"))]:
+            path = file.relative_to(root).as_posix()
             # Of config/ only what the workflow reads, and its page: editors leave copies there.
             is_left_over = path.startswith("config/") and file.suffix not in (".yaml", ".csv", ".md")
             is_hidden = any(part.startswith((".", "__pycache__")) for part in Path(path).parts)
             if file.is_file() and not is_hidden and not is_left_over and not path.startswith(OTHER_RESULTS):
-                yield path, _without_local(file) if path.startswith("config/") and file.suffix == ".yaml" else file
-    plugins.use(read_yaml(project / "config" / "config.yaml").get("plugins", []), project)
-    for folder in plugins.folders():
-        yield from ((f"workflow/outagefl/{name}", file) for name, file in plugins.files(folder).items())
+                yield path, file
 
 
-def _without_local(file: Path) -> Path | bytes:
-    """A configuration without local paths and plug-ins, which are packed as code; one that has none as it stands."""
-    content = read_yaml(file)
-    if not content.get("local") and not content.get("plugins"):
-        return file
-    return yaml.safe_dump({**content, "local": {}, "plugins": []}, sort_keys=False, allow_unicode=True).encode()
+def _plugin_places(project: Path, named: Iterable[str]) -> dict[Path, str]:
+    """The folder of each plug-in → its place in the archive; ConfigError for one that is not there."""
+    folders = [(project / os.path.expanduser(folder)).resolve() for folder in named]
+    places: dict[Path, str] = {}
+    for number, folder in enumerate(dict.fromkeys([*folders, *plugins.folders()]), 1):
+        if not folder.is_dir():
+            raise ConfigError(f"config: plugins: {folder}: expected an existing folder")
+        place = f"plugins/{folder.name}"
+        places[folder] = f"{place}-{number}" if place in places.values() else place
+    return places
 
 
 def _require_no_path(path: str, content: bytes, project: Path) -> None:

@@ -1,8 +1,8 @@
 """Say which results are missing, damaged or edited.
 
 Every table, figure, claim, index, run, choice and input of a scale is compared with the checksum that was recorded when
-it was made. What was made by other code or with other settings than there are now is named by a dry run (`make why`).
-Exit status 1: something is wrong.
+it was made. What was made by other code or with other settings than there are now is named by `outagefl why`.
+An archive is also compared with its SHA256SUMS; none of its code is executed. Exit status 1: something is wrong.
 """
 
 import argparse
@@ -12,10 +12,11 @@ from pathlib import Path
 from outagefl.commands.shared import add_folder, results_folder, show
 from outagefl.errors import ConfigError
 from outagefl.execution.records import SHARED, Record, Records, UnsoundError, checksum
+from outagefl.execution.stored import manifest_faults, opened, scale_folders
 
 MISSING = "missing: it was made, or results were made from it"
 REMEDY = (
-    "Missing files are made again by `.venv/bin/python -m snakemake <path>`, or delete their records, too.\n"
+    "Missing files are made again by `outagefl reproduce`, or delete their records, too.\n"
     "Delete the others, and start the workflow again."
 )
 SHOWN = 10  # files named of those that one thing is wrong with
@@ -29,9 +30,19 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def execute(arguments: argparse.Namespace) -> int:
     """Check and print; 1 where something is wrong."""
-    folder = results_folder(arguments)
-    checked, faults = check(folder)
-    show("\n".join([in_words(checked, faults, None if arguments.all else SHOWN), *unfinished(folder)]))
+    path = results_folder(arguments)
+    is_archive = path.is_file()
+    with opened(path) as source:
+        folders = scale_folders(source, arguments.scale if arguments.results else None)
+        faults = manifest_faults(source) if is_archive else {}
+        checked = set(faults)
+        for folder in folders:
+            paths, found = check(folder)
+            checked |= paths
+            faults |= found
+        notes = [note for folder in folders for note in unfinished(folder)]
+    remedy = "Get the archive again from where it was made." if is_archive else REMEDY
+    show("\n".join([in_words(checked, faults, None if arguments.all else SHOWN, remedy), *notes]))
     return 1 if faults else 0
 
 
@@ -42,7 +53,7 @@ def check(folder: Path) -> tuple[set[str], dict[str, str]]:
     """
     results, scale = folder.absolute().parent, folder.absolute().name
     if not folder.is_dir() or not (results / "provenance").is_dir() or scale in SHARED:
-        example = "such as results/quick, which `make reproduce SCALE=quick` makes"
+        example = "such as results/quick, which `outagefl reproduce` makes"
         raise ConfigError(f"{folder}: expected a folder with the results of a scale, {example}")
     records = Records(results)
     other_scales = set(records.scales()) - {scale}
@@ -86,10 +97,10 @@ def unfinished(folder: Path) -> Iterator[str]:
     """A note where the report is missing, which is made last: ``check`` does not miss what was never made."""
     if not (folder / "report.html").is_file():
         note = "note: there is no report among the results, which is made last: they are not all there"
-        yield f"{note}; `make reproduce SCALE={folder.absolute().name}` goes on"
+        yield f"{note}; `outagefl reproduce --scale {folder.absolute().name}` goes on"
 
 
-def in_words(checked: Collection[str], faults: Mapping[str, str], most: int | None) -> str:
+def in_words(checked: Collection[str], faults: Mapping[str, str], most: int | None, remedy: str = REMEDY) -> str:
     """Every fault with the files that have it, at most ``most`` of each, and how much was checked."""
     lines = []
     for fault in sorted(set(faults.values())):
@@ -101,5 +112,5 @@ def in_words(checked: Collection[str], faults: Mapping[str, str], most: int | No
     counts = {kind: sum(path.startswith(f"results/{kind}/") for path in checked) for kind in kinds}
     counts["files of results"] = len(checked) - sum(counts.values())
     lines.append(f"checked: {', '.join(f'{count:,} {kind}' for kind, count in counts.items())}")
-    lines.append(f"{len(faults):,} of them are not as they should be.\n{REMEDY}" if faults else "all as they were made")
+    lines.append(f"{len(faults):,} of them are not as they should be.\n{remedy}" if faults else "all as they were made")
     return "\n".join(lines)
