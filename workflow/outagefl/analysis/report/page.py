@@ -2,6 +2,7 @@
 
 import base64
 import hashlib
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -15,7 +16,7 @@ from outagefl.analysis.claims_figure import STYLES
 from outagefl.analysis.claims_table import page_rows, read_claims
 from outagefl.analysis.report import TEMPLATES, sections
 from outagefl.analysis.runs import read_index
-from outagefl.analysis.styles import label
+from outagefl.analysis.styles import counted, label
 from outagefl.analysis.verdicts import MEANINGS, NOT_RUN
 from outagefl.execution.records import RUNS, Record, Records
 from outagefl.files import replacing
@@ -28,17 +29,25 @@ PACKAGES = ("torch", "numpy", "snakemake")  # whose versions are shown; records 
 
 
 def write_results(
-    target: Path, results: Path, scale: str, shown: Mapping[str, Mapping[str, Sequence[str]]], checks: Sequence[str]
+    target: Path,
+    results: Path,
+    scale: str,
+    shown: Mapping[str, Mapping[str, Sequence[str]]],
+    checks: Sequence[str],
+    *,
+    notes: Sequence[str] = (),
 ) -> None:
     """Write the page of a scale's results: claims, studies, theory.
 
     ``shown``: experiment → its ``figures`` and ``tables``; ``checks``: the theory checks, ``<study>/<check>``. Raises
     DataError or ConfigError, which name the file, for a result or record that is missing or damaged.
+    ``notes`` stand at the top of the page.
     """
     tree = Records(results)
     configuration = read_yaml(results / scale / "config.yaml")
     studies = sections.of_studies(tree, configuration, shown, checks)
     overview = _overview(tree, configuration, studies)
+    overview["notices"] = [*notes, *overview["notices"]]
     decided: dict[str, list[dict[str, Any]]] = {}
     for row in overview["rows"]:
         if row["verdict"] != NOT_RUN:
@@ -122,6 +131,7 @@ def facts(records: Mapping[str, Record], compared: set[str], configuration: Mapp
     trained = timedelta(seconds=round(sum(seconds)))
     lines = {
         "Runs": [_of_study(name, runs, compared, tried) for name in configuration["studies"]],
+        "Trained by": trained_by(records),
         "Data": [label(run["spec"]["dataset"]["kind"]) for run in runs.values()],
         "Notes on the data": [run["data_note"] for run in runs.values()],
         "Device": [run["device"] for run in runs.values()],
@@ -133,6 +143,16 @@ def facts(records: Mapping[str, Record], compared: set[str], configuration: Mapp
     }
     different = {heading: list(dict.fromkeys(filter(None, texts))) for heading, texts in lines.items()}
     return {heading: texts for heading, texts in different.items() if texts}
+
+
+def trained_by(records: Mapping[str, Record | None]) -> list[str]:
+    """The versions of outagefl that trained the runs among these records, each with its number of runs."""
+    counts: Counter[str] = Counter()
+    for path, record in records.items():
+        if record and path.startswith(RUNS):
+            commit = record.content["commit"]
+            counts[record.version + (f", commit {sections.commit_name(commit)}" if commit else "")] += 1
+    return [f"outagefl {name} ({counted(f'{count:,}', 'runs')})" for name, count in sorted(counts.items())]
 
 
 def _of_study(name: str, runs: Mapping[str, Mapping[str, Any]], compared: set[str], tried: set[str]) -> str:

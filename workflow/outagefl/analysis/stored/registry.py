@@ -1,0 +1,127 @@
+"""The claims that stored runs are held against, and the full studies that their fidelity is measured by.
+
+This release's own come first. A user's studies and claims are taken from the stored results.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import ExitStack, contextmanager
+from inspect import Parameter, Signature
+from typing import Any
+
+import pandas as pd
+
+from outagefl import components
+from outagefl.analysis.stored.experiments import Stored, without_shown
+from outagefl.errors import ConfigError
+from outagefl.execution.plan import Plan
+from outagefl.packaged import ROOT
+from outagefl.study.checks import check
+from outagefl.study.claim import Claim
+from outagefl.study.config import read_claims, read_yaml
+from outagefl.study.resolve import COMPONENTS, with_parts
+
+# Claims that earlier releases had. Any other that only stored results have is a user's.
+WITHDRAWN = (
+    "D3-next",
+    "D3-second",
+    "DT-undone",
+    "F2-almost",
+    "F2-harder",
+    "FP-known",
+    "FP-known-peak",
+    "FP-memory",
+    "S6",
+    "S7",
+)
+
+
+def _recorded(stored: Stored, key: str) -> Mapping[str, Any]:
+    """A parameter that the stored claims were evaluated with, by study."""
+    record = stored.records.record(f"results/{stored.scale}/claims.csv")
+    return dict(record.content["settings"].get(key, {})) if record else {}
+
+
+def full_studies(stored: Stored) -> dict[str, Any]:
+    """Study → its settings before any scale or override."""
+    full = {}
+    for name, resolved in stored.settings["study_settings"].items():
+        path = f"config/studies/{name}.yaml"
+        study = _recorded(stored, "full").get(name)
+        if study is None and (stored.project / path).is_file():
+            study = read_yaml(stored.project / path)
+        if (ROOT / path).is_file():
+            packaged = read_yaml(ROOT / path)
+            own = study or packaged
+            study = packaged | {key: own[key] | packaged[key] for key in ("methods", "experiments")}
+        # Without a reference no run counts as the paper's: a study without a setting has no full runs.
+        full[name] = without_shown(study or {**resolved, "setting": {}, "theory": {}})
+    return full
+
+
+def claims_of(stored: Stored, full: Mapping[str, Any], findings: pd.DataFrame | None) -> dict[str, dict[str, Any]]:
+    """Study → id → claim, of those that this release can evaluate; the others get a note."""
+    packaged = read_claims(ROOT / "config" / "claims.yaml")
+    recorded = _recorded(stored, "claims")
+    registry: dict[str, dict[str, Any]] = {}
+    for study in stored.settings["study_settings"]:
+        entries = dict(packaged.get(study, {}))
+        for name, entry in recorded.get(study, {}).items():
+            if study not in packaged or name not in WITHDRAWN:
+                entries.setdefault(name, entry)
+        for name, entry in entries.items():
+            try:
+                check({study: {name: entry}}, "claims", "claims")
+                _require_usable(Claim(**entry), study, full[study], findings)
+            except ConfigError as error:
+                stored.notes.append(f"The claim {name} is left out: {error}.")
+            else:
+                registry.setdefault(study, {})[name] = entry
+    return registry
+
+
+def _require_usable(claim: Claim, study: str, full: Mapping[str, Any], findings: pd.DataFrame | None) -> None:
+    if not claim.finding:
+        components.check("statistic", claim.statistic, "statistic")
+        components.check("measure", claim.measure, "measure")
+        if claim.experiment not in full["experiments"]:
+            raise ConfigError(f"the study {study} has no experiment {claim.experiment!r}")
+    elif findings is not None:
+        found = findings[(findings["study"] == study) & (findings["check"] == claim.finding["check"])]
+        if len(found) and not found["statement"].str.startswith(claim.finding["statement"]).any():
+            raise ConfigError(f"with its stored options, the check {claim.finding['check']} does not compute it")
+
+
+@contextmanager
+def without_plugins(plan: Plan) -> Iterator[None]:
+    """Within this context the plug-ins of a plan's runs are known by name and options, though their code is absent.
+
+    That is enough to resolve the full study, and so to tell the runs' fidelity.
+    """
+    used: dict[str, dict[str, dict[str, None]]] = {}  # family → kind → options, in order
+    for spec in (member.spec for experiment in plan.experiments.values() for _, member in experiment.members):
+        parts = [
+            part for field in COMPONENTS if field in spec and field != "rule" for part in with_parts(field, spec[field])
+        ]
+        for family, settings in [(f"{spec['engine']} rule", spec["rule"]), *parts]:
+            options = used.setdefault(family, {}).setdefault(settings["kind"], {})
+            options.update(dict.fromkeys(key for key in settings if key != "kind"))
+    with ExitStack() as stack:
+        for family, kinds in used.items():
+            absent = kinds.keys() - components.signatures(family).keys()
+            has_modules = components.FAMILIES[family][1] is not None
+            if absent and has_modules:
+                stack.enter_context(
+                    components.defined(family, [_declared(family, kind, kinds[kind]) for kind in absent])
+                )
+        yield
+
+
+def _declared(family: str, kind: str, options: Iterable[str]) -> Callable[..., None]:
+    def absent(*_: Any, **__: Any) -> None:
+        raise ConfigError(f"{family} {kind!r}: its code is not part of stored results")
+
+    given = [Parameter(f"_{place}", Parameter.POSITIONAL_ONLY) for place in range(components.FAMILIES[family][2])]
+    optional = [Parameter(option, Parameter.KEYWORD_ONLY, default=None) for option in options]
+    absent.__name__ = kind
+    vars(absent)["__signature__"] = Signature([*given, *optional])
+    return absent

@@ -1,0 +1,114 @@
+"""Write the tables, figures, claims and report of stored results into a new project folder."""
+
+import logging
+import time
+from collections.abc import Iterator
+from contextlib import chdir, contextmanager
+from dataclasses import replace
+from pathlib import Path
+
+import pandas as pd
+
+from outagefl import __version__, components
+from outagefl.analysis.claims_files import write_claims
+from outagefl.analysis.outputs import Results
+from outagefl.analysis.report.page import trained_by, write_results
+from outagefl.analysis.stored.experiments import Stored
+from outagefl.analysis.stored.registry import claims_of, full_studies, without_plugins
+from outagefl.analysis.write.comparisons import write_comparisons
+from outagefl.analysis.write.configuration import write_configuration
+from outagefl.analysis.write.figure import write_figure
+from outagefl.analysis.write.findings import write_findings
+from outagefl.analysis.write.indexes import merge_indexes, write_index
+from outagefl.analysis.write.table import write_table
+from outagefl.analysis.write.theory import write_check
+from outagefl.errors import OutageflError, faults_named
+from outagefl.execution.steps import Step, write_record
+
+log = logging.getLogger(__name__)
+
+
+def remake(folder: Path, project: Path) -> list[str]:
+    """Analyse the results in ``folder``, such as ``results/quick``, into ``<project>/results``.
+
+    Returns the notes at the top of the report: who trained the runs, and what is left out. Raises DataError for runs,
+    indexes or a configuration that are missing or not as they were recorded.
+    """
+    project = project.absolute()
+    root = project / "results"
+    with faults_named(folder):
+        stored = Stored(folder.absolute())
+        results = Results(stored.settings, stored.plan(project), stored.checks(), {}, full_studies(stored))
+        trainers = " and ".join(trained_by(stored.copy_runs(root)))
+    with chdir(project):  # the paths of steps begin there
+        _experiments(results, root, stored.notes)
+        findings = _theory(results)
+        results = replace(results, registry=claims_of(stored, results.full, findings))
+        (step,) = _steps(results, "claims")
+        with _recorded(step), without_plugins(results.plan):
+            write_claims(step.output, step.input["indexes"], step.input["findings"], root, step.params)
+        (step,) = _steps(results, "config")
+        with _recorded(replace(step, params={**step.params, "settings": stored.settings})):
+            write_configuration(step.output["config"], stored.settings)
+        notes = [f"Analysed by outagefl {__version__} from stored runs, trained by {trainers}."]
+        notes += dict.fromkeys(stored.notes)
+        (step,) = _steps(results, "report")
+        with _recorded(step):
+            page = Path(step.output["page"])
+            write_results(page, root, stored.scale, step.params["experiments"], step.params["checks"], notes=notes)
+    return notes
+
+
+def _steps(results: Results, *kinds: str) -> list[Step]:
+    return [step for steps in results.jobs().values() for step in steps if step.script in kinds]
+
+
+@contextmanager
+def _recorded(step: Step) -> Iterator[None]:
+    log.info("makes %s", step.name)
+    started = time.time()
+    yield
+    write_record(step, started)
+
+
+def _experiments(results: Results, root: Path, notes: list[str]) -> None:
+    """Write the files of all experiments. A table or figure that the runs cannot give is taken out of the plan."""
+    for step in _steps(results, "index"):
+        with _recorded(step):
+            write_index(step.output["index"], step.params["rows"], root)
+    for step in _steps(results, "runs"):
+        with _recorded(step):
+            merge_indexes(step.output["index"], step.input["indexes"])
+    for step in _steps(results, "comparisons", "table", "figure"):
+        index = str(step.input["index"])
+        name = step.wildcards["experiment"]
+        caption = {"experiment": name, "title": step.params["title"]}
+        if step.script == "comparisons":
+            with _recorded(step):
+                write_comparisons(step.output, index, root, analysis=step.params["analysis"], **caption)
+            continue
+        kind = step.wildcards[step.script]
+        settings = {"kind": kind, **step.params["options"]}
+        try:
+            components.check(step.script, settings, "analysis")
+            with _recorded(step):
+                if step.script == "table":
+                    write_table(step.output, index, root, settings, **caption)
+                else:
+                    write_figure(step.output, index, root, settings)
+        except OutageflError as error:
+            results.plan.experiments[name].analysis[f"{step.script}s"].remove(kind)
+            notes.append(f"The {step.script} {kind} of {name} is left out: {error}.".replace(f"{root.parent}/", ""))
+
+
+def _theory(results: Results) -> pd.DataFrame | None:
+    """Compute the theory checks; returns their findings, None without checks."""
+    if not results.checks:
+        return None
+    for step in _steps(results, "theory"):
+        with _recorded(step):
+            write_check(step.output, step.params["settings"], step.wildcards["study"], step.wildcards["check"])
+    (step,) = _steps(results, "findings")
+    with _recorded(step):
+        write_findings(step.output, step.input["findings"], step.params["scale"])
+    return pd.read_csv(step.output["csv"])

@@ -1,0 +1,53 @@
+"""Make tables, figures, claims and the report from stored results, with this release's analysis.
+
+It reads results of this release and of earlier ones, and needs no training, data or plug-ins. Code in an archive is
+never executed. The stored results stay as they are: everything is written to a new folder, with a copy of the runs.
+"""
+
+import argparse
+import logging
+from itertools import chain, count
+from pathlib import Path
+
+from outagefl.analysis.answers import in_words
+from outagefl.analysis.claims_table import read_claims
+from outagefl.commands.shared import show
+from outagefl.errors import ConfigError
+from outagefl.execution.records import require_readable
+from outagefl.execution.stored import opened, scale_folders
+from outagefl.files import replacing
+
+OUTPUT = "outagefl-report"
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Declare what the command takes."""
+    what = "a project's folder, its results/, results/<scale> or an archive; without it the current folder"
+    parser.add_argument("stored", type=Path, nargs="?", default=Path(), metavar="FOLDER-OR-ZIP", help=what)
+    parser.add_argument("--output", type=Path, help=f"a new folder; without it {OUTPUT}, then {OUTPUT}-2 and so on")
+    parser.add_argument("--scale", help="only this scale; without it all that are stored")
+
+
+def execute(arguments: argparse.Namespace) -> int:
+    """Write the new folder, whole or not at all, and print each scale's notes, answers and report."""
+    logging.getLogger("fontTools").setLevel(logging.WARNING)  # it tells of every glyph in a PDF
+    numbered = chain([OUTPUT], (f"{OUTPUT}-{number}" for number in count(2)))
+    output = arguments.output or next(path for path in map(Path, numbered) if not path.exists())
+    if output.exists() and (not output.is_dir() or any(output.iterdir()) or output.samefile(".")):
+        raise ConfigError(f"--output: {output} exists; expected a new folder")
+    with opened(arguments.stored) as source:
+        folders = scale_folders(source, arguments.scale)
+        # A scale may hold nothing but descriptions of data.
+        folders = [folder for folder in folders if any(folder.glob("*/*/runs.csv"))] or folders
+        results = folders[0].parent
+        if output.resolve().is_relative_to(results.resolve()):
+            raise ConfigError(f"--output: {output} lies in the stored results; expected a folder outside {results}")
+        require_readable(results)
+        from outagefl.analysis.stored.remake import remake  # noqa: PLC0415 (imports torch, which takes seconds)
+
+        with replacing(output.resolve()) as new:
+            notes = {folder.name: remake(folder, new) for folder in folders}
+    for scale, lines in notes.items():
+        made = output / "results" / scale
+        show("\n".join([*lines, "", in_words(read_claims(made / "claims.csv")), "", f"Report: {made / 'report.html'}"]))
+    return 0
