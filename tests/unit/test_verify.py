@@ -199,7 +199,7 @@ def test_what_holds_no_results_is_refused(project, path):
 
 def test_what_was_never_made_is_told_by_the_report_that_is_lacking(project):
     [note] = verify.unfinished(Path("results/quick"))
-    assert note.endswith("they are not all there; `make reproduce SCALE=quick` goes on")
+    assert note.endswith("they are not all there; `outagefl reproduce --scale quick` goes on")
     Path("results/quick/report.html").touch()
     assert not list(verify.unfinished(Path("results/quick")))
 
