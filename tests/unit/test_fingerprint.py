@@ -74,7 +74,8 @@ def test_a_closure_follows_imports_and_parents_but_not_other_components():
 def test_package_files_import_nothing_of_the_package():
     """An ``__init__`` that does would tie every run to all the modules of its folder."""
     for path in fingerprint.PACKAGE.rglob("__init__.py"):
-        assert not any(name.startswith((".", "outagefl")) for name in fingerprint._read(path)[1]), path
+        names = fingerprint._read(path)[1] - {"outagefl.compat.imports.OldModules"}  # a helper, in no digest
+        assert not any(name.startswith((".", "outagefl")) for name in names), path
 
 
 def test_all_modules_loaded_by_a_run_are_in_its_closure(tmp_path):

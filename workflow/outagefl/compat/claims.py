@@ -7,7 +7,7 @@ from typing import Any
 import pandas as pd
 
 from outagefl.analysis import claim_runs, evidence
-from outagefl.analysis.contrasts import Contrast
+from outagefl.analysis.effects import Contrast
 from outagefl.study.claim import EFFECT, WINS, Claim
 
 Row = dict[str, Any]

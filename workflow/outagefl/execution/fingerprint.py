@@ -24,7 +24,17 @@ SCRIPTS = PACKAGE.parent / "scripts"
 SCRIPT = "script:"  # before the names of scripts
 # Helpers that move bytes, find functions and word errors. No number depends on them, so their edits make
 # nothing anew. The declarations of a run's fields neither: what they say of a run, defaults included, is in its spec.
-HELPERS = ("components", "errors", "files", "plugins", "study", "study.spec")
+HELPERS = (
+    "compat",
+    "compat.aliases",
+    "compat.imports",
+    "components",
+    "errors",
+    "files",
+    "plugins",
+    "study",
+    "study.spec",
+)
 IGNORED = frozenset({"outagefl", *(f"outagefl.{name}" for name in HELPERS)})
 
 
