@@ -25,7 +25,7 @@ from outagefl.execution.plan import Plan, make_plan, short_hash
 from outagefl.files import appeared, write_json
 from outagefl.study.config import differences, load, read_yaml, typed
 from outagefl.study.expand import idle_overrides
-from outagefl.study.schema.main import Config
+from outagefl.study.formats.main import Config
 from outagefl.study.sequential import wanted_seeds
 
 CONFIG = Path("config")

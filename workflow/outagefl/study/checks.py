@@ -18,9 +18,9 @@ from jsonschema.exceptions import ValidationError
 from outagefl import components
 from outagefl.compat.settings import advice
 from outagefl.errors import ConfigError, require_known, unknown
+from outagefl.study.formats.study import COMPONENT
 from outagefl.study.keys import BadKeyError, FileSchema
 from outagefl.study.schema import FILES
-from outagefl.study.schema.study import COMPONENT
 from outagefl.study.spec import DEFAULTS, RUNS, Choice, Fields
 
 LIMITS = {

@@ -14,7 +14,7 @@ from typing import Any
 from outagefl import components
 from outagefl.errors import ConfigError, require_known
 from outagefl.study.checks import check, check_run
-from outagefl.study.schema.study import COMPONENT
+from outagefl.study.formats.study import COMPONENT
 from outagefl.study.spec import RUNS
 
 # Fields of a spec that are components. The family is named like the field, but for rules: each engine has its own.

@@ -7,10 +7,10 @@ field is what an error message names as expected.
 from typing import Any
 
 from outagefl.study.claim import Registry
-from outagefl.study.schema.costs import Costs
-from outagefl.study.schema.main import Config, Scale
-from outagefl.study.schema.sources import Source
-from outagefl.study.schema.study import Study
+from outagefl.study.formats.costs import Costs
+from outagefl.study.formats.main import Config, Scale
+from outagefl.study.formats.sources import Source
+from outagefl.study.formats.study import Study
 
 __all__ = ["FILES", "Config", "Costs", "Scale", "Source", "Study"]
 
