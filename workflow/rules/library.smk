@@ -43,7 +43,11 @@ from outagefl.study.config import read_yaml
 
 try:
     for file in map(Path, workflow.configfiles):
-        if file.exists() and workflow.is_main_process and file.parent.parent != SNAPSHOTS.absolute():
+        if (
+            file.exists()
+            and workflow.is_main_process
+            and file.parent.parent != SNAPSHOTS.absolute()
+        ):
             read_yaml(file, may_be_empty=True)
 except OutageflError as error:
     sys.exit(f"outagefl: {error}")
