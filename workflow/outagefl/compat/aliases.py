@@ -154,5 +154,5 @@ WITHDRAWN = {
 # Kind of file → keys that only its format at 93484b3 had, and what to do about such a file.
 OLD_FORMATS = {
     "claims": ({"pairs"}, "delete it to use the packaged claims"),
-    "costs": ({"run_s", "turn_ms", "number_ns"}, "delete it, and measure again with `make costs`"),
+    "costs": ({"run_s", "turn_ms", "number_ns"}, "delete it, and measure again with `outagefl costs`"),
 }
