@@ -70,6 +70,8 @@ def test_reproduce_ends_with_the_answers_and_the_report(tmp_path, monkeypatch, k
     assert not (empty / "config").exists()
     assert "Nothing would be run" in call(tmp_path / "venv" / "bin" / "outagefl", "why", "--configfile", mine)
     assert "all as they were made" in outagefl("verify")
+    outagefl("init")
+    assert (empty / outagefl("archive", "--configfile", mine).strip()).is_file()
 
     # An upgrade that changes a packaged file is noticed, and a dry run prints no answers of before.
     with (installed / "report" / "page.css").open("a") as style:
