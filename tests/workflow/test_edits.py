@@ -380,3 +380,5 @@ def test_what_is_computed_again_is_whole_and_all_else_is_kept(workspace, tmp_pat
     assert [workspaces.plain(str(Path(name).parent)) for name in made] == SFG
     changed = [name for name in before if after[name] != before[name]]  # as runs have other addresses
     assert changed == ["tiny/runs.csv", "tiny/sfg/outages/runs.csv"]
+    [earlier] = project.root.glob("results/kept/*/tiny/runs.csv")
+    assert earlier.read_bytes() == before["tiny/runs.csv"]

@@ -91,7 +91,7 @@ SURROUNDINGS = {
 }
 # Records of how results were made, the report, which tells of them, and the configuration, of which some parts change
 # no result.
-ABOUT = {"logs", "benchmarks", "provenance", ".cache", ".jobs", ".locks", ".workflow.lock"}
+ABOUT = {"kept", "logs", "benchmarks", "provenance", ".cache", ".jobs", ".locks", ".workflow.lock"}
 ABOUT |= {"run.json", "config.yaml", "report.html"}
 # For a copy's Snakefile: names what each job makes, and counts the timers that Snakemake has left at the end.
 TELL_CONTENT = """
