@@ -6,7 +6,7 @@ usage:
       from the repository and in the version that is deployed.
     flags: ""
   software-stack-deployment: # pip brings all there is to install
-    conda: false # every rule names an environment, but nobody has tried them yet
+    conda: true
     apptainer: false
     apptainer+conda: false
-  report: false # the workflow writes a report of its own, results/<scale>/report.html
+  report: true # the workflow also writes a report of its own, results/<scale>/report.html

@@ -16,7 +16,6 @@ from typing import Any
 from cases.inputs import CIFAR10, even_partition, random_data
 from cases.runs import CNN, gossip_spec, online, regular
 from outagefl.data import image_data
-from outagefl.execution.jobs import job_file
 from outagefl.execution.plan import Run, run_path
 from outagefl.files import write_json
 from outagefl.simulation.scenario import inputs
@@ -29,7 +28,7 @@ IMPORTS = """
 import json, os, sys, time
 from pathlib import Path
 from outagefl.execution.train_job import train_missing
-from outagefl.execution.jobs import read_runs
+from outagefl.execution.plan import Run
 
 def tell(**found):
     lines = Path("/proc/self/status").read_text().splitlines()
@@ -38,7 +37,8 @@ def tell(**found):
 """
 TRAINING = """
 root = Path(sys.argv[1])
-train_missing(read_runs(root, "job"), root, "cpu")
+runs = json.loads((root / "job.json").read_text())
+train_missing({path: Run(**run) for path, run in runs.items()}, root, "cpu")
 tell()
 """
 TO_FIRST_BATCH = """
@@ -64,7 +64,7 @@ def plan_job(root: Path, spec: dict[str, Any]) -> None:
     inputs.save_array(root / names[2], regular(spec["clients"]))
     inputs.save_array(root / names[3], online(spec["rounds"], spec["clients"], share=1))
     run = Run(spec, {name.split(".")[0]: name for name in names})
-    write_json(job_file(root, "job"), {run_path(run): asdict(run)})
+    write_json(root / "job.json", {run_path(run): asdict(run)})
 
 
 def fresh(script: str, root: str) -> dict[str, float]:

@@ -9,7 +9,7 @@ scheduler: greedy
 scheduler-greedy-omit-prioritize-by-temp-and-input: true
 scheduler-subsample: 100
 
-# A killed workflow leaves incomplete downloads and markers of jobs. Make them again without asking.
+# A killed workflow leaves incomplete outputs. Make them again without asking.
 rerun-incomplete: true
 
 # One failed job does not stop the others.
@@ -18,9 +18,9 @@ keep-going: true
 # Print the log of a failed job: its last line says what to do.
 show-failed-logs: true
 
-# Records decide what is out of date (docs/incremental.md), not Snakemake. Its other triggers would change nothing, but fill dry
-# runs with reasons and advice that mislead.
-rerun-triggers: [mtime]
+# Code and the list of inputs enter the parameters as digests. The other triggers would also rerun for a comment, a new
+# version of a package, or other sizes of training jobs.
+rerun-triggers: [mtime, params]
 
 # The workflow has a lock of its own, which ends with its process. Snakemake's lock would remain after a kill, and you would
 # have to remove it.

@@ -61,9 +61,13 @@ def test_quick_gives_the_answers_of_a_cpu(
     project = Project.new(tmp_path / "project", ("sfg", "fedswe", "dflaa"))
     with (project.root / "config" / "config.yaml").open("a") as settings:
         settings.write("jobs_per_gpu: 2\n")
-    script = project.root / "workflow" / "scripts" / "train.py"
-    emulated = script.read_text().replace("as device:", "as device, Emulation():")
-    script.write_text(emulated.replace("    root =", "    from tests.gpu.emulation import Emulation\n\n    root ="))
+    script = project.root / "workflow" / "outagefl" / "execution" / "cache.py"
+    emulated = script.read_text().replace("as taken:", "as taken, Emulation():")
+    script.write_text(
+        emulated.replace(
+            "    runs = {path: Run", "    from tests.gpu.emulation import Emulation\n\n    runs = {path: Run"
+        )
+    )
     for name, value in {**fake_gpu, "PYTHONPATH": str(HERE.parents[1])}.items():
         monkeypatch.setenv(name, value)
     python = warm.start(fake_gpu)

@@ -27,6 +27,7 @@ NOT_N2 = ("--slurm-exclude-failed-nodes", "n2")  # that node will be killed
 PATIENCE = 1500  # seconds, also on a slow and busy machine
 # Snakemake's plug-in would ask how jobs are after 40 seconds, then after 50, and so on.
 ASK_OFTEN = """
+import snakemake_executor_plugin_slurm as plugin
 plugin.Executor.next_seconds_between_status_checks = property(lambda _: 2, lambda *_: None)
 """
 SLOW = """
@@ -189,7 +190,7 @@ def test_faults(cluster: Cluster, tmp_path: Path, subtests: pytest.Subtests) -> 
     prepared.change(two_runs)
     # On any machine a run takes ten seconds, most of which it sleeps, so that there is time to do something to it.
     prepared.change(lambda study: study["setting"].update(rounds=100, evaluation={"every": 5}))
-    for name, code in {"checkpoints": SLOW, "slurm": ASK_OFTEN}.items():
+    for name, code in {"checkpoints": SLOW, "patches": ASK_OFTEN}.items():
         with (prepared.root / "workflow" / "outagefl" / "execution" / f"{name}.py").open("a") as module:
             module.write(code)
     main = prepared.root / "config" / "config.yaml"

@@ -97,7 +97,7 @@ def make_project(folder: Path, monkeypatch, scale: str = "quick") -> Path:
     index, rows = f"results/{scale}/sfg/outages/runs.csv", [["study", "method", "run"]]
     rows += [["sfg", method, run_folder(method)] for method in RULES]
     text = "\n".join(",".join(row) for row in rows) + "\n"
-    done(f"index/{scale}/sfg/outages", list(metrics.values()), {index: text}, used((), ["index.py"]))
+    done(f"index/{scale}/sfg/outages", list(metrics.values()), {index: text}, used((), ["analysis.py"]))
     folder_of = f"results/{scale}/sfg/outages"
     done(
         f"comparisons/{scale}/sfg/outages",
@@ -120,5 +120,10 @@ def make_project(folder: Path, monkeypatch, scale: str = "quick") -> Path:
         claims=read_claims(Path("config/claims.yaml")),
     )
     settings = load(main_config(scale=scale, studies=["sfg"]), Path("config"))
-    done(f"config/{scale}", [], {f"results/{scale}/config.yaml": yaml.safe_dump(settings)}, used((), ["config.py"]))
+    done(
+        f"config/{scale}",
+        [],
+        {f"results/{scale}/config.yaml": yaml.safe_dump(settings)},
+        used((), ["resolved_config.py"]),
+    )
     return folder

@@ -14,7 +14,7 @@ from outagefl.analysis.tables import chosen_values
 from outagefl.commands.run import read_spec
 from outagefl.errors import ConfigError, DataError
 from outagefl.execution.fingerprint import closure
-from outagefl.execution.jobs import plan_jobs
+from outagefl.execution.jobs import manifest, plan_jobs
 from outagefl.simulation.engines.common import tidy
 from outagefl.simulation.scores import best_mean, read_choice, write_choice
 from outagefl.study.claims import declared_checks
@@ -67,8 +67,8 @@ def test_nothing_that_is_compared_is_behind_a_choice(tmp_path):
     assert {path for path in plan.choices if f"results/{path}" in jobs.maker} == plan.choices.keys()
     assert len(plan.choices) == 4
     for path, choice in plan.choices.items():
-        before = jobs.before(jobs.maker[f"results/{path}"])
-        trained = {run for job in before for run in jobs.runs[job]}
+        before = jobs.by_name[jobs.maker[f"results/{path}"]].needs
+        trained = {run for name, job in jobs.by_name.items() if manifest(name) in before for run in job.entries}
         behind = ancestors(plan, path).union(*(ancestors(plan, run) for run in trained), trained)
         assert behind & plan.runs.keys() == trained
         assert not trained & members
@@ -92,8 +92,9 @@ def test_the_runs_of_a_setting_share_a_choice_made_in_this_very_setting():
 def test_jobs_wait_for_a_choice_only_where_they_need_it(tmp_path):
     plan = plan_with(study())
     jobs = plan_jobs(plan, tmp_path, 100)
-    assert len(jobs.runs) == 3
-    assert sorted({run for runs in chosen(plan).values() for run in runs}) in map(sorted, jobs.runs.values())
+    batches = [job.entries for name, job in jobs.by_name.items() if name.startswith("train/")]
+    assert len(batches) == 3
+    assert sorted({run for runs in chosen(plan).values() for run in runs}) in map(sorted, batches)
 
 
 def test_all_that_can_change_a_choice_is_in_the_address_of_the_runs_that_use_it(monkeypatch):

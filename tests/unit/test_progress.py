@@ -15,22 +15,24 @@ import pytest
 
 from outagefl.commands import progress
 from outagefl.commands.progress import Progress
+from outagefl.execution.events import FAILED, FINISHED, PLANNED, STARTED, Event
 from outagefl.execution.fingerprint import PACKAGE
-from outagefl.live import View
 from tests.unit.recorded_results import write
 
 RUNS = [f"runs/sfg/sfg-digits-s{seed}" for seed in range(4)]
 SECONDS = {
     "train/sfg": dict.fromkeys(RUNS[:2], 60.0),
     "train/more": dict.fromkeys(RUNS[2:], 60.0),
-    "report/page": {"report/quick": 10.0},
+    "runs/quick": {"runs/quick": 10.0},
 }
 
 
-def begins(job: str, number: int) -> list[str]:
-    """What Snakemake says then."""
-    rule = job.split("/", maxsplit=1)[0]
-    return [f"rule {rule}:", f"    log: results/logs/{job}.log", f"    jobid: {number}", f"    wildcards: job={job}"]
+def planned() -> Progress:
+    """The jobs of ``SECONDS``, numbered from 7."""
+    shown = Progress(lambda job: SECONDS[job.name], 1)
+    for number, (name, parts) in enumerate(SECONDS.items(), 7):
+        shown.update(Event(PLANNED, number, name, f"results/logs/{name}.log", [run for run in parts if run in RUNS]))
+    return shown
 
 
 class Clock:
@@ -60,18 +62,12 @@ def minutes_left(shown: Progress) -> float:
     return float(count) / {"s": 60, "min": 1, "h": 1 / 60}[unit]
 
 
-def test_the_step_that_lists_runs_is_no_run() -> None:
-    shown = Progress({**SECONDS, "analysis/runs": {"runs/quick": 1.0}}, 1, View())
-    assert "0 of 4 runs" in next(shown.lines())
-
-
 def test_the_time_left_follows_the_speed_of_this_machine(clock: Clock) -> None:
-    shown = Progress(SECONDS, 1, View())
-    assert minutes_left(shown) == pytest.approx(250 / 60, rel=0.1)  # by recorded costs
+    shown = planned()
     log("train/sfg", "08:00:00 sfg-digits-s0: round 29/30, accuracy 0.900, ETA 1 s\n", clock)  # of an earlier attempt
     clock.now += 10
-    for line in begins("train/sfg", 7):
-        shown.read(line)
+    shown.update(Event(STARTED, 7))
+    assert minutes_left(shown) == pytest.approx(250 / 60, rel=0.1)  # by recorded costs
     assert list(shown.lines())[1:] == ["  Snakemake prepares the next jobs."]
 
     clock.now += 60  # a quarter of a run in a minute: four times slower than recorded
@@ -80,18 +76,17 @@ def test_the_time_left_follows_the_speed_of_this_machine(clock: Clock) -> None:
     assert minutes_left(shown) == pytest.approx(4 * 235 / 60, rel=0.2)
 
     clock.now += 420
-    shown.read("Finished jobid: 7 (Rule: train)")
+    shown.update(Event(FINISHED, 7))
     assert next(iter(shown.lines())).endswith("2 of 4 runs are trained.")
     assert minutes_left(shown) == pytest.approx(4 * 130 / 60, rel=0.1)
 
 
 def test_a_job_that_fails_is_not_waited_for_unless_it_is_tried_again(clock: Clock) -> None:
-    shown = Progress(SECONDS, 1, View())
-    for line in [*begins("train/sfg", 7), "Error in rule train:", "    jobid: 7"]:
-        shown.read(line)
+    shown = planned()
+    shown.update(Event(STARTED, 7))
+    shown.update(Event(FAILED, 7))
     assert minutes_left(shown) == pytest.approx(130 / 60, rel=0.1)
-    for line in begins("train/sfg", 7):
-        shown.read(line)
+    shown.update(Event(STARTED, 7))
     assert minutes_left(shown) == pytest.approx(250 / 60, rel=0.1)
 
 
@@ -100,14 +95,16 @@ import sys
 from outagefl import live
 from outagefl.commands.progress import Progress
 live.SECONDS = {True: 0.1, False: 0.1}
-view = live.View()
-shown = Progress({"train/sfg": {"runs/sfg/a": 1.0}}, 1, view)
-sys.exit(live.follow(["sh", "-c", "exec >&2; " + sys.argv[1]], shown.read, shown.lines, view))
+from outagefl.commands.display import display
+shown = Progress(lambda job: {"runs/sfg/a": 1.0}, 1)
+with display(lambda: shown.share) as view:
+    command = ["sh", "-c", "exec >&2; " + sys.argv[1]]
+    sys.exit(live.follow(command, lambda line: shown.read(line, view), shown.lines, view))
 """
-FAILS = """
+FAILS = f"""
 echo "outagefl: note: local: svhn: not read"; echo "Building DAG of jobs..."
-echo "    log: results/logs/train/sfg.log"; echo "    jobid: 7"; sleep 0.5
-echo "Error in rule train:"; echo "    jobid: 7"
+echo '{Event(PLANNED, 7, missing=["runs/sfg/a"]).line()}'; echo '{Event(STARTED, 7).line()}'; sleep 0.5
+echo "Error in rule train:"; echo '{Event(FAILED, 7).line()}'
 echo "08:00:00 a: round 1/2"; echo "outagefl: 1 of 2 runs failed"; echo "    no idea"; echo "===="
 echo "Exiting because a job execution failed."; echo "outagefl: results/logs/train/sfg.log: 1 of 2 runs failed"; exit 1
 """
@@ -130,15 +127,24 @@ def printed(script: str, terminal: str) -> tuple[int, str]:
 def test_notes_and_errors_stay_and_all_else_is_drawn_again_in_place() -> None:
     status, text = printed(FAILS, "xterm")
     assert status == 1
-    assert "\x1b[2F\x1b[J" in text
-    kept = re.sub(r"\x1b\[\dF\x1b\[J", "", re.sub(r"About .*\n  .*\n", "", text)).splitlines()
+    assert "0 of 1 runs are trained" in text
+    kept = [""]  # the screen
+    for part in re.split(r"(\x1b\[[\d;?]*\w|\n)", text):
+        if part == "\n":
+            kept.append("")
+        elif part == "\x1b[1A":
+            assert kept.pop() == ""
+        elif part == "\x1b[2K":
+            kept[-1] = ""
+        elif not part.startswith("\x1b"):
+            kept[-1] += part
     told = ["outagefl: note: local: svhn: not read", "outagefl: 1 of 2 runs failed", "    no idea"]
-    assert kept == [*told, "outagefl: results/logs/train/sfg.log: 1 of 2 runs failed"]
+    assert list(filter(None, kept)) == [*told, "outagefl: results/logs/train/sfg.log: 1 of 2 runs failed"]
 
 
 def test_without_a_terminal_a_line_says_how_far_it_is() -> None:
     _, text = printed(FAILS, "dumb")
-    assert re.search(r"^\d\d:\d\d  About 1 s left. 0 of 1 runs are trained.  Snakemake prepares", text, re.MULTILINE)
+    assert re.search(r"^\d\d:\d\d  About \S+ s left. 0 of 1 runs are trained.  Snakemake prepares", text, re.MULTILINE)
     assert "\x1b" not in text
 
 

@@ -20,7 +20,7 @@ def test_a_page_tells_of_the_runs_behind_it_alone(tmp_path, monkeypatch):
     removed, index = "results/runs/sfg/removed/metrics.parquet", "results/quick/sfg/removed/runs.csv"
     write(removed, "metrics of an experiment that is no longer asked for")
     write(index, "study,run\n")
-    write_record(step_of("index/quick/sfg/removed", [removed], [index], used((), ["index.py"])), time.time())
+    write_record(step_of("index/quick/sfg/removed", [removed], [index], used((), ["analysis.py"])), time.time())
     behind = Records(Path("results")).behind(["results/quick/claims.csv"])
     runs = {f"results/{run_folder(method)}/metrics.parquet" for method in ("dfedavg", "sfg")}
     assert {path for path in behind if "/runs/" in path} == runs

@@ -9,7 +9,7 @@ from unittest.mock import MagicMock
 import pytest
 import snakemake_executor_plugin_slurm as plugin
 
-from outagefl.execution.slurm import notice_lost_jobs
+from outagefl.execution.patches import notice_lost_jobs
 
 
 def test_jobs_that_slurm_no_longer_lists_are_not_waited_for(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -37,8 +37,10 @@ def test_jobs_that_slurm_no_longer_lists_are_not_waited_for(tmp_path: Path, monk
         return [job.external_jobid async for job in plugin.Executor.check_active_jobs(executor, active)]
 
     command("sacct", "exit 1")  # there is no accounting
-    notice_lost_jobs()
     array = "echo '3_[5-9]|PENDING'"
+    for _ in range(5):
+        assert asyncio.run(check(array)) == list(outputs), "the plug-in no longer needs the patch"
+    notice_lost_jobs()
     for answer in (array, "exit 1", array, array):
         assert asyncio.run(check(answer)) == list(outputs)
     assert asyncio.run(check(array)) == ["3_7"]

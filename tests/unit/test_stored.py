@@ -198,7 +198,7 @@ def test_a_zip_is_held_against_its_manifest(command, capsys):
 
 def keep(**outages):
     settings, plan = configured({"overrides": {"sfg": {"experiments": {"outages": outages}}}})
-    steps = [step for steps in result_steps(settings, plan, Path("config")).values() for step in steps]
+    steps = list(result_steps(settings, plan, Path("config")).values())
     return keep_replaced(RESULTS, "quick", plan, steps)
 
 

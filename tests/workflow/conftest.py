@@ -146,7 +146,7 @@ class Project:
             return {}
         table = lines[lines.index("Job stats:") + 3 :]
         rows = [line.split() for line in table[: table.index("")]]
-        return {name: int(count) for name, count in rows if name not in ("all", "reproduce", "file", "total")}
+        return {name: int(count) for name, count in rows if name not in ("all", "reproduce", "cached", "total")}
 
     def change(self, change) -> None:
         """Change the tiny scale: ``change(study settings)``."""

@@ -45,13 +45,14 @@ def test_a_file_left_between_its_job_and_snakemakes_note_of_it_does_not_hide_wha
     """All is killed when a data set is there, and Snakemake does not know it yet."""
     project.change(two_runs)
     before = project.planned(RUNS)
-    script = project.root / "workflow" / "scripts" / "steps.py"
+    script = project.root / "workflow" / "scripts" / "data.py"
     kept = script.read_text()
-    script.write_text(kept + '\nimport os\nif snakemake.wildcards.job.startswith("data/"):\n    os.killpg(0, 9)\n')
+    script.write_text(kept + "\nimport os\nos.killpg(0, 9)\n")
     assert project.start("--cores", "1", RUNS).wait(300) != 0
     script.write_text(kept)
     assert list((project.root / "results" / "inputs" / "dataset").glob("*/*.npy"))
-    assert project.planned(RUNS) == {rule: count for rule, count in before.items() if rule != "data"}
+    assert project.planned(RUNS) == before
+    assert "input dataset/digits" not in workspaces.planned(project, RUNS)
 
 
 def test_of_workflows_that_start_at_once_one_goes_on_and_the_other_is_told_which(project):

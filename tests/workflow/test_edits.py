@@ -335,12 +335,8 @@ def workspace(tmp_path_factory: pytest.TempPathFactory) -> Project:
 
 
 def test_a_finished_workspace_plans_nothing(workspace):
-    assert workspaces.planned(workspace) == []
+    assert workspace.planned() == {}
     assert not (workspace.root / "results" / ".jobs").exists()
-
-
-def test_snakemake_is_not_woken_every_second_for_each_finished_job(workspace):
-    assert "timers left: 0" in (workspace.root / "output.log").read_text().splitlines()
 
 
 @pytest.mark.parametrize("row", TABLE, ids=lambda row: row.edit)
@@ -354,7 +350,7 @@ def test_an_edit_leads_to_what_depends_on_it_and_nothing_else(workspace, tmp_pat
 
 
 def test_every_file_of_the_scale_is_planned_and_so_made_again_when_it_is_missing(workspace):
-    [planned] = re.findall(r"^files (.*)$", workspace.finish("-n"), re.MULTILINE)
+    planned = workspace.finish("--summary")
     files = (path for path in (workspace.root / "results" / "tiny").rglob("*") if path.is_file())
     expected = {path for path in planned.split() if path.startswith("results/tiny/") and "/describe/" not in path}
     assert {str(path.relative_to(workspace.root)) for path in files} == expected

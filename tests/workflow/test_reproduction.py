@@ -11,7 +11,7 @@ import pytest
 
 from outagefl.commands.run import read_spec
 from outagefl.errors import ConfigError
-from tests.workflow import warm
+from tests.workflow import warm, workspaces
 from tests.workflow.conftest import Project, outagefl, two_runs
 
 RUNS = "results/tiny/runs.csv"  # the target of tests that need no figures
@@ -42,6 +42,10 @@ def test_a_training_job_logs_its_progress(finished):
     assert "ETA 0 s" in logs
 
 
+def trained(project):
+    return [name for name in workspaces.planned(project) if name.startswith("run ")]
+
+
 def elsewhere(project: Project) -> list[str | Path]:
     """The command that starts the workflow from another folder."""
     options = ["--snakefile", project.root / "Snakefile", "--directory", project.root]
@@ -70,7 +74,7 @@ def test_a_new_experiment_trains_only_runs_that_no_other_has(finished):
         }
 
     finished.change(add_an_experiment)
-    assert finished.planned()["train"] == 1  # two runs of `local`; with the others they would be six, in two jobs
+    assert trained(finished) == [f"run sfg/local-digits-bernoulli-s{seed}" for seed in (100, 101)]
 
 
 def test_a_damaged_run_is_refused_until_it_is_deleted_and_runs_that_lack_a_file_are_trained_again(finished):
@@ -91,7 +95,7 @@ def test_a_damaged_run_is_refused_until_it_is_deleted_and_runs_that_lack_a_file_
     ]
     for path in lacking:
         path.unlink()
-    assert finished.planned()["train"] == 1
+    assert len(trained(finished)) == 3
     finished.finish("--cores", "2", RUNS)
     assert finished.metrics() == before
     assert all(path.is_file() for path in lacking)
@@ -160,4 +164,4 @@ def test_mistakes_in_a_spec(finished, edit, message):
 def test_from_another_folder_the_settings_of_the_profile_hold(project, tmp_path):
     done = subprocess.run([*elsewhere(project), "--dry-run"], cwd=tmp_path, capture_output=True, text=True, check=True)
     assert f"workflow specific profile {project.root / 'profiles' / 'default'}" in done.stderr
-    assert "results/.jobs/report/page.done" in done.stdout + done.stderr
+    assert "results/quick/report.html" in done.stdout + done.stderr

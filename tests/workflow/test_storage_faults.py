@@ -113,14 +113,14 @@ def appear(project: Project, until: str, script: str, paths: str) -> None:
 
 def test_inputs_that_appear_late_are_waited_for(project):
     project.change(two_runs)
-    steps = 'read_steps(Path("results"), snakemake.wildcards.job)'
-    appear(project, SOON, "steps.py", f"[path for step in {steps} for path in step.output.values()]")
+    for script in ("data.py", "scenarios.py"):
+        appear(project, SOON, script, 'map("results/{}".format, job.missing)')
     project.finish("--cores", "1", RUNS, "--latency-wait", "60")
 
 
 def test_runs_that_appear_late_are_waited_for_though_no_rule_declares_them(finished):
-    runs = 'map("results/{}".format, read_runs(root, snakemake.wildcards.job))'
-    log = "results/logs/analysis/sfg-outages.log"
+    runs = 'map("results/{}".format, job.missing)'
+    log = "results/logs/index/tiny/sfg/outages.log"
     before = finished.metrics()
     run = finished.root / "results" / next(iter(before))
     shutil.rmtree(run)

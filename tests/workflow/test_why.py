@@ -88,7 +88,7 @@ def test_whatever_an_experiment_has_lost_is_told(finished, lost):
         assert f"1 × {script}: missing: results/tiny/sfg/outages/{name}\n" in told
 
 
-def test_runs_of_another_experiment_that_share_a_job_are_told_apart(finished):
+def test_runs_of_another_experiment_are_not_trained_for_this_one(finished):
     def add(study):
         study["seeds"] = 3
         study["experiments"]["one"] = {
@@ -98,7 +98,7 @@ def test_runs_of_another_experiment_that_share_a_job_are_told_apart(finished):
         }
 
     finished.change(add)
-    assert re.search(r"1 × train: new; .*\n.*\n3 × train: shares a job with those above\n", why(finished, "sfg/one"))
+    assert re.findall(r"(\d+) × train: ", why(finished, "sfg/one")) == ["1"]
 
 
 def test_a_run_may_be_asked_about(finished):

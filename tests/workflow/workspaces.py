@@ -1,13 +1,16 @@
 """One finished workspace with runs of all engines, for tests to copy, and what Snakemake would do in a copy."""
 
+import os
 import re
 import shutil
 from pathlib import Path
+from unittest.mock import patch
 
 import pandas as pd
 import pytest
 import yaml
 
+from outagefl.execution import events
 from tests.workflow.conftest import REPOSITORY, Project, made_once
 
 # Two seconds of training in all, with a trace of one's own, a choice on a validation seed and a theory check.
@@ -91,18 +94,8 @@ SURROUNDINGS = {
 }
 # Records of how results were made, the report, which tells of them, and the configuration, of which some parts change
 # no result.
-ABOUT = {"kept", "logs", "benchmarks", "provenance", ".cache", ".jobs", ".locks", ".workflow.lock"}
-ABOUT |= {"run.json", "config.yaml", "report.html"}
-# For a copy's Snakefile: names what each job makes, and counts the timers that Snakemake has left at the end.
-TELL_CONTENT = """
-for job, content in (JOBS.runs | JOBS.steps).items():
-    print("job", job, *(getattr(each, "name", each) for each in content), file=sys.stderr)
-print("files", *FILES, file=sys.stderr)
-
-onsuccess:
-    import threading
-    print("timers left:", sum(isinstance(thread, threading.Timer) for thread in threading.enumerate()))
-"""
+ABOUT = {"logs", "benchmarks", "provenance", ".cache", ".jobs", ".manifests", ".locks", ".workflow.lock"}
+ABOUT |= {"run.json", "config.yaml", "report.html", "kept"}
 
 
 def settings() -> dict:
@@ -123,8 +116,6 @@ def new(root: Path) -> Project:
     (root / "trace.csv").write_text(TRACE)
     main = root / "config" / "config.yaml"
     main.write_text(yaml.safe_dump({**yaml.safe_load(main.read_text()), "local": {"custom": "trace.csv"}}))
-    with (root / "workflow" / "Snakefile").open("a") as snakefile:
-        snakefile.write(TELL_CONTENT)
     return project
 
 
@@ -142,10 +133,15 @@ def copy(project: Project, root: Path) -> Project:
 
 def planned(project: Project, *arguments: str, **options: str) -> list[str]:
     """What the jobs of a dry run would do, sorted: ``run <name>`` for training, ``<script> <what for>`` for steps."""
-    output = project.finish("-n", *arguments, **options)
-    content = {job: made.split() for job, made in re.findall(r"^job (\S+) (.*)$", output, re.MULTILINE)}
-    jobs = re.findall(r"^ +wildcards: job=(\S+)$", output, re.MULTILINE)
-    return sorted(plain(name, options.get("scale", "tiny")) for job in jobs for name in content[job])
+    with patch.dict(os.environ, {events.VARIABLE: "1"}):
+        output = project.finish("-n", *arguments, **options)
+    names = []
+    for job in filter(None, map(events.parse, output.splitlines())):
+        if job.name.startswith(("data/", "scenarios/", "choice/", "train/")):
+            names += [re.sub("^(input|choice)s/", r"\1/", path) for path in job.missing]
+        elif job.kind == events.PLANNED:
+            names.append(job.name)
+    return sorted(plain(name, options.get("scale", "tiny")) for name in names)
 
 
 def plain(name: str, scale: str = "tiny") -> str:

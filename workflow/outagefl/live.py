@@ -12,34 +12,34 @@ from queue import Empty, SimpleQueue
 from threading import Thread
 
 SECONDS = {True: 1.0, False: 60.0}  # from one view to the next, on a terminal and elsewhere
+ERASE = "\r\x1b[K"
 MOST = 100  # lines of a command that fails
 
 
 class View:
-    """Lines on stderr. A terminal draws them again in place. Elsewhere the first two are printed once a minute."""
+    """A line on stderr: in place on a terminal, elsewhere once a minute. The set-up uses it before rich is there."""
 
     def __init__(self) -> None:
-        self._is_terminal = sys.stderr.isatty() and os.environ.get("TERM") != "dumb"
-        self._drawn, self._due = 0, 0.0
+        self.is_terminal = sys.stderr.isatty() and os.environ.get("TERM") != "dumb"
+        self._due = 0.0
 
     def draw(self, lines: Callable[[], Iterable[str]]) -> None:
         """Show ``lines()`` if it is time. Where they take long to find out, as of many jobs on a slow disk, rarely."""
-        if (begun := time.monotonic()) < self._due:
-            return
-        if self._is_terminal:
-            columns, rows = shutil.get_terminal_size()
-            shown = [line[: columns - 1] for line in lines()][: rows - 1]
-            self.say("\n".join(shown))
-            self._drawn = len(shown)
+        if (begun := time.monotonic()) >= self._due and (shown := list(lines())):
+            self.show(shown)
+            self._due = time.monotonic() + max(SECONDS[self.is_terminal], 20 * (time.monotonic() - begun))
+
+    def show(self, lines: Sequence[str]) -> None:
+        """Show the first two lines as one."""
+        line = "  ".join([time.strftime("%H:%M"), *map(str.strip, lines[:2])])
+        if self.is_terminal:
+            print(ERASE + line[: shutil.get_terminal_size().columns - 1], end="", file=sys.stderr, flush=True)
         else:
-            self.say("  ".join([time.strftime("%H:%M"), *map(str.strip, lines())][:3]))
-        self._due = time.monotonic() + max(SECONDS[self._is_terminal], 20 * (time.monotonic() - begun))
+            self.say(line)
 
     def say(self, text: str) -> None:
-        """Print what stays, in place of the lines."""
-        erase = f"\x1b[{self._drawn}F\x1b[J" if self._drawn else ""
-        self._drawn = 0
-        print(erase + text, end="\n" if text else "", file=sys.stderr, flush=True)
+        """Print what stays."""
+        print((ERASE if self.is_terminal else "") + text, end="\n" if text else "", file=sys.stderr, flush=True)
 
 
 def follow(
@@ -72,7 +72,8 @@ def follow(
     Thread(target=pass_on, daemon=True).start()
     rest: deque[str] = deque(maxlen=MOST)
     while True:
-        view.draw(lines)
+        if output.empty():
+            view.draw(lines)
         try:
             line = output.get(timeout=0.5)
         except Empty:
@@ -83,7 +84,7 @@ def follow(
             break
         if read(line):
             rest.clear()
-        else:
+        elif line:
             rest.append(line)
     status = process.wait()
     for number, handler in before.items():

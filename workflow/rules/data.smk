@@ -1,13 +1,14 @@
 # Data: download sources, and turn each into arrays that are read without being loaded as a whole.
-# In: config/sources.yaml, or files of one's own (`local`). Out: resources/<source>/<file>, results/inputs/{dataset,trace}/.
+# A file that is there is an input like any other, so --forceall and --delete-all-output leave it alone.
 DOWNLOADS = {
-    path: file for source in PLAN.sources.values() for path, file in source.downloads.items()
+    path: file
+    for source in PIPELINE.plan.sources.values()
+    for path, file in source.downloads.items()
+    if not Path(path).exists()
 }
 
 
 rule download:
-    input:
-        start,
     output:
         protected("resources/{source}/{file}"),
     log:
@@ -15,7 +16,7 @@ rule download:
     benchmark:
         "results/benchmarks/download/{source}/{file}.tsv"
     wildcard_constraints:
-        source=one_of(PLAN.sources),
+        source=one_of(Path(path).parent.name for path in DOWNLOADS),
         file=one_of(file["name"] for file in DOWNLOADS.values()),
     localrule: True
     conda:
@@ -27,11 +28,12 @@ rule download:
         "../scripts/download.py"
 
 
+# Fills results/inputs/dataset/ and results/inputs/trace/, from downloads, bundled data or `local` files.
 rule data:
     input:
-        needs,
+        downloads=upstream("resources/"),
     output:
-        temp(touch("results/.jobs/{job}.done")),
+        manifest="results/.manifests/{job}.json",
     log:
         "results/logs/{job}.log",
     benchmark:
@@ -43,5 +45,7 @@ rule data:
     resources:
         mem_mb=lambda w, attempt: 1500 * attempt,
         runtime=lambda w, attempt: 30 * attempt,
+    params:
+        **cache_params(),
     script:
-        "../scripts/steps.py"
+        "../scripts/data.py"

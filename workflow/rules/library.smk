@@ -1,7 +1,6 @@
 # The library: found in the folder of this file or, where the workflow is a module that Snakemake takes file by file from
-# a Git host, in an installed package, which has all of workflow/. In: the files of the main configuration. Out: nothing.
+# a Git host, in an installed package, which has all of workflow/.
 import os
-import shlex
 import sys
 from importlib.util import find_spec
 from pathlib import Path
@@ -24,30 +23,8 @@ if forbidden := set(str(WORKFLOW)) & set("{}:"):
         f"outagefl: {WORKFLOW.parent}: Snakemake cannot run in a folder with {min(forbidden)} in its path; rename it"
     )
 
-# Snakemake writes the path of its Python into shell commands without quotes. Where the path needs some, the name must do.
-if shlex.quote(sys.executable) != sys.executable:
-    folder, sys.executable = os.path.split(sys.executable)
-    os.environ.update(PATH=os.pathsep.join([folder, os.environ.get("PATH", os.defpath)]))
-
 sys.path.insert(0, str(WORKFLOW))
 # For the scripts, here and in remote jobs, which read this file too.
 os.environ.update(
     PYTHONPATH=os.pathsep.join([str(WORKFLOW), *filter(None, [os.environ.get("PYTHONPATH")])])
 )
-
-# Snakemake lets the later of two equal keys win, and does not say in which line a mistake is. So the files of the main
-# configuration are read here first.
-from outagefl.errors import OutageflError
-from outagefl.execution.project import SNAPSHOTS
-from outagefl.study.config import read_yaml
-
-try:
-    for file in map(Path, workflow.configfiles):
-        if (
-            file.exists()
-            and workflow.is_main_process
-            and file.parent.parent != SNAPSHOTS.absolute()
-        ):
-            read_yaml(file, may_be_empty=True)
-except OutageflError as error:
-    sys.exit(f"outagefl: {error}")

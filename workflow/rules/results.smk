@@ -1,76 +1,121 @@
-# Results, in the order in which they are made:
-# 1. analysis: index, comparison, tables and figures of each experiment; theory: the checks of each study, without runs;
-# 2. claims: what the papers say, held against the runs and the theory;
-# 3. report: one page that shows everything.
-# In: results/runs/, config/claims.yaml, config/published/. Out: results/<scale>/. Which job makes which file, and from what:
-# workflow/outagefl/analysis/outputs.py.
+# The papers' theory and claims, and the page that shows everything.
 
 
-rule analysis:
-    input:
-        needs,
+# Computes, and needs no runs.
+rule theory:
     output:
-        temp(touch("results/.jobs/{job}.done")),
+        findings="results/{scale}/{study}/theory/{check}.csv",
+        table="results/{scale}/{study}/theory/{check}_values.csv",
+        pdf="results/{scale}/{study}/theory/{check}.pdf",
+        png=report(
+            "results/{scale}/{study}/theory/{check}.png",
+            category="{study}/theory",
+            labels={"result": "{check}"},
+        ),
+        record="results/provenance/theory/{scale}/{study}/{check}.json",
     log:
-        "results/logs/{job}.log",
+        "results/logs/theory/{scale}/{study}/{check}.log",
     benchmark:
-        "results/benchmarks/{job}.tsv"
+        "results/benchmarks/theory/{scale}/{study}/{check}.tsv"
     wildcard_constraints:
-        job="analysis/.+",
+        scale=SCALE,
+        study=NAME,
+        check=f"{NAME}(?<!_values)",
     conda:
         "../../envs/environment.yaml"
+    params:
+        **step_params("theory/{scale}/{study}/{check}"),
     script:
-        "../scripts/steps.py"
+        "../scripts/theory.py"
 
 
-use rule analysis as theory with:
+rule findings:
+    input:
+        findings=planned("findings/{scale}", "findings"),
+    output:
+        csv="results/{scale}/findings.csv",
+        html=report("results/{scale}/findings.html", category="Claims", labels={"result": "theory"}),
+        record="results/provenance/findings/{scale}.json",
+    log:
+        "results/logs/findings/{scale}.log",
+    benchmark:
+        "results/benchmarks/findings/{scale}.tsv"
     wildcard_constraints:
-        job="theory/.+",
+        scale=SCALE,
+    localrule: True
+    conda:
+        "../../envs/environment.yaml"
+    params:
+        **step_params("findings/{scale}"),
+    script:
+        "../scripts/findings.py"
 
 
-use rule analysis as claims with:
+rule claims:
+    input:
+        indexes=planned("claims/{scale}", "indexes"),
+        findings=planned("claims/{scale}", "findings"),
+    output:
+        csv="results/{scale}/claims.csv",
+        tex="results/{scale}/claims.tex",
+        html=report(
+            "results/{scale}/claims.html", category="Claims", labels={"result": "all claims"}
+        ),
+        pdf="results/{scale}/claims.pdf",
+        png=report(
+            "results/{scale}/claims.png", category="Claims", labels={"result": "headline claims"}
+        ),
+        record="results/provenance/claims/{scale}.json",
+    log:
+        "results/logs/claims/{scale}.log",
+    benchmark:
+        "results/benchmarks/claims/{scale}.tsv"
     wildcard_constraints:
-        job="claims/.+",
+        scale=SCALE,
+    conda:
+        "../../envs/environment.yaml"
+    params:
+        **step_params("claims/{scale}"),
+    script:
+        "../scripts/claims.py"
 
 
-# In full, since workflows that use this one as a module change it (`use rule report from …`), and Snakemake finds no rule there
-# that inherits from another.
+rule resolved_config:
+    output:
+        config="results/{scale}/config.yaml",
+        record="results/provenance/config/{scale}.json",
+    log:
+        "results/logs/config/{scale}.log",
+    benchmark:
+        "results/benchmarks/config/{scale}.tsv"
+    wildcard_constraints:
+        scale=SCALE,
+    localrule: True
+    conda:
+        "../../envs/environment.yaml"
+    params:
+        **step_params("config/{scale}"),
+    script:
+        "../scripts/resolved_config.py"
+
+
+# The wildcard is the scale. Workflows that change this rule know it as `job`.
 rule report:
     input:
-        needs,
+        results=planned("report/{job}", "shown"),
+        templates=planned("report/{job}", "page"),
     output:
-        temp(touch("results/.jobs/{job}.done")),
+        page="results/{job}/report.html",
+        record="results/provenance/report/{job}.json",
     log:
-        "results/logs/{job}.log",
+        "results/logs/report/{job}.log",
     benchmark:
-        "results/benchmarks/{job}.tsv"
+        "results/benchmarks/report/{job}.tsv"
     wildcard_constraints:
-        job="report/.+",
+        job=SCALE,
     conda:
         "../../envs/environment.yaml"
+    params:
+        **step_params("report/{job}"),
     script:
-        "../scripts/steps.py"
-
-
-use rule analysis as descriptions with:
-    wildcard_constraints:
-        job="descriptions/.+",
-
-
-# Tables and figures of what goes into the studies: data sets, partitions and traces.
-rule describe:
-    input:
-        markers(JOBS.of_kind("descriptions")) or f"results/{SCALE}/describe/report.html",
-
-
-# Any file of the results may be a target. The job that makes it does not declare it, so this rule names it: as a log, since
-# Snakemake would delete an output before it runs the job, and takes one that exists for up to date. A file that is up to date
-# waits for one that is there: Snakemake would run a rule without any input every time.
-rule file:
-    input:
-        lambda w: markers(filter(None, [JOBS.maker.get(f"results/{w.file}")]))
-        or str(WORKFLOW / "Snakefile"),
-    log:
-        "results/{file}",
-    wildcard_constraints:
-        file=one_of(path.removeprefix("results/") for path in FILES),
+        "../scripts/report.py"

@@ -1,15 +1,15 @@
-# Training, in three steps:
-# 1. scenarios: all that the methods of one seed share: who has which images, who knows whom, what links lose, who is online;
-# 2. train: a job trains those of its runs that do not exist yet (which share one: `runs_by_job` in execution/jobs.py);
-# 3. choice: an option that is not given as a number is chosen from validation runs, before any run that has it is trained.
-# In: results/inputs/{dataset,trace}/. Out: results/inputs/, results/runs/, results/choices/.
+# Training. Runs and their inputs lie in a cache, each under a hash of all that defines it. They are no outputs, since
+# Snakemake deletes those of a job that fails or is forced. A job makes the entries that the cache lacks, and its output is
+# a manifest of all its entries. Which share a job: workflow/outagefl/execution/jobs.py.
 
 
+# Fills results/inputs/ with what the methods of a seed share: partitions, graphs, links and availability.
 rule scenarios:
     input:
-        needs,
+        data=upstream(jobs.manifests_of("data")),
+        scenarios=upstream(jobs.manifests_of("scenarios")),
     output:
-        temp(touch("results/.jobs/{job}.done")),
+        manifest="results/.manifests/{job}.json",
     log:
         "results/logs/{job}.log",
     benchmark:
@@ -21,16 +21,20 @@ rule scenarios:
     resources:
         mem_mb=lambda w, attempt: 2000 * attempt,
         runtime=lambda w, attempt: 60 * attempt,
+    params:
+        **cache_params(),
     script:
-        "../scripts/steps.py"
+        "../scripts/scenarios.py"
 
 
-# A job that was stopped for its memory or time asks for more when it is tried again.
+# Fills results/runs/ with a block of seeds. A job that was stopped for its memory or time asks for more the next time.
 rule train:
     input:
-        needs,
+        data=upstream(jobs.manifests_of("data")),
+        scenarios=upstream(jobs.manifests_of("scenarios")),
+        choice=upstream(jobs.manifests_of("choice")),
     output:
-        temp(touch("results/.jobs/{job}.done")),
+        manifest="results/.manifests/{job}.json",
     log:
         "results/logs/{job}.log",
     benchmark:
@@ -44,26 +48,43 @@ rule train:
     resources:
         mem_mb=lambda w, attempt: (8000 if SETTINGS["device"] == "cuda" else 2000) * attempt,
         runtime=lambda w, attempt: 240 * attempt,
-        gpu=lambda w: int(SETTINGS["device"] == "cuda" or "gpu" in workflow.global_resources),
+        gpu=gpus,
     params:
-        device=SETTINGS["device"],
-        jobs_per_gpu=1 if workflow.remote_exec else SETTINGS["jobs_per_gpu"],  # a cluster gives each job its own
-        checkpoint_minutes=SETTINGS.get("checkpoint_minutes", 10),
+        **cache_params(),
+        device=untracked(SETTINGS["device"]),
+        # A cluster gives each job a GPU of its own.
+        jobs_per_gpu=untracked(1 if workflow.remote_exec else SETTINGS["jobs_per_gpu"]),
+        checkpoint_minutes=untracked(SETTINGS.get("checkpoint_minutes", 10)),
     script:
         "../scripts/train.py"
 
 
+# Fills results/choices/ with a hyperparameter, tuned on validation runs before any run that uses it is trained.
 rule choice:
     input:
-        needs,
+        train=upstream(jobs.manifests_of("train")),
     output:
-        temp(touch("results/.jobs/{job}.done")),
+        manifest="results/.manifests/{job}.json",
     log:
         "results/logs/{job}.log",
+    benchmark:
+        "results/benchmarks/{job}.tsv"
     wildcard_constraints:
         job="choice/.+",
     localrule: True
     conda:
         "../../envs/environment.yaml"
+    params:
+        **cache_params(),
     script:
-        "../scripts/steps.py"
+        "../scripts/choice.py"
+
+
+# Lets an entry of the cache be a target. It is named as a log, which Snakemake does not delete.
+rule cached:
+    input:
+        filler,
+    log:
+        "results/{entry}",
+    wildcard_constraints:
+        entry=one_of(path.removeprefix("results/") for path in PIPELINE.jobs.maker),

@@ -1,7 +1,6 @@
 """Choose a value from validation runs."""
 
-from pathlib import Path
+from outagefl.execution.cache import filling, make_choices
 
-from outagefl.simulation.scores import write_choice
-
-write_choice(step.params["settings"], step.params["runs"], Path("results"), Path(step.output["file"]))
+with filling(snakemake) as job:
+    make_choices(job)

@@ -3,5 +3,7 @@
 from pathlib import Path
 
 from outagefl.analysis.claims_files import write_claims
+from outagefl.execution.steps import recorded
 
-write_claims(step.output, step.input["indexes"], step.input["findings"], Path("results"), step.params)
+with recorded(snakemake) as step:
+    write_claims(step.output, step.input["indexes"], step.input["findings"], Path("results"), step.params)

@@ -3,12 +3,14 @@
 from pathlib import Path
 
 from outagefl.analysis.write.comparisons import write_comparisons
+from outagefl.execution.steps import recorded
 
-write_comparisons(
-    step.output,
-    step.input["index"],
-    Path("results"),
-    analysis=step.params["analysis"],
-    experiment=step.wildcards["experiment"],
-    title=step.params["title"],
-)
+with recorded(snakemake) as step:
+    write_comparisons(
+        step.output,
+        step.input["index"],
+        Path("results"),
+        analysis=step.params["analysis"],
+        experiment=step.wildcards["experiment"],
+        title=step.params["title"],
+    )

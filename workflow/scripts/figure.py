@@ -3,6 +3,8 @@
 from pathlib import Path
 
 from outagefl.analysis.write.figure import write_figure
+from outagefl.execution.steps import recorded
 
-settings = {"kind": step.wildcards["figure"], **step.params["options"]}
-write_figure(step.output, step.input["index"], Path("results"), settings)
+with recorded(snakemake) as step:
+    settings = {"kind": step.wildcards["figure"], **step.params["options"]}
+    write_figure(step.output, step.input["index"], Path("results"), settings)

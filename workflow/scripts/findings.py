@@ -1,5 +1,7 @@
 """Collect the findings of all theory checks."""
 
 from outagefl.analysis.write.findings import write_findings
+from outagefl.execution.steps import recorded
 
-write_findings(step.output, step.input["findings"], step.params["scale"])
+with recorded(snakemake) as step:
+    write_findings(step.output, step.input["findings"], step.params["scale"])

@@ -3,6 +3,8 @@
 from pathlib import Path
 
 from outagefl.analysis.report.page import write_results
+from outagefl.execution.steps import recorded
 
-params = step.params
-write_results(Path(step.output["page"]), Path("results"), params["scale"], params["experiments"], params["checks"])
+with recorded(snakemake) as step:
+    params = step.params
+    write_results(Path(step.output["page"]), Path("results"), params["scale"], params["experiments"], params["checks"])

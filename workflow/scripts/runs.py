@@ -1,5 +1,7 @@
 """Merge the indexes of all experiments; a factor that an experiment does not have stays empty."""
 
 from outagefl.analysis.write.indexes import merge_indexes
+from outagefl.execution.steps import recorded
 
-merge_indexes(step.output["index"], step.input["indexes"])
+with recorded(snakemake) as step:
+    merge_indexes(step.output["index"], step.input["indexes"])

@@ -3,13 +3,15 @@
 from pathlib import Path
 
 from outagefl.analysis.write.table import write_table
+from outagefl.execution.steps import recorded
 
-settings = {"kind": step.wildcards["table"], **step.params["options"]}
-write_table(
-    step.output,
-    step.input["index"],
-    Path("results"),
-    settings,
-    experiment=step.wildcards["experiment"],
-    title=step.params["title"],
-)
+with recorded(snakemake) as step:
+    settings = {"kind": step.wildcards["table"], **step.params["options"]}
+    write_table(
+        step.output,
+        step.input["index"],
+        Path("results"),
+        settings,
+        experiment=step.wildcards["experiment"],
+        title=step.params["title"],
+    )

@@ -1,5 +1,7 @@
 """Run one theory check: its findings, the values of its figure, and the figure."""
 
 from outagefl.analysis.write.theory import write_check
+from outagefl.execution.steps import recorded
 
-write_check(step.output, step.params["settings"], step.wildcards["study"], step.wildcards["check"])
+with recorded(snakemake) as step:
+    write_check(step.output, step.params["settings"], step.wildcards["study"], step.wildcards["check"])

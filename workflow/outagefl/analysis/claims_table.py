@@ -149,6 +149,6 @@ def caption(evaluated: pd.DataFrame) -> str:
     if evaluated.empty:
         return "These studies make no claims."
     what = f"Published claims beside our values at scale {evaluated['scale'].iloc[0]}."
-    studies = {study: basis(verdicts.from_table(rows)) for study, rows in evaluated.groupby("study", sort=False)}
+    studies = {str(study): basis(verdicts.from_table(rows)) for study, rows in evaluated.groupby("study", sort=False)}
     ran = [f"Runs of {study}: {facts}." for study, facts in studies.items() if facts]
     return " ".join([what, LEGEND, *notices(evaluated), *ran, "claims.csv names every difference from the papers."])

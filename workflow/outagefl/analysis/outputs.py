@@ -1,4 +1,4 @@
-"""Every file of a scale: by which step it is made, from what, and in which job.
+"""Every file of a scale: by which step it is made, and from what. ``workflow/rules`` has a rule for each kind.
 
     runs → index, comparison, tables, figures of each experiment → claims → report
 
@@ -22,6 +22,8 @@ from outagefl.study import claims
 from outagefl.study.config import read_yaml
 from outagefl.study.expand import shown_options
 
+# Kinds of steps, as records name them, whose rules and scripts have other names.
+RULES = {"index": "analysis", "config": "resolved_config", "describe_report": "descriptions"}
 FORMATS = {"table": ("csv", "tex", "html"), "figure": ("pdf", "png")}
 DESCRIBED = {  # kind of input → files of its description, by the names that scripts have for them
     "dataset": {"classes": "classes.csv", "pdf": "samples.pdf", "png": "samples.png"},
@@ -38,15 +40,15 @@ def ran(experiment: Experiment) -> str:
     return "; ".join([settings, counted(str(len(seeds)), "seeds"), counted(f"{len(runs):,}", "runs")])
 
 
-def result_steps(settings: Mapping[str, Any], plan: Plan, folder: Path) -> dict[str, list[Step]]:
-    """Job → its steps in order, for every file of a scale.
+def result_steps(settings: Mapping[str, Any], plan: Plan, folder: Path) -> dict[str, Step]:
+    """The steps by name, for every file of a scale.
 
     ``settings``: the resolved configuration. ``folder``: ``config/``. Raises ConfigError for theory checks or claims
     that cannot be used.
     """
     checks = claims.declared_checks(settings)
     full = {study: read_yaml(packaged.config_file(folder, f"studies/{study}.yaml")) for study in settings["studies"]}
-    return Results(settings, plan, checks, claims.declared_claims(settings, folder), full).jobs()
+    return Results(settings, plan, checks, claims.declared_claims(settings, folder), full).steps()
 
 
 @dataclass(frozen=True)
@@ -68,26 +70,21 @@ class Results:
         """Where the scale's files are."""
         return f"results/{self.settings['scale']}"
 
-    def jobs(self) -> dict[str, list[Step]]:
-        """Job → its steps; what others are made from comes first."""
-        jobs = {f"analysis/{name.replace('/', '-')}": list(self._experiment(name)) for name in self.plan.experiments}
+    def steps(self) -> dict[str, Step]:
+        """All steps by name; what others are made from comes first."""
+        steps = [step for name in self.plan.experiments for step in self._experiment(name)]
         if rows := [row for experiment in self.plan.experiments.values() for row in experiment.rows(experiment.more)]:
-            jobs["analysis/more_seeds"] = [self._index("more_seeds", rows)]
-        jobs["analysis/runs"] = [self._step("runs", {"index": f"{self.folder}/runs.csv"}, {"indexes": self._indexes()})]
-        for study in dict.fromkeys(name.split("/")[0] for name in self.checks):
-            jobs[f"theory/{study}"] = [self._check(name) for name in self.checks if name.startswith(f"{study}/")]
-        if self.checks:
-            findings = {"findings": [self._check(name).output["findings"] for name in self.checks]}
+            steps.append(self._index("more_seeds", rows))
+        steps.append(self._step("runs", {"index": f"{self.folder}/runs.csv"}, {"indexes": self._indexes()}))
+        if checks := [self._check(name) for name in self.checks]:
+            findings = {"findings": [check.output["findings"] for check in checks]}
             output = {suffix: f"{self.folder}/findings.{suffix}" for suffix in ("csv", "html")}
-            jobs["theory/findings"] = [self._step("findings", output, findings, scale=self.settings["scale"])]
-        jobs["claims/decide"] = [self._claims()]
+            steps += [*checks, self._step("findings", output, findings, scale=self.settings["scale"])]
+        steps.append(self._claims())
         configuration = without_paths(self.settings, self.plan.sources)
-        jobs["report/config"] = [
-            self._step("config", {"config": f"{self.folder}/config.yaml"}, {}, settings=configuration)
-        ]
-        jobs["report/page"] = [self._report([step for steps in jobs.values() for step in steps])]
-        jobs["descriptions/all"] = self._descriptions()
-        return jobs
+        steps.append(self._step("config", {"config": f"{self.folder}/config.yaml"}, {}, settings=configuration))
+        steps += [self._report(steps), *self._descriptions()]
+        return {step.name: step for step in steps}
 
     def _step(
         self,
@@ -103,7 +100,8 @@ class Results:
         ``modules``: components that the script loads by their names.
         """
         script, *purpose = name.split("/")
-        code = used(modules, [f"{script}.py"])
+        rule = f"describe_{purpose[0]}" if script == "describe" else RULES.get(script, script)
+        code = used(modules, [f"{rule}.py"])
         whole_name = "/".join([script, self.settings["scale"], *purpose])
         return Step(whole_name, output, inputs, {**params, "code": code}, wildcards or {})
 

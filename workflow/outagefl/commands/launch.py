@@ -2,22 +2,26 @@
 
 import argparse
 import io
+import os
+import subprocess
 import sys
 from contextlib import redirect_stderr
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 
 from snakemake.common import SNAKEFILE_CHOICES
 
 from outagefl import packaged
-from outagefl.analysis.outputs import result_steps
+from outagefl.commands.display import display
 from outagefl.commands.estimate import count_cores
 from outagefl.commands.progress import Progress, job_seconds
 from outagefl.commands.shared import add_config, add_cores, enter, given_settings
-from outagefl.execution.jobs import Jobs, plan_jobs, size_of_jobs
+from outagefl.errors import OutageflError
+from outagefl.execution import events
 from outagefl.execution.plan import Plan
-from outagefl.execution.project import RESULTS, Project
-from outagefl.live import View, follow
+from outagefl.execution.project import Project
+from outagefl.live import follow
 
 
 def add_launch(parser: argparse.ArgumentParser) -> None:
@@ -40,17 +44,24 @@ class Launch:
         """The command line, which begins with targets or options; the project is shared with what is started."""
         return [sys.executable, "-m", "snakemake", *first, *self.options, "--configfile", str(self.project.share())]
 
-    def jobs(self, plan: Plan) -> Jobs:
-        """The jobs that make what is missing or out of date."""
-        settings = self.project.settings
-        return plan_jobs(plan, RESULTS, size_of_jobs(settings), result_steps(settings, plan, self.project.folder))
-
     def run(self, plan: Plan, *targets: str) -> int:
         """Make these files, or else the report, and show the progress; returns the exit status of Snakemake."""
-        view = View()
-        seconds = job_seconds(self.project.settings, plan, self.jobs(plan), self.cores, targets)
-        progress = Progress(seconds, self.cores, view)
-        return follow(self.command(*targets), progress.read, progress.lines, view)
+        progress = Progress(job_seconds(self.project.settings, plan, self.cores), self.cores)
+        os.environ[events.VARIABLE] = "1"
+        with display(lambda: progress.share) as view:
+            return follow(self.command(*targets), partial(progress.read, view=view), progress.lines, view)
+
+
+def pending(project: Project, *targets: str) -> list[events.Event]:
+    """The jobs that Snakemake would run for these files, or else for all results."""
+    command = Launch(project, 1, _defaults(1)).command(*targets, "--dry-run")
+    environment = {**os.environ, events.VARIABLE: "1"}
+    done = subprocess.run(
+        command, env=environment, capture_output=True, encoding="utf-8", errors="replace", check=False
+    )
+    if done.returncode:
+        raise OutageflError((done.stdout + done.stderr).rpartition("outagefl: ")[2].strip())
+    return [event for event in map(events.parse, done.stderr.splitlines()) if event and event.kind == events.PLANNED]
 
 
 def prepare(arguments: argparse.Namespace) -> Launch:
@@ -69,10 +80,15 @@ def prepare(arguments: argparse.Namespace) -> Launch:
     if options and theirs.directory:
         enter(Path(theirs.directory), create=True)
         options += ["--directory", "."]
+    return Launch(Project.resolve(given), cores, [*_defaults(cores), *options])
+
+
+def _defaults(cores: int) -> list[str]:
     defaults = ["--cores", str(cores), "--workflow-profile", str(packaged.find("profiles/default"))]
+    defaults += ["--rerun-triggers", "mtime", "params", "--rerun-incomplete"]  # also with an older copy of that profile
     if not any(file.exists() for file in SNAKEFILE_CHOICES):
         defaults += ["--snakefile", str(packaged.ROOT / "workflow" / "Snakefile")]
-    return Launch(Project.resolve(given), cores, [*defaults, *options])
+    return defaults
 
 
 def _parsed(options: list[str]) -> argparse.Namespace:

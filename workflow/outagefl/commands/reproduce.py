@@ -20,7 +20,7 @@ from outagefl.analysis.runs import computing_seconds
 from outagefl.analysis.styles import counted
 from outagefl.analysis.verdicts import ClaimResult, from_table
 from outagefl.commands.estimate import duration
-from outagefl.commands.launch import add_launch, prepare
+from outagefl.commands.launch import add_launch, pending, prepare
 from outagefl.commands.results import show_results
 from outagefl.commands.shared import RESULTS, show
 from outagefl.execution.fingerprint import used
@@ -68,7 +68,7 @@ def execute(arguments: argparse.Namespace) -> int:
     while not (status := launch.run(plan)):
         # With --dry-run or a target of the user's, the stored answers may be those of another configuration.
         is_trained = all(is_finished(RESULTS / path) for path in plan.runs)
-        if not is_trained or (arguments.options and str(project.results / "report.html") in launch.jobs(plan).maker):
+        if not is_trained or (arguments.options and pending(project, str(project.results / "report.html"))):
             return 0
         claims = from_table(read_claims(RESULTS / scale / "claims.csv"))
         claims = [result for result in claims if result.family == HEADLINE and result.n]

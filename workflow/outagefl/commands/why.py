@@ -7,11 +7,16 @@ from pathlib import Path
 from typing import Any
 
 from outagefl.analysis.outputs import result_steps
-from outagefl.commands.shared import CONFIG, RESULTS, add_config, configured, given_settings, show
+from outagefl.commands.launch import pending
+from outagefl.commands.shared import RESULTS, add_config, given_settings, show
 from outagefl.errors import ConfigError, DataError, unknown
-from outagefl.execution.jobs import Jobs, metrics_file, plan_jobs, size_of_jobs
+from outagefl.execution.events import Event
+from outagefl.execution.fingerprint import planned_digests
+from outagefl.execution.jobs import metrics_file
 from outagefl.execution.plan import Plan, Run
-from outagefl.execution.steps import changes, differing, listed
+from outagefl.execution.project import Project
+from outagefl.execution.records import UnsoundError, read
+from outagefl.execution.steps import Step, changes, differing, listed
 from outagefl.execution.superseded import code_changes
 
 
@@ -24,19 +29,20 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def execute(arguments: argparse.Namespace) -> int:
-    """Print every reason with the runs and files that would be made for it."""
-    settings, plan = configured(given_settings(arguments))
-    steps = result_steps(settings, plan, CONFIG)
-    jobs = plan_jobs(plan, RESULTS, size_of_jobs(settings), steps)
-    files = [path for of_job in steps.values() for step in of_job for path in step.output.values()]
+    """Print the jobs of Snakemake's dry run by their reasons."""
+    project = Project.resolve(given_settings(arguments))
+    plan = project.plan()
+    steps = result_steps(project.settings, plan, project.folder)
+    files = [path for step in steps.values() for path in step.output.values()]
     reasons: dict[str, list[str]] = {}
-    asked_for = _runs_of(arguments.target, plan)
-    for job in jobs_for(_files_of(arguments.target, plan, settings["scale"], files), jobs):
-        for path in sorted(jobs.runs.get(job, []), key=lambda path: path not in asked_for):
-            why = why_run(path, plan.runs[path], RESULTS) if path in asked_for else "shares a job with those above"
-            reasons.setdefault(f"train: {why}", []).append(path)
-        for step in jobs.steps.get(job, []):
-            reasons.setdefault(f"{step.script}: {jobs.reasons[step.name]}", []).append(next(iter(step.output.values())))
+    jobs = pending(project, *_files_of(arguments.target, plan, project.scale, files))
+    order = {name: place for place, name in enumerate(steps)}
+    for job in sorted(jobs, key=lambda job: (order.get(job.name, -1), job.name)):
+        for path in job.missing:
+            why = why_run(path, plan.runs[path], RESULTS) if path in plan.runs else "there is none yet"
+            reasons.setdefault(f"{job.name.partition('/')[0]}: {why}", []).append(path)
+        if step := steps.get(job.name):
+            reasons.setdefault(f"{step.script}: {_why_step(step, job)}", []).append(next(iter(step.output.values())))
     if reasons:
         show("\n".join(f"{len(paths)} × {reason}\n    {listed(paths)}" for reason, paths in reasons.items()))
     else:
@@ -45,20 +51,27 @@ def execute(arguments: argparse.Namespace) -> int:
     return 0
 
 
-def _runs_of(target: str | None, plan: Plan) -> set[str]:
-    """The runs of an experiment with those that chose a value for them; for any other target all runs."""
-    if target not in plan.experiments:
-        return set(plan.runs)
-    experiment = plan.experiments[target]
-    compared = {run for run, _ in (*experiment.members, *experiment.more)}
-    choices = {plan.runs[path].inputs["choice"] for path in compared if "choice" in plan.runs[path].inputs}
-    return compared.union(*(plan.choices[path].runs for path in choices))
+def _why_step(step: Step, job: Event) -> str:
+    """Snakemake's reason. It sees only digests of code and settings, so the step's record says what differs."""
+    if missing := [path for path in step.output.values() if not Path(path).exists()]:
+        return "there is none yet" if len(missing) == len(step.output) else f"missing: {listed(missing)}"
+    try:
+        record = read(step.record_file)
+    except UnsoundError:
+        return "no record says how it was made"
+    if edited := differing(planned_digests(step.params["code"]), record.code):
+        return f"made with other code: {listed(edited, 8)}"
+    if changed := list(changes(record.content["settings"], step.settings)):
+        return "its runs are other ones" if "rows" in step.params else f"made with other settings: {listed(changed, 8)}"
+    if job.remade:
+        return f"its input is made again: {listed(job.remade)}"
+    return job.reason.replace("Forced execution", "Snakemake has no metadata of a finished job for it")
 
 
 def _files_of(target: str | None, plan: Plan, scale: str, files: Collection[str]) -> list[str]:
-    """The files of an experiment, one file, or all but descriptions; ConfigError where there is no such target."""
+    """The files of an experiment, one file, or none for all; ConfigError where there is no such target."""
     if target is None:
-        return [path for path in files if "/describe/" not in path]
+        return []
     if target in plan.experiments:
         return [path for path in files if path.startswith(f"results/{scale}/{target}/")]
     path = target.removeprefix("./").rstrip("/")
@@ -69,14 +82,6 @@ def _files_of(target: str | None, plan: Plan, scale: str, files: Collection[str]
         nearest, _, _ = unknown(what, path, valid).partition(" (valid: ")  # there may be hundreds
         raise ConfigError(f"{target}: {nearest}")
     return [path]
-
-
-def jobs_for(files: Collection[str], jobs: Jobs) -> list[str]:
-    """The jobs that make these files, and all jobs before them, in the order of the plan."""
-    needed = list(dict.fromkeys(jobs.maker[path] for path in files if path in jobs.maker))
-    for job in needed:  # grows on the way
-        needed += [earlier for earlier in jobs.before(job) if earlier not in needed]
-    return [job for job in (*jobs.runs, *jobs.steps) if job in needed]
 
 
 def differences(record: Mapping[str, Any], run: Run) -> list[str]:

@@ -21,8 +21,15 @@ SCARCE = 100e6  # bytes free on a disk that counts as full
 TAIL = 20_000  # bytes, in which a log has a line about each run in training, also of a pack
 ROUND = "%s: round %d/%d, accuracy %.3f, ETA %.0f s"  # of a run in training
 _ROUND = re.compile(r"(\S+): round (\d+)/(\d+), accuracy ([\d.]+)")
-TERMINATED = "outagefl: interrupted by SIGTERM"  # the SystemExit that ends a job, not only a step
 MORE_MEMORY = "start fewer jobs at a time (--cores 1), or on a cluster raise mem_mb in your profile"
+
+
+class Terminated(SystemExit):
+    """SIGTERM, which ends a whole job and not only the piece of work in hand."""
+
+
+def _terminate(*_: object) -> None:
+    raise Terminated("outagefl: interrupted by SIGTERM")
 
 
 @contextmanager
@@ -34,7 +41,7 @@ def logged(log_file: str) -> Iterator[None]:
             os.dup2(stream.fileno(), descriptor)
     logging.basicConfig(format="%(asctime)s %(message)s", datefmt="%H:%M:%S", stream=sys.stderr)
     logging.getLogger("outagefl").setLevel(logging.INFO)
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(TERMINATED))  # which ends all steps
+    signal.signal(signal.SIGTERM, _terminate)
     if slurm := allocation():
         log.info("on %s", ", ".join(f"{name}={value}" for name, value in slurm.items()))
     try:

@@ -1,51 +1,48 @@
-"""From the plan to jobs: what is missing or out of date, and which job makes it.
+"""The jobs that fill the cache of data, scenarios, choices and runs.
 
-A job trains runs or runs steps (``steps.py``). It declares none of its files as outputs: Snakemake deletes the outputs
-of a job that starts again or fails, and with them all that was finished. A job leaves a marker instead. Only the main
-process decides on jobs. It writes each to ``.jobs/<job>.json``, from which the job reads what to do, perhaps on another
-machine.
+The configuration alone says which entries share a job, so the DAG is the same before and after training. The cache
+says which of them a job has to make.
 """
 
-import json
-import shutil
 from collections.abc import Iterable, Mapping
-from dataclasses import asdict, dataclass, field
-from itertools import chain, count
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 from outagefl.errors import DataError
 from outagefl.execution import gpu
 from outagefl.execution.fingerprint import used
-from outagefl.execution.plan import CHOICE_MODULES, Plan, Run, input_modules, is_finished, short_hash, with_needs
-from outagefl.execution.steps import Step, listed, out_of_date
-from outagefl.files import SCRATCH, appeared, write_json
+from outagefl.execution.plan import CHOICE_MODULES, Plan, input_modules, is_finished, short_hash, with_needs
+from outagefl.execution.steps import Step
 from outagefl.study.expand import canonical
 
 PER_RUN = ("learning_rate", "schedule")  # options of training in which runs that are trained at once may differ
 
 
-@dataclass
-class Jobs:
-    """Jobs by name, ``<workflow rule>/<purpose>``, with the runs that each trains or the steps that it runs.
+@dataclass(frozen=True)
+class CacheJob:
+    """A job, named ``<workflow rule>/<purpose>``, with its ``entries`` as paths below the results folder.
 
-    ``inputs``: job → the files that it reads. ``maker``: file that is missing or out of date → the job that makes it.
-    ``reasons``: step → why it must run.
+    ``needs``: the manifests and downloads that it waits for. ``missing``: each entry that it has to make → the fields
+    of its ``Run`` or ``Step``.
     """
 
-    runs: dict[str, list[str]] = field(default_factory=dict)
-    steps: dict[str, list[Step]] = field(default_factory=dict)
-    inputs: dict[str, list[str]] = field(default_factory=dict)
+    name: str
+    entries: list[str]
+    needs: list[str]
+    missing: dict[str, dict[str, Any]]
+
+
+@dataclass(frozen=True)
+class Jobs:
+    """All cache jobs; ``maker``: a file of the cache → the job after which it is there."""
+
+    by_name: dict[str, CacheJob] = field(default_factory=dict)
     maker: dict[str, str] = field(default_factory=dict)
-    reasons: dict[str, str] = field(default_factory=dict)
 
-    def of_kind(self, *kinds: str) -> list[str]:
-        """The jobs of these workflow rules that run steps."""
-        return [job for job in self.steps if job.partition("/")[0] in kinds]
-
-    def before(self, job: str) -> list[str]:
-        """The jobs that must have finished before this one starts."""
-        return sorted({self.maker[path] for path in self.inputs[job] if path in self.maker} - {job})
+    def lacks(self, file: str) -> bool:
+        """Whether a file of the cache has yet to be made."""
+        return file in map(_file, self.by_name[self.maker[file]].missing)
 
 
 def metrics_file(run: str) -> str:
@@ -53,20 +50,18 @@ def metrics_file(run: str) -> str:
     return f"results/{run}/metrics.parquet"
 
 
-def job_file(root: Path, job: str) -> Path:
-    """The file that says what a job does."""
-    return root / ".jobs" / f"{job}.json"
+def manifest(job: str) -> str:
+    """The output of a cache job."""
+    return f"results/.manifests/{job}.json"
 
 
-def marker(root: Path, job: str) -> Path:
-    """The marker that a finished job leaves until all jobs that wait for it have finished."""
-    return root / ".jobs" / f"{job}.done"
+def manifests_of(rule: str) -> str:
+    """The folder with the outputs of a workflow rule that fills the cache."""
+    return f"results/.manifests/{rule}/"
 
 
-def _new_name(root: Path, name: str) -> str:
-    """The name, or one with a number where a killed workflow left a marker: Snakemake would take the job as done."""
-    names = chain([name], (f"{name}-{number}" for number in count(2)))
-    return next(each for each in names if not marker(root, each).exists())
+def _file(entry: str) -> str:
+    return metrics_file(entry) if entry.startswith("runs/") else f"results/{entry}"
 
 
 def size_of_jobs(settings: Mapping[str, Any]) -> int:
@@ -78,28 +73,55 @@ def size_of_jobs(settings: Mapping[str, Any]) -> int:
     return int(size["gpu" if settings["device"] == "cuda" or is_usable else "cpu"])
 
 
-def plan_jobs(plan: Plan, root: Path, runs_per_job: int, results: Mapping[str, list[Step]] | None = None) -> Jobs:
-    """Compare what is planned with what exists below ``root``, the results folder.
-
-    ``results``: job → its steps in order, for everything that is made from runs.
-    """
-    jobs, results = Jobs(), results or {}
-    missing = [path for path in plan.runs if not is_finished(root / path)]
-    for batch in runs_by_job(plan, missing, runs_per_job):
+def plan_jobs(plan: Plan, root: Path, runs_per_job: int) -> Jobs:
+    """The jobs of a plan, each with what the cache below ``root`` lacks."""
+    entries = _input_jobs(plan)
+    entries |= {choice_step(plan, path).name: [path] for path in plan.choices}
+    for batch in runs_by_job(plan, plan.runs, runs_per_job):
         spec = plan.runs[batch[0]].spec
-        job = _new_name(root, f"train/{spec['study']}-{spec['dataset']['kind']}-{short_hash(batch)}")
-        jobs.runs[job] = batch
-        jobs.inputs[job] = [f"results/{path}" for run in batch for path in plan.runs[run].inputs.values()]
-        jobs.maker |= {metrics_file(path): job for path in batch}
-    described = {path.removeprefix("results/") for steps in results.values() for step in steps for path in step.inputs}
-    for job, paths in _input_jobs(plan, missing, described).items():
-        _add_steps(jobs, root, job, [input_step(plan, path) for path in paths])
-    for path in plan.choices:
-        step = choice_step(plan, path)
-        _add_steps(jobs, root, step.name, [step])
-    for job, steps in results.items():
-        _add_steps(jobs, root, job, steps)
-    return jobs
+        entries[f"train/{spec['study']}-{spec['dataset']['kind']}-{short_hash(batch)}"] = batch
+    owner = {path: name for name, paths in entries.items() for path in paths}
+
+    steps = {path: input_step(plan, path) for path in plan.inputs}
+    steps |= {path: choice_step(plan, path) for path in plan.choices}
+    lacking = {path: vars(step) for path, step in steps.items() if not _is_cached(step, root)}
+    runs = {path: vars(run) for path, run in plan.runs.items() if not is_finished(root / path)}
+    wanted = _inputs_of(plan, runs) | plan.choices.keys()
+    missing = runs | {path: step for path, step in lacking.items() if path in wanted}
+    jobs = [_job(plan, name, paths, owner, missing) for name, paths in entries.items()]
+
+    # An input that no run waits for is made only for a description or as a target: its source may be out of reach.
+    on_request = {path: f"{owner[path]}-{short_hash(path)}" for path in lacking if path not in wanted}
+    owner |= on_request
+    jobs += [_job(plan, name, [path], owner, lacking) for path, name in on_request.items()]
+    return Jobs({job.name: job for job in jobs}, {_file(path): name for path, name in owner.items()})
+
+
+def _is_cached(step: Step, root: Path) -> bool:
+    return all((root / Path(path).relative_to("results")).exists() for path in (step.output["file"], step.record_file))
+
+
+def _inputs_of(plan: Plan, runs: Iterable[str]) -> set[str]:
+    """The inputs of runs, and all that these are made from."""
+    direct = {path for run in runs for path in plan.runs[run].inputs.values()} & plan.inputs.keys()
+    return {each for path in direct for each in with_needs(plan, path)}
+
+
+def _job(plan: Plan, name: str, entries: list[str], owner: Mapping[str, str], missing: Mapping[str, Any]) -> CacheJob:
+    read: set[str] = set()
+    downloads = []
+    for path in entries:
+        if path in plan.runs:
+            read.update(plan.runs[path].inputs.values())
+        elif path in plan.choices:
+            read.update(plan.choices[path].runs)
+        elif source := plan.inputs[path].source:  # a download may be deleted once it has been read
+            downloads += [file for file in plan.sources[source].downloads if path in missing or Path(file).exists()]
+        else:
+            read.update(plan.inputs[path].needs.values())
+    before = sorted({owner[path] for path in read} - {name})
+    lacking = {path: missing[path] for path in entries if path in missing}
+    return CacheJob(name, entries, [*map(manifest, before), *downloads], lacking)
 
 
 def pack_of(spec: Mapping[str, Any]) -> str:
@@ -112,61 +134,37 @@ def pack_of(spec: Mapping[str, Any]) -> str:
 
 
 def runs_by_job(plan: Plan, missing: Iterable[str], size: int) -> list[list[str]]:
-    """Missing runs in jobs of at most ``size``, each of one study on one data set; runs of one pack together.
+    """Runs in jobs of at most ``size``: of one data set, seed after seed, and those of one pack together.
 
-    Validation runs have jobs of their own, so that a choice waits for no other run. So have runs that need a choice, so
-    that no other run waits with them.
+    The runs of a job belong to the same experiments, so that an edit makes no other experiment out of date. Validation
+    runs have jobs of their own, so that a choice waits for no other run, and so have runs that wait for a choice.
     """
-    validation = {path for choice in plan.choices.values() for path in choice.runs}
-    groups: dict[tuple[str, str, bool, bool], list[str]] = {}
+    users: dict[str, set[str]] = {path: {"choice"} for choice in plan.choices.values() for path in choice.runs}
+    for name, experiment in plan.experiments.items():
+        for path, _ in experiment.members:
+            users.setdefault(path, set()).add(name)
+    groups: dict[tuple[object, ...], list[str]] = {}
     for path in missing:
         run = plan.runs[path]
-        key = (run.spec["study"], run.inputs["dataset"], path in validation, "choice" in run.inputs)
+        key = (run.spec["study"], run.inputs["dataset"], frozenset(users.get(path, ())), "choice" in run.inputs)
         groups.setdefault(key, []).append(path)
     order: dict[str, int] = {}  # packs in the order of the plan
     for group in groups.values():
+        group.sort(key=lambda path: plan.runs[path].spec["seed"])
         group.sort(key=lambda path: order.setdefault(pack_of(plan.runs[path].spec), len(order)))
     return [group[start : start + size] for group in groups.values() for start in range(0, len(group), size)]
 
 
-def _add_steps(jobs: Jobs, root: Path, name: str, steps: Iterable[Step]) -> None:
-    """Add a job of those steps whose files are missing, out of date, or made from files that are made anew."""
-    due: list[Step] = []
-    anew: set[str] = set()
-    for step in steps:
-        reason = out_of_date(step)
-        changed = [path for path in step.inputs if path in jobs.maker or path in anew]
-        if changed and not reason and not step.is_addressed:
-            reason = f"its input is made again: {listed(changed)}"
-        if reason:
-            due.append(step)
-            anew.update(step.output.values())
-            jobs.reasons[step.name] = reason
-    if due:
-        job = _new_name(root, name)
-        jobs.steps[job] = due
-        jobs.inputs[job] = [path for step in due for path in step.inputs]
-        jobs.maker |= dict.fromkeys(anew, job)
-
-
-def _input_jobs(plan: Plan, missing: Iterable[str], described: set[str]) -> dict[str, list[str]]:
-    """Job → the inputs that it makes, for missing runs and for descriptions.
-
-    Every source that is read has a job of its own, since data sets are large. The scenarios of a study share one.
-    """
+def _input_jobs(plan: Plan) -> dict[str, list[str]]:
+    """Job → its inputs. Every source has a job of its own, since data sets are large. A study's scenarios share one."""
     study_of: dict[str, str] = {}  # the first that needs an input makes it, so no two studies wait for each other
-    for study, inputs in (
-        *((plan.runs[run].spec["study"], plan.runs[run].inputs.values()) for run in missing),
-        ("described", described),
-    ):
-        for path in plan.inputs.keys() & inputs:
-            for needed in with_needs(plan, path):
-                study_of.setdefault(needed, study)
+    for study in dict.fromkeys(run.spec["study"] for run in plan.runs.values()):
+        for path in _inputs_of(plan, (path for path, run in plan.runs.items() if run.spec["study"] == study)):
+            study_of.setdefault(path, study)
     jobs: dict[str, list[str]] = {}
     for path, planned in plan.inputs.items():  # the order of the plan: what an input is made from comes first
-        if path in study_of:
-            job = f"data/{planned.source}-{short_hash(path)}" if planned.source else f"scenarios/{study_of[path]}"
-            jobs.setdefault(job, []).append(path)
+        job = f"data/{planned.source}-{short_hash(path)}" if planned.source else f"scenarios/{study_of[path]}"
+        jobs.setdefault(job, []).append(path)
     return jobs
 
 
@@ -181,7 +179,7 @@ def input_step(plan: Plan, path: str) -> Step:
         "what": planned.what,
         "spec": planned.spec,
         "checksums": {path: file["checksum"] for path, file in source.downloads.items()} if source else {},
-        "code": used(input_modules(planned), ["input.py"]),
+        "code": used(input_modules(planned)),
     }
     return Step(f"input/{path.removeprefix('inputs/')}", {"file": f"results/{path}"}, files, params)
 
@@ -189,7 +187,7 @@ def input_step(plan: Plan, path: str) -> Step:
 def choice_step(plan: Plan, path: str) -> Step:
     """The step that chooses a value from validation runs."""
     choice = plan.choices[path]
-    params = {"settings": choice.settings, "runs": choice.runs, "code": used(CHOICE_MODULES, ["choice.py"])}
+    params = {"settings": choice.settings, "runs": choice.runs, "code": used(CHOICE_MODULES)}
     name = path.replace("choices/", "choice/").removesuffix(".json")
     return Step(name, {"file": f"results/{path}"}, {"runs": list(map(metrics_file, choice.runs))}, params)
 
@@ -204,37 +202,3 @@ def require_sources(plan: Plan, root: Path) -> None:
             "config/sources.yaml), set the key `local` for these sources to copies you have (forms: docs/data.md), or "
             "set offline to false"
         )
-
-
-def write_jobs(plan: Plan, jobs: Jobs, root: Path) -> None:
-    """Write down what every job does, each file atomically."""
-    for job, batch in jobs.runs.items():
-        write_json(job_file(root, job), {path: asdict(plan.runs[path]) for path in batch})
-    for job, steps in jobs.steps.items():
-        write_json(job_file(root, job), list(map(asdict, steps)))
-
-
-def read_runs(root: Path, job: str) -> dict[str, Run]:
-    """The runs of a training job by path; DataError when nothing was planned under that name."""
-    return {path: Run(**content) for path, content in _read(root, job).items()}
-
-
-def read_steps(root: Path, job: str) -> list[Step]:
-    """The steps of a job in order; DataError when nothing was planned under that name."""
-    return [Step(**content) for content in _read(root, job)]
-
-
-def _read(root: Path, job: str) -> Any:
-    path = job_file(root, job)
-    if not appeared(path):
-        raise DataError(f"{path}: no such job was planned; start Snakemake again")
-    return json.loads(path.read_text(encoding="utf-8"))
-
-
-def forget_jobs(plan: Plan, root: Path) -> None:
-    """Remove what finished and killed jobs left, unless runs are still missing; called when a workflow ends."""
-    if not all(is_finished(root / path) for path in plan.runs):
-        return
-    for path in root.rglob(f"{SCRATCH}*"):
-        shutil.rmtree(path, ignore_errors=True)
-    shutil.rmtree(root / ".jobs", ignore_errors=True)

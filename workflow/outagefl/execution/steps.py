@@ -1,40 +1,35 @@
-"""Steps: one script each, with the files that it makes and those it reads.
+"""Steps: one piece of work each, with the files that it makes and reads, and the record of how it went."""
 
-Starting Python and its libraries takes longer than most steps, so a job runs many. Snakemake knows only the job, and
-would make all of its files again when one is missing. So every step leaves a record of its inputs, settings and code,
-and is run again only when one of them differs.
-"""
-
+import hashlib
 import json
 import logging
 import os
-import runpy
 import time
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 from outagefl import packaged
 from outagefl.errors import DataError, OutageflError
-from outagefl.execution.fingerprint import SCRIPTS, closure, digest_of, planned_digests
-from outagefl.execution.job_log import TERMINATED, in_words
-from outagefl.execution.records import Record, UnsoundError, checksum, environment, read, sealed
+from outagefl.execution.fingerprint import planned_digests
+from outagefl.execution.job_log import in_words, logged
+from outagefl.execution.records import checksum, environment, sealed
 from outagefl.files import appeared, write_json
 from outagefl.study.config import differences
 
 log = logging.getLogger(__name__)
 
-ADDRESSED = tuple(f"results/{kind}/" for kind in ("runs", "inputs", "choices"))  # a hash in the name stands for content
 NOT_SETTINGS = ("code", "rows")  # parameters with a place of their own: in the record, and in the file that is made
 OUTSIDE = "source"  # the name in records of any file from outside the project
 
 
 @dataclass(frozen=True)
 class Step:
-    """A script in ``workflow/scripts`` and what it works on; the script knows this object as ``step``.
+    """What a rule of the workflow makes for some wildcards, and from what.
 
-    ``name``: the script, and after it what it is run for: ``figure/quick/sfg/outages/self_weight``. ``output`` and
+    ``name``: its kind, and after it what it is run for: ``figure/quick/sfg/outages/self_weight``. ``output`` and
     ``input``: paths from the folder of the workflow by name. ``params``: settings, and the code as ``fingerprint.used``
     describes it.
     """
@@ -47,18 +42,13 @@ class Step:
 
     @property
     def script(self) -> str:
-        """The name of the script."""
+        """Its kind, such as ``figure``."""
         return self.name.partition("/")[0]
 
     @property
     def record_file(self) -> Path:
         """Where the step records how it made its files."""
         return Path(f"results/provenance/{self.name}.json")
-
-    @property
-    def is_addressed(self) -> bool:
-        """Whether a hash in the names of its files stands for their content: what exists is never out of date."""
-        return all(path.startswith(ADDRESSED) for path in self.output.values())
 
     @property
     def inputs(self) -> list[str]:
@@ -70,45 +60,36 @@ class Step:
         """The parameters that records hold as settings, as JSON gives them back."""
         return dict(json.loads(json.dumps({key: self.params[key] for key in self.params if key not in NOT_SETTINGS})))
 
-
-def run_steps(steps: Iterable[Step]) -> None:
-    """Run the steps that are out of date, one after the other in this process.
-
-    A step that fails stops only those that need its files. Raises OutageflError at the end, with the reason of every
-    failure.
-    """
-    failures: dict[str, str] = {}
-    lost: set[str] = set()
-    for step in steps:
-        if lost.intersection(step.inputs):
-            lost.update(step.output.values())
-        elif reason := out_of_date(step, recompute=True):
-            log.info("makes %s (%s)", step.name, reason)
-            try:
-                _run(step)
-            except (Exception, SystemExit) as error:
-                if str(error) == TERMINATED:
-                    raise
-                if not isinstance(error, OutageflError | OSError):
-                    log.exception("%s failed", step.name)
-                failures[step.name] = in_words(error)
-                lost.update(step.output.values())
-        else:
-            log.info("%s: up to date", step.name)
-    if len(failures) == 1:
-        raise OutageflError(*failures.values())
-    if failures:
-        raise OutageflError(f"{len(failures)} steps failed: " + "; ".join(map(": ".join, failures.items())))
+    @property
+    def settings_digest(self) -> str:
+        """Changes with the settings and with the names of the inputs, wherever the project lies."""
+        return hashlib.sha256(json.dumps([self.settings, sorted(_recorded_names(self))]).encode()).hexdigest()
 
 
-def _run(step: Step) -> None:
+@contextmanager
+def recorded(snakemake: Any) -> Iterator[Step]:
+    """The step of a Snakemake script. The body makes its files, and what it prints goes to the job's log."""
+    step = Step(**snakemake.params.work)
+    with logged(snakemake.log[0]), recording(step):
+        try:
+            yield step
+        except (OutageflError, OSError):
+            raise
+        except Exception as error:
+            log.exception("%s failed", step.name)
+            raise OutageflError(in_words(error)) from error
+
+
+@contextmanager
+def recording(step: Step) -> Iterator[None]:
+    """Record how the body makes the files of a step; DataError for missing inputs and for code other than planned."""
     started = time.time()
+    log.info("makes %s", step.name)
     for path in step.inputs:
         if not appeared(Path(path)):
             raise DataError(f"{path}: missing; start Snakemake again to make it")
-    planned_digests(step.params["code"])  # refuses other code than the planned one, for which the files' names stand
-    step.record_file.unlink(missing_ok=True)  # a step that is killed half-way is then out of date
-    runpy.run_path(str(SCRIPTS / f"{step.script}.py"), {"step": step})
+    planned_digests(step.params["code"])
+    yield
     write_record(step, started)
 
 
@@ -130,50 +111,6 @@ def _recorded_names(step: Step) -> dict[str, str]:
     """The inputs by the names that records have for them."""
     paths = {packaged.portable(path): path for path in step.inputs}
     return {OUTSIDE if os.path.isabs(name) or name.startswith("..") else name: path for name, path in paths.items()}
-
-
-def out_of_date(step: Step, *, recompute: bool = False) -> str | None:
-    """Why the files of a step must be made; None when they are up to date.
-
-    ``recompute``: compare the checksums of runs, too. Without it their addresses are trusted, since there may be
-    thousands.
-    """
-    missing = [path for path in step.output.values() if not Path(path).exists()]
-    if len(missing) == len(step.output):
-        return "there is none yet"
-    if missing:
-        return f"missing: {listed(missing)}"
-    if not step.record_file.exists():
-        return "no record says how it was made"
-    if step.is_addressed:
-        return None
-    try:
-        record = read(step.record_file)
-    except UnsoundError as error:
-        return f"{step.record_file}: {error}"
-    return "; ".join(_changes(step, record, recompute)) or None
-
-
-def _changes(step: Step, record: Record, recompute: bool) -> Iterator[str]:
-    """What is different from when the files of a step were made."""
-    code, settings, before = step.params["code"], step.settings, record.content["settings"]
-    if digest_of(record.code) != code["digest"]:
-        edited = differing(closure(code["modules"], code["scripts"]), record.code)
-        yield f"made with other code: {listed(edited, 8)}"
-    if settings.get("rows_hash") != before.get("rows_hash"):
-        yield "its runs are other ones than listed"
-        return
-    if settings != before:
-        yield f"made with other settings: {', '.join(changes(before, settings))}"
-    paths = _recorded_names(step)
-    if paths.keys() != record.inputs.keys():
-        yield "made from other files than now"
-        return
-    compared = {name: Path(path) for name, path in paths.items() if recompute or not name.startswith(ADDRESSED)}
-    if changed := [
-        str(path) for name, path in compared.items() if not path.exists() or checksum(path) != record.inputs[name]
-    ]:
-        yield f"made before its input was changed: {listed(changed)}"
 
 
 def differing(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[str]:

@@ -26,7 +26,8 @@ def notes(plan: Plan, root: Path) -> list[str]:
     for run in missing.values() if stored else ():
         if records := stored.get(canonical(run.spec)):
             reasons = [[*code_changes(record, run), *_input_changes(record, run, plan)] for record in records]
-            counts["; ".join(dict.fromkeys(min(reasons, key=len)))] += 1
+            nearest = min(reasons, key=len)
+            counts["; ".join(dict.fromkeys(nearest))] += 1
     return [
         f"{count:,} stored {'run is' if count == 1 else 'runs are'} trained again (none is deleted): {reason}"
         for reason, count in counts.items()

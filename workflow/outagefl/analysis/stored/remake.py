@@ -1,9 +1,6 @@
 """Write the tables, figures, claims and report of stored results into a new project folder."""
 
-import logging
-import time
-from collections.abc import Iterator
-from contextlib import chdir, contextmanager
+from contextlib import chdir
 from dataclasses import replace
 from pathlib import Path
 
@@ -23,9 +20,7 @@ from outagefl.analysis.write.indexes import merge_indexes, write_index
 from outagefl.analysis.write.table import write_table
 from outagefl.analysis.write.theory import write_check
 from outagefl.errors import OutageflError, faults_named
-from outagefl.execution.steps import Step, write_record
-
-log = logging.getLogger(__name__)
+from outagefl.execution.steps import Step, recording
 
 
 def remake(folder: Path, project: Path) -> list[str]:
@@ -45,53 +40,45 @@ def remake(folder: Path, project: Path) -> list[str]:
         findings = _theory(results)
         results = replace(results, registry=claims_of(stored, results.full, findings))
         (step,) = _steps(results, "claims")
-        with _recorded(step), without_plugins(results.plan):
+        with recording(step), without_plugins(results.plan):
             write_claims(step.output, step.input["indexes"], step.input["findings"], root, step.params)
         (step,) = _steps(results, "config")
-        with _recorded(replace(step, params={**step.params, "settings": stored.settings})):
+        with recording(replace(step, params={**step.params, "settings": stored.settings})):
             write_configuration(step.output["config"], stored.settings)
         notes = [f"Analysed by outagefl {__version__} from stored runs, trained by {trainers}."]
         notes += dict.fromkeys(stored.notes)
         (step,) = _steps(results, "report")
-        with _recorded(step):
+        with recording(step):
             page = Path(step.output["page"])
             write_results(page, root, stored.scale, step.params["experiments"], step.params["checks"], notes=notes)
     return notes
 
 
 def _steps(results: Results, *kinds: str) -> list[Step]:
-    return [step for steps in results.jobs().values() for step in steps if step.script in kinds]
-
-
-@contextmanager
-def _recorded(step: Step) -> Iterator[None]:
-    log.info("makes %s", step.name)
-    started = time.time()
-    yield
-    write_record(step, started)
+    return [step for step in results.steps().values() if step.script in kinds]
 
 
 def _experiments(results: Results, root: Path, notes: list[str]) -> None:
     """Write the files of all experiments. A table or figure that the runs cannot give is taken out of the plan."""
     for step in _steps(results, "index"):
-        with _recorded(step):
+        with recording(step):
             write_index(step.output["index"], step.params["rows"], root)
     for step in _steps(results, "runs"):
-        with _recorded(step):
+        with recording(step):
             merge_indexes(step.output["index"], step.input["indexes"])
     for step in _steps(results, "comparisons", "table", "figure"):
         index = str(step.input["index"])
         name = step.wildcards["experiment"]
         caption = {"experiment": name, "title": step.params["title"]}
         if step.script == "comparisons":
-            with _recorded(step):
+            with recording(step):
                 write_comparisons(step.output, index, root, analysis=step.params["analysis"], **caption)
             continue
         kind = step.wildcards[step.script]
         settings = {"kind": kind, **step.params["options"]}
         try:
             components.check(step.script, settings, "analysis")
-            with _recorded(step):
+            with recording(step):
                 if step.script == "table":
                     write_table(step.output, index, root, settings, **caption)
                 else:
@@ -106,9 +93,9 @@ def _theory(results: Results) -> pd.DataFrame | None:
     if not results.checks:
         return None
     for step in _steps(results, "theory"):
-        with _recorded(step):
+        with recording(step):
             write_check(step.output, step.params["settings"], step.wildcards["study"], step.wildcards["check"])
     (step,) = _steps(results, "findings")
-    with _recorded(step):
+    with recording(step):
         write_findings(step.output, step.input["findings"], step.params["scale"])
     return pd.read_csv(step.output["csv"])

@@ -3,5 +3,7 @@
 from pathlib import Path
 
 from outagefl.analysis.write.indexes import write_index
+from outagefl.execution.steps import recorded
 
-write_index(step.output["index"], step.params["rows"], Path("results"))
+with recorded(snakemake) as step:
+    write_index(step.output["index"], step.params["rows"], Path("results"))

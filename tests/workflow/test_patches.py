@@ -1,0 +1,78 @@
+"""Each patch of Snakemake has its effect, and without it Snakemake still needs it.
+
+That of the Slurm plug-in is in ``tests/unit/test_slurm.py``.
+"""
+
+import os
+import shutil
+import sys
+
+from outagefl.execution import patches
+
+CONFIG = "results/tiny/config.yaml"
+
+
+def append(project, file, code):
+    with (project.root / "workflow" / file).open("a") as stream:
+        stream.write(f"\n{code}\n")
+
+
+def without(project, patch):
+    append(project, "outagefl/execution/patches.py", f"{patch} = lambda *_: None")
+    return project
+
+
+def test_the_versions_are_the_tested_ones(monkeypatch):
+    assert list(patches.version_notes()) == []
+    monkeypatch.setitem(patches.VERSIONS, "snakemake", "1.0")
+    assert next(patches.version_notes()).endswith("but the workflow is tested with 1.0")
+
+
+def test_a_deleted_run_is_noticed(finished):
+    shutil.rmtree(finished.root / "results" / next(iter(finished.metrics())))
+    assert finished.planned()["train"] == 1
+    assert without(finished, "force").planned() == {}
+
+
+def test_copied_results_do_not_pass_for_those_of_other_settings(finished):
+    shutil.rmtree(finished.root / ".snakemake")
+    finished.change(lambda study: study.update(analysis={"tail": 0.5}))
+    planned = finished.planned()
+    assert (planned["comparisons"], "train" in planned) == (1, False)
+    assert without(finished, "distrust_unknown").planned() == {}
+
+
+def test_a_dry_run_has_no_other_hook(project):
+    append(project, "Snakefile", "patches.before_dag(workflow, lambda: print('ours'))\nonstart:\n    print('theirs')")
+    assert {"ours", "theirs"}.intersection(project.finish("-n").splitlines()) == {"ours"}
+
+
+def test_resources_of_a_rule_that_was_split_reach_its_parts(project):
+    arguments = ("-n", "--set-resources", "analysis:mem_mb=4321", "table:mem_mb=1")
+    assert project.finish(*arguments).count("mem_mb=4321") == 6  # with the comparisons and four figures
+    assert without(project, "inherit_resources").finish(*arguments).count("mem_mb=4321") == 1
+
+
+def test_a_python_with_a_blank_in_its_path_runs_scripts(project):
+    (folder := project.root / "my python").mkdir()
+    (folder / "python").write_text(f'#!/bin/sh\nexec {sys.executable} "$@"\n')
+    (folder / "python").chmod(0o755)
+    append(project, "rules/library.smk", f"sys.executable = {str(folder / 'python')!r}")
+    project.finish("--cores", "1", CONFIG)
+    without(project, "shorten_python_path").fail("--cores", "1", CONFIG, "--force")
+
+
+def test_no_timer_is_left_by_a_round_of_scheduling(project):
+    append(project, "Snakefile", "import threading\nthreading.Timer.run = lambda _: print('a timer')")
+    assert "a timer" not in project.finish("--cores", "1", CONFIG)
+    assert "a timer" in without(project, "lift_rate_limit").finish("--cores", "1", CONFIG, "--force")
+
+
+def test_a_job_whose_runs_are_cached_is_not_submitted(finished, tmp_path, monkeypatch):
+    for command in ("sbatch", "squeue", "sacct", "sinfo", "scontrol", "sacctmgr"):
+        (tmp_path / command).write_text("#!/bin/sh\nexit 1\n")
+        (tmp_path / command).chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=os.pathsep)
+    arguments = ("--executor", "slurm", "--jobs", "2", "-R", "train", "--until", "train")
+    assert "2 of 2 steps" in finished.finish(*arguments)
+    without(finished, "run_locally").fail(*arguments)

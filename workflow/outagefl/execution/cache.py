@@ -1,0 +1,92 @@
+"""What the jobs of ``jobs`` do: put missing inputs, choices and runs into the cache, and write their manifest."""
+
+import logging
+import os
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+from outagefl.data.catalog import confirm
+from outagefl.errors import OutageflError
+from outagefl.execution.gpu import one_gpu
+from outagefl.execution.interrupts import listen
+from outagefl.execution.job_log import Terminated, in_words, logged
+from outagefl.execution.jobs import CacheJob
+from outagefl.execution.plan import Run, make_input
+from outagefl.execution.steps import Step, recording
+from outagefl.files import appeared, checksum, write_json
+
+log = logging.getLogger(__name__)
+ROOT = Path("results")
+
+
+@contextmanager
+def filling(snakemake: Any) -> Iterator[CacheJob]:
+    """The job of a Snakemake script. Its manifest is written when the body has made what the cache lacked."""
+    with logged(snakemake.log[0]):
+        job = CacheJob(**snakemake.params.work)
+        log.info("the cache lacks %d of %d", len(job.missing), len(job.entries))
+        yield job
+        # With the checksums, a run that was trained again and came out otherwise makes its tables out of date.
+        runs = {path: checksum(ROOT / path / "metrics.parquet") for path in job.entries if path.startswith("runs/")}
+        write_json(snakemake.output.manifest, runs or job.entries)
+
+
+def make_inputs(job: CacheJob) -> None:
+    """Make data sets, traces or scenarios. One that fails stops only those that need it, and all are named at last."""
+    failures: dict[str, str] = {}
+    lost: set[str] = set()
+    for step in (Step(**content) for content in job.missing.values()):
+        if lost.intersection(step.inputs):
+            lost.add(step.output["file"])
+            continue
+        try:
+            _make_input(step)
+        except Terminated:
+            raise
+        except (Exception, SystemExit) as error:  # a plug-in may call sys.exit()
+            if not isinstance(error, OutageflError | OSError):
+                log.exception("%s failed", step.name)
+            failures[step.name] = in_words(error)
+            lost.add(step.output["file"])
+    if len(failures) == 1:
+        raise OutageflError(*failures.values())
+    if failures:
+        raise OutageflError(f"{len(failures)} steps failed: " + "; ".join(map(": ".join, failures.items())))
+
+
+def make_choices(job: CacheJob) -> None:
+    """Choose values from validation runs."""
+    from outagefl.simulation.scores import write_choice  # noqa: PLC0415 (other jobs do without pandas)
+
+    for step in (Step(**content) for content in job.missing.values()):
+        with recording(step):
+            write_choice(step.params["settings"], step.params["runs"], ROOT, Path(step.output["file"]))
+
+
+def train(job: CacheJob, device: str, jobs_per_gpu: int, checkpoint_minutes: float) -> None:
+    """Train runs. Without any, neither PyTorch nor a GPU is needed."""
+    if not job.missing:
+        return
+    listen()
+    from outagefl.execution.train_job import train_missing  # noqa: PLC0415 (takes seconds, in which signals may come)
+
+    runs = {path: Run(**content) for path, content in job.missing.items()}
+    for path in {path for run in runs.values() for path in run.inputs.values()}:
+        appeared(ROOT / path)  # another machine may have made it just now
+    with one_gpu(device, jobs_per_gpu) as taken:
+        train_missing(runs, ROOT, taken, checkpoint_minutes)
+
+
+def _make_input(step: Step) -> None:
+    if Path(step.output["file"]).exists() and step.record_file.exists():  # by an earlier attempt
+        return
+    with recording(step):
+        for path, expected in step.params["checksums"].items():  # a file put there by hand was never checked
+            confirm(Path(path), expected)
+        needs = {
+            name: Path(files if isinstance(files, str) else os.path.commonpath(files))  # the folder of several files
+            for name, files in step.input.items()
+        }
+        make_input(step.params["what"], step.params["spec"], needs, Path(step.output["file"]))

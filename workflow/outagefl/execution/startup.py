@@ -1,0 +1,98 @@
+"""What the Snakefile does around its rules: find the project and, before there is a DAG, prepare the results."""
+
+import atexit
+import os
+import sys
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from snakemake.logging import logger
+from snakemake.settings.enums import RerunTrigger
+
+from outagefl.errors import OutageflError
+from outagefl.execution import events, patches, superseded
+from outagefl.execution.gpu import usable_gpus
+from outagefl.execution.job_log import in_words, repeat_failures
+from outagefl.execution.jobs import manifest
+from outagefl.execution.kept import keep_replaced
+from outagefl.execution.pipeline import Pipeline, sweep
+from outagefl.execution.project import RESULTS, SNAPSHOTS, Project
+from outagefl.execution.results_lock import lock_results
+from outagefl.study.config import read_yaml
+
+
+@contextmanager
+def one_line() -> Iterator[None]:
+    """End Snakemake with one line on a mistake of the user's or the machine's."""
+    try:
+        yield
+    except (OutageflError, OSError) as error:
+        sys.exit(f"outagefl: {in_words(error)}")
+
+
+def project_of(workflow: Any, config: Mapping[str, Any]) -> Project:
+    """The project of the command or workflow that started this process; else that of Snakemake's configuration."""
+    # Snakemake lets the later of two equal keys win, and does not say in which line a mistake is.
+    for file in map(Path, workflow.configfiles):
+        if file.exists() and workflow.is_main_process and file.parent.parent != SNAPSHOTS.absolute():
+            read_yaml(file, may_be_empty=True)
+    if inherited := Project.inherited():
+        if workflow.is_main_process:
+            inherited.require_same(config)
+        return inherited
+    if not workflow.modifier.skip_configfile:
+        return Project.resolve(config)
+    # A module gets files and command line in one mapping. Only the latter wins over config/local.yaml.
+    given = {key: config[key] for key in workflow.config_settings.overwrite_config if key in config}
+    return Project.resolve(given, module=config)
+
+
+def start(workflow: Any, project: Project, pipeline: Pipeline) -> None:
+    """In the main process: print the notes on a plan, and see to all that precedes its jobs."""
+    for note in (*patches.version_notes(), *project.notes(pipeline.plan), *superseded.notes(pipeline.plan, RESULTS)):
+        _note(note)
+    events.publish(workflow, logger)
+    patches.before_dag(workflow, partial(_before_dag, workflow, project, pipeline))
+
+
+def _before_dag(workflow: Any, project: Project, pipeline: Pipeline) -> None:
+    if RerunTrigger.PARAMS not in workflow.rerun_triggers:
+        _note("rerun-triggers lacks params, so edits of settings and library code make no table or figure again")
+    if workflow.executor_plugin and not workflow.dryrun:
+        with one_line():
+            lock_results(RESULTS)
+            if not workflow.touch:
+                _prepare_jobs(workflow, project, pipeline)
+    patches.force(workflow, [manifest(name) for name, job in pipeline.jobs.by_name.items() if job.missing])
+    patches.distrust_unknown(workflow, [str(step.record_file) for step in pipeline.steps.values()])
+
+
+def _prepare_jobs(workflow: Any, project: Project, pipeline: Pipeline) -> None:
+    if workflow.local_exec:
+        patches.lift_rate_limit(workflow)
+        if gpus := usable_gpus(project.settings["device"]):  # else jobs that wait for one keep others from the cores
+            workflow.register_resource("gpu", gpus * project.settings["jobs_per_gpu"])
+    else:
+        pipeline.share()
+        patches.run_locally({manifest(name) for name, job in pipeline.jobs.by_name.items() if not job.missing})
+        if workflow.executor_plugin.name == "slurm":
+            patches.notice_lost_jobs()
+    os.environ.update(OUTAGEFL_LATENCY_WAIT=str(workflow.execution_settings.latency_wait))
+    if kept := keep_replaced(RESULTS, project.scale, pipeline.plan, list(pipeline.steps.values())):
+        _note(kept)
+    project.share()
+    # Absolute, since Snakemake leaves --directory before it ends.
+    atexit.register(sweep, pipeline.plan.runs, RESULTS.absolute())
+    atexit.register(_tell_failures, workflow, RESULTS.absolute())
+
+
+def _tell_failures(workflow: Any, root: Path) -> None:
+    failed = workflow.scheduler.failed if workflow.scheduler else []
+    repeat_failures(root, [str(log) for job in failed for log in job.log])
+
+
+def _note(text: str) -> None:
+    print(f"outagefl: note: {text}", file=sys.stderr)

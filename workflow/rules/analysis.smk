@@ -1,0 +1,129 @@
+# From the runs of an experiment to its paired tests, tables and figures. Each result has a provenance record.
+
+
+# Begins an experiment's analysis with the index of its runs; `-R analysis` makes all that follows again.
+# The wildcard is scale/study/experiment, or scale/more_seeds for the runs of interim analyses.
+rule analysis:
+    input:
+        runs=manifests("index/{job}"),
+    output:
+        csv="results/{job}/runs.csv",
+        record="results/provenance/index/{job}.json",
+    log:
+        "results/logs/index/{job}.log",
+    benchmark:
+        "results/benchmarks/index/{job}.tsv"
+    wildcard_constraints:
+        job=f"{SCALE}/(?:{EXPERIMENT}|more_seeds)",
+    localrule: True
+    conda:
+        "../../envs/environment.yaml"
+    params:
+        **step_params("index/{job}"),
+    script:
+        "../scripts/analysis.py"
+
+
+rule comparisons:
+    input:
+        runs="results/{scale}/{experiment}/runs.csv",
+    output:
+        comparisons="results/{scale}/{experiment}/comparisons.csv",
+        tex="results/{scale}/{experiment}/comparison.tex",
+        html=report(
+            "results/{scale}/{experiment}/comparison.html",
+            category="{experiment}",
+            labels={"result": "methods compared"},
+        ),
+        record="results/provenance/comparisons/{scale}/{experiment}.json",
+    log:
+        "results/logs/comparisons/{scale}/{experiment}.log",
+    benchmark:
+        "results/benchmarks/comparisons/{scale}/{experiment}.tsv"
+    wildcard_constraints:
+        scale=SCALE,
+        experiment=EXPERIMENT,
+    conda:
+        "../../envs/environment.yaml"
+    params:
+        **step_params("comparisons/{scale}/{experiment}"),
+    script:
+        "../scripts/comparisons.py"
+
+
+rule table:
+    input:
+        runs="results/{scale}/{experiment}/runs.csv",
+        published=planned("table/{scale}/{experiment}/{table}", "published"),
+        curves=planned("table/{scale}/{experiment}/{table}", "curves"),
+    output:
+        csv="results/{scale}/{experiment}/tables/{table}.csv",
+        tex="results/{scale}/{experiment}/tables/{table}.tex",
+        html=report(
+            "results/{scale}/{experiment}/tables/{table}.html",
+            category="{experiment}",
+            labels={"result": "{table}"},
+        ),
+        record="results/provenance/table/{scale}/{experiment}/{table}.json",
+    log:
+        "results/logs/table/{scale}/{experiment}/{table}.log",
+    benchmark:
+        "results/benchmarks/table/{scale}/{experiment}/{table}.tsv"
+    wildcard_constraints:
+        scale=SCALE,
+        experiment=EXPERIMENT,
+    conda:
+        "../../envs/environment.yaml"
+    params:
+        **step_params("table/{scale}/{experiment}/{table}"),
+    script:
+        "../scripts/table.py"
+
+
+rule figure:
+    input:
+        runs="results/{scale}/{experiment}/runs.csv",
+        published=planned("figure/{scale}/{experiment}/{figure}", "published"),
+        curves=planned("figure/{scale}/{experiment}/{figure}", "curves"),
+    output:
+        pdf="results/{scale}/{experiment}/figures/{figure}.pdf",
+        png=report(
+            "results/{scale}/{experiment}/figures/{figure}.png",
+            category="{experiment}",
+            labels={"result": "{figure}"},
+        ),
+        record="results/provenance/figure/{scale}/{experiment}/{figure}.json",
+    log:
+        "results/logs/figure/{scale}/{experiment}/{figure}.log",
+    benchmark:
+        "results/benchmarks/figure/{scale}/{experiment}/{figure}.tsv"
+    wildcard_constraints:
+        scale=SCALE,
+        experiment=EXPERIMENT,
+    conda:
+        "../../envs/environment.yaml"
+    params:
+        **step_params("figure/{scale}/{experiment}/{figure}"),
+    script:
+        "../scripts/figure.py"
+
+
+rule runs:
+    input:
+        indexes=planned("runs/{scale}", "indexes"),
+    output:
+        csv="results/{scale}/runs.csv",
+        record="results/provenance/runs/{scale}.json",
+    log:
+        "results/logs/runs/{scale}.log",
+    benchmark:
+        "results/benchmarks/runs/{scale}.tsv"
+    wildcard_constraints:
+        scale=SCALE,
+    localrule: True
+    conda:
+        "../../envs/environment.yaml"
+    params:
+        **step_params("runs/{scale}"),
+    script:
+        "../scripts/runs.py"

@@ -1,0 +1,10 @@
+"""Write the page that shows what goes into a scale's studies."""
+
+from pathlib import Path
+
+from outagefl.analysis.report.page import write_descriptions
+from outagefl.execution.steps import recorded
+
+with recorded(snakemake) as step:
+    params = step.params
+    write_descriptions(Path(step.output["page"]), Path("results"), params["scale"], params["described"])
