@@ -36,10 +36,11 @@ def test_jobs_that_slurm_no_longer_lists_are_not_waited_for(tmp_path: Path, monk
         command("squeue", answer)
         return [job.external_jobid async for job in plugin.Executor.check_active_jobs(executor, active)]
 
-    command("sacct", "exit 1")  # there is no accounting
+    command("sacct", "exit 0")
     array = "echo '3_[5-9]|PENDING'"
     for _ in range(5):
         assert asyncio.run(check(array)) == list(outputs), "the plug-in no longer needs the patch"
+    command("sacct", "exit 1")  # there is no accounting
     notice_lost_jobs()
     for answer in (array, "exit 1", array, array):
         assert asyncio.run(check(answer)) == list(outputs)

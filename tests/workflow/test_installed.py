@@ -77,5 +77,5 @@ def test_reproduce_ends_with_the_answers_and_the_report(tmp_path, monkeypatch, k
     with (installed / "report" / "page.css").open("a") as style:
         style.write("\n")
     output = outagefl("reproduce", "--configfile", mine, "--", "--dry-run")
-    assert "job=report/page" in output
+    assert "rule report:" in output
     assert "Main comparison" not in output

@@ -8,6 +8,7 @@ import shutil
 import sys
 
 from outagefl.execution import patches
+from tests.slurm.test_faults import ASK_OFTEN
 
 CONFIG = "results/tiny/config.yaml"
 
@@ -49,8 +50,8 @@ def test_a_dry_run_has_no_other_hook(project):
 
 def test_resources_of_a_rule_that_was_split_reach_its_parts(project):
     arguments = ("-n", "--set-resources", "analysis:mem_mb=4321", "table:mem_mb=1")
-    assert project.finish(*arguments).count("mem_mb=4321") == 6  # with the comparisons and four figures
-    assert without(project, "inherit_resources").finish(*arguments).count("mem_mb=4321") == 1
+    assert project.finish(*arguments).count(" mem_mb=4321") == 6  # with the comparisons and four figures
+    assert without(project, "inherit_resources").finish(*arguments).count(" mem_mb=4321") == 1
 
 
 def test_a_python_with_a_blank_in_its_path_runs_scripts(project):
@@ -73,6 +74,7 @@ def test_a_job_whose_runs_are_cached_is_not_submitted(finished, tmp_path, monkey
         (tmp_path / command).write_text("#!/bin/sh\nexit 1\n")
         (tmp_path / command).chmod(0o755)
     monkeypatch.setenv("PATH", str(tmp_path), prepend=os.pathsep)
+    append(finished, "outagefl/execution/patches.py", ASK_OFTEN)
     arguments = ("--executor", "slurm", "--jobs", "2", "-R", "train", "--until", "train")
-    assert "2 of 2 steps" in finished.finish(*arguments)
+    assert finished.finish(*arguments).count("(Rule: train)") == 2
     without(finished, "run_locally").fail(*arguments)

@@ -105,7 +105,7 @@ def test_figures_of_several_panels_can_be_read_on_a_phone(opened):
 
 
 def test_text_is_text(opened):
-    assert opened.title == "Does this paper hold?"
+    assert opened.title == "What these runs measured"
     assert not opened.find_elements(By.ID, "hostile")
     for place in ("#sfg-S3 .text", "[id='sfg/outages'] h3", "nav"):
         assert HOSTILE in opened.find_element(By.CSS_SELECTOR, place).get_attribute("textContent")

@@ -51,6 +51,7 @@ def test_before_a_run_there_is_nothing_to_force_touch_or_delete_and_until_stops(
 def test_forced_jobs_run_again_and_train_nothing(finished):
     assert finished.planned("-R", "analysis") == ANALYSIS
     assert finished.planned("-R", "figure") == {"figure": 4, "report": 1}
+    assert finished.planned("-R", "scenarios") == {"scenarios": 1, "train": 2, **ANALYSIS}
     assert finished.planned("--until", "train") == {}
     assert finished.planned("--forceall") == EVERYTHING
     assert "gpu=1" not in finished.finish("-n", "--forceall", config="device=cuda")

@@ -35,4 +35,4 @@ def test_findings_and_figures_are_made_without_training(project):
     assert "half of each window" in (results / "findings.html").read_text()
 
     planned = project.planned(config="overrides={sfg: {theory: {slips: {window: 11}}}}")
-    assert planned["theory"] == 2  # the study's checks, of which one is up to date, and the findings of all
+    assert (planned["theory"], planned["findings"]) == (1, 1)  # the other check is up to date

@@ -31,7 +31,7 @@ rule download:
 # Fills results/inputs/dataset/ and results/inputs/trace/, from downloads, bundled data or `local` files.
 rule data:
     input:
-        downloads=upstream("resources/"),
+        downloads=ancient(upstream("resources/")),  # their checksums are part of the hashes
     output:
         manifest="results/.manifests/{job}.json",
     log:

@@ -3,7 +3,7 @@
 
 rule describe_dataset:
     input:
-        inputs=ancient(manifests("describe/{scale}/dataset/{name}")),
+        inputs=manifests("describe/{scale}/dataset/{name}"),
     output:
         classes="results/{scale}/describe/dataset/{name}/classes.csv",
         pdf="results/{scale}/describe/dataset/{name}/samples.pdf",
@@ -29,7 +29,7 @@ rule describe_dataset:
 
 rule describe_partition:
     input:
-        inputs=ancient(manifests("describe/{scale}/partition/{name}")),
+        inputs=manifests("describe/{scale}/partition/{name}"),
     output:
         clients="results/{scale}/describe/partition/{name}/clients.csv",
         pdf="results/{scale}/describe/partition/{name}/clients.pdf",
@@ -55,7 +55,7 @@ rule describe_partition:
 
 rule describe_trace:
     input:
-        inputs=ancient(manifests("describe/{scale}/trace/{name}")),
+        inputs=manifests("describe/{scale}/trace/{name}"),
     output:
         statistics="results/{scale}/describe/trace/{name}/statistics.csv",
         pdf="results/{scale}/describe/trace/{name}/overview.pdf",

@@ -76,11 +76,9 @@ def cache_params():
     }
 
 
-def upstream(*folders):
-    """What a cache job waits for in these folders. Its hashes cover their content, so their times do not count."""
-    return lambda w: [
-        ancient(path) for path in PIPELINE.job(w.job).needs if path.startswith(folders)
-    ]
+def upstream(folder):
+    """The manifests or downloads in a folder that a cache job waits for."""
+    return lambda w: [path for path in PIPELINE.job(w.job).needs if path.startswith(folder)]
 
 
 def gpus(wildcards):

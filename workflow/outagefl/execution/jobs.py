@@ -79,7 +79,7 @@ def plan_jobs(plan: Plan, root: Path, runs_per_job: int) -> Jobs:
     entries |= {choice_step(plan, path).name: [path] for path in plan.choices}
     for batch in runs_by_job(plan, plan.runs, runs_per_job):
         spec = plan.runs[batch[0]].spec
-        entries[f"train/{spec['study']}-{spec['dataset']['kind']}-{short_hash(batch)}"] = batch
+        entries[f"train/{spec['study']}-{spec['dataset']['kind']}-{short_hash(sorted(batch))}"] = batch
     owner = {path: name for name, paths in entries.items() for path in paths}
 
     steps = {path: input_step(plan, path) for path in plan.inputs}
@@ -103,7 +103,7 @@ def _is_cached(step: Step, root: Path) -> bool:
 
 def _inputs_of(plan: Plan, runs: Iterable[str]) -> set[str]:
     """The inputs of runs, and all that these are made from."""
-    direct = {path for run in runs for path in plan.runs[run].inputs.values()} & plan.inputs.keys()
+    direct = {path for run in runs for path in plan.runs[run].inputs.values() if path in plan.inputs}
     return {each for path in direct for each in with_needs(plan, path)}
 
 
@@ -121,7 +121,7 @@ def _job(plan: Plan, name: str, entries: list[str], owner: Mapping[str, str], mi
             read.update(plan.inputs[path].needs.values())
     before = sorted({owner[path] for path in read} - {name})
     lacking = {path: missing[path] for path in entries if path in missing}
-    return CacheJob(name, entries, [*map(manifest, before), *downloads], lacking)
+    return CacheJob(name, sorted(entries), [*map(manifest, before), *downloads], lacking)
 
 
 def pack_of(spec: Mapping[str, Any]) -> str:
@@ -139,10 +139,7 @@ def runs_by_job(plan: Plan, missing: Iterable[str], size: int) -> list[list[str]
     The runs of a job belong to the same experiments, so that an edit makes no other experiment out of date. Validation
     runs have jobs of their own, so that a choice waits for no other run, and so have runs that wait for a choice.
     """
-    users: dict[str, set[str]] = {path: {"choice"} for choice in plan.choices.values() for path in choice.runs}
-    for name, experiment in plan.experiments.items():
-        for path, _ in experiment.members:
-            users.setdefault(path, set()).add(name)
+    users = _users(plan)
     groups: dict[tuple[object, ...], list[str]] = {}
     for path in missing:
         run = plan.runs[path]
@@ -155,16 +152,32 @@ def runs_by_job(plan: Plan, missing: Iterable[str], size: int) -> list[list[str]
     return [group[start : start + size] for group in groups.values() for start in range(0, len(group), size)]
 
 
+def _users(plan: Plan) -> dict[str, set[str]]:
+    """Run → the experiments that have it, or ``choice``. Runs that only interim analyses ask for have no entry."""
+    users: dict[str, set[str]] = {path: {"choice"} for choice in plan.choices.values() for path in choice.runs}
+    for name, experiment in plan.experiments.items():
+        for path, _ in experiment.members:
+            users.setdefault(path, set()).add(name)
+    return users
+
+
 def _input_jobs(plan: Plan) -> dict[str, list[str]]:
-    """Job → its inputs. Every source has a job of its own, since data sets are large. A study's scenarios share one."""
-    study_of: dict[str, str] = {}  # the first that needs an input makes it, so no two studies wait for each other
-    for study in dict.fromkeys(run.spec["study"] for run in plan.runs.values()):
-        for path in _inputs_of(plan, (path for path, run in plan.runs.items() if run.spec["study"] == study)):
-            study_of.setdefault(path, study)
-    jobs: dict[str, list[str]] = {}
+    """Job → its inputs. Every source has a job of its own. Scenarios share one if the same experiments use them.
+
+    Whoever uses an input uses all that it is made from, so no two jobs wait for each other.
+    """
+    users: dict[str, set[str]] = {path: set() for path in plan.inputs}
+    for run, names in _users(plan).items():
+        for path in _inputs_of(plan, [run]):
+            users[path] |= names
+    groups: dict[object, list[str]] = {}
     for path, planned in plan.inputs.items():  # the order of the plan: what an input is made from comes first
-        job = f"data/{planned.source}-{short_hash(path)}" if planned.source else f"scenarios/{study_of[path]}"
-        jobs.setdefault(job, []).append(path)
+        groups.setdefault(path if planned.source else frozenset(users[path]), []).append(path)
+    jobs = {}
+    for paths in groups.values():
+        source = plan.inputs[paths[0]].source
+        name = f"data/{source}-" if source else "scenarios/"
+        jobs[name + short_hash(sorted(paths))] = paths
     return jobs
 
 

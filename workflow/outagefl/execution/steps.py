@@ -63,7 +63,8 @@ class Step:
     @property
     def settings_digest(self) -> str:
         """Changes with the settings and with the names of the inputs, wherever the project lies."""
-        return hashlib.sha256(json.dumps([self.settings, sorted(_recorded_names(self))]).encode()).hexdigest()
+        content = json.dumps([self.settings, sorted(_recorded_names(self))], sort_keys=True)
+        return hashlib.sha256(content.encode()).hexdigest()
 
 
 @contextmanager
