@@ -29,8 +29,7 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "workflow"))
 from harness import Operations, finished_run, table
 from outagefl.analysis.effects import t_interval
 from outagefl.simulation.run import execute
-from outagefl.simulation.training import local_trainer
-from outagefl.simulation.training.closed_form import ClosedForm
+from outagefl.simulation.training.backends import autograd
 
 DROPPED = {"float32": 1, "tf32": 13}  # bits
 PRECISIONS = (*DROPPED, "bf16")
@@ -83,11 +82,8 @@ def accuracy(metrics: pd.DataFrame) -> float:
 def change(folder: Path, precision: str) -> tuple[str, str, float]:
     """A run's study and network, the precision, and by how many points it changes the accuracy."""
     spec, files = finished_run(folder)
-    with (
-        patch.object(local_trainer, "products", lambda _: Rounding(precision)),
-        patch.object(ClosedForm, "of", lambda *_: None),  # a GPU computes with torch's operations
-    ):
-        found = accuracy(execute(spec, files, "cpu", lambda *_: None))
+    with patch.object(autograd, "products", lambda _: Rounding(precision)):  # a GPU computes with torch's operations
+        found = accuracy(execute(spec, files, "cpu", lambda *_: None, backend="autograd"))
     before = accuracy(pd.read_parquet(folder / "metrics.parquet"))
     print(f"{folder.name}: {precision}: {before:.2f} %, {found:.2f} %", file=sys.stderr, flush=True)
     return f"{spec['study']}, {spec['model']['kind']}", precision, found - before

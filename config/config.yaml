@@ -17,6 +17,10 @@ device: auto
 # the processor prepares the next steps of another. Each job needs a core, and gets an equal share of the GPU's memory.
 # jobs_per_gpu: 1
 
+# What computes local training. auto: compiled code on a CPU and stacked clients on a GPU, where they know the network.
+# autograd: plain PyTorch. Results differ by rounding only, so a change trains no finished run again.
+# backend: auto
+
 # Minutes of training from one checkpoint to the next. After an interruption, a run goes on from its last checkpoint.
 # 0: a checkpoint only when the job is asked to end (Ctrl-C, SIGTERM, SIGUSR1). After a power cut the run then begins again.
 checkpoint_minutes: 10

@@ -8,6 +8,9 @@ dependencies:
       - torch==2.14.1
       - torchvision==0.29.1
       - numpy==2.4.6
+      - numba==0.68.1
+      - llvmlite==0.50.0
+      - platformdirs==4.14.8
       - scipy==1.17.1
       - pandas==3.1.1
       - pyarrow==26.0.1

@@ -352,3 +352,13 @@ def test_a_run_goes_on_and_says_so(tmp_path: Path, caplog: pytest.LogCaptureFixt
     train_job.train_missing(runs, tmp_path, "cpu")
     pd.testing.assert_frame_equal(pd.read_parquet(tmp_path / path / "metrics.parquet"), found, check_exact=True)
     assert json.loads((tmp_path / path / "run.json").read_text())["resumed_from"] == []
+
+
+@pytest.mark.parametrize(("left_by", "resumed"), [("compiled", "state"), ("autograd", None), (None, "state")])
+def test_a_state_of_another_back_end_is_not_used_but_one_of_an_earlier_release_is(tmp_path, left_by, resumed):
+    first, second = (RunCheckpoint(tmp_path / "run.pt", "cpu", 9, minutes=1e-12) for _ in range(2))
+    if left_by:
+        first.trained_by(left_by)
+    first.offer(1, "state")
+    second.trained_by("compiled")
+    assert second.resume() == resumed

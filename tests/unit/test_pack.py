@@ -19,6 +19,7 @@ from outagefl.data.image_data import ImageData
 from outagefl.simulation.engines import events, gossip, server
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training import stacked
+from outagefl.simulation.training.backends.stacked import Stacked
 from outagefl.simulation.training.pack import TRAINING, Pack, together
 from outagefl.simulation.training.stacked import StackedTrainer, make_trainer
 
@@ -194,16 +195,16 @@ def test_packed_runs_find_what_they_find_alone(engine: Any, data: ImageData, mon
     alone = [engine(data, seed) for seed in range(3)]
     packed: list[pd.DataFrame] = [None] * 3  # type: ignore[list-item]
     sizes: list[int] = []
-    once = StackedTrainer._train_sorted
+    once = Stacked._train_sorted
 
-    def watched(self: StackedTrainer, tasks: Any) -> Tensor:
+    def watched(self: Stacked, tasks: Any) -> Tensor:
         sizes.append(len(tasks))
         return once(self, tasks)
 
     def play(seed: int) -> None:
         packed[seed] = engine(data, seed)
 
-    monkeypatch.setattr(StackedTrainer, "_train_sorted", watched)
+    monkeypatch.setattr(Stacked, "_train_sorted", watched)
     assert Pack(3).play([partial(play, seed) for seed in range(3)]) == [None] * 3
     assert max(sizes) > CLIENTS
     for found, expected in zip(packed, alone, strict=True):

@@ -22,6 +22,7 @@ from outagefl.execution.interrupts import Interrupted
 from outagefl.execution.jobs import pack_of, runs_by_job
 from outagefl.execution.plan import INPUTS, Plan, Run, make_input, run_path
 from outagefl.simulation.training import stacked
+from outagefl.simulation.training.backends.stacked import Stacked
 from outagefl.simulation.training.stacked import StackedTrainer
 
 SPEC: dict[str, Any] = {
@@ -148,14 +149,14 @@ def test_a_run_that_fails_takes_no_other_of_its_pack_with_it(tmp_path: Path, own
 
 @pytest.mark.usefixtures("_stacked")
 def test_runs_that_fail_together_are_trained_alone(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    train = StackedTrainer._train_sorted
+    train = Stacked._train_sorted
 
-    def too_many(trainer: StackedTrainer, tasks: Any) -> Any:
+    def too_many(trainer: Stacked, tasks: Any) -> Any:
         if len(tasks) > SPEC["clients"]:
             raise ValueError("one of them is to blame")
         return train(trainer, tasks)
 
-    monkeypatch.setattr(StackedTrainer, "_train_sorted", too_many)
+    monkeypatch.setattr(Stacked, "_train_sorted", too_many)
     monkeypatch.setattr(train_job, "resolve", lambda _: stacked.torch.device("cuda"))
     monkeypatch.setattr(train_job, "device_name", str)
     runs = planned(tmp_path, rule(0.5), rule(1.0))
@@ -288,3 +289,12 @@ def test_a_process_that_is_ended_keeps_what_was_finished(tmp_path: Path, sent: s
     assert not (tmp_path / endless).exists()
     again = planned(tmp_path, {"rounds": 2})
     train_job.train_missing(again, tmp_path, "cpu")  # no lock is left
+
+
+def test_a_run_records_its_back_end_and_has_one_address_under_all(tmp_path: Path) -> None:
+    for asked, recorded in {"auto": "compiled", "autograd": "autograd"}.items():
+        runs = planned(tmp_path / asked, {})
+        train_job.train_missing(runs, tmp_path / asked, "cpu", backend=asked)
+        [path] = runs
+        assert json.loads((tmp_path / asked / path / "run.json").read_text())["backend"] == recorded
+    pd.testing.assert_frame_equal(metrics(tmp_path / "auto", path), metrics(tmp_path / "autograd", path), rtol=1e-5)

@@ -286,7 +286,7 @@ TABLE = [
         ["input trace/custom-60-1", f"input {PHONES}-s100", *FOLLOWING, *aggregated("sfg/outages"), "config"],
     ),
     Row(
-        "`runs_per_job`, `device`, `jobs_per_gpu`, `checkpoint_minutes`",
+        "`runs_per_job`, `device`, `backend`, `jobs_per_gpu`, `checkpoint_minutes`",
         "nothing (the resolved configuration, which holds them, is written again)",
         in_file("config/scales/tiny.yaml", "runs_per_job: 16", "runs_per_job: 3"),
         ["config"],

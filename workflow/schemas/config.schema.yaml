@@ -30,6 +30,13 @@ properties:
     description: how many training jobs share a GPU, 1 or more
     minimum: 1
     type: integer
+  backend:
+    default: auto
+    description: auto for the fastest back end of local training, or autograd for plain PyTorch
+    enum:
+    - auto
+    - autograd
+    type: string
   checkpoint_minutes:
     default: 10
     description: minutes of training between two checkpoints of a run, or 0 for none before a job is asked to end

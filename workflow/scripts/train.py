@@ -3,4 +3,5 @@
 from outagefl.execution.cache import filling, train
 
 with filling(snakemake) as job:
-    train(job, snakemake.params.device, snakemake.params.jobs_per_gpu, snakemake.params.checkpoint_minutes)
+    params = snakemake.params
+    train(job, params.device, params.jobs_per_gpu, params.checkpoint_minutes, params.backend)

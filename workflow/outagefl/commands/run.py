@@ -29,7 +29,9 @@ def read_spec(path: Path) -> dict[str, Any]:
     return in_full(spec, spec["engine"], {}, str(path))
 
 
-def run_spec(spec: dict[str, Any], source: Path | None, trace: Path | None, output: Path, device: str) -> None:
+def run_spec(
+    spec: dict[str, Any], source: Path | None, trace: Path | None, output: Path, device: str, backend: str = "auto"
+) -> None:
     """Make the inputs of ``spec`` in ``output/inputs``, what it has to be chosen from, and the run in ``output/run``.
 
     ``source``: where the images come from; ``trace``: where the trace comes from; None for what needs none.
@@ -47,8 +49,8 @@ def run_spec(spec: dict[str, Any], source: Path | None, trace: Path | None, outp
             catalog[settings["kind"]] = Source(settings["kind"], {"bundled": "given"})
     plan = Plan(catalog)
     run = plan.runs[plan.add_run(spec)]
-    make_inputs(plan, output, device, {what: path for what, path in given.items() if path})
-    train("run", run, output, device)
+    make_inputs(plan, output, device, {what: path for what, path in given.items() if path}, backend)
+    train("run", run, output, device, backend=backend)
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -58,6 +60,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--source", type=Path, help="archive or folder with the images; not needed for bundled data")
     parser.add_argument("--trace", type=Path, help="file with the trace that availability follows")
     parser.add_argument("--device", choices=["auto", "cpu", "cuda"], default="auto")
+    parser.add_argument("--backend", choices=["auto", "autograd"], default="auto", help="autograd: plain PyTorch")
 
 
 def execute(arguments: argparse.Namespace) -> int:
@@ -65,6 +68,8 @@ def execute(arguments: argparse.Namespace) -> int:
     if arguments.output.exists():
         raise ConfigError(f"--output {arguments.output}: exists already; expected a new folder")
     with one_gpu(arguments.device) as device:
-        run_spec(read_spec(arguments.spec), arguments.source, arguments.trace, arguments.output, device)
+        run_spec(
+            read_spec(arguments.spec), arguments.source, arguments.trace, arguments.output, device, arguments.backend
+        )
     print(arguments.output / "run")
     return 0

@@ -87,6 +87,7 @@ MOVED = {
     **_moved("study.claims", "compat.claims", "required_levels restrictions"),
     **_moved("analysis.verdicts", "study.claim", "HEADLINE OTHER ERRATA EFFECT AT_LEAST AT_MOST ABOUT WINS"),
     **_moved("analysis.verdicts", "compat.claims", "P_VALUES SIZED Row"),
+    "simulation.training.stacked.stretches": "simulation.training.backends.stacked.stretches",
     "analysis.verdicts.POWER": "analysis.judgement.POWER",
     "analysis.claims.NUMBERS": "analysis.verdicts.NUMBERS",
     "analysis.claims.PROTOCOLS": "analysis.claim_runs.PROTOCOLS",
@@ -109,6 +110,8 @@ REPLACED = {
     "analysis.levels": "analysis.curves",
     "analysis.level_panels": "analysis.curves",
     "analysis.statistics.bootstrap_interval": "analysis.effects.t_half_width",
+    # a1b42fe: gradients by hand became compiled code
+    "simulation.training.closed_form": "simulation.training.backends.compiled",
     # a1b42fe: the rule for verdicts was corrected
     **_moved("analysis.verdicts", "analysis.judgement", "decide judge seeds_needed"),
     "analysis.verdicts.Estimate": "analysis.evidence.Evidence",

@@ -65,7 +65,7 @@ def make_choices(job: CacheJob) -> None:
             write_choice(step.params["settings"], step.params["runs"], ROOT, Path(step.output["file"]))
 
 
-def train(job: CacheJob, device: str, jobs_per_gpu: int, checkpoint_minutes: float) -> None:
+def train(job: CacheJob, device: str, jobs_per_gpu: int, checkpoint_minutes: float, backend: str = "auto") -> None:
     """Train runs. Without any, neither PyTorch nor a GPU is needed."""
     if not job.missing:
         return
@@ -76,7 +76,7 @@ def train(job: CacheJob, device: str, jobs_per_gpu: int, checkpoint_minutes: flo
     for path in {path for run in runs.values() for path in run.inputs.values()}:
         appeared(ROOT / path)  # another machine may have made it just now
     with one_gpu(device, jobs_per_gpu) as taken:
-        train_missing(runs, ROOT, taken, checkpoint_minutes)
+        train_missing(runs, ROOT, taken, checkpoint_minutes, backend)
 
 
 def _make_input(step: Step) -> None:

@@ -39,7 +39,7 @@ class RunCheckpoint(Checkpoint):
     """The checkpoint of one run, in a file that exists while the run is not finished.
 
     The name of the file has the run's address, so its settings, code and inputs are those of the run. The bits of a
-    state depend on the device and on the versions of torch and NumPy, too; the file says which they were.
+    state depend on the device, the back end and the versions of torch and NumPy, too; the file says which they were.
 
     resumed_from: the rounds at which the run was resumed. seconds_before: how long it had trained up to the last of
     them, without work that was lost.
@@ -58,6 +58,12 @@ class RunCheckpoint(Checkpoint):
         self._saved_round: int | None = None
         self.resumed_from: list[int] = []
         self.seconds_before = 0.0
+        self.backend: str | None = None
+
+    def trained_by(self, backend: str) -> None:
+        """Note the back end; a state that another one left is not used."""
+        self.backend = backend
+        self._made_with["backend"] = backend
 
     def resume(self, *classes: type) -> Any:
         """The state in the file; None where there is none and, with a warning, where it cannot be used."""

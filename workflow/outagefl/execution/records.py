@@ -26,7 +26,7 @@ from outagefl.errors import DataError
 
 PACKAGES = (
     *("torch", "torchvision", "numpy", "scipy", "pandas", "pyarrow", "scikit-learn", "networkx", "pillow"),
-    *("statsmodels", "matplotlib", "seaborn", "snakemake"),
+    *("statsmodels", "matplotlib", "seaborn", "snakemake", "numba", "llvmlite"),
 )
 # SLURM_STEP_GPUS has the node's numbers of the GPUs; where a job sees only its own, CUDA_VISIBLE_DEVICES says 0.
 SLURM = ("SLURM_JOB_ID", "SLURM_JOB_PARTITION", "SLURMD_NODENAME", "SLURM_STEP_GPUS", "CUDA_VISIBLE_DEVICES")

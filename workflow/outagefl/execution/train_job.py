@@ -46,7 +46,7 @@ Reader = Callable[[str, Path], Any]
 _checksum_once = cache(checksum)  # of an input, which all runs of a job may share; an input never changes
 
 
-def make_inputs(plan: Plan, root: Path, device: str, sources: Mapping[str, Path]) -> None:
+def make_inputs(plan: Plan, root: Path, device: str, sources: Mapping[str, Path], backend: str = "auto") -> None:
     """Make all that the runs of a plan read, in this process; ``sources``: the files of its dataset and its trace.
 
     Where an option of a rule is to be chosen, that takes the runs behind the choice.
@@ -56,11 +56,13 @@ def make_inputs(plan: Plan, root: Path, device: str, sources: Mapping[str, Path]
         needs = {name: root / need for name, need in planned.needs.items()}
         make_input(planned.what, planned.spec, source | needs, root / path)
     for path, choice in plan.choices.items():
-        train_missing({run: plan.runs[run] for run in choice.runs}, root, device)
+        train_missing({run: plan.runs[run] for run in choice.runs}, root, device, backend=backend)
         write_choice(choice.settings, choice.runs, root, root / path)
 
 
-def train_missing(runs: Mapping[str, Run], root: Path, device: str, checkpoint_minutes: float = 0) -> None:
+def train_missing(
+    runs: Mapping[str, Run], root: Path, device: str, checkpoint_minutes: float = 0, backend: str = "auto"
+) -> None:
     """Train the missing runs of a job; safe against another process at the same runs, and against being killed.
 
     On a CPU one after the other, so that every bit is that of the run alone; on a GPU those of one pack at once.
@@ -78,16 +80,16 @@ def train_missing(runs: Mapping[str, Run], root: Path, device: str, checkpoint_m
         groups.setdefault(path if alone else pack_of(runs[path].spec), []).append(path)
     failures: dict[str, BaseException] = {}
     for paths in groups.values():
-        failures |= train_together({path: runs[path] for path in paths}, root, device, checkpoint_minutes)
+        failures |= train_together({path: runs[path] for path in paths}, root, device, checkpoint_minutes, backend)
     for path in [] if alone else list(failures):  # runs that are trained at once may fail through one of them
         del failures[path]
-        failures |= train_together({path: runs[path]}, root, device, checkpoint_minutes)
+        failures |= train_together({path: runs[path]}, root, device, checkpoint_minutes, backend)
     if failures:
         raise TrainingError(_summary(failures, runs, root))
 
 
 def train_together(
-    runs: Mapping[str, Run], root: Path, device: str, checkpoint_minutes: float = 0
+    runs: Mapping[str, Run], root: Path, device: str, checkpoint_minutes: float = 0, backend: str = "auto"
 ) -> dict[str, BaseException]:
     """Train the missing ones of these runs, which are of one pack, at once; returns the errors by run."""
     with ExitStack() as locks:
@@ -98,7 +100,7 @@ def train_together(
             log.info("trains %s", _name(path, runs[path], root))
         with deferred():
             read = cache(read_input)  # what runs share is read once, and put on the device once
-            options = (root, device, checkpoint_minutes, read, len(missing))
+            options = (root, device, checkpoint_minutes, read, len(missing), backend)
             calls = [partial(train, path, runs[path], *options) for path in missing]
             errors = Pack(len(calls)).play(calls) if len(calls) > 1 else [_error_of(call) for call in calls]
             return _failures(dict(zip(missing, errors, strict=True)))
@@ -112,11 +114,12 @@ def train(
     checkpoint_minutes: float = 0,
     read: Reader = read_input,
     packed: int = 1,
+    backend: str = "auto",
 ) -> None:
     """Train one run and put its folder in place by renaming it; nothing happens when it exists.
 
     ``checkpoint_minutes``: between checkpoints; 0 for one only when a signal asks this process to end, see
-    ``interrupts``. ``packed``: how many runs are trained at once, this one included.
+    ``interrupts``. ``packed``: how many runs are trained at once, this one included. ``backend``: auto or autograd.
     """
     folder, file = root / path, checkpoint_file(root, path)
     started = time.time()
@@ -126,7 +129,7 @@ def train(
     evaluations = spec["horizon"] // spec["evaluation"]["every"] if "horizon" in spec else 0  # of virtual time
     rounds = int(spec.get("rounds", evaluations))
     checkpoint = RunCheckpoint(file, device_name(device), rounds, checkpoint_minutes, packed)
-    metrics = execute(spec, inputs, device, _progress(folder.name, rounds, checkpoint), read, checkpoint)
+    metrics = execute(spec, inputs, device, _progress(folder.name, rounds, checkpoint), read, checkpoint, backend)
     table = pa.Table.from_pandas(metrics, preserve_index=False)
     with replacing(folder) as new:
         new.mkdir()
@@ -140,6 +143,7 @@ def train(
             "code": run_code(run.spec),
             "revision": run_revision(run.spec),
             "device": device_name(device),
+            "backend": checkpoint.backend,
             "packed_runs": packed,  # runs that shared the device in this process, and so its time and memory
             **environment(started),
             "resumed_from": checkpoint.resumed_from,

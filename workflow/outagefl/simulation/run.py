@@ -46,11 +46,12 @@ def execute(
     report: Callable[[int, float], None],
     read: Callable[[str, Path], Any] = read_input,
     checkpoint: Checkpoint = NONE,
+    backend: str = "auto",
 ) -> pd.DataFrame:
     """Train and measure one run; ``report(round, mean accuracy)`` is called at every evaluation.
 
     ``files``: the run's inputs by name. The engine gets each under the same name, as ``read(name, path)`` returns it.
-    ``checkpoint``: where the run may be interrupted and go on.
+    ``checkpoint``: where the run may be interrupted and go on. ``backend``: see ``LocalTrainer``.
 
     The settings of torch make the results the same on every machine of a kind. One thread computes: the order of float
     additions, and so every bit of the result, is then independent of the machine's load and number of cores. On a GPU
@@ -66,7 +67,8 @@ def execute(
     torch.utils.deterministic.fill_uninitialized_memory = False  # type: ignore[attr-defined]
     run, _ = components.load("engine", {"kind": spec["engine"]})
     loaded = {what: read(what, path) for what, path in files.items()}
-    trainer = make_trainer(spec, loaded.pop("dataset"), loaded.pop("partition"), device)
+    trainer = make_trainer(spec, loaded.pop("dataset"), loaded.pop("partition"), device, backend)
+    checkpoint.trained_by(trainer.backend.name)
     try:
         metrics: pd.DataFrame = run(spec, trainer, **loaded, report=report, checkpoint=checkpoint)
     except RuleError as error:

@@ -126,6 +126,9 @@ class Checkpoint:
 
     began = 0
 
+    def trained_by(self, backend: str) -> None:
+        """Called before ``resume`` with the name of the back end that trains: the bits of a state depend on it."""
+
     def resume(self, *classes: type) -> Any:
         """The state that was offered last, or None to start from the beginning. Called once, before round 1.
 

@@ -163,7 +163,9 @@ class ImageLoader:
     def __init__(self, data: ImageData, device: torch.device) -> None:
         std = torch.tensor(data.std, dtype=torch.float32, device=device)
         mean = torch.tensor(data.mean, dtype=torch.float32, device=device)
-        self._scale, self._shift, self.device = 1 / (255 * std), -mean / std, device
+        self.scale = 1 / (255 * std)
+        self.shift = -mean / std
+        self.device = device
         self._keeps_arrays = device.type != "cpu"
 
     def plain(self, x: NDArray[np.uint8], chosen: NDArray[np.int64]) -> Tensor:
@@ -196,7 +198,7 @@ class ImageLoader:
         return torch.from_numpy(np.asarray(array).take(chosen, axis=0))  # a mapped file as such takes longer
 
     def _normalise(self, pixels: Tensor) -> Tensor:
-        return pixels.float().mul_(self._scale).add_(self._shift)
+        return pixels.float().mul_(self.scale).add_(self.shift)
 
 
 _copies: dict[tuple[int, torch.device], Tensor] = {}  # by the array's id and device

@@ -3,7 +3,7 @@
 ``float32`` is what it says: torch's switches for TF32, which are partly on by default, are off. ``tf32`` rounds the
 factors of matrix products and convolutions to 10 bits of mantissa; a CPU knows no such thing and computes in float32.
 ``bf16`` trains the layers in bfloat16 where torch's autocast holds that to be safe, and evaluates as ``tf32`` does. A
-CPU uses it for convolutions and pooling alone where ``training.closed_form`` knows the network. Models, losses,
+CPU uses it for convolutions and pooling alone where the compiled back end knows the network. Models, losses,
 optimisers, clipping and mixing are float32 in any case.
 """
 

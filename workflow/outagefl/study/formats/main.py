@@ -24,6 +24,9 @@ class Config(Keys):
     device: Literal["auto", "cpu", "cuda"] = Field(description="cpu, cuda, or auto for the GPU if there is one")
     runs_per_job: Count | Unset = Field(default=None, description=RUNS_PER_JOB)
     jobs_per_gpu: Count | Unset = Field(default=None, description=JOBS_PER_GPU)
+    backend: Literal["auto", "autograd"] = Field(
+        default="auto", description="auto for the fastest back end of local training, or autograd for plain PyTorch"
+    )
     checkpoint_minutes: NotNegative = Field(
         default=10,
         description="minutes of training between two checkpoints of a run, or 0 for none before a job is asked to end",

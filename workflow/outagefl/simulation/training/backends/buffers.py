@@ -1,0 +1,33 @@
+"""Addresses for kernels, which check nothing themselves."""
+
+from typing import Any
+
+import numpy as np
+import torch
+from numpy.typing import NDArray
+from torch import Tensor
+
+from outagefl.errors import InputError
+
+
+def address(what: str, tensor: Tensor, *shape: int) -> int:
+    """Where a tensor lies; InputError unless it is contiguous float32 of this shape on the CPU."""
+    if tensor.shape != shape or tensor.dtype != torch.float32 or not tensor.is_cpu or not tensor.is_contiguous():
+        found = f"{tensor.dtype} of shape {tuple(tensor.shape)} with strides {tensor.stride()} on {tensor.device}"
+        raise InputError(f"{what}: found {found}, expected contiguous torch.float32 of shape {shape} on cpu")
+    return tensor.data_ptr()
+
+
+def indices(what: str, values: NDArray[Any], limit: int) -> NDArray[np.int64]:
+    """The values as contiguous int64; InputError unless they are a row of whole numbers from 0 to ``limit`` − 1."""
+    if values.ndim != 1 or values.dtype.kind not in "iu":
+        raise InputError(f"{what}: found {values.dtype} of shape {values.shape}, expected a row of whole numbers")
+    whole = np.ascontiguousarray(values, dtype=np.int64)
+    if len(whole) and whole.view(np.uint64).max() >= limit:  # without a sign, negative numbers are the largest
+        raise InputError(f"{what}: found {values.min()} to {values.max()}, expected 0 to {limit - 1}")
+    return whole
+
+
+def scratch(*shape: int) -> Tensor:
+    """Memory for a kernel to write to: float32 on the CPU, whatever torch's defaults are."""
+    return torch.empty(shape, dtype=torch.float32, device="cpu")

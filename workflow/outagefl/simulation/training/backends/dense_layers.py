@@ -1,0 +1,186 @@
+"""The dense layers of a network in compiled code: their memory, and the checks of all that the kernels are given."""
+
+import ctypes
+import math
+from collections.abc import Sequence
+from typing import Any
+
+import numpy as np
+import torch
+from torch import Tensor, nn
+
+from outagefl.errors import InputError
+from outagefl.simulation.training.backends.buffers import address, indices, scratch
+from outagefl.simulation.training.backends.interface import Ids, Pixels, Setup
+from outagefl.simulation.training.kernels import layouts, machine_code
+from outagefl.simulation.training.kernels.layouts import ABSENT, LANES, Dense, Layer
+
+KINDS: dict[type[nn.Module], int] = {
+    nn.Linear: layouts.LINEAR,
+    nn.LayerNorm: layouts.LAYER_NORM,
+    nn.ReLU: layouts.RELU,
+    nn.Dropout: layouts.DROPOUT,
+}
+MEASURED = 64  # images at once: their activations stay in the cache
+
+
+class Split:
+    """Images and labels that kernels may read. InputError unless they fit the network."""
+
+    def __init__(self, x: Pixels, y: Ids, shape: tuple[int, ...], classes: int) -> None:
+        if x.dtype != np.uint8 or x.shape != (len(y), *shape):
+            raise InputError(f"images: found {x.dtype} of shape {x.shape}, expected uint8 of shape {(len(y), *shape)}")
+        self.x = np.ascontiguousarray(x)
+        self.y = indices("labels", np.array(y), classes)  # a copy, which nobody changes after the check
+        self.addresses = (self.x.ctypes.data, self.y.ctypes.data)
+
+
+class DenseLayers:
+    """Layers of KINDS that end a network and get ``width`` features; ``front``: how many parameters come before."""
+
+    def __init__(self, setup: Setup, modules: Sequence[nn.Module], width: int, front: int) -> None:
+        options = setup.options
+        self._width = width
+        self._layers = _describe(modules, width, front)
+        self._dropouts = [layer for layer in self._layers if layer.kind == layouts.DROPOUT]
+        self._shape = setup.data.x_train.shape[1:]
+        self._state_size = setup.optimiser.state_size
+        self._training = self.split(setup.data.x_train, setup.data.y_train)
+        self._normalisation = scratch(2, math.prod(self._shape) + LANES).zero_()
+        by_channel = torch.stack([setup.load.scale, setup.load.shift]).expand(2, self._shape[2])
+        self._normalisation[:, :-LANES] = by_channel.repeat_interleave(math.prod(self._shape[:2]), dim=1)
+        self._gradient = setup.network.gradient
+        self._net = Dense(
+            layers=ctypes.addressof(self._layers),
+            depth=len(modules),
+            parameters=len(self._gradient),
+            front=front,
+            gradient=address("gradient", self._gradient, len(self._gradient)),
+            is_adam=options.optimiser == "adam",
+            is_nesterov=options.nesterov,
+            momentum=options.momentum,
+            weight_decay=options.weight_decay,
+            clip_norm=math.inf if options.clip_norm is None else options.clip_norm,
+            channels=self._shape[2],
+            scale=self._normalisation[0].data_ptr(),
+            shift=self._normalisation[1].data_ptr(),
+        )
+        self._in_use: dict[str, Any] = {}  # what the structure points to must stay alive
+        self._sizes: tuple[int, ...] = ()
+        self._capacity = 0
+
+    def split(self, x: Pixels, y: Ids) -> Split:
+        """Check images and labels."""
+        return Split(x, y, self._shape, self._layers[-1].outputs)
+
+    def begin(self, model: Tensor, state: Tensor, rate: float, steps_done: int) -> None:
+        """Begin a client's round, in place on its model (p,) and its optimiser's state (s, p)."""
+        self._point("model", model, self._net.parameters)
+        self._point("state", state, self._state_size, self._net.parameters)
+        self._net.rate = rate
+        self._net.steps_done = steps_done
+
+    def train(
+        self, chosen: Ids, sizes: tuple[int, ...], masks: Sequence[Tensor], features: Tensor | None, term: Tensor | None
+    ) -> None:
+        """Take a step on each batch of the ``chosen`` training images (B,).
+
+        ``masks``: of each dropout layer, (B, n). ``features``: the input (B, width), unless it is the images as they
+        are. Behind a front there is one batch, and its step waits for ``finish_step``.
+        """
+        self._select(self._training, chosen, sizes, features)
+        for layer, mask in zip(self._dropouts, masks, strict=True):
+            layer.masks = address("dropout mask", mask, len(chosen), layer.inputs)
+        self._net.has_term = term is not None
+        if term is not None:
+            self._point("term", term, self._net.parameters)
+        self._call("train")
+
+    def feature_gradient(self) -> Tensor:
+        """The gradient of the last batch's features behind a front, (b, width)."""
+        gradient: Tensor = self._in_use["feature_gradient"]
+        return gradient[: self._sizes[-1]]
+
+    def finish_step(self) -> None:
+        """Take the optimiser's step, once the front has written its part of the network's gradient."""
+        self._call("finish_step")
+
+    def measure(self, model: Tensor, split: Split, chosen: Ids, features: Tensor | None = None) -> list[float]:
+        """The number of right answers and the sum of the losses."""
+        sizes = tuple(min(MEASURED, len(chosen) - start) for start in range(0, len(chosen), MEASURED))
+        self._select(split, chosen, sizes, features)
+        self._point("model", model, self._net.parameters)
+        totals = (ctypes.c_double * 2)()
+        self._net.totals = ctypes.addressof(totals)
+        self._call("measure")
+        return list(totals)
+
+    def _call(self, name: str) -> None:
+        machine_code.function("dense", name)(ctypes.byref(self._net))
+
+    def _point(self, field: str, tensor: Tensor, *shape: int) -> None:
+        setattr(self._net, field, address(field, tensor, *shape))
+        self._in_use[field] = tensor
+
+    def _select(self, split: Split, chosen: Ids, sizes: tuple[int, ...], features: Tensor | None) -> None:
+        net = self._net
+        if sum(sizes) != len(chosen) or min(sizes, default=1) < 1:
+            raise InputError(f"batches: found sizes {sizes}, expected positive ones with the sum {len(chosen)}")
+        if sizes != self._sizes:
+            self._reserve(max(sizes, default=0))
+            self._in_use["sizes"] = (ctypes.c_int64 * len(sizes))(*sizes)
+            net.sizes = ctypes.addressof(self._in_use["sizes"])
+            net.steps = len(sizes)
+            self._sizes = sizes
+        self._in_use["chosen"] = indices("indices of images", chosen, len(split.y))
+        net.chosen = self._in_use["chosen"].ctypes.data
+        net.pixels, net.labels = split.addresses
+        net.has_features = features is not None
+        if features is not None:
+            self._point("features", features, len(chosen), self._width)
+
+    def _reserve(self, images: int) -> None:
+        """Have scratch memory for a batch of so many images."""
+        if images <= self._capacity:
+            return
+        self._sizes = ()  # so that nothing is used half made, should memory run out
+        self._capacity = 0
+        capacity = math.ceil(images / LANES) * LANES
+        memory = self._in_use["scratch"] = []
+
+        def room(width: int) -> int:
+            memory.append(scratch(capacity, width + LANES).zero_())  # transposing moves whole blocks
+            return int(memory[-1].data_ptr())
+
+        activations = room(self._width)
+        for layer in self._layers:
+            layer.x = activations
+            layer.y = activations = room(layer.outputs)
+            if layer.kind in (layouts.LAYER_NORM, layouts.DROPOUT):
+                layer.kept = room(layer.inputs)
+        widest = max(layer.outputs for layer in self._layers)
+        net = self._net
+        net.planes = room(self._width // capacity)
+        net.input_strips = room(self._width)
+        net.strips = room(max(widest, self._width))
+        net.slopes = room(max(widest, self._width))
+        net.spare = room(2 * widest)
+        self._point("feature_gradient", scratch(capacity, self._width), capacity, self._width)
+        self._capacity = capacity
+
+
+def _describe(modules: Sequence[Any], width: int, offset: int) -> "ctypes.Array[Layer]":
+    """The layers as kernels know them. Sizes come from the parameters themselves, not from what a layer says."""
+    layers = (Layer * len(modules))()
+    for layer, module in zip(layers, modules, strict=True):
+        layer.kind = KINDS[type(module)]
+        layer.inputs = width
+        if layer.kind == layouts.LINEAR:
+            width = len(module.weight)
+        layer.outputs = width
+        layer.eps = getattr(module, "eps", 0)
+        layer.weight = layer.bias = ABSENT
+        for name, parameter in module.named_parameters():
+            setattr(layer, name, offset)
+            offset += parameter.numel()
+    return layers

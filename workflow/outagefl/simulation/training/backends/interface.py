@@ -1,0 +1,77 @@
+"""What a back end of local training is given, and what it does."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Protocol, TypeAlias
+
+import numpy as np
+import torch
+from numpy.typing import NDArray
+from torch import Tensor
+
+from outagefl.data.image_data import ImageData
+from outagefl.simulation.training.batches import Feed, ImageLoader, Portion
+from outagefl.simulation.training.dropout import Dropout
+from outagefl.simulation.training.network import FlatNetwork
+from outagefl.simulation.training.optimisers import Adam, Sgd
+from outagefl.study.spec import Training
+
+Ids: TypeAlias = NDArray[np.int64]  # indices of images, or their labels
+Pixels: TypeAlias = NDArray[np.uint8]  # images (n, H, W, C)
+Term: TypeAlias = Callable[[Tensor], Tensor]  # a model (d,) → what joins the gradient of the loss there, (d,)
+
+
+@dataclass(frozen=True)
+class Setup:
+    """What all clients of a run share.
+
+    numbers: the type that layers compute with in training. at_once: how many images torch measures at once.
+    """
+
+    network: FlatNetwork
+    data: ImageData
+    options: Training
+    optimiser: Sgd | Adam
+    load: ImageLoader
+    feed: Feed
+    dropout: Dropout
+    numbers: torch.dtype
+    at_once: int
+
+
+@dataclass(frozen=True)
+class Work:
+    """One client's training in one round.
+
+    row: its model, (d,). state: its optimiser's state, (s, p). Training changes both in place. steps_done: how many
+    steps its optimiser has taken before. ``draws()``: for dropout, see ``Dropout.draws``. term: what its method adds to
+    every gradient, if anything.
+    """
+
+    row: Tensor
+    state: Tensor
+    portion: Portion
+    step_size: float
+    steps_done: int
+    draws: Callable[[], Sequence[Tensor]]
+    term: Term | None
+
+
+class Backend(Protocol):
+    """The arithmetic of local training. Back ends get the same random draws, and their results differ by rounding.
+
+    name: as a run's record has it. stacks: whether clients take less time in one call than in a call each.
+    """
+
+    name: str
+    stacks: bool
+
+    def train(self, work: Sequence[Work]) -> None:
+        """For every batch of every client: compute the gradient, clip it, add the term, take the optimiser's step."""
+
+    def measure(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids) -> Tensor:
+        """Accuracy and mean cross-entropy, float64 (k, 2), of k models (d,) on the ``chosen`` images."""
+
+    def measure_each(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Sequence[Ids]) -> Tensor:
+        """The same for at least one model, each on images of its own."""
+        return torch.cat([self.measure([row], x, y, own) for row, own in zip(rows, chosen, strict=True)])

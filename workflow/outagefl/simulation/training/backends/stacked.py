@@ -1,0 +1,133 @@
+"""The fast back end of a GPU: many clients at once, their models as one stack."""
+
+import logging
+import sys
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
+from itertools import groupby
+from typing import TypeVar
+
+import numpy as np
+import torch
+from numpy.typing import NDArray
+from torch import Tensor
+
+from outagefl.simulation.training.backends.autograd import adjust
+from outagefl.simulation.training.backends.interface import Backend, Ids, Pixels, Setup, Work
+from outagefl.simulation.training.devices import moved
+from outagefl.simulation.training.pack import TRAINING, together
+from outagefl.simulation.training.precision import products
+from outagefl.simulation.training.stacked_network import StackedNetwork, measure_stack
+
+log = logging.getLogger(__name__)
+
+Item = TypeVar("Item")
+
+
+class Stacked(Backend):
+    """Trains clients together, as one stack of networks.
+
+    Those with the most batches come first, so that the clients still at work are always the first of the stack. A short
+    batch is filled up with images that count nothing.
+
+    A stack may hold clients of several runs, see ``training.pack``. These runs have the same network, data set and
+    training options but for the step size.
+    """
+
+    name = "stacked"
+    stacks = True
+
+    def __init__(self, setup: Setup) -> None:
+        self._setup = setup
+        self._most_models = sys.maxsize  # in a stack; fewer once they did not fit in memory
+        self._stack = StackedNetwork(setup.network, setup.dropout)
+
+    def measure(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids) -> Tensor:
+        """See ``Backend``."""
+        measure = partial(measure_stack, self._stack, self._setup.load, x, y, [chosen])
+        return together((id(x), id(y), chosen.tobytes()), rows, partial(self._in_stacks, measure))
+
+    def measure_each(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Sequence[Ids]) -> Tensor:
+        """See ``Backend``."""
+        models = list(zip(rows, chosen, strict=True))
+        return together("own images", models, partial(self._in_stacks, partial(self._measure_own, x, y)))
+
+    def train(self, work: Sequence[Work]) -> None:
+        """See ``Backend``."""
+        together(TRAINING, work, self._train_sorted)
+
+    def _train_sorted(self, work: Sequence[Work]) -> Tensor:
+        """Train all clients; returns nothing of each, (k, 0)."""
+        by_length = sorted(work, key=lambda one: (-len(one.portion.sizes), one.step_size, one.steps_done))
+        return self._in_stacks(self._train_stack, by_length)
+
+    def _in_stacks(self, work: Callable[[Sequence[Item]], Tensor], items: Sequence[Item]) -> Tensor:
+        """Call ``work`` on stacks of items, each as large as memory allows; returns a row for each item."""
+        results: list[Tensor] = []
+        done = 0
+        while done < len(items):
+            stack = items[done : done + self._most_models]
+            try:
+                with products(self._setup.options.precision):
+                    results.append(work(stack))
+                done += len(stack)
+                continue
+            except torch.OutOfMemoryError:
+                if len(stack) == 1:
+                    raise
+            self._most_models = -(-len(stack) // 2)
+            log.info("no memory for %d models at once; going on with %d", len(stack), self._most_models)
+            torch.cuda.empty_cache()
+        return torch.cat(results) if results else torch.empty(0, 0)
+
+    def _train_stack(self, work: Sequence[Work]) -> Tensor:
+        """Train clients, those with the most batches first; returns nothing of each, (k, 0)."""
+        rows, states = torch.stack([one.row for one in work]), torch.stack([one.state for one in work], dim=1)
+        for step, batches in enumerate(self._batches_by_step(work)):
+            active = len(batches[0])
+            gradients = self._stack.gradients(rows[:active], *batches, self._setup.numbers)
+            adjust(gradients, rows[:active], work[:active], self._setup.options.clip_norm)
+            for rate, alike in stretches(work[:active]).items():
+                self._setup.optimiser.step(
+                    [rows[place] for place, _ in alike],
+                    [gradients[place] for place, _ in alike],
+                    [states[:, place] for place, _ in alike],
+                    rate,
+                    [done + step for _, done in alike],
+                )
+        torch._foreach_copy_([one.row for one in work], list(rows))
+        for slot, state in enumerate(states):
+            torch._foreach_copy_([one.state[slot] for one in work], list(state))
+        return torch.empty(len(work), 0)
+
+    def _batches_by_step(self, work: Sequence[Work]) -> Iterator[tuple[Tensor, Tensor, Tensor, list[Tensor]]]:
+        """Of each step the batches of the k clients that have one, as ``StackedNetwork.gradients`` takes them."""
+        masks = self._setup.dropout.masks(one.draws() for one in work)
+        ends = np.cumsum([sum(one.portion.sizes) for one in work])
+        for step in range(len(work[0].portion.sizes)):
+            portions = [one.portion for one in work if len(one.portion.sizes) > step]
+            sizes = np.array([portion.sizes[step] for portion in portions])[:, None]
+            left = np.array([sum(portion.sizes[step:]) for portion in portions])[:, None]
+            place = np.arange(sizes.max())
+            images = place % sizes  # (k, b), a short batch begins again
+            shares = (place < sizes) / sizes.astype(np.float32)
+            moves = [each.moves[step][:, own] for each, own in zip(portions, images, strict=True) if each.moves]
+            batches = [each.batches[step][own] for each, own in zip(portions, images, strict=True)]
+            x, y = (tensor.unflatten(0, images.shape) for tensor in self._setup.feed.loaded(batches, moves or None))
+            drawn = moved(ends[: len(portions), None] - left + images, self._setup.load.device)
+            yield x, y, moved(shares, self._setup.load.device), [layer[drawn] for layer in masks]
+
+    def _measure_own(self, x: Pixels, y: Ids, models: Sequence[tuple[Tensor, NDArray[np.int64]]]) -> Tensor:
+        rows, chosen = zip(*models, strict=True)
+        return measure_stack(self._stack, self._setup.load, x, y, chosen, rows)
+
+
+def stretches(work: Sequence[Work]) -> dict[float, list[tuple[slice, int]]]:
+    """The parts of a stack that the optimiser takes as one tensor, with the steps done before, by step size."""
+    found: dict[float, list[tuple[slice, int]]] = {}
+    start = 0
+    for (rate, done), alike in groupby(work, key=lambda one: (one.step_size, one.steps_done)):
+        end = start + len(list(alike))
+        found.setdefault(rate, []).append((slice(start, end), done))
+        start = end
+    return found

@@ -1,0 +1,226 @@
+"""What kernels are written with: the decorator ``kernel``, pointer arithmetic, and vectors of LANES numbers.
+
+LLVM maps a vector to the registers of whatever processor it compiles for. Nothing is compiled with fast-math, so the
+order of additions is the one written down, wherever an array lies in memory, and NaN spreads as in torch.
+"""
+
+import ctypes
+import operator
+from collections.abc import Callable
+from typing import Annotated, Any, TypeAlias, TypeVar, cast
+
+from llvmlite import ir
+from numba import njit, types
+from numba.core.cgutils import get_or_insert_function
+from numba.core.typing.templates import ConcreteTemplate, infer_global
+from numba.extending import lower_builtin, models, register_model
+from numpy import dtype
+
+from outagefl.simulation.training.kernels.layouts import LANES, Bytes, Doubles, Floats, Ints, Layer, Layers
+
+Vector: TypeAlias = Annotated[Any, "vector"]
+Function = TypeVar("Function", bound=Callable[..., Any])
+
+_INDEX = ir.IntType(32)
+_INDICES = ir.VectorType(_INDEX, LANES)
+_VECTOR = ir.VectorType(ir.FloatType(), LANES)
+_SUFFIX = f"v{LANES}f32"
+
+_VectorType: Any = type("VectorType", (types.Type,), {})
+register_model(_VectorType)(lambda manager, kind: models.PrimitiveModel(manager, kind, _VECTOR))
+# NumPy has no type for pointers, and numba asks a record's dtype only for its size.
+_StructureType: Any = type("StructureType", (types.Record,), {"dtype": property(lambda self: dtype(f"V{self.size}"))})
+register_model(_StructureType)(models.RecordModel)
+_TYPES: dict[Any, Any] = {
+    None: types.void,
+    bool: types.boolean,
+    int: types.int64,
+    float: types.float32,
+    Vector: _VectorType("vector"),
+    Floats: types.CPointer(types.float32),
+    Doubles: types.CPointer(types.float64),
+    Ints: types.CPointer(types.int64),
+    Bytes: types.CPointer(types.uint8),
+}
+
+
+def _numba_type(annotation: Any) -> Any:
+    if annotation in _TYPES:
+        return _TYPES[annotation]
+    if annotation == Layers:
+        return types.CPointer(_numba_type(Layer))
+    fields = [
+        (name, {"type": _numba_type(kind), "offset": getattr(annotation, name).offset})
+        for name, kind in annotation.__annotations__.items()
+    ]
+    return _StructureType(fields, ctypes.sizeof(annotation), aligned=True)
+
+
+def signature_of(function: Callable[..., Any]) -> Any:
+    """The signature for numba that a function's annotations stand for."""
+    *arguments, result = map(_numba_type, function.__annotations__.values())
+    return result(*arguments)
+
+
+def kernel(function: Function) -> Function:
+    """Compile a function for its annotated types. Only kernels can call it, and it can neither allocate nor raise."""
+    compiler = njit(signature_of(function), error_model="numpy", no_cpython_wrapper=True, no_cfunc_wrapper=True)
+    return cast(Function, compiler(function))
+
+
+def _define(name: Any, emit: Callable[..., Any], result: Any, *arguments: Any) -> None:
+    """In kernels, let a call of ``name`` with these types stand for the instructions that ``emit`` writes."""
+    signature = _numba_type(result)(*map(_numba_type, arguments))
+    infer_global(name, types.Function(type("Template", (ConcreteTemplate,), {"key": name, "cases": [signature]})))
+    lower_builtin(name, *signature.args)(lambda _context, builder, _signature, values: emit(builder, *values))
+
+
+def _primitive(result: Any, *arguments: Any) -> Callable[[Callable[..., Any]], Callable[..., Any]]:
+    """Decorates a function that writes instructions. Kernels call it without the builder."""
+
+    def define(emit: Callable[..., Any]) -> Callable[..., Any]:
+        _define(emit, emit, result, *arguments)
+        return emit
+
+    return define
+
+
+def _call(builder: Any, name: str, result: Any, *values: Any) -> Any:
+    kind = ir.FunctionType(result, [value.type for value in values])
+    return builder.call(get_or_insert_function(builder.module, kind, f"llvm.{name}"), values)
+
+
+def _first_lanes(builder: Any, count: Any) -> Any:
+    lanes = ir.VectorType(count.type, LANES)(list(range(LANES)))
+    return builder.icmp_signed("<", lanes, splat(builder, count))
+
+
+def _advance(builder: Any, pointer: Any, count: Any) -> Any:
+    return builder.gep(pointer, [count])
+
+
+for _pointer in (Floats, Ints, Bytes):
+    _define(operator.add, _advance, _pointer, _pointer, int)
+_define(operator.add, ir.IRBuilder.fadd, Vector, Vector, Vector)
+_define(operator.iadd, ir.IRBuilder.fadd, Vector, Vector, Vector)
+_define(operator.sub, ir.IRBuilder.fsub, Vector, Vector, Vector)
+_define(operator.mul, ir.IRBuilder.fmul, Vector, Vector, Vector)
+_define(operator.truediv, ir.IRBuilder.fdiv, Vector, Vector, Vector)
+
+
+@_primitive(Layer, Layers, int)
+def nth(builder: Any, layers: Any, place: Any) -> Any:
+    """The layer at a place."""
+    return _advance(builder, layers, place)
+
+
+@_primitive(Vector, float)
+def splat(builder: Any, number: Any) -> Any:
+    """A number in every lane."""
+    first = builder.insert_element(ir.VectorType(number.type, LANES)(None), number, _INDEX(0))
+    return builder.shuffle_vector(first, first, _INDICES(None))
+
+
+@_primitive(Vector, Floats)
+def load(builder: Any, source: Any) -> Any:
+    """LANES numbers from memory."""
+    return builder.load(builder.bitcast(source, _VECTOR.as_pointer()), align=4)
+
+
+@_primitive(Vector, Bytes)
+def load_bytes(builder: Any, source: Any) -> Any:
+    """LANES bytes from memory, as floats."""
+    kind = ir.VectorType(ir.IntType(8), LANES)
+    return builder.uitofp(builder.load(builder.bitcast(source, kind.as_pointer()), align=1), _VECTOR)
+
+
+@_primitive(Vector, Floats, int)
+def load_first(builder: Any, source: Any, count: Any) -> Any:
+    """At most ``count`` numbers from memory, then zeros."""
+    mask = _first_lanes(builder, count)
+    return _call(builder, f"masked.load.{_SUFFIX}.p0", _VECTOR, source, _INDEX(4), mask, _VECTOR(None))
+
+
+@_primitive(None, Floats, Vector)
+def store(builder: Any, target: Any, vector: Any) -> None:
+    """Write all lanes to memory."""
+    builder.store(vector, builder.bitcast(target, _VECTOR.as_pointer()), align=4)
+
+
+@_primitive(None, Floats, Vector, int)
+def store_first(builder: Any, target: Any, vector: Any, count: Any) -> None:
+    """Write at most ``count`` lanes to memory."""
+    with builder.if_else(builder.icmp_signed(">=", count, count.type(LANES)), likely=True) as (whole, part):
+        with whole:  # masked stores are slow on some processors
+            store(builder, target, vector)
+        with part:
+            mask = _first_lanes(builder, count)
+            _call(builder, f"masked.store.{_SUFFIX}.p0", ir.VoidType(), vector, target, _INDEX(4), mask)
+
+
+@_primitive(None, Bytes)
+def prefetch(builder: Any, source: Any) -> None:
+    """Ask for a cache line that will be read soon."""
+    _call(builder, "prefetch.p0", ir.VoidType(), source, _INDEX(0), _INDEX(2), _INDEX(1))
+
+
+@_primitive(Vector, Vector, Vector, Vector)
+@_primitive(float, float, float, float)
+def fma(builder: Any, a: Any, b: Any, c: Any) -> Any:
+    """The value of a b + c, in one instruction where the processor has it."""
+    return _call(builder, f"fmuladd.{_SUFFIX if a.type == _VECTOR else 'f32'}", a.type, a, b, c)
+
+
+@_primitive(Vector, Vector)
+def root(builder: Any, vector: Any) -> Any:
+    """The square root of each lane."""
+    return _call(builder, f"sqrt.{_SUFFIX}", _VECTOR, vector)
+
+
+@_primitive(Vector, Vector)
+def exp(builder: Any, vector: Any) -> Any:
+    """The exponential of each lane."""
+    return _call(builder, f"exp.{_SUFFIX}", _VECTOR, vector)
+
+
+@_primitive(Vector, Vector, Vector, Vector, Vector)
+def if_above(builder: Any, a: Any, b: Any, then: Any, otherwise: Any) -> Any:
+    """In each lane ``then`` where a > b or a is NaN, else ``otherwise``: the choice of torch's ReLU and maxima."""
+    is_above = builder.or_(builder.fcmp_ordered(">", a, b), builder.fcmp_unordered("uno", a, a))
+    return builder.select(is_above, then, otherwise)
+
+
+@_primitive(float, Vector)
+def total(builder: Any, vector: Any) -> Any:
+    """The sum of all lanes, pairwise."""
+    for bit in reversed(range(LANES.bit_length() - 1)):
+        partners = _INDICES([lane ^ (1 << bit) for lane in range(LANES)])
+        vector = builder.fadd(vector, builder.shuffle_vector(vector, vector, partners))
+    return builder.extract_element(vector, _INDEX(0))
+
+
+@_primitive(None, Floats, Floats)
+def transpose_quarter(builder: Any, source: Any, target: Any) -> None:
+    """Transpose 8 × 8 numbers of a block of LANES × LANES, by three rounds of shuffles that processors have."""
+    half = ir.VectorType(ir.FloatType(), 8).as_pointer()
+
+    def row(block: Any, number: int) -> Any:
+        return builder.bitcast(_advance(builder, block, _INDEX(number * LANES)), half)
+
+    rows = [builder.load(row(source, number), align=4) for number in range(8)]
+    rounds = [
+        (1, 2, [0, 8, 1, 9, 4, 12, 5, 13]),
+        (2, 2, [0, 1, 8, 9, 4, 5, 12, 13]),
+        (4, 4, [0, 1, 2, 3, 8, 9, 10, 11]),
+    ]
+    for distance, shift, lanes in rounds:
+        low = ir.VectorType(_INDEX, 8)(lanes)
+        high = ir.VectorType(_INDEX, 8)([lane + shift for lane in lanes])
+        rows = [
+            builder.shuffle_vector(
+                rows[number & ~distance], rows[number | distance], high if number & distance else low
+            )
+            for number in range(8)
+        ]
+    for number, column in zip([0, 2, 1, 3, 4, 6, 5, 7], rows, strict=True):
+        builder.store(column, row(target, number), align=4)

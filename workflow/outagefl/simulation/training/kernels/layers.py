@@ -1,0 +1,123 @@
+"""Forward and backward passes of dense layers over a batch in panels.
+
+A backward pass finds the gradient of its output in ``net.slopes``, and leaves that of its input there.
+"""
+
+from outagefl.simulation.training.kernels.language import fma, if_above, kernel, load, root, splat, store, total
+from outagefl.simulation.training.kernels.layouts import ABSENT, LANES, Dense, Floats, Layer
+from outagefl.simulation.training.kernels.matrices import padded, product
+from outagefl.simulation.training.kernels.updates import descend, is_plain
+
+
+@kernel
+def bias_forward(net: Dense, layer: Layer, images: int) -> None:
+    """Add the bias to the output."""
+    bias = net.model + layer.bias
+    for image in range(0, images, LANES):
+        y = layer.y + image * layer.outputs
+        for i in range(layer.outputs):
+            store(y + i * LANES, load(y + i * LANES) + splat(bias[i]))
+
+
+@kernel
+def sum_over_images(net: Dense, panels: Floats, images: int, width: int, parameter: int) -> None:
+    """Make the sum the gradient of the parameter at this offset."""
+    gradient = net.gradient + parameter
+    for i in range(width):
+        sums = splat(0)
+        for image in range(0, images, LANES):
+            sums += load(panels + image * width + i * LANES)
+        gradient[i] = total(sums)
+    if is_plain(net):
+        descend(net.model + parameter, gradient, width, net.rate)
+
+
+@kernel
+def linear_forward(net: Dense, layer: Layer, images: int) -> None:
+    """Y = W X for W (m, n)."""
+    m, n = layer.outputs, layer.inputs
+    weight = net.model + layer.weight
+    product(m, n, padded(images), weight, n, 1, layer.x, n * LANES, layer.y, LANES, m * LANES, False, 0)
+
+
+@kernel
+def linear_backward(net: Dense, layer: Layer, images: int, strips: Floats, passes_on: bool) -> None:
+    """∇W = G Xᵀ and, if it ``passes_on``, ∇X = Wᵀ G. ``strips``: X."""
+    m, n = layer.outputs, layer.inputs
+    lanes = padded(images)
+    weight = net.model + layer.weight
+    slopes = net.slopes
+    by_output = net.spare  # G as (m, lanes)
+    copy = net.spare + m * lanes  # as panels, for the product overwrites them
+    for image in range(0, images, LANES):
+        for i in range(m):
+            slope = load(slopes + image * m + i * LANES)
+            store(by_output + i * lanes + image, slope)
+            store(copy + image * m + i * LANES, slope)
+    if passes_on:
+        product(n, m, lanes, weight, 1, n, copy, m * LANES, slopes, LANES, n * LANES, False, 0)
+    target = weight if is_plain(net) else net.gradient + layer.weight
+    product(m, images, n, by_output, lanes, 1, strips, lanes * LANES, target, n, LANES, is_plain(net), -net.rate)
+
+
+@kernel
+def norm_forward(net: Dense, layer: Layer, images: int) -> None:
+    """LayerNorm without its bias."""
+    width = layer.inputs
+    for image in range(0, images, LANES):
+        x = layer.x + image * width
+        y = layer.y + image * width
+        kept = layer.kept + image * (width + 1)
+        sums = squares = splat(0)
+        for i in range(width):
+            sums += load(x + i * LANES)
+        mean = sums / splat(width)
+        for i in range(width):
+            centred = load(x + i * LANES) - mean
+            squares = fma(centred, centred, squares)
+        factor = splat(1) / root(squares / splat(width) + splat(layer.eps))
+        store(kept + width * LANES, factor)
+        for i in range(width):
+            normal = (load(x + i * LANES) - mean) * factor
+            store(kept + i * LANES, normal)
+            store(y + i * LANES, normal if layer.weight == ABSENT else normal * splat(net.model[layer.weight + i]))
+
+
+@kernel
+def norm_backward(net: Dense, layer: Layer, images: int) -> None:
+    """∇x = (h − mean(h) − x̂ mean(h x̂)) / σ with h = w g, and ∇w = Σ g x̂."""
+    width = layer.inputs
+    for image in range(0, images, LANES):
+        slopes = net.slopes + image * width
+        of_weight = net.spare + image * width
+        kept = layer.kept + image * (width + 1)
+        sums = products = splat(0)
+        for i in range(width):
+            slope = load(slopes + i * LANES)
+            normal = load(kept + i * LANES)
+            if layer.weight != ABSENT:
+                store(of_weight + i * LANES, slope * normal)
+                slope = slope * splat(net.model[layer.weight + i])
+                store(slopes + i * LANES, slope)
+            sums += slope
+            products = fma(slope, normal, products)
+        factor = load(kept + width * LANES)
+        for i in range(width):
+            explained = fma(load(kept + i * LANES), products / splat(width), sums / splat(width))
+            store(slopes + i * LANES, (load(slopes + i * LANES) - explained) * factor)
+    if layer.weight != ABSENT:
+        sum_over_images(net, net.spare, images, width, layer.weight)
+
+
+@kernel
+def gate(source: Floats, by: Floats, target: Floats, count: int) -> None:
+    """Both passes of ReLU: the source where ``by`` is positive, else 0."""
+    for i in range(0, count, LANES):
+        store(target + i, if_above(load(by + i), splat(0), load(source + i), splat(0)))
+
+
+@kernel
+def multiply(source: Floats, by: Floats, target: Floats, count: int) -> None:
+    """Both passes of dropout."""
+    for i in range(0, count, LANES):
+        store(target + i, load(source + i) * load(by + i))

@@ -1,0 +1,136 @@
+"""The kernels as machine code, compiled once for each user, processor and content of this folder.
+
+numba's own cache goes by a file's path and time, and a job takes most of a second to load it. This one holds plain
+object files, which llvmlite loads without numba. Each begins with its SHA-256, so a damaged one is never executed.
+"""
+
+import ctypes
+import hashlib
+import logging
+import os
+import stat
+import subprocess
+import sys
+import tempfile
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from functools import cache
+from importlib.metadata import version
+from pathlib import Path
+from typing import Any
+
+from llvmlite import binding as llvm
+from platformdirs import user_cache_path
+
+from outagefl.errors import ConfigError
+from outagefl.files import locked, replacing
+
+log = logging.getLogger(__name__)
+
+HERE = Path(__file__).parent
+DIGEST = hashlib.sha256().digest_size
+
+
+def source_digest(folder: Path) -> str:
+    """The SHA-256 of the modules in a folder."""
+    return hashlib.sha256(b"\0".join(file.read_bytes() for file in sorted(folder.glob("[a-z]*.py")))).hexdigest()
+
+
+SOURCE = source_digest(HERE)  # as of now, when this process has read the layouts
+
+
+@cache
+def function(module: str, name: str) -> Callable[[Any], None]:
+    """A function that a module of kernels exports. It takes a reference to its structure."""
+    return ctypes.CFUNCTYPE(None, ctypes.c_void_p)(_engine(module).get_function_address(name))
+
+
+def cached(name: str, make: Callable[[], bytes]) -> bytes:
+    """The content of a file in the cache. Of processes that miss it at once, one calls ``make`` and the others wait."""
+    make = cache(make)
+    for folder in _folders():
+        file = folder / name
+        with suppress(OSError):
+            if code := _read(file):
+                return code
+            with locked(file.with_suffix(".lock")):
+                if code := _read(file):
+                    return code
+                with replacing(file) as new:
+                    new.write_bytes(hashlib.sha256(make()).digest() + make())
+                return make()
+    log.warning("compiled code cannot be kept, so every job compiles; set XDG_CACHE_HOME to a folder of your own")
+    return make()
+
+
+def _folders() -> Iterator[Path]:
+    """The user's cache, then a temporary folder. Their content is executed, so nobody else may be able to write it."""
+    places: list[Callable[[], Path]] = [
+        lambda: user_cache_path("outagefl") / "kernels",
+        lambda: Path(tempfile.gettempdir()) / f"outagefl-kernels-{os.getuid()}",
+    ]
+    for place in places:
+        try:
+            folder = place()
+            folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+            found = folder.lstat()
+        except (OSError, RuntimeError):  # the latter for a user without a home
+            continue
+        if found.st_uid == os.getuid() and not found.st_mode & (stat.S_IWGRP | stat.S_IWOTH):
+            yield folder
+
+
+def _read(file: Path) -> bytes | None:
+    content = file.read_bytes() if file.exists() else b""
+    code = content[DIGEST:]
+    return code if hashlib.sha256(code).digest() == content[:DIGEST] else None
+
+
+def _processor() -> tuple[str, str, str]:
+    features = ""
+    with suppress(RuntimeError):  # LLVM cannot list them on every system
+        features = llvm.get_host_cpu_features().flatten()
+    return llvm.get_process_triple(), llvm.get_host_cpu_name(), features
+
+
+def _machine() -> Any:
+    llvm.initialize_native_target()
+    llvm.initialize_native_asmprinter()
+    triple, name, features = _processor()
+    return llvm.Target.from_triple(triple).create_target_machine(name, features, opt=3, jit=True)
+
+
+@cache  # the code lives as long as its engine
+def _engine(module: str) -> Any:
+    made_of = repr((SOURCE, version("numba"), version("llvmlite"), _processor()))
+    code = cached(f"{module}-{hashlib.sha256(made_of.encode()).hexdigest()[:32]}.bin", lambda: _compile(module))
+    engine = llvm.create_mcjit_compiler(llvm.parse_assembly(""), _machine())
+    engine.add_object_file(llvm.ObjectFileRef.from_data(code))
+    engine.finalize_object()
+    return engine
+
+
+def _compile(module: str) -> bytes:
+    """Compile in a process of its own: its memory is given back, and a user's settings of numba change nothing."""
+    log.info("compiles the %s kernels, once for this processor", module)
+    environment = {name: value for name, value in os.environ.items() if not name.startswith("NUMBA_")}
+    environment["PYTHONPATH"] = os.pathsep.join([str(HERE.parents[3]), *map(str, sys.path)])
+    environment["PYTHONSAFEPATH"] = "1"  # nothing is imported from the working folder
+    command = [sys.executable, "-m", __name__, module]
+    # In a session of its own, since a signal that asks the job for a checkpoint would kill it.
+    done = subprocess.run(command, env=environment, capture_output=True, check=False, start_new_session=True)
+    if done.returncode:
+        raise ConfigError(
+            f"backend: compiling the {module} kernels ended with status {done.returncode}; "
+            f"`backend: autograd` trains without them\n{done.stderr.decode(errors='replace')}"
+        )
+    if source_digest(HERE) != SOURCE:
+        raise ConfigError(f"{HERE}: the code has changed since this job began; start it again")
+    return done.stdout
+
+
+if __name__ == "__main__":
+    from outagefl.simulation.training.kernels.compiler import object_file
+    from outagefl.simulation.training.kernels.dense import EXPORTS
+
+    sys.stdout.buffer.write(object_file(EXPORTS, _machine()))
