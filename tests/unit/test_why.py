@@ -43,7 +43,7 @@ def test_settings_that_differ_are_dotted_with_both_values():
 def test_code_and_inputs_that_differ_are_named():
     code = {**run_revision(SPEC), "outagefl.simulation.rules.gossip.sfg": "0", "outagefl.gone": "0"}
     assert differences(record(code=code, inputs={"partition": "inputs/partition/a-2"}), RUN) == [
-        "code since commit 01234567: outagefl.gone, outagefl.simulation.rules.gossip.sfg",
+        "other code since commit 01234567: outagefl.gone, outagefl.simulation.rules.gossip.sfg",
         "other inputs: partition",
     ]
 

@@ -57,7 +57,7 @@ def test_the_rule_of_the_readme_gets_its_runs_tests_rows_and_lines(finished):
     rule = finished.root / "my_rules" / "simulation" / "rules" / "gossip" / "half_life.py"
     rule.write_text(rule.read_text().replace("0.5 **", "0.25 **"))
     why = outagefl(finished, "why", "--config", "scale=tiny").stdout
-    assert "2 × train: new; the nearest finished run has code" in why
+    assert "2 × train: new; the nearest finished run has other code" in why
     assert "outagefl.simulation.rules.gossip.half_life" in why
 
 

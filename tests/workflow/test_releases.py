@@ -49,7 +49,7 @@ def test_a_released_refactoring_retrains_nothing_and_an_own_edit_does(finished):
     assert "train" not in finished.planned()
     append(finished, "engines/extracted.py", "LIMIT = 2")
     assert announced(finished) == [
-        "8 stored runs are trained again (none is deleted): code: outagefl.simulation.engines.extracted"
+        "8 stored runs are trained again (none is deleted): other code: outagefl.simulation.engines.extracted"
     ]
 
 
@@ -74,7 +74,7 @@ def test_code_that_is_put_back_does_not_pass_for_released_code(finished):
     append(finished, file, "LIMIT = 1")
     release(finished)
     file.write_text(before)
-    assert announced(finished) == [f"2 stored runs are trained again (none is deleted): code: {SFG}"]
+    assert announced(finished) == [f"2 stored runs are trained again (none is deleted): other code: {SFG}"]
 
 
 def test_other_arithmetic_that_is_declared_neutral_fails(project):

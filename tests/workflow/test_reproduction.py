@@ -42,8 +42,8 @@ def test_a_training_job_logs_its_progress(finished):
     assert "ETA 0 s" in logs
 
 
-def trained(project):
-    return [name for name in workspaces.planned(project) if name.startswith("run ")]
+def trained(project, **options):
+    return [name for name in workspaces.planned(project, **options) if name.startswith("run ")]
 
 
 def elsewhere(project: Project) -> list[str | Path]:
@@ -103,8 +103,8 @@ def test_a_damaged_run_is_refused_until_it_is_deleted_and_runs_that_lack_a_file_
 
 
 def test_settings_can_be_overridden_on_the_command_line(finished):
-    planned = finished.planned(config="overrides={sfg: {seeds: 3, setting: {training: {learning_rate: 0.2}}}}")
-    assert planned["train"] == 1
+    runs = trained(finished, config="overrides={sfg: {seeds: 3, setting: {training: {learning_rate: 0.2}}}}")
+    assert [run[-4:] for run in runs] == ["s102"] * 4
 
 
 def test_single_files_and_runs_are_targets(project):

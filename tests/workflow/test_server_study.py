@@ -2,6 +2,7 @@
 
 import pandas as pd
 
+from tests.workflow import workspaces
 from tests.workflow.conftest import Project
 
 WANTED = [
@@ -31,6 +32,5 @@ def test_a_server_study_comes_out_in_tables_and_figures(tmp_path):
 
     assert project.planned(*WANTED) == {}
     more = "overrides={fedswe: {experiments: {dynamics: {factors: {availability: [sine, stationary]}}}}}"
-    planned = project.planned(config=more)
-    assert planned["train"] == 2  # ten methods, two seeds, ten runs a job; probabilities and availability are new
-    assert planned["scenarios"] == 1
+    runs = [name for name in workspaces.planned(project, config=more) if name.startswith("run ")]
+    assert ["stationary" in run for run in runs] == [True] * 20  # ten methods, two seeds

@@ -93,3 +93,23 @@ def test_snakemakes_report_has_figures_and_tables(finished):
     shutil.unpack_archive(finished.root / "snakemake.zip", finished.root / "unpacked")
     names = {file.name for file in (finished.root / "unpacked").rglob("*")}
     assert {"self_weight.png", "wins.html", "comparison.html", "claims.html", "claims.png"} <= names
+
+
+def test_runs_of_new_settings_are_trained_after_a_touch_and_old_answers_say_that_they_are_old(finished):
+    longer = "overrides={sfg: {setting: {rounds: 7}}}"
+    finished.finish("--touch", config=longer)
+    assert finished.planned(config=longer) == {"scenarios": 1, "train": 2, **ANALYSIS}
+    told = outagefl(finished, "results", "--scale", "tiny", "--config", longer).stdout
+    assert told.startswith("These results have other overrides")
+
+
+def test_through_the_command_a_graph_is_just_a_graph(finished):
+    graph = outagefl(finished, "reproduce", "--scale", "tiny", "--hours", "1", "--", "--rulegraph").stdout.strip()
+    assert (graph.split()[0], graph[-1], graph.count("digraph")) == ("digraph", "}", 1)
+    assert not (finished.root / "results/tiny/more_seeds").exists()
+
+
+def test_a_misspelt_target_gets_the_nearest_file(project):
+    told = project.fail("-n", "results/tiny/sfg/outages/figures/self_wieght.png")
+    assert "did you mean 'results/tiny/sfg/outages/figures/self_weight.png'?" in told
+    assert "Traceback" not in told

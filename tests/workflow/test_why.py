@@ -31,7 +31,7 @@ def test_nothing_would_be_run_when_all_is_finished(finished, target):
 def test_an_edited_rule_is_named_and_what_follows_from_it_too(finished):
     append(finished, "simulation/rules/gossip/sfg.py", "\nUNUSED = 1\n")
     told = why(finished)
-    assert "2 × train: new; the nearest finished run has code" in told
+    assert "2 × train: new; the nearest finished run has other code" in told
     assert ": outagefl.simulation.rules.gossip.sfg\n" in told
     assert "figure: its input is made again: results/tiny/sfg/outages/runs.csv\n" in told
 

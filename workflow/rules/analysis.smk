@@ -1,4 +1,5 @@
 # From the runs of an experiment to its paired tests, tables and figures. Each result has a provenance record.
+# A script's `step` is the parameter `work`, with the options that the study gives (workflow/outagefl/analysis/outputs.py).
 
 
 # Begins an experiment's analysis with the index of its runs; `-R analysis` makes all that follows again.

@@ -99,6 +99,7 @@ rule resolved_config:
         "../scripts/resolved_config.py"
 
 
+# Reads the outputs of all rules in this file and in analysis.smk.
 # The wildcard is the scale. Workflows that change this rule know it as `job`.
 rule report:
     input:

@@ -6,4 +6,4 @@ from outagefl.analysis.write.indexes import write_index
 from outagefl.execution.steps import recorded
 
 with recorded(snakemake) as step:
-    write_index(step.output["index"], step.params["rows"], Path("results"))
+    write_index(snakemake.output.csv, step.params["rows"], Path("results"))

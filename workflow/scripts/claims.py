@@ -6,4 +6,4 @@ from outagefl.analysis.claims_files import write_claims
 from outagefl.execution.steps import recorded
 
 with recorded(snakemake) as step:
-    write_claims(step.output, step.input["indexes"], step.input["findings"], Path("results"), step.params)
+    write_claims(step.output, snakemake.input.indexes, snakemake.input.findings, Path("results"), step.params)

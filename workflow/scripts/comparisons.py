@@ -8,7 +8,7 @@ from outagefl.execution.steps import recorded
 with recorded(snakemake) as step:
     write_comparisons(
         step.output,
-        step.input["index"],
+        snakemake.input.runs,
         Path("results"),
         analysis=step.params["analysis"],
         experiment=step.wildcards["experiment"],

@@ -7,4 +7,4 @@ from outagefl.execution.steps import recorded
 
 with recorded(snakemake) as step:
     params = step.params
-    write_descriptions(Path(step.output["page"]), Path("results"), params["scale"], params["described"])
+    write_descriptions(Path(snakemake.output.page), Path("results"), params["scale"], params["described"])

@@ -7,4 +7,4 @@ from outagefl.execution.steps import recorded
 
 with recorded(snakemake) as step:
     settings = {"kind": step.wildcards["figure"], **step.params["options"]}
-    write_figure(step.output, step.input["index"], Path("results"), settings)
+    write_figure(step.output, snakemake.input.runs, Path("results"), settings)

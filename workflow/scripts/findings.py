@@ -4,4 +4,4 @@ from outagefl.analysis.write.findings import write_findings
 from outagefl.execution.steps import recorded
 
 with recorded(snakemake) as step:
-    write_findings(step.output, step.input["findings"], step.params["scale"])
+    write_findings(step.output, snakemake.input.findings, step.params["scale"])

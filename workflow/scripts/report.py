@@ -7,4 +7,6 @@ from outagefl.execution.steps import recorded
 
 with recorded(snakemake) as step:
     params = step.params
-    write_results(Path(step.output["page"]), Path("results"), params["scale"], params["experiments"], params["checks"])
+    write_results(
+        Path(snakemake.output.page), Path("results"), params["scale"], params["experiments"], params["checks"]
+    )

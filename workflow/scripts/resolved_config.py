@@ -4,4 +4,4 @@ from outagefl.analysis.write.configuration import write_configuration
 from outagefl.execution.steps import recorded
 
 with recorded(snakemake) as step:
-    write_configuration(step.output["config"], step.params["settings"])
+    write_configuration(snakemake.output.config, step.params["settings"])

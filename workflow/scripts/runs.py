@@ -4,4 +4,4 @@ from outagefl.analysis.write.indexes import merge_indexes
 from outagefl.execution.steps import recorded
 
 with recorded(snakemake) as step:
-    merge_indexes(step.output["index"], step.input["indexes"])
+    merge_indexes(snakemake.output.csv, snakemake.input.indexes)

@@ -9,7 +9,7 @@ with recorded(snakemake) as step:
     settings = {"kind": step.wildcards["table"], **step.params["options"]}
     write_table(
         step.output,
-        step.input["index"],
+        snakemake.input.runs,
         Path("results"),
         settings,
         experiment=step.wildcards["experiment"],

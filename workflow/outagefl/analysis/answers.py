@@ -186,12 +186,12 @@ def headings(answered: Sequence[Paper]) -> tuple[str, ...]:
     return ("Paper", *(QUESTIONS if asks else MEASUREMENTS), "Tested on")
 
 
-def in_words(evaluated: pd.DataFrame) -> str:
+def in_words(evaluated: pd.DataFrame, width: int = WIDTH) -> str:
     """The table of answers as lines for a terminal, a paragraph for each paper."""
-    paragraphs = [textwrap.fill(notice, WIDTH) for notice in notices(evaluated)]
+    paragraphs = [textwrap.fill(notice, width) for notice in notices(evaluated)]
     for paper in papers(evaluated):
         cells = [(each.heading, f"{each.word} {each.numbers}") for each in (paper.lead, paper.reason) if each]
         cells += [("Tested on", paper.tested), ("Fidelity", paper.distance)]
-        rows = [textwrap.fill(f"  {heading:<21} {cell}", WIDTH, subsequent_indent=" " * 24) for heading, cell in cells]
+        rows = [textwrap.fill(f"  {heading:<21} {cell}", width, subsequent_indent=" " * 24) for heading, cell in cells]
         paragraphs.append("\n".join([paper.title, *rows]))
     return "\n\n".join(paragraphs)

@@ -17,7 +17,8 @@ from outagefl.analysis.answers import basis, notices
 from outagefl.analysis.claims_table import LEGEND, in_order, name, numbers, qualified, read_claims
 from outagefl.analysis.verdicts import NOT_RUN, ClaimResult, from_table
 from outagefl.analysis.writers import DASH
-from outagefl.commands.shared import add_folder, results_folder, show
+from outagefl.commands.results import stored_folder
+from outagefl.commands.shared import add_folder, show
 from outagefl.study.claim import ERRATA
 
 HEADINGS = ("claim", "verdict", "published", "ours", "p", "p against", "p size", "n", "")
@@ -29,7 +30,7 @@ add_arguments = add_folder
 def execute(arguments: argparse.Namespace) -> int:
     """Print the table, in lines that fit into the terminal; where there is none, they may have any length."""
     width = max(NARROWEST, shutil.get_terminal_size().columns) if sys.stdout.isatty() else sys.maxsize
-    show(in_words(read_claims(results_folder(arguments) / "claims.csv"), width))
+    show(in_words(read_claims(stored_folder(arguments) / "claims.csv"), width))
     return 0
 
 

@@ -23,6 +23,12 @@ from outagefl.execution.plan import Plan
 from outagefl.execution.project import Project
 from outagefl.live import follow
 
+# Options with which Snakemake shows or changes something and runs no job; so do those that begin with list or cleanup.
+WITHOUT_JOBS = (
+    *("dryrun", "dag", "rulegraph", "filegraph", "d3dag", "summary", "detailed_summary", "lint", "report"),
+    *("touch", "delete_all_output", "delete_temp_output", "unlock"),
+)
+
 
 def add_launch(parser: argparse.ArgumentParser) -> None:
     """Declare what all commands take that start Snakemake."""
@@ -39,6 +45,7 @@ class Launch:
     project: Project
     cores: int
     options: list[str]
+    runs_jobs: bool = True
 
     def command(self, *first: str) -> list[str]:
         """The command line, which begins with targets or options; the project is shared with what is started."""
@@ -80,7 +87,14 @@ def prepare(arguments: argparse.Namespace) -> Launch:
     if options and theirs.directory:
         enter(Path(theirs.directory), create=True)
         options += ["--directory", "."]
-    return Launch(Project.resolve(given), cores, [*_defaults(cores), *options])
+    return Launch(Project.resolve(given), cores, [*_defaults(cores), *options], not options or _runs_jobs(theirs))
+
+
+def _runs_jobs(options: argparse.Namespace) -> bool:
+    given = [name for name, value in vars(options).items() if value]
+    return options.report_after_run or not any(
+        name in WITHOUT_JOBS or name.startswith(("list_", "cleanup_")) for name in given
+    )
 
 
 def _defaults(cores: int) -> list[str]:

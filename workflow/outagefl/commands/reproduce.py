@@ -6,6 +6,7 @@ Stop it whenever you like: the same command goes on.
 
 import argparse
 import math
+import subprocess
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -53,6 +54,8 @@ def execute(arguments: argparse.Namespace) -> int:
     started = time.monotonic()
     require_readable(RESULTS)
     launch = prepare(arguments)
+    if not launch.runs_jobs:
+        return subprocess.call(launch.command())
     project = launch.project
     settings = project.settings
     scale = project.scale
@@ -66,9 +69,10 @@ def execute(arguments: argparse.Namespace) -> int:
     if planned := list(to_decide(settings, plan, registry)):
         show("\n".join(["Headline comparisons, and the seeds of their interim analyses:", *planned]))
     while not (status := launch.run(plan)):
-        # With --dry-run or a target of the user's, the stored answers may be those of another configuration.
+        # With --until or a target of the user's, the stored answers may be those of another configuration.
         is_trained = all(is_finished(RESULTS / path) for path in plan.runs)
         if not is_trained or (arguments.options and pending(project, str(project.results / "report.html"))):
+            show("The report is not up to date yet; without these options of Snakemake the command goes on.")
             return 0
         claims = from_table(read_claims(RESULTS / scale / "claims.csv"))
         claims = [result for result in claims if result.family == HEADLINE and result.n]
@@ -79,7 +83,7 @@ def execute(arguments: argparse.Namespace) -> int:
         if following.runs.keys() <= plan.runs.keys():
             break
         seconds = expected_seconds(following) / launch.cores
-        look = f"The next interim analysis takes about {duration(seconds)}"
+        look = f"The next interim analysis trains for about {duration(seconds)}"
         if seconds and time.monotonic() - started + seconds > 3600 * hours:
             show(f"{look}, which is more than is left of {hours:g} hours. A larger --hours goes on.")
             break

@@ -1,11 +1,15 @@
 """Say what was found for each paper, and which files have the rest."""
 
 import argparse
+import shutil
 from pathlib import Path
 
-from outagefl.analysis.answers import in_words
+from outagefl.analysis.answers import WIDTH, in_words
 from outagefl.analysis.claims_table import read_claims
-from outagefl.commands.shared import add_folder, results_folder, show
+from outagefl.commands.shared import add_folder, given_settings, results_folder, show
+from outagefl.execution.project import main_settings
+from outagefl.execution.steps import changes, listed
+from outagefl.study.config import read_yaml, typed
 
 DESCRIPTIONS = "describe/report.html"
 FILES = {
@@ -19,15 +23,29 @@ add_arguments = add_folder
 
 def execute(arguments: argparse.Namespace) -> int:
     """Print the answers of the results that were named."""
-    show_results(results_folder(arguments))
+    show_results(stored_folder(arguments))
     return 0
+
+
+def stored_folder(arguments: argparse.Namespace) -> Path:
+    """The folder of results, with a note if the configuration names it but asks for other runs."""
+    folder = results_folder(arguments)
+    if not arguments.results and (folder / "config.yaml").is_file():
+        stored = read_yaml(folder / "config.yaml").get("overrides") or {}
+        asked = typed(main_settings(given_settings(arguments))).get("overrides") or {}
+        if changed := list(changes(stored, asked)):
+            show(
+                f"These results have other overrides ({listed(changed)}); `outagefl reproduce` brings them up to date."
+            )
+    return folder
 
 
 def show_results(results: Path) -> None:
     """Print the answer of each paper whose claims were evaluated, then a line for each file, the report last."""
     files = [name for name in reversed(FILES) if (results / name).is_file()]
     if (results / "claims.csv").is_file():
-        show(f"\n{in_words(read_claims(results / 'claims.csv'))}\n")
+        width = min(WIDTH, max(60, shutil.get_terminal_size((WIDTH, 0)).columns))
+        show(f"\n{in_words(read_claims(results / 'claims.csv'), width)}\n")
     elif not files:
         show(f"{results}: no results yet; `outagefl reproduce` makes them")
     for name in files:

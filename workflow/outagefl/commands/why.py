@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping
 from pathlib import Path
 from typing import Any
 
-from outagefl.analysis.outputs import result_steps
+from outagefl.analysis.outputs import RULES, result_steps
 from outagefl.commands.launch import pending
 from outagefl.commands.shared import RESULTS, add_config, given_settings, show
 from outagefl.errors import ConfigError, DataError, unknown
@@ -42,9 +42,14 @@ def execute(arguments: argparse.Namespace) -> int:
             why = why_run(path, plan.runs[path], RESULTS) if path in plan.runs else "there is none yet"
             reasons.setdefault(f"{job.name.partition('/')[0]}: {why}", []).append(path)
         if step := steps.get(job.name):
-            reasons.setdefault(f"{step.script}: {_why_step(step, job)}", []).append(next(iter(step.output.values())))
+            reasons.setdefault(f"{RULES.get(step.script, step.script)}: {_why_step(step, job)}", []).append(
+                next(iter(step.output.values()))
+            )
     if reasons:
         show("\n".join(f"{len(paths)} × {reason}\n    {listed(paths)}" for reason, paths in reasons.items()))
+        show(
+            f"Runs to train: {sum(path in plan.runs for job in jobs for path in job.missing):,} of {len(plan.runs):,}."
+        )
     else:
         target = arguments.target or "everything"
         show(f"Nothing would be run: {target} is there, made with this configuration, code and data.")
@@ -60,11 +65,13 @@ def _why_step(step: Step, job: Event) -> str:
     except UnsoundError:
         return "no record says how it was made"
     if edited := differing(planned_digests(step.params["code"]), record.code):
-        return f"made with other code: {listed(edited, 8)}"
+        return f"made with other code: {listed(edited)}"
     if changed := list(changes(record.content["settings"], step.settings)):
         return "its runs are other ones" if "rows" in step.params else f"made with other settings: {listed(changed, 8)}"
     if job.remade:
         return f"its input is made again: {listed(job.remade)}"
+    if job.reason.startswith("Params"):
+        return "its inputs or settings are other ones than when it was last made or touched"
     return job.reason.replace("Forced execution", "Snakemake has no metadata of a finished job for it")
 
 

@@ -26,7 +26,7 @@ def filling(snakemake: Any) -> Iterator[CacheJob]:
     """The job of a Snakemake script. Its manifest is written when the body has made what the cache lacked."""
     with logged(snakemake.log[0]):
         job = CacheJob(**snakemake.params.work)
-        log.info("the cache lacks %d of %d", len(job.missing), len(job.entries))
+        log.info("%s: %d of %d are to be made", job.name, len(job.missing), len(job.entries))
         yield job
         # With the checksums, a run that was trained again and came out otherwise makes its tables out of date.
         runs = {path: checksum(ROOT / path / "metrics.parquet") for path in job.entries if path.startswith("runs/")}

@@ -95,7 +95,7 @@ def _of_machine(error: OSError) -> str:
     Some libraries report a full disk without an error number, so little free space counts as a full disk then.
     """
     free = {}
-    for place in ("results", os.environ.get("TMPDIR", "/tmp")):
+    for place in ("results", os.path.abspath(".snakemake"), os.environ.get("TMPDIR", "/tmp")):
         with suppress(OSError):
             free[place] = shutil.disk_usage(place).free
     is_scarce = min(free.values(), default=SCARCE) < SCARCE

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from outagefl.errors import ConfigError, DataError, unknown
+from outagefl.errors import ConfigError, DataError
 from outagefl.execution.jobs import CacheJob, Jobs, manifest
 from outagefl.execution.plan import Plan, is_finished
 from outagefl.execution.steps import Step
@@ -32,7 +32,7 @@ class Pipeline:
     def step(self, name: str) -> Step:
         """A step; ConfigError for one that the configuration does not ask for."""
         if name not in self.steps:
-            raise ConfigError(unknown("result", name, self.steps).partition(" (valid: ")[0])  # there may be hundreds
+            raise ConfigError(f"{name}: the configuration asks for no such result")
         return self.steps[name]
 
     def job(self, name: str) -> CacheJob:

@@ -12,7 +12,7 @@ from typing import Any
 from snakemake.logging import logger
 from snakemake.settings.enums import RerunTrigger
 
-from outagefl.errors import OutageflError
+from outagefl.errors import ConfigError, OutageflError, unknown
 from outagefl.execution import events, patches, superseded
 from outagefl.execution.gpu import usable_gpus
 from outagefl.execution.job_log import in_words, repeat_failures
@@ -59,6 +59,8 @@ def start(workflow: Any, project: Project, pipeline: Pipeline) -> None:
 
 
 def _before_dag(workflow: Any, project: Project, pipeline: Pipeline) -> None:
+    with one_line():
+        _check_targets(workflow, project, pipeline)
     if RerunTrigger.PARAMS not in workflow.rerun_triggers:
         _note("rerun-triggers lacks params, so edits of settings and library code make no table or figure again")
     if workflow.executor_plugin and not workflow.dryrun:
@@ -68,6 +70,15 @@ def _before_dag(workflow: Any, project: Project, pipeline: Pipeline) -> None:
                 _prepare_jobs(workflow, project, pipeline)
     patches.force(workflow, [manifest(name) for name, job in pipeline.jobs.by_name.items() if job.missing])
     patches.distrust_unknown(workflow, [str(step.record_file) for step in pipeline.steps.values()])
+
+
+def _check_targets(workflow: Any, project: Project, pipeline: Pipeline) -> None:
+    """Raise ConfigError for a target among the scale's results that is not planned, unless a user's rule makes it."""
+    files = {*pipeline.files(), *pipeline.files(descriptions=True)}
+    others = [rule for rule in workflow.rules if not rule.params.get("work")]
+    for target in sorted(set(map(str, workflow.dag.targetfiles)) - files):
+        if Path(target).is_relative_to(project.results) and not any(rule.is_producer(target) for rule in others):
+            raise ConfigError(unknown("result", target, files).partition(" (valid: ")[0])  # there may be hundreds
 
 
 def _prepare_jobs(workflow: Any, project: Project, pipeline: Pipeline) -> None:

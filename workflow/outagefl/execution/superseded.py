@@ -43,7 +43,7 @@ def code_changes(record: Mapping[str, Any], run: Run) -> Iterator[str]:
     if edited := [name for name in changed if not name.startswith(CORRECTION)]:
         since = f" since commit {record['commit'][:8]}" if record.get("commit") else ""
         more = f" and {len(edited) - 8} more" if len(edited) > 8 else ""
-        yield f"code{since}: {', '.join(edited[:8])}{more}"
+        yield f"other code{since}: {', '.join(edited[:8])}{more}"
 
 
 def _input_changes(record: Mapping[str, Any], run: Run, plan: Plan) -> Iterator[str]:
