@@ -68,6 +68,10 @@ def _why_step(step: Step, job: Event) -> str:
         return f"made with other code: {listed(edited)}"
     if changed := list(changes(record.content["settings"], step.settings)):
         return "its runs are other ones" if "rows" in step.params else f"made with other settings: {listed(changed, 8)}"
+    return _snakemakes_reason(job)
+
+
+def _snakemakes_reason(job: Event) -> str:
     if job.remade:
         return f"its input is made again: {listed(job.remade)}"
     if job.reason.startswith("Params"):
