@@ -12,7 +12,8 @@ from typing import Any
 import yaml
 
 from outagefl import components
-from outagefl.study.checks import allowed, definitions, schema
+from outagefl.study.checks import allowed, definitions, option_schemas, schema
+from outagefl.study.formats.study import TAIL
 from outagefl.study.spec import RUNS
 
 PAGE = Path("docs/options.md")
@@ -60,7 +61,7 @@ def page() -> str:
     lines += _keys("A study", study)
     for title, name in {"A method": "Method", "An experiment": "Experiment", "An analysis": "StudyAnalysis"}.items():
         lines += _keys(title, study["$defs"][name])
-    lines += ["A study's analysis also needs `tail` or `last_rounds`. In an experiment's, every key is optional.\n"]
+    lines += [f"By default the `baseline` is the study's first method, and `tail` is {TAIL}.\n"]
     shared = set.intersection(*(set(declared[run.__name__]["properties"]) for run in RUNS.values()))
     common = shared - {"study", "engine", "seed", "training", "evaluation"}
     lines += ["## Every run\n", *_fields(declared["GossipRun"], common)]
@@ -74,7 +75,10 @@ def page() -> str:
     for family, name in FAMILIES.items():
         lines += [f"## Kinds of {family}\n", *_kinds(family)]
         used = {option for options in components.signatures(family).values() for option in options}
-        lines += _fields(declared[name], used)
+        fields = dict(declared[name]["properties"])
+        for kind in components.signatures(family):
+            fields |= option_schemas(family, kind)
+        lines += _fields({"properties": fields}, used)
     return "\n".join(lines).rstrip() + "\n"
 
 
@@ -83,7 +87,9 @@ def _keys(title: str, declared: Mapping[str, Any]) -> Iterator[str]:
     yield f"## {title}\n\n| key | default | value |\n|---|---|---|"
     for name, field in declared["properties"].items():
         default = f"`{json.dumps(field['default'])}`" if "default" in field else ""
-        yield f"| `{name}` | {'required' if name in declared['required'] else default} | {field['description']} |"
+        if name in declared.get("required", ()):
+            default = "required"
+        yield f"| `{name}` | {default} | {field['description']} |"
     yield ""
 
 

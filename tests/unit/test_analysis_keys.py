@@ -50,7 +50,6 @@ def test_the_key_of_the_later_layer_wins():
         ({"last_rounds": 0}, "last_rounds: 0 .*1 or more"),
         ({"last_rounds": 0.5}, "last_rounds: 0.5 .*whole number"),
         ({"last_rounds": 2, "tail": 0.5}, "analysis.tail: 0.5 .*not both"),
-        ({"tail": None}, "tail or last_rounds"),
     ],
 )
 def test_rounds_that_are_unclear_are_refused(analysis, message):

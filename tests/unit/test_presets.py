@@ -111,7 +111,7 @@ def test_an_experiment_can_change_the_settings_of_single_methods():
             "task.mine: rounds: 0 is less than",
         ),
         ({"setting": {"order": "train_then_mix"}}, "unknown key 'order'"),
-        ({"setting": {"evaluation": {"last_every": None}}}, "'last_every' is a required property"),
+        ({"setting": {"training": {"steps": None}}}, "'steps' is a required property"),
     ],
 )
 def test_a_mistake_in_a_preset_or_for_this_engine_is_told(changes, message):
@@ -146,7 +146,7 @@ def test_both_groups_of_the_periodic_dynamics_count_alike_in_a_score(experiment,
 
 
 def test_known_probabilities_need_an_availability_that_has_them():
-    with pytest.raises(ConfigError, match=r"availability\.kind: .*independent, whose probabilities are known"):
+    with pytest.raises(ConfigError, match=r"availability\.kind: .*independent, for the rule fedavg_known"):
         specs(methods=["fedavg_known"], factors={"availability": [{"kind": "bernoulli", "probability": 0.5}]})
     plain = {"kind": "bernoulli", "probability": 0.5}
     [spec] = specs(methods=["fedavg_active"], setting={"availability": plain}).values()

@@ -114,6 +114,17 @@ def module_name(family: str, kind: str) -> str:
     return ".".join(["outagefl", *place.split("/"), *([kind] if function else [])])
 
 
+def source_file(family: str, kind: str) -> Path | None:
+    """The file of a component that has one to itself."""
+    return _source_file(FAMILIES[family][0], kind, (PACKAGE, *folders()))
+
+
+@cache
+def _source_file(place: str, kind: str, roots: tuple[Path, ...]) -> Path | None:
+    files = (folder / f"{kind}.py" for root in roots for folder in places(root, place))
+    return next(filter(Path.is_file, files), None)
+
+
 def check(family: str, settings: Mapping[str, Any], where: str, names: Iterable[str] = ()) -> None:
     """Check ``{kind: name, option: value, …}`` against the component's signature.
 

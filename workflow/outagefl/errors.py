@@ -15,6 +15,14 @@ class ConfigError(OutageflError):
     """A configuration key or value that cannot be used."""
 
 
+class MistakesError(ConfigError):
+    """Several mistakes in a configuration, its ``args``. It reads as the first."""
+
+    def __str__(self) -> str:
+        more = len(self.args) - 1
+        return str(self.args[0]) + (f"; and {more} more, which `outagefl check` names" if more else "")
+
+
 class DataError(OutageflError):
     """A download, archive, data set or result file that is missing, damaged or unfit."""
 

@@ -6,7 +6,7 @@ Every schema is made from the models in ``study.schema`` and ``study.spec``.
 import ast
 import math
 from collections.abc import Iterator, Mapping
-from functools import cache, reduce
+from functools import cache
 from itertools import pairwise
 from pathlib import Path
 from typing import Any
@@ -17,7 +17,8 @@ from jsonschema.exceptions import ValidationError
 
 from outagefl import components
 from outagefl.compat.settings import advice
-from outagefl.errors import ConfigError, require_known, unknown
+from outagefl.errors import ConfigError, MistakesError, require_known, unknown
+from outagefl.study.declared import chosen, constant, is_directed, unmet_needs, value_at
 from outagefl.study.formats.study import COMPONENT
 from outagefl.study.keys import BadKeyError, FileSchema
 from outagefl.study.schema import FILES
@@ -49,13 +50,13 @@ def allowed(schema: Mapping[str, Any]) -> str:
         return ", or ".join(map(allowed, schema["anyOf"]))
     if "enum" in schema or "const" in schema:
         *others, last = schema.get("enum", [schema.get("const")])
-        return f"{', '.join(others)} or {last}" if others else str(last)
+        return f"{', '.join(map(str, others))} or {last}" if others else str(last)
     if schema.get("type") == "array":
         least = f"{schema['minItems']} or more " if "minItems" in schema else ""
-        entries = allowed(schema["items"]).removeprefix("a ").replace("number", "numbers", 1)
+        entries = allowed(schema.get("items", {})).removeprefix("a ").replace("number", "numbers", 1)
         return f"a list of {least}{'different ' if schema.get('uniqueItems') else ''}{entries}"
     if schema.get("type") not in ("integer", "number"):
-        return {"boolean": "true or false", "null": "null", "string": ""}.get(schema.get("type", ""), COMPONENT)
+        return {"boolean": "true or false", "null": "null", "string": ""}.get(str(schema.get("type")), COMPONENT)
     noun = "a whole number" if schema["type"] == "integer" else "a number"
     if "minimum" in schema and "maximum" in schema:
         return f"{noun} from {schema['minimum']} to {schema['maximum']}"
@@ -144,9 +145,6 @@ def _explain(error: ValidationError, where: str) -> str:
     key = ".".join(str(part) for part in error.absolute_path)
     place = f"{where}: {key}" if key else where
     schema = error.schema if isinstance(error.schema, Mapping) else {}
-    if error.validator == "additionalProperties" and isinstance(error.instance, dict):
-        valid = schema.get("properties", {})
-        return f"{place}: {unknown('key', next(name for name in error.instance if name not in valid), valid)}"
     if error.validator in ("enum", "const"):
         return f"{place}: {unknown('value', error.instance, schema.get('enum', [schema.get('const')]))}"
     expected = schema.get("description")
@@ -154,12 +152,28 @@ def _explain(error: ValidationError, where: str) -> str:
     return f"{place}: {problem}" + (f" (expected: {expected})" if expected else "")
 
 
-def check(content: Any, name: str, where: str, *, partial: bool = False) -> None:
-    """Raise ConfigError for the first violation of a ``schema``; ``partial`` overlays may lack required keys."""
+def violations(content: Any, name: str, where: str, *, partial: bool = False) -> Iterator[tuple[list[Any], str]]:
+    """All violations of a ``schema``, unknown keys first: the keys that lead to each, and its message."""
     errors = _Validator(schema(name)).iter_errors(content)
-    if errors := [e for e in errors if not (partial and e.validator in ("required", "minProperties"))]:
-        first = min(errors, key=lambda e: (e.validator != "additionalProperties", e.path))
-        raise ConfigError(_explain(_innermost(first), where) + advice(content, name))
+    for outer in sorted(errors, key=lambda e: (e.validator != "additionalProperties", e.path)):
+        if partial and outer.validator in ("required", "minProperties"):
+            continue
+        error = _innermost(outer)
+        path = list(error.absolute_path)
+        if error.validator != "additionalProperties" or not isinstance(error.instance, dict):
+            yield path, _explain(error, where)
+            continue
+        valid = error.schema.get("properties", {}) if isinstance(error.schema, Mapping) else {}
+        place = f"{where}: {'.'.join(map(str, path))}" if path else where
+        yield from (
+            ([*path, key], f"{place}: {unknown('key', key, valid)}") for key in error.instance if key not in valid
+        )
+
+
+def check(content: Any, name: str, where: str, *, partial: bool = False) -> None:
+    """Raise ConfigError for the violations of a ``schema``; ``partial`` overlays may lack required keys."""
+    if messages := [message for _, message in violations(content, name, where, partial=partial)]:
+        raise MistakesError(messages[0] + advice(content, name), *messages[1:])
     if name in FILES and not partial:
         _check_together(content, name, where)
 
@@ -193,9 +207,30 @@ def check_run(spec: Mapping[str, Any], where: str) -> None:
     except pydantic.ValidationError:
         check(spec, run.__name__, where)  # slower, and says it in words
         raise
-    for key, expected in _conflicts(spec):
-        value = reduce(lambda part, name: part[name], key.split("."), spec)
-        raise ConfigError(f"{where}: {key}: {value!r} (expected: {expected})")
+    mistakes = [
+        mistake for field, family, part in chosen(spec) for mistake in bad_options(family, part, f"{where}: {field}")
+    ]
+    mistakes += [
+        f"{where}: {key}: {value_at(spec, key)!r} (expected: {expected})" for key, expected in _conflicts(spec)
+    ]
+    if mistakes:
+        raise MistakesError(*mistakes)
+
+
+def option_schemas(family: str, kind: str) -> dict[str, Any]:
+    """The options that a component declares itself, described like the fields of ``definitions``."""
+    described = {}
+    for option, field in constant(family, kind, "OPTION_SCHEMA", {}).items():
+        words = (allowed(field).replace(COMPONENT, ""), field.get("description"))
+        described[option] = {**field, "description": ": ".join(filter(None, words))}
+    return described
+
+
+def bad_options(family: str, settings: Mapping[str, Any], where: str) -> Iterator[str]:
+    """A message for each option that is outside the range which its component declares."""
+    for option, field in option_schemas(family, settings["kind"]).items():
+        if option in settings and (error := next(_Validator(field).iter_errors(settings[option]), None)):
+            yield _explain(error, f"{where}.{option}")
 
 
 def _conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
@@ -207,14 +242,11 @@ def _conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         yield "training.momentum", "0, for adam takes no momentum"
     if training["nesterov"] and not training["momentum"]:
         yield "training.momentum", "a number above 0, with nesterov"
-    if spec["rule"]["kind"] == "scaffold":
-        for option, value in (("optimiser", "sgd"), ("momentum", 0)):
-            if training[option] != value:
-                yield f"training.{option}", f"{value}, for the rule scaffold takes updates for sums of gradients"
+    yield from unmet_needs(spec)
     options = components.signatures("partition")[spec["partition"]["kind"]]
     if spec["engine"] == "gossip" and "test_images" in options.keys() - spec["partition"]:
         yield "partition", "the option test_images, too, for clients of this engine are tested on images of their own"
-    if "topology" in spec and spec["topology"]["kind"].startswith("directed_") != (spec["engine"] == "events"):
+    if "topology" in spec and is_directed(spec["topology"]["kind"]) != (spec["engine"] == "events"):
         yield "topology.kind", f"a kind of {'directed' if spec['engine'] == 'events' else 'undirected'} graph"
     yield from _graph_conflicts(spec.get("topology", {}), spec["clients"])
     yield from _outage_conflicts(spec)
@@ -232,8 +264,6 @@ def _graph_conflicts(topology: Mapping[str, Any], clients: int) -> Iterator[tupl
 
 def _outage_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     availability = spec.get("availability", {})
-    if spec["rule"]["kind"] == "fedavg_known" and availability["kind"] != "independent":
-        yield "availability.kind", "independent, whose probabilities are known, for the rule fedavg_known"
     if spec["engine"] == "server" and "communities" in availability:
         yield "availability.communities", "nothing, for the clients of this engine form no graph"
     base = availability.get("of", {})

@@ -27,6 +27,7 @@ from outagefl import packaged
 from outagefl.compat.settings import upgraded
 from outagefl.errors import ConfigError, require_known, unknown
 from outagefl.study.checks import check
+from outagefl.study.defaults import with_defaults
 
 MORE = "+"  # ends a key whose list is added to another
 SCORED_ROUNDS = ("tail", "last_rounds")  # keys of an analysis that say the same in two ways
@@ -211,7 +212,7 @@ def load(config: Mapping[str, Any], folder: Path) -> dict[str, Any]:
                 study = merge(study, overlays[name], f"{place}: {name}")
                 study = upgraded(study, f"{place}: {name}")
                 check(study, "study", f"{place}: {name}")
-        resolved["study_settings"][name] = study
+        resolved["study_settings"][name] = with_defaults(study)
     return resolved
 
 

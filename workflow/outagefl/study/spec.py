@@ -2,7 +2,7 @@
 
 Checks, error messages, ``docs/options.md`` and the schema for editors are made from these declarations. A component,
 such as a rule or a graph, is a mapping with a ``kind`` and options. The signature of its function says which options a
-kind has, and the classes below which values they may have. A new component itself checks options that are not declared.
+kind has, and the classes below which values they may have. Rules and plug-ins declare theirs, see ``study.declared``.
 """
 
 from typing import Annotated, Any, Literal
@@ -22,6 +22,11 @@ BelowOne = Annotated[float, Field(ge=0, lt=1)]
 # Strict: to YAML and Python ``true`` and 2.0 could pass for whole numbers.
 _STRICT = ConfigDict(strict=True, allow_inf_nan=False)
 options = with_config(ConfigDict(**_STRICT, extra="allow"))
+
+
+def by_default(value: str | float | None) -> Any:
+    """The annotation of a field that every spec has, but that a study may leave out, see ``study.defaults``."""
+    return Field(json_schema_extra=lambda schema: schema.update({"default": value}))
 
 
 class Fields(BaseModel):
@@ -66,27 +71,27 @@ class Training(Fields):
 class Evaluation(Fields):
     """When clients are evaluated."""
 
-    every: Count
+    every: Annotated[Count, by_default(5)]
     """rounds from one evaluation to the next; the last round is always evaluated"""
 
 
 class ServerEvaluation(Evaluation):
     """When the server's model is evaluated, and on which images."""
 
-    last: Index
+    last: Annotated[Index, by_default(0)]
     """rounds at the end in which there are more evaluations"""
-    last_every: Count
+    last_every: Annotated[Count, by_default(1)]
     """rounds from one evaluation to the next among these last ones"""
-    train_images: Count | None
+    train_images: Annotated[Count | None, by_default(None)]
     """training images that the model is evaluated on beside all test images, or null for all"""
 
 
 class EventsEvaluation(Fields):
     """When nodes are evaluated."""
 
-    every: Count
+    every: Annotated[Count, by_default(50)]
     """virtual seconds from one evaluation to the next"""
-    clock: Literal["seconds", "events"]
+    clock: Annotated[Literal["seconds", "events"], by_default("seconds")]
     """evaluate after exactly so many seconds, or after the first event that is so much later"""
     images: Count | None = None
     """common test images that nodes are evaluated on, the same in every evaluation, or null for all"""
@@ -276,43 +281,6 @@ class Model(TypedDict, total=False):
 class Rule(TypedDict, total=False):
     """How models are aggregated."""
 
-    gamma: PositiveShare
-    """discount of a model for each round of lag or age"""
-    margin: NotNegative
-    """rounds that a candidate may lag behind the freshest"""
-    limit: NotNegative
-    """rounds that a model may lag behind and still be merged"""
-    k: NotNegative
-    """weight of the current global model, in clients"""
-    mu: NotNegative
-    """strength of the pull back to the model that a client started the round from"""
-    innovation_clip: Positive | None
-    """largest norm of the mean innovation, or null for any"""
-    longest_interval: Count
-    """absences in a row that complete an interval"""
-    beta: PositiveShare
-    """weight of the newest observation in a running mean"""
-    initial: Literal["first_round", "one"]
-    """rates at the start: the share available in the first round that has anybody, or 1"""
-    period: Count
-    """rounds from one amplification to the next"""
-    amplification: Annotated[float, Field(ge=1)]
-    """factor on the progress of a period"""
-    own_weight: Probability
-    """weight of a node's own model"""
-    over: Literal["in_neighbours", "out_neighbours"]
-    """nodes whose messages count: all that send, or those that are also sent to"""
-    if_lossy: Literal["complete", "none"]
-    """messages that count where links lose any chunks: the complete ones, or none"""
-    tau: Positive
-    """virtual seconds in which the weight of a message falls to 1/e"""
-    c_min: Probability
-    """share of chunks that a message must have"""
-    q_floor: PositiveShare
-    """smallest reception rate that is divided by"""
-    update_on: Literal["reception", "aggregation"]
-    """what reception rates are estimated from: every message, or the inbox at every aggregation"""
-
 
 class Choice(Fields):
     """A number of a rule that is chosen on validation seeds. This mapping stands in the number's place."""
@@ -351,9 +319,9 @@ class GossipRun(Run):
     """number of rounds"""
     topology: Topology
     availability: Availability
-    order: Literal["mix_then_train", "train_then_mix"]
+    order: Annotated[Literal["mix_then_train", "train_then_mix"], by_default("mix_then_train")]
     """what a round begins with"""
-    returning: Literal["trains_and_mixes", "only_mixes", "only_trains"]
+    returning: Annotated[Literal["trains_and_mixes", "only_mixes", "only_trains"], by_default("trains_and_mixes")]
     """what a client does in its first round back"""
     evaluation: Evaluation
 
@@ -365,11 +333,11 @@ class ServerRun(Run):
     rounds: Count
     """number of rounds"""
     availability: Availability
-    server_learning_rate: Positive
+    server_learning_rate: Annotated[Positive, by_default(1.0)]
     """the server's step size"""
-    head_init: Literal["kaiming", "pytorch"]
+    head_init: Annotated[Literal["kaiming", "pytorch"], by_default("kaiming")]
     """how the last linear layer starts: as the others do, or by PyTorch's default"""
-    evaluated: Literal["global", "client_mean"]
+    evaluated: Annotated[Literal["global", "client_mean"], by_default("global")]
     """the model that is measured: the global one, or the mean of those that clients keep"""
     evaluation: ServerEvaluation
 
@@ -384,13 +352,13 @@ class EventsRun(Run):
     links: Links
     speeds: Speeds
     channel: Channel
-    init: Literal["kaiming", "pytorch"]
+    init: Annotated[Literal["kaiming", "pytorch"], by_default("pytorch")]
     """how the network starts: with Kaiming's normal weights, or by PyTorch's default"""
-    chunk: Count
+    chunk: Annotated[Count, by_default(350)]
     """numbers in a chunk, which arrives whole or not at all"""
-    fill_at: Literal["aggregation", "reception"]
+    fill_at: Annotated[Literal["aggregation", "reception"], by_default("aggregation")]
     """when missing chunks are filled from the receiver's model"""
-    exchange: Literal["all", "parameters"]
+    exchange: Annotated[Literal["all", "parameters"], by_default("all")]
     """what a message holds: parameters and running statistics, or parameters alone"""
     evaluation: EventsEvaluation
 

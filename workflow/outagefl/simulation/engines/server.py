@@ -93,10 +93,11 @@ def run(
     train_images = common.some_images(
         len(dataset.y_train), evaluation.pop("train_images"), generator(trainer.seed, "evaluation")
     )
+    sizes = np.array([len(images) for images in trainer.partition.train], dtype=np.int64)
     with common.divergence_noted(state):  # divergence ends the run
         while state.round < rounds:
             online, p = availability[state.round], None if probability is None else probability[state.round]
-            advance(state, partial(step, **options), trainer, online, p, spec["server_learning_rate"], term)
+            advance(state, partial(step, **options), trainer, online, p, spec["server_learning_rate"], term, sizes)
             if (before := state.memory.pop(UNAMPLIFIED, None)) is not None:
                 state.record(unamplified_accuracy=float(trainer.measure(before, dataset.x_test, dataset.y_test)[0]))
             if common.due(state.round, rounds, **evaluation):
@@ -151,10 +152,11 @@ def advance(
     probability: NDArray[np.float64] | None,
     learning_rate: float,
     term: Callable[..., Tensor] | None = None,
+    sizes: NDArray[np.int64] | None = None,
 ) -> None:
     """Play the next round; ``available`` and ``probability`` are (m,), ``learning_rate`` is the global one, η_g.
 
-    ``term``: the rule's ``gradient_term``, if it has one.
+    ``term``: the rule's ``gradient_term``, if it has one. ``sizes``: the clients' numbers of training images.
     """
     clients = np.flatnonzero(available)
     kept = state.memory.get(CLIENT_MODELS)
@@ -164,7 +166,9 @@ def advance(
     terms = None if term is None else [checked_term(term, *pair, state.memory) for pair in pairs]
     sums = trainer.train(list(trained), clients, state.round + 1, state.trained[clients], terms=terms)
     innovations = torch.sub(starts, trained, out=trained)  # in place: there may be hundreds of large models
-    view = ServerRound(state.round, state.model, available, starts, innovations, probability, learning_rate, sums)
+    view = ServerRound(
+        state.round, state.model, available, starts, innovations, probability, learning_rate, sums, sizes
+    )
     state.model = step(view, state.memory)
     check_model(state.model, view)
     state.trained[clients] += 1

@@ -42,7 +42,8 @@ class ServerRound:
     number: t, from 0. model: x^t, (d,). available: bool (m,). starts, innovations: of the available clients, in
         ascending order, the models they started from and the rows G_i, (|A^t|, d). probability: p_i^t, float64 (m,),
         or None where not known. learning_rate: η_g. step_sums: of the available clients, the sum of the sizes of their
-        local steps, K η_l, float64 (|A^t|,), or None where not known.
+        local steps, K η_l, float64 (|A^t|,), or None where not known. sizes: the number of training images of every
+        client, int64 (m,), or None where not known.
     """
 
     number: int
@@ -53,6 +54,7 @@ class ServerRound:
     probability: NDArray[np.float64] | None
     learning_rate: float
     step_sums: NDArray[np.float64] | None = None
+    sizes: NDArray[np.int64] | None = None
 
     @property
     def clients(self) -> NDArray[np.int64]:

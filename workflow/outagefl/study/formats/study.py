@@ -20,6 +20,7 @@ Preset = Annotated[
 
 COMPONENT = "a name, or a mapping with a kind and its options"
 NAME = "up to 60 lower-case letters, digits and underscores"
+TAIL = 0.1  # of a study that states neither tail nor last_rounds
 SEEDS = "a number of seeds (100, 101, …) or a list of them"
 
 
@@ -128,16 +129,11 @@ class Analysis(Keys):
 
 
 class StudyAnalysis(Analysis):
-    """An analysis with baseline, equivalence_margin, and tail or last_rounds."""
+    """The analysis of every experiment."""
 
-    baseline: str | Some[str] = Field(description=Analysis.model_fields["baseline"].description)
-    equivalence_margin: Positive = Field(description=Analysis.model_fields["equivalence_margin"].description)
-
-    @model_validator(mode="after")
-    def _scores(self) -> Self:
-        if not self.tail and not self.last_rounds:
-            raise ValueError("'tail' is a required property (expected: tail or last_rounds)")
-        return self
+    equivalence_margin: Positive = Field(
+        default=0.5, description=Analysis.model_fields["equivalence_margin"].description
+    )
 
 
 class Experiment(Keys):
@@ -158,7 +154,7 @@ class Experiment(Keys):
 
 
 class Study(Keys):
-    """A study, with title, engine, setting, methods, seeds, analysis and experiments."""
+    """A study, with title, engine, setting, methods and experiments."""
 
     title: str = Field(description="its heading in the report")
     engine: str = Field(description=f"one of {', '.join(spec.RUNS)}")
@@ -171,12 +167,12 @@ class Study(Keys):
     presets: dict[str, dict[str, Preset]] = Field(
         default={}, description="fields of the setting that each stand for a set of others"
     )
-    methods: dict[str, Method] = Field(description="a mapping of names to methods")
-    seeds: Count | Some[Index] = Field(description=SEEDS)
+    methods: dict[str, Method] = Field(min_length=1, description="a mapping of names to methods")
+    seeds: Count | Some[Index] = Field(default=5, description=SEEDS)
     looks: Distinct[Count] = Field(
         default=[], description="a list of numbers of seeds with which headline claims are tested that are still open"
     )
-    analysis: StudyAnalysis = Field(description="the analysis of every experiment")
+    analysis: StudyAnalysis | Unset = Field(default=None, description="the analysis of every experiment")
     theory: Annotated[
         dict[str, Component], named_like("^[a-z][a-z0-9_]{0,59}(?<!_values)$", f"{NAME}, not ending in _values")
     ] = Field(default={}, description="a mapping of names to theory checks, each a kind and its options")

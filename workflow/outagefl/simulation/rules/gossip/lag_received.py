@@ -4,6 +4,15 @@ import numpy as np
 
 from outagefl.simulation.rules.gossip_view import Floats, GossipView, discount
 
+OPTION_SCHEMA = {
+    "gamma": {
+        "type": "number",
+        "exclusiveMinimum": 0,
+        "maximum": 1,
+        "description": "discount of a model for each round of lag or age",
+    }
+}
+
 
 def scores(view: GossipView, *, gamma: float) -> Floats:
     """Neighbour j gets γ^{ℓ_j − min ℓ}, the minimum over the receiver's candidates; the receiver itself gets 1."""

@@ -7,6 +7,10 @@ freshest are averaged.
 
 from outagefl.simulation.rules.gossip_view import Floats, GossipView
 
+OPTION_SCHEMA = {
+    "limit": {"type": "number", "minimum": 0, "description": "rounds that a model may lag behind and still be merged"}
+}
+
 
 def scores(view: GossipView, *, limit: float) -> Floats:
     """Score 1 for candidates, self included, where ℓ_j − min ℓ is at most ``limit`` (rounds, at least 0), else 0."""

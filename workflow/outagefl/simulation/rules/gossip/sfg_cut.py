@@ -4,6 +4,16 @@ import numpy as np
 
 from outagefl.simulation.rules.gossip_view import Floats, GossipView, discount
 
+OPTION_SCHEMA = {
+    "gamma": {
+        "type": "number",
+        "exclusiveMinimum": 0,
+        "maximum": 1,
+        "description": "discount of a model for each round of lag or age",
+    },
+    "margin": {"type": "number", "minimum": 0, "description": "rounds that a candidate may lag behind the freshest"},
+}
+
 
 def scores(view: GossipView, *, gamma: float, margin: float) -> Floats:
     """SFG's γ^{ℓ_j − min ℓ}, but 0 where ℓ_j − min ℓ exceeds ``margin`` (rounds, at least 0)."""

@@ -15,6 +15,15 @@ import numpy as np
 
 from outagefl.simulation.rules.gossip_view import Floats, GossipView, discount
 
+OPTION_SCHEMA = {
+    "gamma": {
+        "type": "number",
+        "exclusiveMinimum": 0,
+        "maximum": 1,
+        "description": "discount of a model for each round of lag or age",
+    }
+}
+
 
 def scores(view: GossipView, *, gamma: float) -> Floats:
     """SFG's γ^{ℓ_j − min ℓ}, but 0 where ℓ_j − min ℓ exceeds the receiver's mean gap so far."""

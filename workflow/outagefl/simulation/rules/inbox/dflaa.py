@@ -13,6 +13,31 @@ from outagefl.simulation.rules.inbox_view import Floats, InboxView, Memory
 RECEPTION_RATES = "reception_rates"
 """Key of the estimates q̂_ij, float64 (n, n): row i the receiver, column j the sender, NaN before the first."""
 
+OPTION_SCHEMA = {
+    "tau": {
+        "type": "number",
+        "exclusiveMinimum": 0,
+        "description": "virtual seconds in which the weight of a message falls to 1/e",
+    },
+    "beta": {
+        "type": "number",
+        "exclusiveMinimum": 0,
+        "maximum": 1,
+        "description": "weight of the newest observation in a running mean",
+    },
+    "c_min": {"type": "number", "minimum": 0, "maximum": 1, "description": "share of chunks that a message must have"},
+    "q_floor": {
+        "type": "number",
+        "exclusiveMinimum": 0,
+        "maximum": 1,
+        "description": "smallest reception rate that is divided by",
+    },
+    "update_on": {
+        "enum": ["reception", "aggregation"],
+        "description": "what reception rates are estimated from: every message, or the inbox at every aggregation",
+    },
+}
+
 
 def unknown_rates(nodes: int, **options: object) -> Memory:
     """The estimates q̂_ij of every link's reception rate, (n, n), before any message."""

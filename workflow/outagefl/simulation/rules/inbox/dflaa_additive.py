@@ -1,9 +1,12 @@
 """DFL-AA with the sum of its two factors in place of their product: what the paper advises against (V-D)."""
 
+from outagefl.simulation.rules.inbox import dflaa
 from outagefl.simulation.rules.inbox.dflaa import discount, inverse_rates, shares, unknown_rates
 from outagefl.simulation.rules.inbox_view import Floats, InboxView, Memory
 
 memory = unknown_rates
+
+OPTION_SCHEMA = dflaa.OPTION_SCHEMA
 
 
 def weights(

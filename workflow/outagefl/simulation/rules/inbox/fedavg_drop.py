@@ -6,6 +6,17 @@ from outagefl.simulation.rules.inbox_view import Floats, InboxView, Memory, even
 
 memory = nothing
 
+OPTION_SCHEMA = {
+    "over": {
+        "enum": ["in_neighbours", "out_neighbours"],
+        "description": "nodes whose messages count: all that send, or those that are also sent to",
+    },
+    "if_lossy": {
+        "enum": ["complete", "none"],
+        "description": "messages that count where links lose any chunks: the complete ones, or none",
+    },
+}
+
 
 def weights(view: InboxView, memory: Memory, *, over: str, if_lossy: str) -> Floats:
     """The same weight for i and for every complete message, c_j = 1.

@@ -1,9 +1,12 @@
 """DFL-AA without its age discount: inverse probability weighting alone (DFL-AA paper, IV-A)."""
 
+from outagefl.simulation.rules.inbox import dflaa
 from outagefl.simulation.rules.inbox.dflaa import inverse_rates, shares, unknown_rates
 from outagefl.simulation.rules.inbox_view import Floats, InboxView, Memory
 
 memory = unknown_rates
+
+OPTION_SCHEMA = dflaa.OPTION_SCHEMA
 
 
 def weights(view: InboxView, memory: Memory, *, beta: float, c_min: float, q_floor: float, update_on: str) -> Floats:

@@ -4,6 +4,13 @@ from outagefl.simulation.rules.inbox_view import Floats, InboxView, Memory, even
 
 memory = nothing
 
+OPTION_SCHEMA = {
+    "over": {
+        "enum": ["in_neighbours", "out_neighbours"],
+        "description": "nodes whose messages count: all that send, or those that are also sent to",
+    }
+}
+
 
 def weights(view: InboxView, memory: Memory, *, over: str) -> Floats:
     """The same weight for i and for every entry, filled locally.

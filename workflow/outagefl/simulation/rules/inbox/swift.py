@@ -6,6 +6,10 @@ from outagefl.simulation.rules.inbox_view import Floats, InboxView, Memory, noth
 
 memory = nothing
 
+OPTION_SCHEMA = {
+    "own_weight": {"type": "number", "minimum": 0, "maximum": 1, "description": "weight of a node's own model"}
+}
+
 
 def weights(view: InboxView, memory: Memory, *, own_weight: float) -> Floats:
     """``own_weight`` of i (0.5) and the rest split evenly over the entries."""

@@ -5,6 +5,19 @@ from torch import Tensor
 
 from outagefl.simulation.rules.server_round import Memory, ServerRound
 
+OPTION_SCHEMA = {
+    "beta": {
+        "type": "number",
+        "exclusiveMinimum": 0,
+        "maximum": 1,
+        "description": "weight of the newest observation in a running mean",
+    },
+    "initial": {
+        "enum": ["first_round", "one"],
+        "description": "rates at the start: the share available in the first round that has anybody, or 1",
+    },
+}
+
 
 def memory(clients: int, model: Tensor, *, beta: float, initial: str) -> Memory:
     """The participation rates r_i, (m,); zero stands for not known yet."""

@@ -5,6 +5,10 @@ from torch import Tensor
 
 from outagefl.simulation.rules.server_round import Memory, ServerRound
 
+OPTION_SCHEMA = {
+    "longest_interval": {"type": "integer", "minimum": 1, "description": "absences in a row that complete an interval"}
+}
+
 
 def memory(clients: int, model: Tensor, *, longest_interval: int) -> Memory:
     """Rounds since the running interval began, and number and mean of the completed intervals, each (m,)."""

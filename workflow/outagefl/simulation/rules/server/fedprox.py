@@ -7,6 +7,14 @@ from outagefl.simulation.rules.server_round import Memory, ServerRound, nothing
 
 memory = nothing
 
+OPTION_SCHEMA = {
+    "mu": {
+        "type": "number",
+        "minimum": 0,
+        "description": "strength of the pull back to the model that a client started the round from",
+    }
+}
+
 
 def gradient_term(model: Tensor, start: Tensor, client: int, memory: Memory, *, mu: float) -> Tensor:
     """μ (w − x^t), the gradient of μ/2 · ‖w − x^t‖²."""

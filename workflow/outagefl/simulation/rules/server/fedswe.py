@@ -6,6 +6,14 @@ from torch import Tensor
 
 from outagefl.simulation.rules.server_round import CLIENT_MODELS, Memory, ServerRound, combine
 
+OPTION_SCHEMA = {
+    "k": {"type": "number", "minimum": 0, "description": "weight of the current global model, in clients"},
+    "innovation_clip": {
+        "anyOf": [{"exclusiveMinimum": 0, "type": "number"}, {"type": "null"}],
+        "description": "largest norm of the mean innovation, or null for any",
+    },
+}
+
 
 def memory(clients: int, model: Tensor, *, k: float, innovation_clip: float | None) -> Memory:
     """The clients' own models x_i, (m, d), and the round each was last available in, (m,), −1 for never."""

@@ -6,6 +6,11 @@ from outagefl.simulation.rules import server_round
 from outagefl.simulation.rules.server import fedavg_active
 from outagefl.simulation.rules.server_round import Memory, ServerRound
 
+OPTION_SCHEMA = {
+    "period": {"type": "integer", "minimum": 1, "description": "rounds from one amplification to the next"},
+    "amplification": {"type": "number", "minimum": 1, "description": "factor on the progress of a period"},
+}
+
 
 def memory(clients: int, model: Tensor, *, period: int, amplification: float) -> Memory:
     """The model at the start of the running period, (d,)."""

@@ -6,6 +6,8 @@ from torch import Tensor
 from outagefl.simulation.rules.server import fedavg_active
 from outagefl.simulation.rules.server_round import Memory, ServerRound
 
+NEEDS = {"takes updates for sums of gradients": {"training.optimiser": ["sgd"], "training.momentum": [0]}}
+
 
 def memory(clients: int, model: Tensor) -> Memory:
     """The control variates: c of the server, (d,), and c_i of the clients, (m, d), which keep them while offline."""
