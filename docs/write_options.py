@@ -62,6 +62,7 @@ def page() -> str:
     for title, name in {"A method": "Method", "An experiment": "Experiment", "An analysis": "StudyAnalysis"}.items():
         lines += _keys(title, study["$defs"][name])
     lines += [f"By default the `baseline` is the study's first method, and `tail` is {TAIL}.\n"]
+    lines += _keys("Equal tuning", study["$defs"]["Tune"])
     shared = set.intersection(*(set(declared[run.__name__]["properties"]) for run in RUNS.values()))
     common = shared - {"study", "engine", "seed", "training", "evaluation"}
     lines += ["## Every run\n", *_fields(declared["GossipRun"], common)]

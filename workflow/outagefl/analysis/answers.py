@@ -63,12 +63,23 @@ def papers(evaluated: pd.DataFrame) -> Iterator[Paper]:
     for study in evaluated["study"].unique():
         first = {each.role: each for each in reversed(claims) if each.study == study}  # the last one written stays
         if lead := first.get("lead"):
-            reason = answer(first["reason"]) if "reason" in first else None
+            reason = _beside_tuned(first["reason"], claims) if "reason" in first else None
             tested = conditions(lead)
             other = first.get("reason", lead)
             if other.n and (other.ran, other.n) != (lead.ran, lead.n):
                 tested += f". Ablation: {other.ran}; {counted(f'{other.n:.0f}', 'seeds')}"
-            yield Paper(study, lead.paper, answer(lead), reason, tested, distance(lead))
+            yield Paper(study, lead.paper, _beside_tuned(lead, claims), reason, tested, distance(lead))
+
+
+def _beside_tuned(result: ClaimResult, claims: Sequence[ClaimResult]) -> Answer:
+    """A claim's answer and, where it was judged both untuned and tuned, the other one after it."""
+    first = answer(result)
+    for other in claims:
+        is_same = (other.study, other.id, other.protocol) == (result.study, result.id, result.protocol)
+        if is_same and other.is_tuned != result.is_tuned:
+            untuned = "" if other.is_tuned else " (untuned)"
+            return first._replace(numbers=f"{first.numbers} {word(other)}{untuned}{measured(other)}.")
+    return first
 
 
 def headline_claims(evaluated: pd.DataFrame) -> list[ClaimResult]:
@@ -108,6 +119,8 @@ def word(result: ClaimResult) -> str:
     is_reduced = result.fidelity == fidelity.REDUCED
     if judges(result) and result.says == verdicts.FINDING:
         text = f"In a {'reduced ' if is_reduced else ''}computation without training, {text.lower()}"
+    elif result.is_tuned:
+        text = f"Under equal tuning{' in reduced runs' if is_reduced else ''}, {text.lower()}"
     elif is_reduced:
         text = f"In reduced runs, {text.lower()}"
     if not math.isnan(result.seeds_needed):

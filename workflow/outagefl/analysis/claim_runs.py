@@ -15,6 +15,7 @@ from outagefl.analysis.fidelity import Fidelity, FullExperiment
 from outagefl.analysis.runs import computing_seconds, data_note, divergence_note, factors, read_record, require_indexed
 from outagefl.analysis.styles import in_words
 from outagefl.errors import DataError
+from outagefl.study import tuning
 from outagefl.study.claim import PROTOCOL, Claim
 from outagefl.study.expand import Member
 
@@ -85,6 +86,15 @@ def by_protocol(claim: Claim, experiment: Experiment) -> Iterator[tuple[str, pd.
         levels = list(index[PROTOCOL].unique())
         for level in [level for level in levels if level in PROTOCOLS] or levels:
             yield level, index[index[PROTOCOL] == level].drop(columns=PROTOCOL)
+
+
+def by_tuning(index: pd.DataFrame) -> Iterator[tuple[str, pd.DataFrame]]:
+    """The untuned runs and the tuned ones; all at once in an experiment without ``tune``."""
+    if tuning.FACTOR not in index:
+        yield "", index
+        return
+    for level, runs in index.groupby(tuning.FACTOR, sort=False):
+        yield str(level), runs.drop(columns=tuning.FACTOR)
 
 
 def select_runs(claim: Claim, index: pd.DataFrame) -> tuple[pd.DataFrame, str]:

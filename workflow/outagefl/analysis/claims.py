@@ -47,7 +47,7 @@ def evaluate(
     titles: Mapping[str, str] | None = None,
     checks: Mapping[str, Fidelity] | None = None,
 ) -> pd.DataFrame:
-    """One row per claim and protocol, in the registry's order, with the fields of ``ClaimResult``.
+    """One row per claim, protocol and tuning, in the registry's order, with the fields of ``ClaimResult``.
 
     ``claims``: study → id → claim; ``experiments``: "study/experiment" → its runs at this scale; ``findings``: those
     of all theory checks, as ``theory.result.tabulate`` has them, None for none; ``titles``: study → title, where it is
@@ -64,12 +64,13 @@ def evaluate(
             else:
                 entries += _under_each_protocol(claim, result, experiments.get(f"{study}/{claim.experiment}"))
     results: dict[int, ClaimResult] = {}
-    families: dict[tuple[str, str, bool], dict[int, _Tested]] = {}
+    families: dict[tuple[str, str, bool, bool], dict[int, _Tested]] = {}
     for place, entry in enumerate(entries):
         if isinstance(entry, ClaimResult):
             results[place] = entry
-        else:  # demonstrations affirm nothing, so they cost the other claims no power
-            key = (entry.result.study, entry.result.family, entry.result.fidelity == DEMONSTRATION)
+        else:  # demonstrations affirm nothing, so they cost the other claims no power; nor does tuning
+            result = entry.result
+            key = (result.study, result.family, result.fidelity == DEMONSTRATION, result.is_tuned)
             families.setdefault(key, {})[place] = entry
     for family in families.values():
         judgements = decide([tested.analyses for tested in family.values()])
@@ -146,11 +147,12 @@ def _under_each_protocol(
         yield result
     else:
         for protocol, index in claim_runs.by_protocol(claim, experiment):
-            of_protocol = replace(result, protocol=protocol)
-            try:
-                yield _tested(claim, of_protocol, experiment, index)
-            except TooLittleError as gap:
-                yield _noted(of_protocol, str(gap))
+            for hyperparameters, runs in claim_runs.by_tuning(index):
+                variant = replace(result, protocol=protocol, hyperparameters=hyperparameters)
+                try:
+                    yield _tested(claim, variant, experiment, runs)
+                except TooLittleError as gap:
+                    yield _noted(variant, str(gap))
 
 
 def _tested(claim: Claim, result: ClaimResult, experiment: Experiment, index: pd.DataFrame) -> _Tested:

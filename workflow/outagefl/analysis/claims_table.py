@@ -51,6 +51,9 @@ def in_order(evaluated: pd.DataFrame) -> pd.DataFrame:
     place = 16 * (evaluated["family"] == ERRATA) + 8 * (evaluated["verdict"] == verdicts.NOT_RUN)
     place += 4 * evaluated["verdict"].isin([verdicts.UNRESOLVED, verdicts.TOO_CLOSE, verdicts.DEMONSTRATION])
     place += 2 * (evaluated["family"] != HEADLINE) + (evaluated["says"] == verdicts.FINDING)
+    if "hyperparameters" in evaluated:  # a claim's tuned row stays beside its untuned one
+        claim = [evaluated[column].to_numpy() for column in ("study", "id", "protocol")]
+        place = place.groupby(claim, dropna=False).transform("min")
     return evaluated.iloc[place.argsort(kind="stable")]
 
 
@@ -58,8 +61,9 @@ def in_order(evaluated: pd.DataFrame) -> pd.DataFrame:
 
 
 def name(row: ClaimResult) -> str:
-    """A claim's id, with the protocol if that is not the paper's."""
-    return row.id if row.protocol in ("", "paper") else f"{row.id} ({row.protocol})"
+    """A claim's id, with the protocol if that is not the paper's, and marked if the methods were tuned."""
+    text = row.id if row.protocol in ("", "paper") else f"{row.id} ({row.protocol})"
+    return f"{text} (tuned)" if row.is_tuned else text
 
 
 def qualified(row: ClaimResult) -> str:
@@ -119,7 +123,7 @@ def page_rows(evaluated: pd.DataFrame, places: Collection[str]) -> list[dict[Any
         texts = numbers(row, unit="")
         shown = {
             "name": name(row),
-            "anchor": f"{row.study}-{name(row).replace(' (', '-').rstrip(')')}",
+            "anchor": f"{row.study}-{name(row).replace(' (', '-').replace(')', '')}",
             "rank": verdicts.VERDICTS.index(row.verdict),
             "kind": BY_COMPUTATION if row.says == verdicts.FINDING else BY_RUNS,
             "limits": qualified(row).removeprefix(row.verdict).strip(" ()"),

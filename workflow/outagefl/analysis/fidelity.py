@@ -9,11 +9,13 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from outagefl.analysis.runs import last_rounds
+from outagefl.analysis.runs import dotted, last_rounds
 from outagefl.analysis.styles import label
 from outagefl.errors import ConfigError
 from outagefl.study.expand import Member, analysis_of, members
+from outagefl.study.resolve import with_value
 from outagefl.study.spec import DEFAULTS
+from outagefl.study.tuning import tuned_keys
 
 AS_PUBLISHED = "as published"
 REDUCED = "reduced"
@@ -21,7 +23,8 @@ DEMONSTRATION = "demonstration"
 MEANINGS = {  # the nearest first
     AS_PUBLISHED: "the runs have the study's full settings",
     REDUCED: "rounds, local steps, step sizes, clients and availability are the paper's. Network, batch, data or "
-    "evaluation are smaller or stand-ins, or only some of the claim's settings were run",
+    "evaluation are smaller or stand-ins, or only some of the claim's settings were run. Or the methods are tuned "
+    "equally, and the result is marked so",
     DEMONSTRATION: "the schedule or the scenario differs too, so the runs say nothing about the paper",
 }
 LEVELS = tuple(MEANINGS)
@@ -35,6 +38,11 @@ REDUCTIONS = (
     *("training.batch_size", "training.augmentation", "training.flip"),
     *("evaluation.every", "evaluation.last", "evaluation.last_every", "evaluation.images", "evaluation.train_images"),
     *("repetitions", "draws", "graphs", "problems"),  # the sample sizes of theory checks
+)
+# Equal tuning may choose these in a run that judges the paper, and those above. Local steps are part of the schedule.
+TUNABLE = (
+    *("rule.", "server_learning_rate", "training.learning_rate"),
+    *("training.momentum", "training.weight_decay", "training.clip_norm"),
 )
 NAMES = {
     "dataset": "data set",
@@ -85,6 +93,7 @@ class FullExperiment:
     def members(self) -> list[Member]:
         """Its runs of one seed; none for a study that only a scale completes."""
         one_seed = {**self.settings["experiments"][self.name], "seeds": 1}
+        one_seed.pop("tune", None)
         try:
             return list(members(self.study, {**self.settings, "experiments": {self.name: one_seed}}, self.name))
         except ConfigError:
@@ -142,7 +151,18 @@ def _nearest(run: Member, full: Iterable[Member]) -> Member | None:
 
 def _between(run: Member, full: Member) -> list[Difference]:
     ours = {**run.spec, "training": DEFAULTS | run.spec["training"], "seed": full.seed}
-    return list(_differences(ours, full.spec))
+    keys = tuned_keys(ours)
+    if keys:  # whatever the spec says there was replaced
+        ours = with_value(ours, {key: dotted(full.spec, key) for key in keys})
+    tuned = [
+        Difference(REDUCED if key.startswith(TUNABLE + REDUCTIONS) else DEMONSTRATION, f"{_name(key)} tuned")
+        for key in keys
+    ]
+    return [*tuned, *_differences(ours, full.spec)]
+
+
+def _name(key: str) -> str:
+    return NAMES.get(key) or key.removeprefix("training.").replace(".", " ").replace("_", " ")
 
 
 def _differences(ours: Any, full: Any, key: str = "") -> Iterator[Difference]:
@@ -159,8 +179,7 @@ def _differences(ours: Any, full: Any, key: str = "") -> Iterator[Difference]:
         level = AS_PUBLISHED
     elif key in REDUCTIONS:
         level = REDUCED
-    name = NAMES.get(key) or key.removeprefix("training.").replace(".", " ").replace("_", " ")
-    yield Difference(level, f"{name} {_value(ours, key)} instead of {_value(full, key)}")
+    yield Difference(level, f"{_name(key)} {_value(ours, key)} instead of {_value(full, key)}")
 
 
 def _value(value: Any, key: str) -> str:

@@ -12,6 +12,7 @@ import pandas as pd
 
 from outagefl.analysis import fidelity
 from outagefl.compat.imports import old_names
+from outagefl.study.tuning import TUNED
 
 REPRODUCED = "reproduced"
 SIZE_OPEN = "direction holds, size open"
@@ -87,6 +88,12 @@ class ClaimResult:
     p_size: float = nan
     p_size_against: float = nan
     next_seeds: float = nan  # of the next interim analysis, if the claim wants one
+    hyperparameters: str = ""  # tuned or untuned, in an experiment with ``tune``
+
+    @property
+    def is_tuned(self) -> bool:
+        """Whether the methods were tuned equally."""
+        return self.hyperparameters == TUNED
 
 
 COLUMNS = [each.name for each in fields(ClaimResult)]

@@ -115,7 +115,8 @@ def next_look(claims: Sequence[ClaimResult], studies: Mapping[str, Any], registr
         seeds = int(result.n if math.isnan(result.next_seeds) else result.next_seeds)
         if seeds > looks(studies[result.study], result.experiment)[0]:
             claim = Claim(**registry[result.study][result.id])
-            wanted.setdefault(f"{result.study}/{result.experiment}", []).append(request(claim, result.protocol, seeds))
+            runs = request(claim, result.protocol, seeds, result.hyperparameters)
+            wanted.setdefault(f"{result.study}/{result.experiment}", []).append(runs)
     return wanted
 
 

@@ -10,7 +10,7 @@ from outagefl.errors import ConfigError
 from outagefl.execution.gpu import one_gpu
 from outagefl.execution.plan import Plan
 from outagefl.execution.records import check_format
-from outagefl.study.resolve import check_spec, chosen_option, in_full, with_parts
+from outagefl.study.resolve import TUNING, check_spec, chosen_option, in_full, with_parts
 
 CATALOG = Path(__file__).parents[3] / "config" / "sources.yaml"
 
@@ -26,6 +26,8 @@ def read_spec(path: Path) -> dict[str, Any]:
     check_spec(spec, str(path))
     if (option := chosen_option(spec)) and spec["seed"] in (seeds := spec["rule"][option]["seeds"]):
         raise ConfigError(f"{path}: rule.{option}.seeds: {seeds} hold the seed of the run itself; expected others")
+    if TUNING in spec and spec["seed"] in (seeds := spec[TUNING]["seeds"]):
+        raise ConfigError(f"{path}: {TUNING}.seeds: {seeds} hold the seed of the run itself; expected others")
     return in_full(spec, spec["engine"], {}, str(path))
 
 

@@ -20,7 +20,7 @@ from outagefl.errors import ConfigError, unknown
 from outagefl.execution.fingerprint import closure
 from outagefl.execution.revisions import revision
 from outagefl.study import expand, sequential
-from outagefl.study.resolve import chosen_option, parts, validation_specs, with_parts
+from outagefl.study.resolve import HOLDOUT, choice_of, chosen_option, parts, validation_specs, with_parts
 
 
 @dataclass(frozen=True)
@@ -50,6 +50,7 @@ INPUTS = {
 MADE_FROM = dict.fromkeys([*INPUTS, *(name for kind in INPUTS.values() for name in kind.fields)])  # fields of a spec
 HALVING = ("cnn", "residual_cnn")  # networks that halve the image once for each of their channels
 CHOICE_MODULES = ["outagefl.simulation.scores"]  # the modules that make a choice
+HOLDOUT_MODULE = "outagefl.data.holdout"  # makes the data set of tuning trials from a prepared one
 FORMAT = 1  # part of every address, so it never changes; records have a format of their own
 CHECKPOINTS = ".checkpoints"  # below the results folder; no output of any job
 
@@ -118,17 +119,18 @@ class Plan:
     experiments: dict[str, Experiment] = field(default_factory=dict)
     sources: dict[str, Source] = field(default_factory=dict)
     _inputs_of: dict[str, dict[str, str]] = field(default_factory=dict)  # the inputs of runs, by the fields behind them
+    _choice_of: dict[str, str] = field(default_factory=dict)  # the choices of runs, by their specs without the seed
 
     def add_run(self, spec: dict[str, Any], method: str = "") -> str:
         """Plan a run and everything it needs; returns the run's path."""
         # Thousands of runs share their inputs, so these are planned once.
-        fields = repr([spec.get(name) for name in (*MADE_FROM, "model")])
+        fields = repr([spec.get(name) for name in (*MADE_FROM, "model", HOLDOUT)])
         if fields not in self._inputs_of:
             self._inputs_of[fields] = self._add_inputs(spec)
             self._check_images(spec)
         inputs = dict(self._inputs_of[fields])
-        if option := chosen_option(spec):
-            inputs["choice"] = self._add_choice(spec, option)
+        if choice_of(spec):
+            inputs["choice"] = self._add_choice(spec)
         run = Run(spec, inputs, method)
         path = run_path(run)
         self.runs.setdefault(path, run)
@@ -153,6 +155,8 @@ class Plan:
 
     def add_input(self, what: str, spec: Mapping[str, Any]) -> str:
         """Plan an input and all that it is made from; returns the input's path."""
+        if what == "dataset" and HOLDOUT in spec:
+            return self._add_holdout(spec)
         needs = {name: self.add_input(family, need) for name, family, need in _needs(what, spec)}
         source = spec[what]["kind"] if what in ("dataset", "trace") else None
         if source is not None:
@@ -161,6 +165,14 @@ class Plan:
             self.sources[source] = self.catalog[source]
         planned = Input(what, {what: spec[what], **{key: spec[key] for key in INPUTS[what].fields}}, needs, source)
         path = self._source_path(planned, self.sources[source]) if source else _input_path(planned, "")
+        self.inputs[path] = planned
+        return path
+
+    def _add_holdout(self, spec: Mapping[str, Any]) -> str:
+        whole = {"dataset": spec["dataset"]}
+        needs = {"dataset": self.add_input("dataset", whole)}
+        planned = Input("dataset", {**whole, HOLDOUT: spec[HOLDOUT]}, needs, None)
+        path = _input_path(planned, "")
         self.inputs[path] = planned
         return path
 
@@ -180,13 +192,19 @@ class Plan:
             return own
         return official
 
-    def _add_choice(self, spec: dict[str, Any], option: str) -> str:
-        settings = spec["rule"][option]
+    def _add_choice(self, spec: dict[str, Any]) -> str:
+        of_all_seeds = repr({**spec, "seed": None})
+        if of_all_seeds in self._choice_of:
+            return self._choice_of[of_all_seeds]
+        settings = choice_of(spec)
+        option = chosen_option(spec)
+        what = (option, settings) if option else ("tuned",)
         choice = Choice(settings, tuple(self.add_run(each) for each in validation_specs(spec)))
         code = revision(CHOICE_MODULES, spec)
         address = short_hash({"format": FORMAT, "choice": settings, "runs": choice.runs, "code": code})
-        path = f"choices/{spec['study']}/{_slug(spec['rule'], option, settings, spec['dataset'])}-{address}.json"
+        path = f"choices/{spec['study']}/{_slug(spec['rule'], *what, spec['dataset'])}-{address}.json"
         self.choices[path] = choice
+        self._choice_of[of_all_seeds] = path
         return path
 
 
@@ -257,6 +275,8 @@ def run_path(run: Run) -> str:
 
 def input_modules(planned: Input) -> list[str]:
     """The modules that make an input: that of its kind and those of its components that are no inputs themselves."""
+    if HOLDOUT in planned.spec:
+        return [HOLDOUT_MODULE]
     settings = planned.spec[planned.what]
     others = [(family, part["kind"]) for family, part in parts(settings).values() if family not in INPUTS]
     loaded = [(planned.what, settings["kind"]), *others]
@@ -273,6 +293,8 @@ def _input_path(planned: Input, source_identity: str) -> str:
     }
     address = short_hash({"format": FORMAT, **content})
     options = [value for key, value in settings.items() if key != "kind"]
+    if HOLDOUT in spec:
+        options += [HOLDOUT, spec[HOLDOUT]]
     slug = _slug(settings, *options, *([f"s{spec['seed']}"] if "seed" in spec else []))
     return f"inputs/{planned.what}/{slug}-{address}{INPUTS[planned.what].suffix}"
 
@@ -303,6 +325,8 @@ def to_describe(plan: Plan) -> dict[str, dict[str, str]]:
     names: dict[str, dict[str, str]] = {what: {} for what in ("dataset", "partition", "trace")}
     described_settings = set()
     for path, planned in sorted(plan.inputs.items(), key=lambda item: item[1].spec.get("seed", 0)):
+        if any(HOLDOUT in plan.inputs[each].spec for each in with_needs(plan, path)):
+            continue
         settings = expand.canonical([{**plan.inputs[each].spec, "seed": None} for each in with_needs(plan, path)])
         if planned.what in names and settings not in described_settings:
             described_settings.add(settings)
@@ -317,7 +341,7 @@ def with_needs(plan: Plan, path: str) -> list[str]:
 
 def make_input(what: str, spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> None:
     """Make one input; ``needs``: what it is made from, other inputs by name or the files of a ``source``."""
-    module = import_module(INPUTS[what].module)
+    module = import_module(HOLDOUT_MODULE if HOLDOUT in spec else INPUTS[what].module)
     create = getattr(module, f"create_{what}", None) or module.create
     create(spec, needs, target)
 

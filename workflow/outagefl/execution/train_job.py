@@ -77,7 +77,7 @@ def train_missing(
     groups: dict[str, list[str]] = {}
     alone = resolve(device).type == "cpu"
     for path in sorted(runs, key=lambda path: _lock(path, root).exists()):
-        groups.setdefault(path if alone else pack_of(runs[path].spec), []).append(path)
+        groups.setdefault(path if alone else pack_of(_chosen_spec(runs[path], root)), []).append(path)
     failures: dict[str, BaseException] = {}
     for paths in groups.values():
         failures |= train_together({path: runs[path] for path in paths}, root, device, checkpoint_minutes, backend)
@@ -125,7 +125,7 @@ def train(
     started = time.time()
     inputs = {what: root / where for what, where in run.inputs.items()}
     choice = read_choice(inputs.pop("choice")) if "choice" in inputs else None
-    spec = with_value(run.spec, choice["value"]) if choice else run.spec
+    spec = _chosen_spec(run, root)
     evaluations = spec["horizon"] // spec["evaluation"]["every"] if "horizon" in spec else 0  # of virtual time
     rounds = int(spec.get("rounds", evaluations))
     checkpoint = RunCheckpoint(file, device_name(device), rounds, checkpoint_minutes, packed)
@@ -153,6 +153,11 @@ def train(
         }
         write_json(new / "run.json", sealed(record))
     discard(file)
+
+
+def _chosen_spec(run: Run, root: Path) -> dict[str, Any]:
+    """What an engine trains: the run's spec with the values that were chosen for it."""
+    return with_value(run.spec, read_choice(root / run.inputs["choice"])["value"] if "choice" in run.inputs else {})
 
 
 def device_name(device: str) -> str:

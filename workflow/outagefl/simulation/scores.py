@@ -92,12 +92,23 @@ def best_mean(runs: Sequence[Path], candidates: Sequence[float], tail: float) ->
     return {"value": best["value"], "candidates": tried}
 
 
+def best_trial(runs: Sequence[Path], trials: Sequence[Mapping[str, Any]], tail: float) -> dict[str, Any]:
+    """As ``best_mean``, among trials, which map dotted keys to values; of equals the first."""
+    by_place = best_mean(runs, range(len(trials)), tail)
+    tried = [each | {"value": trials[each["value"]]} for each in by_place["candidates"]]
+    return {"value": trials[by_place["value"]], "candidates": tried}
+
+
 def write_choice(settings: Mapping[str, Any], runs: Sequence[str], root: Path, target: Path) -> None:
     """Choose a value from these runs below ``root``, the only ones that are read, and write it down as JSON.
 
-    ``settings``: see ``outagefl.study.spec.Choice``. Raises DataError for a run that is missing or damaged.
+    ``settings``: see ``study.resolve.choice_of``. Raises DataError for a run that is missing or damaged.
     """
-    choice = best_mean([root / run for run in runs], settings["candidates"], settings["tail"])
+    folders = [root / run for run in runs]
+    if "trials" in settings:
+        choice = best_trial(folders, settings["trials"], settings["tail"])
+    else:
+        choice = best_mean(folders, settings["candidates"], settings["tail"])
     write_json(target, {**choice, "seeds": settings["seeds"], "runs": list(runs)})
 
 

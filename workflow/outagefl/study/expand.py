@@ -13,9 +13,11 @@ from typing import TYPE_CHECKING, Any
 from outagefl import components
 from outagefl.compat.imports import old_names
 from outagefl.errors import ConfigError, require_known, unknown
+from outagefl.study import tuning
 from outagefl.study.config import load, merge, typed
+from outagefl.study.formats.tune import Tune
 from outagefl.study.overridden import Cell
-from outagefl.study.resolve import COMPONENTS, NESTED, component, resolve, seeds_of
+from outagefl.study.resolve import COMPONENTS, NESTED, component, dotted_keys, require_own_seeds, resolve, seeds_of
 from outagefl.study.spec import DEFAULTS, Training
 
 SHOWN = {"figures": "figure", "tables": "table"}  # key of an analysis → family of the components it lists
@@ -37,7 +39,8 @@ def members(study: str, settings: Mapping[str, Any], experiment: str) -> Iterato
     """The members of one experiment, factors slowest, seeds fastest; ConfigError for a name that does not exist.
 
     A factor is a field of the setting, the name of presets, or a dotted option of a component, such as ``rule.gamma``.
-    One that a method or a preset overrides is refused, see ``study.overridden``.
+    One that a method or a preset overrides is refused, see ``study.overridden``. With ``tune`` there is one more
+    factor, which tells tuned runs from untuned ones.
     """
     declared = settings["experiments"][experiment]
     where = f"studies.{study}.experiments.{experiment}"
@@ -58,22 +61,39 @@ def members(study: str, settings: Mapping[str, Any], experiment: str) -> Iterato
             method: resolve(study, settings, merge(setting, methods[method]), options, f"{where}, method {method}")
             for method in declared["methods"]
         }
+        cell = Cell(settings, factors, setting, options, where)
         if not declared.get("skip", False):  # a skipped experiment labels no run, so it need not suit the methods
-            cell = Cell(settings, factors, setting, options, where)
             for method, (spec, _) in resolved.items():
                 cell.check_method(method, methods[method], spec)
             cell.check_presets()
         _require_used(options, resolved.values(), f"{where}.factors", "factor")
         unused = set.intersection(*(unused for _, unused in resolved.values()))
         idle -= {(key, str(setting[key])) for key in presets if presets[key][str(setting[key])].keys() - unused}
-        for method, (spec, _) in resolved.items():
-            # Defaults are written out, so that a run's address depends on them.
-            training = DEFAULTS | spec["training"]
-            for seed in seeds:
-                yield Member(labels, method, seed, {**spec, "training": training, "seed": seed})
+        # Defaults are written out, so that a run's address depends on them.
+        specs = {method: {**spec, "training": DEFAULTS | spec["training"]} for method, (spec, _) in resolved.items()}
+        for tuned, variants in _variants(study, declared, cell, specs):
+            for (method, spec), seed in product(variants.items(), seeds):
+                yield Member(labels | tuned, method, seed, {**spec, "seed": seed})
     for key, level in sorted(idle):
         keys = ", ".join(presets[key][level])
         raise ConfigError(f"{where}.factors.{key}: {level!r} changes nothing here: no run has any of {keys}")
+
+
+def _variants(
+    study: str, declared: Mapping[str, Any], cell: Cell, specs: dict[str, dict[str, Any]]
+) -> Iterator[tuple[dict[str, str], dict[str, dict[str, Any]]]]:
+    """The methods' specs in one cell as they are and, with ``tune``, tuned; before each the label that says which."""
+    if "tune" not in declared:
+        yield {}, specs
+        return
+    tune = Tune.model_validate(declared["tune"])
+    where = f"{cell.where}.tune"
+    require_own_seeds(tune.seeds, study, cell.study, f"{where}.seeds")
+    cell.check_tuned(tuning.searched_keys(tune))
+    if tune.keep_untuned:
+        yield {tuning.FACTOR: tuning.UNTUNED}, specs
+    analysis = _with_tail(cell.study["analysis"]) | _with_tail(declared.get("analysis", {}))
+    yield {tuning.FACTOR: tuning.TUNED}, tuning.tuned_specs(tune, specs, analysis["tail"], where)
 
 
 def _check_names(settings: Mapping[str, Any], declared: Mapping[str, Any], fields: Iterable[str], where: str) -> None:
@@ -104,15 +124,8 @@ def _require_used(
     """Raise ConfigError for a dotted key that no method's run has; ``resolved``: of each method, see ``resolve``."""
     specs, unused = zip(*resolved, strict=True)
     if mistakes := sorted(set(keys).intersection(*unused)):
-        raise ConfigError(f"{where}: {unknown(what, mistakes[0], {key for spec in specs for key in _keys(spec)})}")
-
-
-def _keys(spec: Mapping[str, Any], prefix: str = "") -> Iterator[str]:
-    """All keys of a spec, dotted."""
-    for key, value in spec.items():
-        yield prefix + key
-        if isinstance(value, Mapping):
-            yield from _keys(value, f"{prefix}{key}.")
+        valid = {key for spec in specs for key in dotted_keys(spec)}
+        raise ConfigError(f"{where}: {unknown(what, mistakes[0], valid)}")
 
 
 def check_declarations(study: str, settings: Mapping[str, Any]) -> None:
@@ -197,6 +210,10 @@ def analysis_of(study: str, settings: Mapping[str, Any], experiment: str) -> dic
                 if not _is_number(level):
                     raise ConfigError(f"{where}.analysis.{key}: {name}: {level!r} is not a number")
     for key, family in SHOWN.items():
+        if "tune" in declared:
+            analysis[key] = list(dict.fromkeys([*analysis.get(key, []), tuning.SHOWN[key]]))
+        elif tuning.SHOWN[key] in analysis.get(key, []):
+            raise ConfigError(f"{where}.analysis.{key}: {tuning.SHOWN[key]!r} (expected: an experiment with tune)")
         for kind in analysis.get(key, []):
             options = shown_options(analysis, family, kind)
             components.check(family, {"kind": kind, **options}, f"{where}.analysis.{key}")

@@ -43,6 +43,18 @@ class Cell:
                         f"level (expected: {field} as the factor, or a preset without this key)"
                     )
 
+    def check_tuned(self, keys: list[str]) -> None:
+        """Raise ConfigError where tuning chooses what a factor varies."""
+        for factor in self.factors:
+            if factor in self.study.get("presets", {}):
+                continue
+            varied = [factor] if factor in self.options else self._varied(factor)
+            if both := set(keys).intersection(varied):
+                raise ConfigError(
+                    f"{self.where}.factors.{factor}: tune overrides {min(both)} at every level "
+                    "(expected: a key that is either a factor or tuned)"
+                )
+
     def check_method(self, name: str, method: Mapping[str, Any], spec: Mapping[str, Any]) -> None:
         """Raise ConfigError where a method overrides a factor; ``spec``: of the method's run in this cell."""
         allowed = {"rule"}

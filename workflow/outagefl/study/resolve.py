@@ -7,15 +7,19 @@ graph, outages, initial model and batches follow from the seed, and no experimen
 seed. So no run that is compared has a part in the choice.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from copy import deepcopy
 from typing import Any
 
+from pydantic import ValidationError
+
 from outagefl import components
 from outagefl.errors import ConfigError, require_known
+from outagefl.study import traces
 from outagefl.study.checks import check, check_run
 from outagefl.study.formats.study import COMPONENT
-from outagefl.study.spec import RUNS
+from outagefl.study.formats.tune import TuningKeys
+from outagefl.study.spec import DEFAULTS, RUNS
 
 # Fields of a spec that are components. The family is named like the field, but for rules: each engine has its own.
 COMPONENTS = ("dataset", "partition", "topology", "links", "speeds", "channel", "availability", "model", "rule")
@@ -27,6 +31,9 @@ NESTED = {
     "base": "base",
     "communities": "communities",
 }
+# Keys of a spec that no engine sees, see ``formats.tune.TuningKeys``.
+TUNING = "tuning"
+HOLDOUT = "holdout"
 
 Named = Mapping[str, Mapping[str, Any]]  # short names of components, by family
 
@@ -43,7 +50,8 @@ def resolve(
     fields, unused = assemble(settings, setting, changes, where)
     spec = {"study": study, "engine": settings["engine"], **fields}
     check_spec({**spec, "seed": 0}, where)
-    _require_own_seeds(spec, settings, where)
+    if option := chosen_option(spec):
+        require_own_seeds(spec["rule"][option]["seeds"], study, settings, f"{where}: rule.{option}.seeds")
     return spec, unused
 
 
@@ -58,6 +66,9 @@ def assemble(
     for field, name in chosen.items():
         require_known("preset", [name], presets[field], f"{where}: {field}")
     spec = in_full({key: value for key, value in setting.items() if key not in presets}, engine, named, where)
+    for option, default in DEFAULTS.items():
+        if f"training.{option}" in changes and isinstance(spec.get("training"), dict):
+            spec["training"].setdefault(option, default)
     layers = [*(presets[field][name] for field, name in chosen.items()), changes]
     unused = {key for layer in layers for key, value in layer.items() if not _assign(spec, key, value)}
     return in_full(spec, engine, named, where), unused
@@ -67,6 +78,13 @@ def check_spec(spec: Any, where: str) -> None:
     """Raise ConfigError for a value that cannot be used; each candidate of a choice is tried in its place."""
     if option := chosen_option(spec):
         check(spec["rule"][option], "Choice", f"{where}: rule.{option}")
+    if isinstance(spec, dict) and (keys := {key: spec[key] for key in (TUNING, HOLDOUT) if key in spec}):
+        try:
+            TuningKeys.model_validate(keys)
+        except ValidationError as error:
+            first = error.errors()[0]
+            raise ConfigError(f"{where}: {'.'.join(map(str, first['loc']))}: {first['msg']}") from None
+        spec = {key: value for key, value in spec.items() if key != HOLDOUT}
     for candidate in candidate_specs(spec):
         check_run(candidate, where)
 
@@ -81,17 +99,15 @@ def seeds_of(seeds: int | list[int], count: int = 0) -> list[int]:
     return [*first, *range(max(first) + 1, max(first) + 1 + count - len(first))]
 
 
-def _require_own_seeds(spec: Mapping[str, Any], settings: Mapping[str, Any], where: str) -> None:
-    """Raise ConfigError for a choice with a seed that an experiment of the study has, run or not."""
-    if (option := chosen_option(spec)) is None:
-        return
+def require_own_seeds(seeds: Iterable[int], study: str, settings: Mapping[str, Any], where: str) -> None:
+    """Raise ConfigError for a validation seed that an experiment of the study has, run or not."""
     for name, declared in settings["experiments"].items():
         key = f"experiments.{name}.seeds" if "seeds" in declared else "seeds"
         tested = seeds_of(declared.get("seeds", settings["seeds"]), max([0, *settings.get("looks", [])]))
-        if shared := sorted({*spec["rule"][option]["seeds"]}.intersection(tested)):
+        if shared := sorted(set(seeds).intersection(tested)):
             raise ConfigError(
-                f"{where}: rule.{option}.seeds: {shared[0]} is among the seeds of the experiment {name} too "
-                f"(studies.{spec['study']}.{key}); expected seeds that no experiment of the study has"
+                f"{where}: {shared[0]} is among the seeds of the experiment {name} too "
+                f"(studies.{study}.{key}); expected seeds that no experiment of the study has"
             )
 
 
@@ -118,9 +134,10 @@ def component(value: Any, family: str, named: Named, where: str) -> dict[str, An
         named = {**named, family: {name: each for name, each in names.items() if name != value}}
         value, names = names[value], {}
     elif isinstance(value, str):
-        value = {"kind": value}
+        value = _by_kind(value, family)
     if not isinstance(value, Mapping):
         raise ConfigError(f"{where}: {value!r} (expected: {COMPONENT})")
+    value = {**traces.DEFAULTS.get((family, str(value.get("kind"))), {}), **value}
     components.check(family, value, where, names)
     choices = {
         option: dict(sorted(part.items()))  # in one order, whichever they were written in
@@ -135,6 +152,17 @@ def component(value: Any, family: str, named: Named, where: str) -> dict[str, An
         if isinstance(value.get(option), str | Mapping)
     }
     return components.ordered(family, {**value, **choices, **full})
+
+
+def _by_kind(name: str, family: str) -> dict[str, str]:
+    """A component that is given by its kind. A kind of trace also stands for the availability that follows it."""
+    if (
+        family == "availability"
+        and name not in components.signatures(family)
+        and name in components.signatures("trace")
+    ):
+        return {"kind": "trace", "trace": name}
+    return {"kind": name}
 
 
 def parts(settings: Mapping[str, Any]) -> dict[str, tuple[str, Mapping[str, Any]]]:
@@ -172,18 +200,38 @@ def chosen_option(spec: Any) -> str | None:
     return None
 
 
-def with_value(spec: Mapping[str, Any], value: float) -> dict[str, Any]:
-    """The spec with a number in the place of its choice."""
-    return {**spec, "rule": {**spec["rule"], str(chosen_option(spec)): value}}
+def dotted_keys(spec: Mapping[str, Any], prefix: str = "") -> Iterator[str]:
+    """All keys of a spec, dotted."""
+    for key, value in spec.items():
+        yield prefix + key
+        if isinstance(value, Mapping):
+            yield from dotted_keys(value, f"{prefix}{key}.")
+
+
+def choice_of(spec: Any) -> dict[str, Any]:
+    """How a run's values are chosen: its ``tuning``, or the ``best_mean`` of its rule. Empty where they are given."""
+    if option := chosen_option(spec):
+        return dict(spec["rule"][option])
+    return dict(spec.get(TUNING) or {}) if isinstance(spec, Mapping) else {}
+
+
+def with_value(spec: Mapping[str, Any], value: float | Mapping[str, Any]) -> dict[str, Any]:
+    """The spec as an engine takes it: with a number in the place of its choice, or with a trial's dotted keys."""
+    plain = {key: deepcopy(each) for key, each in spec.items() if key not in (TUNING, HOLDOUT)}
+    changes = value if isinstance(value, Mapping) else {f"rule.{chosen_option(spec)}": value}
+    for key, each in changes.items():
+        _assign(plain, key, each)
+    return plain
 
 
 def candidate_specs(spec: dict[str, Any]) -> list[dict[str, Any]]:
-    """The spec with each candidate in the place of its choice; the spec itself where it has none."""
-    option = chosen_option(spec)
-    return [with_value(spec, value) for value in spec["rule"][option]["candidates"]] if option else [spec]
+    """The spec with each candidate or trial in the place of its choice; the spec itself where it has none."""
+    choice = choice_of(spec)
+    return [with_value(spec, value) for value in choice.get("trials") or choice["candidates"]] if choice else [spec]
 
 
 def validation_specs(spec: dict[str, Any]) -> list[dict[str, Any]]:
     """The specs of the runs that a choice is made from: candidates slowest, seeds fastest."""
-    seeds = spec["rule"][chosen_option(spec)]["seeds"]
-    return [{**candidate, "seed": seed} for candidate in candidate_specs(spec) for seed in seeds]
+    choice = choice_of(spec)
+    data = {HOLDOUT: choice[HOLDOUT]} if HOLDOUT in choice else {}
+    return [{**candidate, **data, "seed": seed} for candidate in candidate_specs(spec) for seed in choice["seeds"]]

@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, TypeVar
 
+from outagefl.study import tuning
 from outagefl.study.claim import Claim
 from outagefl.study.expand import Member
 from outagefl.study.resolve import seeds_of
@@ -75,9 +76,10 @@ def stop_early(
     return outcomes
 
 
-def request(claim: Claim, protocol: str, seeds: int) -> dict[str, Any]:
+def request(claim: Claim, protocol: str, seeds: int, hyperparameters: str = "") -> dict[str, Any]:
     """The runs that a claim wants, as ``with_more_seeds`` takes them."""
-    return {"methods": claim.methods, "levels": claim.under(protocol), "seeds": seeds}
+    tuned = {tuning.FACTOR: [hyperparameters]} if hyperparameters else {}
+    return {"methods": claim.methods, "levels": claim.under(protocol) | tuned, "seeds": seeds}
 
 
 def with_more_seeds(members: Sequence[Member], wanted: Iterable[Mapping[str, Any]]) -> Iterator[Member]:

@@ -101,7 +101,7 @@ class Stored:
         settings = self.settings["study_settings"][study]
         asked = settings["analysis"] | settings["experiments"][name].get("analysis", {})
         analysis = expand.analysis_of(study, without_shown(settings), name)
-        analysis = _current_names(analysis | {key: asked.get(key, []) for key in expand.SHOWN})
+        analysis = _current_names(analysis | {key: [*asked.get(key, []), *analysis[key]] for key in expand.SHOWN})
         for key in PUBLISHED:
             if analysis.get(key):
                 analysis[key] = self._published(analysis[key], project)

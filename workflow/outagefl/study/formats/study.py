@@ -5,6 +5,7 @@ from typing import Annotated, Any, Literal, Self
 from pydantic import ConfigDict, Field, WrapValidator, model_validator
 
 from outagefl.study import spec
+from outagefl.study.formats.tune import Tune
 from outagefl.study.keys import BadKeyError, Distinct, Keys, Some, T, Unset, named_like
 from outagefl.study.spec import Count, Index, Positive
 
@@ -150,6 +151,7 @@ class Experiment(Keys):
     )
     seeds: Count | Some[Index] | Unset = Field(default=None, description=SEEDS)
     setting: Setting | Unset = Field(default=None, description="keys laid over the study's setting")
+    tune: Tune | Unset = Field(default=None, description="a mapping with a search space, for equal tuning")
     analysis: Analysis | Unset = Field(default=None, description="keys laid over the study's analysis")
 
 

@@ -1,0 +1,39 @@
+"""Figure: validation accuracy against each tuned hyperparameter."""
+
+from pathlib import Path
+
+import pandas as pd
+from matplotlib.axes import Axes
+from matplotlib.figure import Figure
+from matplotlib.lines import Line2D
+
+from outagefl.analysis.drawing import legend, lines, panels
+from outagefl.analysis.searches import Search, distinct, key_name, searches, value_name
+from outagefl.analysis.styles import SEPARATOR, look
+
+
+def draw(index: pd.DataFrame, root: Path) -> Figure:
+    """Draw a panel for each setting and key, and in it a line for each method: its best trial at each value."""
+    found = searches(index, root)
+    groups: dict[tuple[str, str], list[Search]] = {}
+    for search in found:
+        for key in search.chosen:
+            groups.setdefault((search.setting, key), []).append(search)
+    has_settings = len({search.setting for search in found}) > 1
+    titles = [where + SEPARATOR + key_name(key) if has_settings else key_name(key) for where, key in groups]
+    figure, all_axes = panels(titles, "value", "validation accuracy (%)", height=3.2, columns=2, sharex=False)
+    for axes, ((_, key), group) in zip(all_axes, groups.items(), strict=True):
+        _profiles(axes, key, group)
+    chosen = Line2D([], [], linestyle="", marker="o", color="#777777", label="chosen")
+    legend(figure, [*lines(list(dict.fromkeys(search.method for search in found))), chosen])
+    return figure
+
+
+def _profiles(axes: Axes, key: str, group: list[Search]) -> None:
+    values = distinct([value for search in group for value in search.tried(key)])
+    for search in group:
+        style = look(search.method)
+        profile = search.profile(key)
+        axes.plot([values.index(value) for value in search.tried(key)], profile, **style)
+        axes.plot(values.index(search.chosen[key]), max(profile), marker="o", color=style["color"])
+    axes.set_xticks(range(len(values)), map(value_name, values))

@@ -1,0 +1,63 @@
+"""Table: the values that tuning chose for each method, and how much the choice matters."""
+
+from pathlib import Path
+from statistics import median
+
+import pandas as pd
+
+from outagefl.analysis.layout import wide
+from outagefl.analysis.searches import Search, key_name, searches, value_name
+from outagefl.analysis.styles import counted, label
+from outagefl.analysis.writers import DASH, Table
+
+
+def tabulate(index: pd.DataFrame, root: Path) -> Table:
+    """Chosen values, and the validation accuracy of the best, median and worst trial, by setting and method.
+
+    Tidy, a row for each key of each trial: setting, method, trial, key, value, mean (%), n (seeds), chosen, edge.
+    """
+    found = searches(index, root)
+    tidy = pd.DataFrame(
+        {
+            "setting": search.setting,
+            "method": search.method,
+            "trial": number,
+            "key": key,
+            "value": value_name(value),
+            "mean": trial["mean"],
+            "n": len(trial["scores"]),
+            "chosen": trial["value"] == search.chosen,
+            "edge": search.edge(key) if trial["value"] == search.chosen else "",
+        }
+        for search in found
+        for number, trial in enumerate(search.trials, 1)
+        for key, value in trial["value"].items()
+    )
+    keys = list(tidy["key"].unique())
+    cells = pd.DataFrame(
+        {"setting": search.setting, "method": search.method, "column": column, "text": text}
+        for search in found
+        for column, text in _cells(search, keys).items()
+    )
+    return Table(tidy, wide(cells, ["setting", "method"], ["column"], "text"), _caption(found))
+
+
+def _cells(search: Search, keys: list[str]) -> dict[str, str]:
+    means = [trial["mean"] for trial in search.trials]
+    return {
+        **{key_name(key): value_name(search.chosen[key]) if key in search.chosen else DASH for key in keys},
+        "best trial": f"{max(means):.2f}",
+        "median trial": f"{median(means):.2f}",
+        "worst trial": f"{min(means):.2f}",
+        "edge of the grid": search.edges or DASH,
+    }
+
+
+def _caption(found: list[Search]) -> str:
+    trials = found[0].trials
+    seeds = counted(str(len(trials[0]["scores"])), "seeds")
+    text = f"chosen values, and accuracy (%) on held-out training images. Each method had {len(trials)} trials"
+    text += f" of {seeds}."
+    if at_edge := dict.fromkeys(label(search.method) for search in found if search.edges):
+        text += f" Warning: a best value lies at the edge of the grid for {', '.join(at_edge)}. Widen the grid."
+    return text

@@ -1,0 +1,126 @@
+"""Equal tuning: from an experiment's search space to the trials of each method.
+
+A tuned run has its trials under ``tuning`` in its spec. They are trained first, and the run takes the values of the
+best (``simulation.scores.best_trial``).
+"""
+
+import hashlib
+import math
+from collections import Counter
+from collections.abc import Mapping
+from functools import cache
+from itertools import product
+from typing import Any
+
+from outagefl.errors import ConfigError, require_known
+from outagefl.study.formats.tune import Tune
+from outagefl.study.resolve import TUNING, check_spec, chosen_option, dotted_keys, with_value
+
+FACTOR = "hyperparameters"  # a column in the index of an experiment with ``tune``
+UNTUNED = "untuned"
+TUNED = "tuned"
+SHOWN = {"tables": "tuned_values", "figures": "sensitivity"}  # of every such experiment
+# Methods are compared in pairs that share these, so no method may choose its own.
+SHARED = (
+    *("study", "engine", "seed", "clients", "rounds", "horizon", "evaluation"),
+    *("dataset", "partition", "topology", "links", "speeds", "channel", "availability"),
+)
+LARGEST_GRID = 100_000  # points are listed before some are taken
+
+Spec = dict[str, Any]
+Space = dict[str, list[Any]]
+
+
+def searched_keys(tune: Tune) -> list[str]:
+    """The dotted keys that any method searches."""
+    return sorted(set(tune.space).union(*tune.method_spaces.values()))
+
+
+def tuned_keys(spec: Mapping[str, Any]) -> list[str]:
+    """The dotted keys whose values a run takes from its best trial."""
+    return list(spec[TUNING]["trials"][0]) if TUNING in spec else []
+
+
+def tuned_specs(tune: Tune, specs: Mapping[str, Spec], tail: float, where: str) -> dict[str, Spec]:
+    """Method → its spec with its trials, for the methods of one setting.
+
+    Raises ConfigError for a key that cannot be tuned, a value that a run cannot have, and a grid with too few points.
+    """
+    _check_keys(tune, specs, where)
+    spaces = {method: _space(tune, method, spec) for method, spec in specs.items()}
+    count = _budget(tune, spaces, where)
+    tuned = {}
+    for method, spec in specs.items():
+        space = spaces[method]
+        points = spread(tuple(map(len, space.values())), count)
+        trials = [{key: space[key][place] for key, place in zip(space, point, strict=True)} for point in points]
+        search = {"trials": trials, "seeds": sorted(tune.seeds), "holdout": tune.holdout, "tail": tail}
+        plain = with_value(spec, trials[0]) if chosen_option(spec) else spec
+        tuned[method] = {**plain, TUNING: search}
+        check_spec({**tuned[method], "seed": 0}, f"{where}, method {method}")
+    return tuned
+
+
+def _check_keys(tune: Tune, specs: Mapping[str, Spec], where: str) -> None:
+    for key in searched_keys(tune):
+        if not _is_tunable(key):
+            raise ConfigError(
+                f"{where}: {key} cannot be tuned, since paired runs share their scenario and keep their kinds "
+                "(expected: a hyperparameter, such as training.learning_rate or an option of a rule)"
+            )
+    require_known("method", tune.method_spaces, specs, f"{where}.method_spaces")
+    valid = {method: set(filter(_is_tunable, dotted_keys(spec))) for method, spec in specs.items()}
+    require_known("key", tune.space, set().union(*valid.values()), f"{where}.space")
+    for method, space in tune.method_spaces.items():
+        require_known("key", space, valid[method], f"{where}.method_spaces.{method}")
+
+
+def _is_tunable(key: str) -> bool:
+    field, *path = key.split(".")
+    return field not in SHARED and key not in ("rule", "model", "training") and path != ["kind"] and len(path) < 2
+
+
+def _space(tune: Tune, method: str, spec: Spec) -> Space:
+    """The part of the space that a method has. The candidates of a ``best_mean`` become one more dimension."""
+    space = tune.space | tune.method_spaces.get(method, {})
+    if option := chosen_option(spec):
+        space.setdefault(f"rule.{option}", spec["rule"][option]["candidates"])
+    return {key: in_order(space[key]) for key in sorted(space.keys() & dotted_keys(spec))}
+
+
+def are_numbers(values: list[Any]) -> bool:
+    """Whether the values of a key lie on an axis."""
+    return all(type(value) in (int, float) for value in values)
+
+
+def in_order(values: list[Any]) -> list[Any]:
+    """Values in one order, whichever they were written in."""
+    return sorted(values) if are_numbers(values) else sorted(values, key=str)
+
+
+def _budget(tune: Tune, spaces: Mapping[str, Space], where: str) -> int:
+    """The number of trials of every method."""
+    sizes = {method: math.prod(map(len, space.values())) for method, space in spaces.items()}
+    count = tune.trials or max(2, min(sizes.values()))
+    for method, size in sizes.items():
+        if not count <= size <= LARGEST_GRID:
+            raise ConfigError(
+                f"{where}: the grid of {method} has size {size}, and every method gets {count} trials (expected: "
+                f"{count} to {LARGEST_GRID:,} combinations of values in the keys that it has, or other trials)"
+            )
+    return count
+
+
+@cache
+def spread(shape: tuple[int, ...], count: int) -> list[tuple[int, ...]]:
+    """So many points of a grid, with the values of each axis about equally often, as in a Latin hypercube."""
+    # A hash shuffles alike in every version of Python and NumPy, and the points are part of cache keys.
+    left = sorted(product(*map(range, shape)), key=lambda point: hashlib.sha256(repr(point).encode()).digest())
+    uses: Counter[tuple[int, int]] = Counter()
+    taken = []
+    for _ in range(count):
+        rarest = min(left, key=lambda point: sum(uses[value] for value in enumerate(point)))
+        left.remove(rarest)
+        uses.update(enumerate(rarest))
+        taken.append(rarest)
+    return sorted(taken)
