@@ -13,8 +13,8 @@ from outagefl.analysis.runs import read_index
 from outagefl.analysis.tables import chosen_values
 from outagefl.commands.run import read_spec
 from outagefl.errors import ConfigError, DataError
-from outagefl.execution.fingerprint import closure
 from outagefl.execution.jobs import manifest, plan_jobs
+from outagefl.execution.revisions import revision
 from outagefl.simulation.engines.common import tidy
 from outagefl.simulation.scores import best_mean, read_choice, write_choice
 from outagefl.study.claims import declared_checks
@@ -109,10 +109,12 @@ def test_all_that_can_change_a_choice_is_in_the_address_of_the_runs_that_use_it(
         others = base.runs.keys() ^ changed.runs.keys() ^ addresses(base) ^ addresses(changed)
         assert all((base.runs | changed.runs)[run].spec["seed"] >= 1000 for run in others)
 
-    def code(modules):
-        return {name: digest + "!" * name.endswith("simulation.scores") for name, digest in closure(modules).items()}
+    def code(modules, spec):
+        return {
+            name: digest + "!" * name.endswith("simulation.scores") for name, digest in revision(modules, spec).items()
+        }
 
-    monkeypatch.setattr("outagefl.execution.plan.closure", code)
+    monkeypatch.setattr("outagefl.execution.plan.revision", code)
     changed = plan_with(study())
     assert not addresses(base) & addresses(changed)
     assert base.runs.keys() - addresses(base) == changed.runs.keys() - addresses(changed)
