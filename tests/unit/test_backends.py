@@ -17,7 +17,7 @@ from torch import Tensor, nn
 from outagefl.data.image_data import ImageData
 from outagefl.errors import ConfigError, InputError, TrainingError
 from outagefl.simulation.scenario.partitions import Partition
-from outagefl.simulation.training.backends import compiled, dense_layers, image_layers
+from outagefl.simulation.training.backends import compiled, dense_layers, image_layers, pooled_convolution
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.network import initial_model
 from outagefl.simulation.training.stacked import StackedTrainer
@@ -31,7 +31,14 @@ IMAGE = torch.zeros(1, 2, 9, 8)
 # Of every layer the options that it can have, beside its sizes.
 OPTIONS: dict[type[nn.Module], list[dict[str, Any]]] = {
     nn.Linear: [{"bias": False}],
-    nn.Conv2d: [{"stride": 2}, {"padding": (1, 0)}, {"dilation": 2}, {"groups": 2}, {"bias": False}],
+    nn.Conv2d: [
+        {"stride": 2},
+        {"padding": (1, 0)},
+        {"dilation": 2},
+        {"groups": 2},
+        {"kernel_size": (1, 4)},
+        {"bias": False},
+    ],
     nn.MaxPool2d: [{"stride": 1}, {"padding": 1}, {"dilation": (1, 2)}, {"ceil_mode": True}, {"kernel_size": (3, 2)}],
     nn.LayerNorm: [{"eps": 0.1}, {"elementwise_affine": False}, {"bias": False}],
     nn.ReLU: [{"inplace": True}],
@@ -53,7 +60,7 @@ def network(**changes: dict[str, Any]) -> nn.Sequential:
         return kind(*sizes, **usual | changes.get(kind.__name__, {}))
 
     pool = make(nn.MaxPool2d, **{"kernel_size": 2})
-    body = [make(nn.Conv2d, 2, 4, 3), pool, make(nn.ReLU), nn.Flatten(), make(nn.Dropout)]
+    body = [make(nn.Conv2d, 2, 4, kernel_size=3), pool, make(nn.ReLU), nn.Flatten(), make(nn.Dropout)]
     torch.manual_seed(0)
     size = nn.Sequential(*body)(IMAGE).shape[1:]
     return nn.Sequential(*body, make(nn.LayerNorm, *size), make(nn.Linear, *size, 5), nn.Linear(5, CLASSES))
@@ -147,6 +154,7 @@ def test_kernels_stay_within_their_scratch_memory(network, optimiser, training):
     expected = play(make(*network, **optimiser, **training), term)
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(dense_layers, "scratch", guarded)
+        patch.setattr(pooled_convolution, "scratch", guarded)
         found = play(make(*network, **optimiser, **training), term)
     torch.testing.assert_close(found, expected, rtol=0, atol=0)
     assert margins

@@ -16,4 +16,8 @@ def sequence(seed: int, purpose: str, *ids: int) -> np.random.SeedSequence:
 
 def generator(seed: int, purpose: str, *ids: int) -> np.random.Generator:
     """A fresh NumPy generator for one purpose; the same arguments always give the same draws."""
+    # The 32-bit words that NumPy makes of such a sequence. It takes longer for that than a small network for a step.
+    words = [seed, 0, 0, 0, zlib.crc32(purpose.encode()), *ids]
+    if set(map(type, words)) == {int} and min(words) >= 0 and max(words) < 2**32:
+        return np.random.Generator(np.random.PCG64(np.array(words, dtype=np.uint32)))
     return np.random.default_rng(sequence(seed, purpose, *ids))

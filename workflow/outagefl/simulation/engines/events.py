@@ -189,7 +189,7 @@ def send(state: EventState, network: Network, node: int, row: Tensor, time: floa
     """Send the model ``row`` to all out-neighbours; what arrives of it replaces the node's older message."""
     for target, loss in network.targets[node].items():
         arrived = network.channel(network.chunks, loss, rng)
-        completeness = float(arrived.mean())
+        completeness = int(np.count_nonzero(arrived)) / len(arrived)
         state.receptions[target].append((node, completeness))
         sent, flags = row[: network.length], arrived
         if network.fill_at == "reception":
@@ -297,5 +297,7 @@ def ages(state: EventState, time: float) -> Floats:
 
 def consensus_distance(models: Tensor) -> float:
     """(1/n) Σ_i ‖w_i − w̄‖² of models (n, d), BatchNorm statistics not among them; infinite if one is not finite."""
-    distance = float((models - models.mean(dim=0)).square().sum(dtype=torch.float64) / len(models))
+    mean = models.mean(dim=0)
+    squares = [(row - mean).square().sum(dtype=torch.float64) for row in models]  # row by row, to save memory
+    distance = float(torch.stack(squares).mean())
     return math.inf if math.isnan(distance) else distance

@@ -16,6 +16,8 @@ from torch import Tensor
 from outagefl.errors import RuleError
 from outagefl.simulation.rules.checks import require_array
 
+LONG = 1 << 15  # numbers from which a share for each of them costs a CPU more than twice as many calls do
+
 Channel = Callable[[int, float, np.random.Generator], NDArray[np.bool_]]
 
 
@@ -67,8 +69,18 @@ def fill(receiver: Tensor, sent: Tensor, arrived: NDArray[np.bool_], chunk: int)
     """
     if arrived.all():
         return sent
-    mask = torch.from_numpy(np.repeat(arrived, chunk)[: len(receiver)]).to(receiver.device)
-    return torch.where(mask, sent, receiver)
+    if receiver.device.type != "cpu":
+        mask = torch.from_numpy(np.repeat(arrived, chunk)[: len(receiver)]).to(receiver.device)
+        return torch.where(mask, sent, receiver)
+    # A CPU copies whole chunks several times as fast as it chooses number by number.
+    filled = receiver.new_empty(len(receiver))
+    last = (len(arrived) - 1) * chunk
+    as_one = np.dtype((np.void, min(chunk, len(filled)) * filled.element_size()))
+    target = filled.numpy()[:last].view(as_one)
+    for source, taken in ((sent, arrived), (receiver, ~arrived)):
+        np.copyto(target, source.contiguous().numpy()[:last].view(as_one), where=taken[:-1])
+    filled[last:] = (sent if arrived[-1] else receiver)[last:]
+    return filled
 
 
 def merge(
@@ -97,9 +109,25 @@ def merge(
         )
     taken = weights[:, None] * arrived
     by_chunk = torch.from_numpy(np.vstack([1 - taken.sum(axis=0), taken])).to(receiver)
-    own, *shares = by_chunk[:, :, None].expand(-1, -1, chunk).flatten(1)[:, : len(receiver)]
-    merged = torch.mul(receiver, own, out=out)
-    for row, share, part in zip(sent, shares, taken, strict=True):
-        if part.any():
-            merged.addcmul_(row, share)
+    merged = receiver.new_empty(len(receiver)) if out is None else out
+    used = taken.any(axis=1)
+    if arrived[used].all():
+        _weighted_sum([receiver, *sent], by_chunk[:, :1], used, merged)
+    elif receiver.device.type == "cpu" and len(receiver) > LONG:
+        last = (arrived.shape[1] - 1) * chunk
+        *rows, target = (row[:last].view(-1, chunk) for row in (receiver, *sent, merged))
+        _weighted_sum(rows, by_chunk[:, :-1, None], used, target)
+        _weighted_sum([row[last:] for row in (receiver, *sent)], by_chunk[:, -1:], used, merged[last:])
+    else:
+        by_number = by_chunk[:, :, None].expand(-1, -1, chunk).flatten(1)[:, : len(receiver)]
+        _weighted_sum([receiver, *sent], by_number, used, merged)
     return merged
+
+
+def _weighted_sum(rows: Sequence[Tensor], shares: Tensor, used: NDArray[np.bool_], out: Tensor) -> None:
+    """The sum of the first row and those others that are ``used``, each times its shares."""
+    own, *others = shares
+    torch.mul(rows[0], own, out=out)
+    for row, share, counts in zip(rows[1:], others, used, strict=True):
+        if counts:
+            out.addcmul_(row, share)

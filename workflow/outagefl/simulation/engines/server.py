@@ -162,9 +162,10 @@ def advance(
     kept = state.memory.get(CLIENT_MODELS)
     starts = state.model.expand(len(clients), -1) if kept is None else kept[torch.from_numpy(clients)]
     trained = starts.clone(memory_format=torch.contiguous_format)  # for all clients start from one row in memory
-    pairs = zip(starts, clients.tolist(), strict=True)
-    terms = None if term is None else [checked_term(term, *pair, state.memory) for pair in pairs]
-    sums = trainer.train(list(trained), clients, state.round + 1, state.trained[clients], terms=terms)
+    terms = None
+    if term is not None:
+        terms = [checked_term(term, *pair, state.memory) for pair in zip(starts, clients.tolist(), strict=True)]
+    sums = trainer.train(trained.unbind(), clients, state.round + 1, state.trained[clients], terms=terms)
     innovations = torch.sub(starts, trained, out=trained)  # in place: there may be hundreds of large models
     view = ServerRound(
         state.round, state.model, available, starts, innovations, probability, learning_rate, sums, sizes
@@ -173,7 +174,7 @@ def advance(
     check_model(state.model, view)
     state.trained[clients] += 1
     state.round += 1
-    state.record(online=available.mean())
+    state.record(online=len(clients) / len(available))
 
 
 def evaluate(state: ServerState, trainer: LocalTrainer, which: str, train_images: NDArray[np.int64]) -> None:

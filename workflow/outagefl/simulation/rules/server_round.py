@@ -12,6 +12,7 @@ Notation of the FedSWE paper: m clients, d parameters, round t from 0, A^t the a
 the innovation of client i's local steps, η_g the global learning rate.
 """
 
+import math
 from collections.abc import Callable
 from dataclasses import dataclass
 
@@ -77,7 +78,7 @@ def check_model(returned: Tensor, view: ServerRound) -> None:
     expected, found = (f"{model.dtype} on {model.device}" for model in (view.model, returned))
     if found != expected:
         raise RuleError(f"model: expected {expected}, found {found}")
-    if returned.sum().isfinite():  # takes a fortieth of the time of looking at every number
+    if math.isfinite(returned.sum()):  # takes a fortieth of the time of looking at every number
         return
     if not returned.isfinite().all() and view.descend(np.ones(len(view.clients))).isfinite().all():
         count = int((~returned.isfinite()).sum())

@@ -11,7 +11,7 @@ import weakref
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import partial
-from typing import Any
+from typing import Any, TypeAlias
 
 import numpy as np
 import torch
@@ -25,6 +25,8 @@ from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.devices import moved
 from outagefl.study.spec import Training
 
+Batches: TypeAlias = Sequence[NDArray[np.int64]] | NDArray[np.int64]  # those of one size may be an array (steps, b)
+
 PADDING = 4  # pixels of value 0 that augmentation adds on each side before it crops
 
 
@@ -35,13 +37,20 @@ class Portion:
     ``moves`` is None where images stay as they are.
     """
 
-    batches: Sequence[NDArray[np.int64]]
+    batches: Batches
     moves: Sequence[NDArray[np.int64]] | None
 
     @property
     def sizes(self) -> tuple[int, ...]:
         """How many images each batch has."""
-        return tuple(len(batch) for batch in self.batches)
+        if isinstance(self.batches, np.ndarray):
+            return self.batches.shape[1:] * len(self.batches)
+        return tuple(map(len, self.batches))
+
+    @property
+    def chosen(self) -> NDArray[np.int64]:
+        """The images of all batches in a row."""
+        return self.batches.ravel() if isinstance(self.batches, np.ndarray) else np.concatenate(self.batches)
 
 
 class Feed:
@@ -71,9 +80,7 @@ class Feed:
         moves = draw_moves(groups, rng, flip=self._options.flip)
         return Portion(batches, np.split(moves, np.cumsum(sizes)[:-1], axis=1))
 
-    def loaded(
-        self, batches: Sequence[NDArray[np.int64]], moves: Sequence[NDArray[np.int64]] | None
-    ) -> tuple[Tensor, Tensor]:
+    def loaded(self, batches: Batches, moves: Sequence[NDArray[np.int64]] | None) -> tuple[Tensor, Tensor]:
         """Images (B, C, H, W) and labels (B,) of batches (b,), moved by ``moves``, (3, b) each, all in a row."""
         chosen = np.concatenate(batches)
         labels = self._load.labels(self._y, chosen)
@@ -82,10 +89,10 @@ class Feed:
         all_moves = np.concatenate(moves, axis=1)
         return self._load.augmented(self._x, chosen, self._options.augmentation, all_moves), labels
 
-    def _draw_batches(self, client: int, round_number: int, rounds_done: int) -> Sequence[NDArray[np.int64]]:
+    def _draw_batches(self, client: int, round_number: int, rounds_done: int) -> Batches:
         images, steps, size = self._parts[client], self.steps(client), self._options.batch_size
         if self._options.order == "fresh":
-            return list(fresh(images, steps, size, generator(self._seed, "batches", client, round_number)))
+            return fresh(images, steps, size, generator(self._seed, "batches", client, round_number))
         epochs = partial(generator, self._seed, "order", client)
         return persistent(images, steps, size, rounds_done * steps, epochs, keep_rest=self._keep_rest)
 
@@ -98,8 +105,10 @@ def fresh(images: NDArray[np.int64], steps: int, batch_size: int, rng: np.random
     """
     size = min(batch_size, len(images))
     passes = -(-steps * size // len(images))
-    order = np.concatenate([rng.permutation(images) for _ in range(passes)])
-    return order[: steps * size].reshape(steps, size)
+    order = images[None].repeat(passes, axis=0)
+    for number in range(passes):
+        rng.shuffle(order[number])
+    return order.ravel()[: steps * size].reshape(steps, size)
 
 
 def persistent(

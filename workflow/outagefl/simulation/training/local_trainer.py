@@ -1,5 +1,6 @@
 """Local training and evaluation of clients, in place on their rows of the model matrix."""
 
+import math
 from collections.abc import Sequence
 from functools import partial
 from typing import Any
@@ -58,6 +59,7 @@ class LocalTrainer:
         self.data, self.partition, self.seed, self.device = data, partition, seed, device
         self.options = Training(**training)
         self._optimiser = make_optimiser(self.options)
+        self._no_state = torch.empty(0, len(self.network.trained), device=device)
         load = ImageLoader(data, device)
         self._feed = Feed(data, partition, seed, self.options, load)
         image = load.plain(data.x_train, np.arange(1))
@@ -105,22 +107,24 @@ class LocalTrainer:
 
         Raises TrainingError when a client's model is no longer finite.
         """
-        round_numbers = np.broadcast_to(round_number, clients.shape)
-        steps = np.array([self._feed.steps(client) for client in clients], dtype=np.int64)
-        steps_done = steps * rounds_done
+        round_numbers = np.full(clients.shape, round_number)
+        goes_on = states is not None
         if states is None:
-            states, steps_done = list(self.optimiser_states(len(clients))), np.zeros_like(steps)
+            states = self._new_states(len(clients))
         work = []  # Batches of all clients are drawn before any trains: the data of training then stay in the caches.
-        numbers = (each.tolist() for each in (clients, round_numbers, rounds_done, steps_done))
+        numbers = (each.tolist() for each in (clients, round_numbers, rounds_done))
         columns = zip(rows, states, terms or [None] * len(clients), *numbers, strict=True)
-        for row, state, term, client, number, done, steps_before in columns:
+        for row, state, term, client, number, done in columns:
             portion = self._feed.portion(client, number, done)
             draws = partial(self._dropout.draws, client, number, sum(portion.sizes))
+            steps_before = len(portion.batches) * done if goes_on else 0
             work.append(Work(row, state, portion, step_size(self.options, number), steps_before, draws, term))
-        self.backend.train(work)
-        sums = [row.sum() for row in rows]  # finite if all numbers are
+        sums = self.backend.train(work)
         self._require_finite(sums, clients, "the model is not finite after training in", round_numbers)
-        return np.multiply(steps, [one.step_size for one in work], dtype=np.float64)
+        return np.array([len(one.portion.batches) * one.step_size for one in work], dtype=np.float64)
+
+    def _new_states(self, clients: int) -> Sequence[Tensor]:
+        return self.optimiser_states(clients).unbind() if self._optimiser.state_size else [self._no_state] * clients
 
     def evaluate(self, models: Tensor, clients: NDArray[np.int64], round_number: int) -> NDArray[np.float64]:
         """Accuracy (fraction) and mean cross-entropy (nats) of the clients (k,) on their own test images, as (2, k).
@@ -133,7 +137,9 @@ class LocalTrainer:
         own = [self.partition.test[client] for client in clients.tolist()]
         results = self.backend.measure_each(rows, self.data.x_test, self.data.y_test, own)
         round_numbers = np.full(len(clients), round_number)
-        self._require_finite([*results[:, 1]], clients, "the loss is not finite at the evaluation after", round_numbers)
+        self._require_finite(
+            results[:, 1].tolist(), clients, "the loss is not finite at the evaluation after", round_numbers
+        )
         return results.T.cpu().numpy()
 
     def measure(self, row: Tensor, x: NDArray[np.uint8], y: Ids, chosen: Ids | None = None) -> Tensor:
@@ -150,16 +156,15 @@ class LocalTrainer:
         return self.backend.measure(rows, x, y, chosen)
 
     def _require_finite(
-        self, values: Sequence[Tensor], clients: NDArray[np.int64], what: str, round_numbers: NDArray[np.int64]
+        self, values: Sequence[float], clients: NDArray[np.int64], what: str, round_numbers: NDArray[np.int64]
     ) -> None:
-        """Raise TrainingError for the first client whose value () is not finite."""
-        finite = np.isfinite(torch.stack([*values]).numpy(force=True)) if len(values) else np.ones(1)
-        if not finite.all():
-            broken = finite.argmin()
-            raise TrainingError(
-                f"client {clients[broken]}: {what} round {round_numbers[broken]} "
-                f"(learning_rate {self.options.learning_rate}; a smaller one may help)"
-            )
+        """Raise TrainingError for the first client whose value is not finite."""
+        for place, value in enumerate(values):
+            if not math.isfinite(value):
+                raise TrainingError(
+                    f"client {clients[place]}: {what} round {round_numbers[place]} "
+                    f"(learning_rate {self.options.learning_rate}; a smaller one may help)"
+                )
 
 
 def images_at_once(module: nn.Module, image: Tensor) -> int:

@@ -19,11 +19,12 @@ class Autograd(Backend):
     def __init__(self, setup: Setup) -> None:
         self._setup = setup
 
-    def train(self, work: Sequence[Work]) -> None:
+    def train(self, work: Sequence[Work]) -> list[float]:
         """See ``Backend``."""
         with products(self._setup.options.precision):
             for one in work:
                 self._train_client(one)
+        return sums_of(work)
 
     def measure(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids) -> Tensor:
         """See ``Backend``."""
@@ -66,6 +67,11 @@ class Autograd(Backend):
             into = {each: each.grad for each in learned if each.requires_grad and each.grad is not None}
             found = torch.autograd.grad(cross_entropy(logits.float(), y), [*into], materialize_grads=True)
         torch._foreach_copy_([*into.values()], found)  # ``backward`` would add them up one by one
+
+
+def sums_of(work: Sequence[Work]) -> list[float]:
+    """The sum of each client's model, fetched from the device at once."""
+    return torch.stack([one.row.sum() for one in work]).tolist() if work else []
 
 
 def adjust(gradients: Tensor, models: Tensor, work: Sequence[Work], clip_norm: float | None) -> None:

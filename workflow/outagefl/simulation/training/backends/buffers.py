@@ -23,7 +23,8 @@ def indices(what: str, values: NDArray[Any], limit: int) -> NDArray[np.int64]:
     if values.ndim != 1 or values.dtype.kind not in "iu":
         raise InputError(f"{what}: found {values.dtype} of shape {values.shape}, expected a row of whole numbers")
     whole = np.ascontiguousarray(values, dtype=np.int64)
-    if len(whole) and whole.view(np.uint64).max() >= limit:  # without a sign, negative numbers are the largest
+    unsigned = whole.view(np.uint64)  # negative numbers become the largest
+    if len(whole) and unsigned[unsigned.argmax()] >= limit:  # ``max`` takes several times as long to call
         raise InputError(f"{what}: found {values.min()} to {values.max()}, expected 0 to {limit - 1}")
     return whole
 

@@ -76,14 +76,15 @@ class Compiled(Backend):
         self._dense = DenseLayers(setup, list(module[place + 1 :]), width, self._front_parameters)
         self.stacks = not self._has_front and len(setup.network.state) * (2 + setup.optimiser.state_size) <= SMALL
 
-    def train(self, work: Sequence[Work]) -> None:
+    def train(self, work: Sequence[Work]) -> list[float]:
         """See ``Backend``."""
+        sums = []
         for one in work:
             # Layers of images read their parameters from the network.
             model = self._setup.network.state.copy_(one.row) if self._has_front else one.row.contiguous()
             state = one.state.contiguous()
             self._dense.begin(model, state, one.step_size, one.steps_done)
-            masks = self._setup.dropout.masks([one.draws()])
+            masks = self._setup.dropout.masks([one.draws()]) if self._setup.dropout.layers else []
             if self._has_front or one.term is not None:
                 self._step_by_step(one, model, masks)
             else:
@@ -92,6 +93,8 @@ class Compiled(Backend):
                 one.row.copy_(model)
             if state is not one.state:
                 one.state.copy_(state)
+            sums.append(self._dense.model_sum())
+        return sums
 
     def measure(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids) -> Tensor:
         """See ``Backend``."""
@@ -110,7 +113,7 @@ class Compiled(Backend):
         if portion.moves is not None:
             images, _ = self._setup.feed.loaded(portion.batches, portion.moves)
             features = images.flatten(1).contiguous()
-        self._dense.train(np.concatenate(portion.batches), portion.sizes, masks, features, None)
+        self._dense.train(portion.chosen, portion.sizes, masks, features, None)
 
     @torch.inference_mode()
     def _step_by_step(self, one: Work, model: Tensor, masks: Sequence[Tensor]) -> None:

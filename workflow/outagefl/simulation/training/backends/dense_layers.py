@@ -76,7 +76,8 @@ class DenseLayers:
     def begin(self, model: Tensor, state: Tensor, rate: float, steps_done: int) -> None:
         """Begin a client's round, in place on its model (p,) and its optimiser's state (s, p)."""
         self._point("model", model, self._net.parameters)
-        self._point("state", state, self._state_size, self._net.parameters)
+        if self._state_size:
+            self._point("state", state, self._state_size, self._net.parameters)
         self._net.rate = rate
         self._net.steps_done = steps_done
 
@@ -104,6 +105,11 @@ class DenseLayers:
     def finish_step(self) -> None:
         """Take the optimiser's step, once the front has written its part of the network's gradient."""
         self._call("finish_step")
+
+    def model_sum(self) -> float:
+        """The sum of the numbers of the model in training."""
+        self._call("sum_model")
+        return self._net.model_sum
 
     def measure(self, model: Tensor, split: Split, chosen: Ids, features: Tensor | None = None) -> list[float]:
         """The number of right answers and the sum of the losses."""

@@ -11,6 +11,8 @@ from typing import Any, TypeAlias
 import torch
 from torch import Tensor, nn
 
+from outagefl.simulation.training.backends import pooled_convolution
+
 Back: TypeAlias = Callable[[Tensor], Tensor]
 Through: TypeAlias = Callable[[Any, Tensor, bool], tuple[Tensor, Back]]
 
@@ -53,12 +55,24 @@ def _relu(layer: Any, x: Tensor, first: bool) -> tuple[Tensor, Back]:
 KINDS: dict[type[nn.Module], Through] = {nn.Conv2d: _conv2d, nn.MaxPool2d: _max_pool2d, nn.ReLU: _relu}
 
 
+def _can_fuse(convolution: Any, pool: nn.Module) -> bool:
+    if type(convolution) is not nn.Conv2d or type(pool) is not nn.MaxPool2d:
+        return False
+    is_plain = convolution.stride == convolution.dilation == (1, 1) and convolution.groups == 1
+    return is_plain and _pooling(pool) == _pooling(nn.MaxPool2d(2))
+
+
 class ImageLayers:
     """Layers of KINDS that compute with these ``numbers``; for use in inference mode."""
 
     def __init__(self, modules: Sequence[nn.Module], numbers: torch.dtype) -> None:
         self._numbers = numbers if any(type(module) is nn.Conv2d for module in modules) else torch.float32
-        self._steps = [(KINDS[type(module)], module) for module in modules]
+        self._steps: list[tuple[Through, nn.Module]] = []
+        for before, module in zip([None, *modules], modules, strict=False):
+            if self._numbers == torch.float32 and _can_fuse(before, module):
+                self._steps[-1] = (pooled_convolution.through, self._steps[-1][1])
+            else:
+                self._steps.append((KINDS[type(module)], module))
 
     def forward(self, images: Tensor) -> tuple[Tensor, Callable[[Tensor], None]]:
         """The features, float32 (b, n), and the backward pass, which takes their gradient."""

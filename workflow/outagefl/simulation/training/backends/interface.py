@@ -66,8 +66,11 @@ class Backend(Protocol):
     name: str
     stacks: bool
 
-    def train(self, work: Sequence[Work]) -> None:
-        """For every batch of every client: compute the gradient, clip it, add the term, take the optimiser's step."""
+    def train(self, work: Sequence[Work]) -> list[float]:
+        """For every batch of every client: compute the gradient, clip it, add the term, take the optimiser's step.
+
+        Returns the sum of the numbers of each trained model, which is finite only if all of them are.
+        """
 
     def measure(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids) -> Tensor:
         """Accuracy and mean cross-entropy, float64 (k, 2), of k models (d,) on the ``chosen`` images."""

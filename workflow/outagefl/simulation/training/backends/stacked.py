@@ -12,7 +12,7 @@ import torch
 from numpy.typing import NDArray
 from torch import Tensor
 
-from outagefl.simulation.training.backends.autograd import adjust
+from outagefl.simulation.training.backends.autograd import adjust, sums_of
 from outagefl.simulation.training.backends.interface import Backend, Ids, Pixels, Setup, Work
 from outagefl.simulation.training.devices import moved
 from outagefl.simulation.training.pack import TRAINING, together
@@ -52,9 +52,10 @@ class Stacked(Backend):
         models = list(zip(rows, chosen, strict=True))
         return together("own images", models, partial(self._in_stacks, partial(self._measure_own, x, y)))
 
-    def train(self, work: Sequence[Work]) -> None:
+    def train(self, work: Sequence[Work]) -> list[float]:
         """See ``Backend``."""
         together(TRAINING, work, self._train_sorted)
+        return sums_of(work)
 
     def _train_sorted(self, work: Sequence[Work]) -> Tensor:
         """Train all clients; returns nothing of each, (k, 0)."""

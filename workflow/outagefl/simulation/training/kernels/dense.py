@@ -11,10 +11,12 @@ from outagefl.simulation.training.kernels.language import (
     kernel,
     load,
     load_bytes,
+    load_first,
     nth,
     prefetch,
     splat,
     store,
+    total,
 )
 from outagefl.simulation.training.kernels.layouts import ABSENT, LANES, LAYER_NORM, LINEAR, RELU, Bytes, Dense
 from outagefl.simulation.training.kernels.matrices import padded
@@ -164,6 +166,15 @@ def finish_step(net: Dense) -> None:
     update(net)
 
 
+def sum_model(net: Dense) -> None:
+    """Write ``model_sum``."""
+    whole = net.parameters - net.parameters % LANES
+    sums = load_first(net.model + whole, net.parameters - whole)
+    for i in range(0, whole, LANES):
+        sums += load(net.model + i)
+    net.model_sum = total(sums)
+
+
 def measure(net: Dense) -> None:
     """Add the right answers and the losses of all batches to the totals."""
     start = 0
@@ -174,4 +185,4 @@ def measure(net: Dense) -> None:
         start += images
 
 
-EXPORTS = (train, finish_step, measure)
+EXPORTS = (train, finish_step, sum_model, measure)

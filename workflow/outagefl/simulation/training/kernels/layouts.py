@@ -81,6 +81,7 @@ class Dense(Structure):
     shift: Floats
 
     feature_gradient: Floats  # result where there is a front, rows
+    model_sum: float
     totals: Doubles  # result of measuring: right answers and the sum of the losses
 
     # Scratch memory
@@ -89,3 +90,36 @@ class Dense(Structure):
     strips: Floats
     slopes: Floats  # the gradient of a layer's output, panels
     spare: Floats
+
+
+@_laid_out
+class Pooled(Structure):
+    """A convolution with max-pooling. Images are (b, H, W, C), so a row of a kernel meets consecutive numbers."""
+
+    images: int
+    inputs: int  # channels
+    outputs: int
+    height: int  # of the output
+    width: int
+    kernel_rows: int
+    span: int  # the numbers in a row of a kernel
+    padded_span: int  # rounded up to LANES
+    row_stride: int  # of the input
+    image_stride: int
+
+    x: Floats  # with its padding, and LANES numbers of room behind it
+    by_block: Floats  # the weights, (⌈outputs / LANES⌉, kernel_rows, span, LANES)
+    bias: Floats  # filled up to a multiple of LANES
+    y: Floats
+    winners: Floats  # which pixel of its window each output is, 0 to 3
+
+    passes_on: int
+    by_row: Floats  # the weights, (outputs, kernel_rows, padded_span), filled up with zeros
+    y_gradient: Floats
+    x_gradient: Floats
+    weight_gradient: Floats  # as by_row
+    bias_gradient: Floats
+
+    # Scratch memory, for height × width + 1 numbers each
+    slopes: Floats
+    corners: Ints

@@ -131,6 +131,11 @@ def _compile(module: str) -> bytes:
 
 if __name__ == "__main__":
     from outagefl.simulation.training.kernels.compiler import object_file
-    from outagefl.simulation.training.kernels.dense import EXPORTS
 
-    sys.stdout.buffer.write(object_file(EXPORTS, _machine()))
+    # Written out, so that the digests of runs find these modules.
+    if sys.argv[1] == "dense":
+        from outagefl.simulation.training.kernels import dense as kernels
+    else:
+        from outagefl.simulation.training.kernels import convolution as kernels  # type: ignore[no-redef]
+
+    sys.stdout.buffer.write(object_file(kernels.EXPORTS, _machine()))
