@@ -3,7 +3,7 @@
 Plays two virtual seconds on a random graph over links that lose a tenth, with messages, inboxes, momentum and
 aggregation as in a run; local work adds a constant, as training takes no memory that grows with the nodes. Prints the
 number of activations and the peak of resident memory in GB and in rows of the model per node, for missing chunks filled
-at aggregation or, with a second argument, at ``reception``, which takes a copy for each link.
+at aggregation or, with a second argument, at ``reception``, which keeps earlier models of the receivers.
 """
 
 import resource

@@ -18,6 +18,7 @@ from outagefl.simulation.rules.inbox import dflaa
 from outagefl.simulation.rules.inbox_view import Floats, InboxView, Memory
 from outagefl.simulation.scenario.channel import bernoulli
 from outagefl.simulation.scenario.speeds import classes
+from outagefl.simulation.training.backends.chunked_sum import add_up
 from reference import events as reference
 from reference.networks import Mlp
 
@@ -60,7 +61,7 @@ class Both:
         targets: tuple[dict[int, float], ...] = tuple({} for _ in range(NODES))
         for source, target in self.edges.tolist():
             targets[source][target] = LOSS
-        network = Network(targets, bernoulli.received, reference.CHUNK, self.length, "aggregation", seed=0)
+        network = Network(targets, bernoulli.received, reference.CHUNK, self.length, "aggregation", seed=0, add=add_up)
         state = start(torch.zeros(self.length), torch.zeros(NODES, 0), dflaa.memory(NODES, **OPTIONS))
         self.merged = 0
         trainer: Any = Adding()

@@ -12,7 +12,7 @@ Messages arrive at once. Activations at the same time go by the node's number. A
 
 import math
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from heapq import heapify, heappop, heappush
 from importlib import import_module
@@ -28,7 +28,7 @@ from outagefl import components
 from outagefl.errors import TrainingError
 from outagefl.randomness import generator
 from outagefl.simulation.engines import common
-from outagefl.simulation.engines.messages import Message, Network, fill, merge
+from outagefl.simulation.engines.messages import Message, Network, merge
 from outagefl.simulation.rules.checks import require_memory
 from outagefl.simulation.rules.inbox_view import InboxView, Memory
 from outagefl.simulation.training.local_trainer import LocalTrainer
@@ -70,6 +70,10 @@ def run(
     network = make_network(
         spec, topology, links, len(row) if spec["exchange"] == "all" else len(trainer.network.trained)
     )
+    if trainer.backend.name == "compiled":
+        from outagefl.simulation.training.backends.chunked_sum import add_up  # noqa: PLC0415 (analysis needs no LLVM)
+
+        network = replace(network, add=add_up)
     for time in play(state, network, partial(weights, **options), trainer, speeds, horizon):
         checkpoint.offer(len(state.times), state)
         evaluator.before(time, state)
@@ -187,21 +191,28 @@ def train(state: EventState, trainer: LocalTrainer, node: int, pending: Callable
 
 def send(state: EventState, network: Network, node: int, row: Tensor, time: float, rng: np.random.Generator) -> None:
     """Send the model ``row`` to all out-neighbours; what arrives of it replaces the node's older message."""
+    sent = row[: network.length]
     for target, loss in network.targets[node].items():
         arrived = network.channel(network.chunks, loss, rng)
         completeness = int(np.count_nonzero(arrived)) / len(arrived)
         state.receptions[target].append((node, completeness))
-        sent, flags = row[: network.length], arrived
-        if network.fill_at == "reception":
-            receiver = state.models[target][: network.length]
-            sent, flags = fill(receiver, sent, arrived, network.chunk), np.ones_like(arrived)
-        state.inboxes[target][node] = Message(sent, flags, completeness, time)
+        state.inboxes[target][node] = Message(sent, arrived, completeness, time)
+
+
+def keep_fillers(inbox: dict[int, Message], model: Tensor) -> None:
+    """Before a node's model changes, give one copy of it to the incomplete messages that came while it held it."""
+    new = [sender for sender, message in inbox.items() if message.filler is None and not message.arrived.all()]
+    if new:
+        filler = model.clone()
+        inbox.update({sender: replace(inbox[sender], filler=filler) for sender in new})
 
 
 def aggregate(
     state: EventState, network: Network, rule: Rule, node: int, row: Tensor, rng: np.random.Generator
 ) -> None:
-    """Merge the node's inbox into its model ``row`` under the rule; the inbox stays as it is."""
+    """Merge the node's inbox into its model ``row`` under the rule; its messages stay."""
+    if network.fill_at == "reception":
+        keep_fillers(state.inboxes[node], state.models[node, : network.length])
     entries = dict(sorted(state.inboxes[node].items()))
     view = InboxView(
         receiver=node,
@@ -215,8 +226,9 @@ def aggregate(
     )
     arrived = np.array([message.arrived for message in entries.values()], dtype=bool).reshape(-1, network.chunks)
     sent = [message.sent for message in entries.values()]
+    fillers = [message.filler for message in entries.values()]
     length, new = network.length, state.models[node]
-    merge(row[:length], sent, arrived, rule(view, state.memory), network.chunk, out=new[:length])
+    merge(row[:length], sent, arrived, rule(view, state.memory), network.chunk, new[:length], fillers, network.add)
     new[length:] = row[length:]
     state.receptions[node].clear()
 

@@ -16,9 +16,16 @@ from torch import Tensor
 from outagefl.errors import RuleError
 from outagefl.simulation.rules.checks import require_array
 
-LONG = 1 << 15  # numbers from which a share for each of them costs a CPU more than twice as many calls do
-
 Channel = Callable[[int, float, np.random.Generator], NDArray[np.bool_]]
+Sum = Callable[[Sequence[Tensor], Tensor, int, Tensor], None]
+
+
+def add_up(rows: Sequence[Tensor], shares: Tensor, chunk: int, out: Tensor) -> None:
+    """Write the sum of k ``rows`` (d,), every chunk times its entry in ``shares`` (k, K), to ``out``."""
+    first, *others = shares[:, :, None].expand(-1, -1, chunk).flatten(1)[:, : len(out)]
+    torch.mul(rows[0], first, out=out)
+    for row, share in zip(rows[1:], others, strict=True):
+        out.addcmul_(row, share)
 
 
 @dataclass(frozen=True)
@@ -26,12 +33,14 @@ class Message:
     """The newest message of an in-neighbour: the model sent, (d,), and which of its chunks ``arrived``, (K,).
 
     completeness: the share of chunks that arrived on the link. generated_at: when it was sent, virtual seconds.
+    filler: where chunks are filled at the reception, the model that the receiver held then; None while it still does.
     """
 
     sent: Tensor
     arrived: NDArray[np.bool_]
     completeness: float
     generated_at: float
+    filler: Tensor | None = None
 
 
 @dataclass(frozen=True)
@@ -41,7 +50,7 @@ class Network:
     targets: for every node, the nodes it sends to and each link's loss rate. ``channel(chunks, loss, rng)``: returns
     which chunks arrive. chunk: how many numbers a chunk has. length: how many numbers of a row are sent. fill_at: when
     missing chunks are filled from the receiver's model, at its ``aggregation`` (paper) or at the ``reception``
-    (released code).
+    (released code). add: what computes the sum in ``merge``.
     """
 
     targets: tuple[dict[int, float], ...]
@@ -50,6 +59,7 @@ class Network:
     length: int
     fill_at: str
     seed: int
+    add: Sum = add_up
 
     @property
     def chunks(self) -> int:
@@ -69,18 +79,8 @@ def fill(receiver: Tensor, sent: Tensor, arrived: NDArray[np.bool_], chunk: int)
     """
     if arrived.all():
         return sent
-    if receiver.device.type != "cpu":
-        mask = torch.from_numpy(np.repeat(arrived, chunk)[: len(receiver)]).to(receiver.device)
-        return torch.where(mask, sent, receiver)
-    # A CPU copies whole chunks several times as fast as it chooses number by number.
-    filled = receiver.new_empty(len(receiver))
-    last = (len(arrived) - 1) * chunk
-    as_one = np.dtype((np.void, min(chunk, len(filled)) * filled.element_size()))
-    target = filled.numpy()[:last].view(as_one)
-    for source, taken in ((sent, arrived), (receiver, ~arrived)):
-        np.copyto(target, source.contiguous().numpy()[:last].view(as_one), where=taken[:-1])
-    filled[last:] = (sent if arrived[-1] else receiver)[last:]
-    return filled
+    mask = torch.from_numpy(np.repeat(arrived, chunk)[: len(receiver)]).to(receiver.device)
+    return torch.where(mask, sent, receiver)
 
 
 def merge(
@@ -90,13 +90,15 @@ def merge(
     weights: NDArray[np.float64],
     chunk: int,
     out: Tensor | None = None,
+    fillers: Sequence[Tensor | None] = (),
+    add: Sum = add_up,
 ) -> Tensor:
     """(1 − Σ_j a_j) w_i + Σ_j a_j ŵ_j, (d,), equation (6).
 
     ``receiver``: w_i (d,). ``sent``: k rows w_j. ``arrived``: bool (k, K). ``weights``: a (k,).
     Missing chunks are filled on the way: each chunk sums up its share of every model, so no filled row is ever made.
-    Messages that were filled when they came have all flags set. The result is a new row or, where given, ``out``, which
-    must be none of the merged rows.
+    ``fillers``: for each message the model that fills it, unless that is w_i. The result is a new row or, where given,
+    ``out``, which must be none of the merged rows.
 
     Raises RuleError for a rule that breaks its contract: weights of another shape, negative or not finite ones, or a
     sum of more than 1.
@@ -107,27 +109,16 @@ def merge(
             "weights: expected non-negative numbers with a sum of at most 1, "
             f"found {weights.min():g} to {weights.max():g} with the sum {weights.sum():g}"
         )
-    taken = weights[:, None] * arrived
-    by_chunk = torch.from_numpy(np.vstack([1 - taken.sum(axis=0), taken])).to(receiver)
+    rows = list(sent)
+    shares = list(weights[:, None] * arrived)
+    for filler in {id(each): each for each in fillers if each is not None}.values():  # messages share them
+        filled = np.array([each is filler for each in fillers])
+        rows.append(filler)
+        shares.append((weights[filled, None] * ~arrived[filled]).sum(axis=0))
+    taken = np.array(shares).reshape(len(rows), arrived.shape[1])
+    used = np.flatnonzero(taken.any(axis=1))
+    rows = [receiver, *(rows[place] for place in used)]
+    by_chunk = torch.from_numpy(np.vstack([1 - taken.sum(axis=0), taken[used]])).to(receiver)
     merged = receiver.new_empty(len(receiver)) if out is None else out
-    used = taken.any(axis=1)
-    if arrived[used].all():
-        _weighted_sum([receiver, *sent], by_chunk[:, :1], used, merged)
-    elif receiver.device.type == "cpu" and len(receiver) > LONG:
-        last = (arrived.shape[1] - 1) * chunk
-        *rows, target = (row[:last].view(-1, chunk) for row in (receiver, *sent, merged))
-        _weighted_sum(rows, by_chunk[:, :-1, None], used, target)
-        _weighted_sum([row[last:] for row in (receiver, *sent)], by_chunk[:, -1:], used, merged[last:])
-    else:
-        by_number = by_chunk[:, :, None].expand(-1, -1, chunk).flatten(1)[:, : len(receiver)]
-        _weighted_sum([receiver, *sent], by_number, used, merged)
+    add(rows, by_chunk, chunk, merged)
     return merged
-
-
-def _weighted_sum(rows: Sequence[Tensor], shares: Tensor, used: NDArray[np.bool_], out: Tensor) -> None:
-    """The sum of the first row and those others that are ``used``, each times its shares."""
-    own, *others = shares
-    torch.mul(rows[0], own, out=out)
-    for row, share, counts in zip(rows[1:], others, used, strict=True):
-        if counts:
-            out.addcmul_(row, share)

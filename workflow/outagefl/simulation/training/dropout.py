@@ -31,8 +31,8 @@ class Dropout:
         return [torch.rand(images, *shape, generator=self._generator, device=device) for shape in self._shapes]
 
     def masks(self, draws: Iterable[Sequence[Tensor]]) -> list[Tensor]:
-        """The masks that follow from the draws of several clients, those of a layer one after the other."""
-        drawn = map(torch.cat, zip(*draws, strict=True))
+        """The masks of several clients, those of a layer one after the other. The draws are used up."""
+        drawn = [each[0] if len(each) == 1 else torch.cat(each) for each in zip(*draws, strict=True)]
         return [draw.ge_(layer.p).mul_(1 / (1 - layer.p)) for draw, layer in zip(drawn, self.layers, strict=True)]
 
     @contextmanager

@@ -158,10 +158,18 @@ def store_first(builder: Any, target: Any, vector: Any, count: Any) -> None:
             _call(builder, f"masked.store.{_SUFFIX}.p0", ir.VoidType(), vector, target, _INDEX(4), mask)
 
 
+@_primitive(Floats, int)
+def floats_at(builder: Any, address: Any) -> Any:
+    """An address as a pointer."""
+    return builder.inttoptr(address, ir.FloatType().as_pointer())
+
+
+@_primitive(None, Floats)
 @_primitive(None, Bytes)
 def prefetch(builder: Any, source: Any) -> None:
     """Ask for a cache line that will be read soon."""
-    _call(builder, "prefetch.p0", ir.VoidType(), source, _INDEX(0), _INDEX(2), _INDEX(1))
+    line = builder.bitcast(source, ir.IntType(8).as_pointer())
+    _call(builder, "prefetch.p0", ir.VoidType(), line, _INDEX(0), _INDEX(2), _INDEX(1))
 
 
 @_primitive(Vector, Vector, Vector, Vector)

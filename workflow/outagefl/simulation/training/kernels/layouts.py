@@ -123,3 +123,16 @@ class Pooled(Structure):
     # Scratch memory, for height × width + 1 numbers each
     slopes: Floats
     corners: Ints
+
+
+@_laid_out
+class Chunked(Structure):
+    """Models to add up chunk by chunk."""
+
+    count: int
+    rows: Ints  # the models' addresses
+    length: int
+    chunk: int  # numbers in each but the last
+    chunks: int
+    shares: Floats  # (count, chunks)
+    out: Floats

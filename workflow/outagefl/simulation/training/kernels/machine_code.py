@@ -15,9 +15,10 @@ import tempfile
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from functools import cache
+from importlib import import_module
 from importlib.metadata import version
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from llvmlite import binding as llvm
 from platformdirs import user_cache_path
@@ -132,10 +133,7 @@ def _compile(module: str) -> bytes:
 if __name__ == "__main__":
     from outagefl.simulation.training.kernels.compiler import object_file
 
-    # Written out, so that the digests of runs find these modules.
-    if sys.argv[1] == "dense":
-        from outagefl.simulation.training.kernels import dense as kernels
-    else:
-        from outagefl.simulation.training.kernels import convolution as kernels  # type: ignore[no-redef]
+    if TYPE_CHECKING:  # the digests of runs follow these imports
+        from outagefl.simulation.training.kernels import chunks, convolution, dense  # noqa: F401
 
-    sys.stdout.buffer.write(object_file(kernels.EXPORTS, _machine()))
+    sys.stdout.buffer.write(object_file(import_module(f"{__package__}.{sys.argv[1]}").EXPORTS, _machine()))
