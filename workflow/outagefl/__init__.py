@@ -4,6 +4,8 @@ The folders follow the path of the data: ``study`` → ``data`` → ``simulation
 ``commands``. This file imports nothing of them, since Python executes it before any of them.
 """
 
+import atexit
+import gc
 import os
 import sys
 from importlib import import_module
@@ -15,6 +17,11 @@ __version__ = "0.2.0"
 
 # On a GPU torch would compile a kernel for batches of one image, which needs a C compiler. It reads this when imported.
 os.environ.setdefault("TORCH_DISABLE_NATIVE_JIT", "1")
+
+# A Snakemake script lives for seconds. Looking for garbage among its imports, and again at its end, would take a third.
+if ".snakemake/scripts/" in "".join(sys.argv[:1]):
+    gc.set_threshold(200_000)
+    atexit.register(gc.freeze)
 
 sys.meta_path.append(OldModules())
 

@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import Any, Literal
 
 import matplotlib as mpl
+import matplotlib.style
 import numpy as np
-import seaborn as sns
 from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.axis import Axis
@@ -39,7 +39,9 @@ def theme() -> Iterator[None]:
     ours |= dict.fromkeys(("xtick.labelsize", "ytick.labelsize", "legend.fontsize"), 9.4)
     ours |= dict.fromkeys(("xtick.major.size", "ytick.major.size"), 3)  # hidden, but labels keep this distance
     ours |= {"legend.frameon": False, "patch.force_edgecolor": False}  # white edges would hide narrow bars
-    with sns.axes_style("whitegrid"), sns.plotting_context("notebook"), mpl.rc_context(ours):
+    ours["lines.markeredgewidth"] = 1  # or crosses and hollow marks would not be seen
+    # Matplotlib's copy of seaborn's theme: importing seaborn takes longer than drawing a figure that does without.
+    with mpl.style.context(["seaborn-v0_8-whitegrid", "seaborn-v0_8-notebook", ours]):
         yield
 
 
@@ -85,6 +87,8 @@ def lanes(seeds: ArrayLike) -> np.ndarray:
 
 def seed_dots(axes: Axes, x: ArrayLike, y: ArrayLike, colour: str) -> None:
     """Draw a dot for each seed's value; ``SEED`` explains them in a legend."""
+    import seaborn as sns  # noqa: PLC0415 (see ``theme``)
+
     sns.scatterplot(x=np.asarray(x), y=np.asarray(y), color=colour, s=10, alpha=0.55, linewidth=0, ax=axes)
 
 

@@ -1,5 +1,6 @@
 """What the jobs of ``jobs`` do: put missing inputs, choices and runs into the cache, and write their manifest."""
 
+import gc
 import logging
 import os
 from collections.abc import Iterator
@@ -72,6 +73,8 @@ def train(job: CacheJob, device: str, jobs_per_gpu: int, checkpoint_minutes: flo
     listen()
     from outagefl.execution.train_job import train_missing  # noqa: PLC0415 (takes seconds, in which signals may come)
 
+    gc.freeze()
+    gc.set_threshold(700)  # Python's own again: the garbage of runs holds whole models
     runs = {path: Run(**content) for path, content in job.missing.items()}
     for path in {path for run in runs.values() for path in run.inputs.values()}:
         appeared(ROOT / path)  # another machine may have made it just now
