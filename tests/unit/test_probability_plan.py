@@ -58,7 +58,9 @@ def test_everything_about_probabilities_is_in_their_address():
 
 def test_the_code_of_its_base_is_in_the_address_of_probabilities(monkeypatch):
     def address(digest):
-        monkeypatch.setattr("outagefl.execution.plan.closure", lambda modules: {name: digest(name) for name in modules})
+        monkeypatch.setattr(
+            "outagefl.execution.plan.revision", lambda modules, _: {name: digest(name) for name in modules}
+        )
         return made(plan_with(with_probability(SINE)), "probability").keys()
 
     assert not address(str) & address(lambda name: name + ("!" if "base_probability.label_mix" in name else ""))

@@ -70,9 +70,9 @@ def test_phones_that_never_take_part_are_left_out(name):
 
 def test_an_age_reading_of_an_earlier_configuration_is_told():
     old = {
-        "methods": {"aoi_received": {"rule": {"kind": "aoi_received", "gamma": 0.5, "age_reading": "before_training"}}}
+        "methods": {"aoi_received": {"rule": {"kind": "aoi_received", "gamma": 0.5, "age_reading": "after_training"}}}
     }
-    with pytest.raises(ConfigError, match="unknown option of gossip rule aoi_received 'age_reading'"):
+    with pytest.raises(ConfigError, match="age_reading.*before training"):
         list(members("sfg", sfg(**old), "outages"))
 
 

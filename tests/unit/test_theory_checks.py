@@ -174,7 +174,14 @@ def test_a_check_takes_rules_and_components_of_its_study():
 )
 def test_a_study_cannot_declare_a_check_without_a_kind_or_with_a_bad_name(theory, words):
     check_file({"theory": {"mine": {"kind": "slips", "window": 5}}}, "study", "study", partial=True)
-    study = {"title": "", "engine": "", "setting": {}, "methods": {}, "seeds": 1, "theory": theory}
+    study = {
+        "title": "",
+        "engine": "",
+        "setting": {},
+        "methods": {"a": {"rule": "local"}},
+        "seeds": 1,
+        "theory": theory,
+    }
     study["analysis"] = {"baseline": "a", "tail": 0.1, "equivalence_margin": 1}
     study["experiments"] = {"one": {"title": "", "methods": ["a", "b"]}}
     with pytest.raises(ConfigError, match=words):

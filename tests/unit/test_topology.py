@@ -273,7 +273,7 @@ def test_a_missing_or_cut_graph_is_a_data_error_that_names_it(tmp_path):
         ),
         (
             setting(topology={"kind": "random_regular", "degree": 3}, clients=21),
-            ["topology.degree: 3", "an even number with 21 clients"],
+            ["topology.degree: 3", "an even number, since there are 21 clients"],
         ),
         (
             setting(topology={"kind": "watts_strogatz", "neighbors": 3, "rewiring": 0}),

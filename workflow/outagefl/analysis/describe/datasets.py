@@ -32,7 +32,7 @@ def sample_sheet(data: ImageData) -> Figure:
         rows.append(np.concatenate([*np.concatenate([data.x_train[drawn], blank])], axis=1))
     sheet = np.concatenate(rows)
     height = data.x_train.shape[1]
-    figure = Figure(figsize=(6.4, 1 + 0.5 * len(shown)), layout="constrained")
+    figure = Figure(figsize=(6.4, 1 + 0.5 * len(shown)), layout="compressed")
     axes = figure.subplots()
     axes.imshow(sheet.squeeze(), cmap="gray", interpolation="nearest", aspect="equal")
     axes.set_yticks(np.arange(len(shown)) * height + height / 2, [data.classes[label] for label in shown])
