@@ -15,6 +15,7 @@ from outagefl.commands import (
     estimate,
     init,
     orphans,
+    rank,
     report,
     reproduce,
     results,
@@ -28,6 +29,7 @@ from outagefl.errors import OutageflError
 
 COMMANDS = (
     reproduce,
+    rank,
     init,
     estimate,
     dry_run,
@@ -47,6 +49,7 @@ EXAMPLES = """examples:
   outagefl reproduce                       a demonstration of all papers: minutes, offline
   outagefl estimate --scale laptop         what a larger scale would take
   outagefl reproduce --scale laptop --study sfg --local emnist=/data/gzip.zip
+  outagefl rank --trace my.csv             which rule suits your fleet
   outagefl COMMAND --help                  the flags of a command
 
 Results go to results/ in the current folder. Your settings go into config/local.yaml."""

@@ -61,7 +61,7 @@ class Launch:
 
 def pending(project: Project, *targets: str) -> list[events.Event]:
     """The jobs that Snakemake would run for these files, or else for all results."""
-    command = Launch(project, 1, _defaults(1)).command(*targets, "--dry-run")
+    command = Launch(project, 1, default_options(1)).command(*targets, "--dry-run")
     environment = {**os.environ, events.VARIABLE: "1"}
     done = subprocess.run(
         command, env=environment, capture_output=True, encoding="utf-8", errors="replace", check=False
@@ -87,7 +87,7 @@ def prepare(arguments: argparse.Namespace) -> Launch:
     if options and theirs.directory:
         enter(Path(theirs.directory), create=True)
         options += ["--directory", "."]
-    return Launch(Project.resolve(given), cores, [*_defaults(cores), *options], not options or _runs_jobs(theirs))
+    return Launch(Project.resolve(given), cores, [*default_options(cores), *options], not options or _runs_jobs(theirs))
 
 
 def _runs_jobs(options: argparse.Namespace) -> bool:
@@ -97,7 +97,8 @@ def _runs_jobs(options: argparse.Namespace) -> bool:
     )
 
 
-def _defaults(cores: int) -> list[str]:
+def default_options(cores: int) -> list[str]:
+    """The options of every start of Snakemake."""
     defaults = ["--cores", str(cores), "--workflow-profile", str(packaged.find("profiles/default"))]
     defaults += ["--rerun-triggers", "mtime", "params", "--rerun-incomplete"]  # also with an older copy of that profile
     if not any(file.exists() for file in SNAKEFILE_CHOICES):

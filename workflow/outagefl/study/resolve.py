@@ -220,7 +220,11 @@ def with_value(spec: Mapping[str, Any], value: float | Mapping[str, Any]) -> dic
     plain = {key: deepcopy(each) for key, each in spec.items() if key not in (TUNING, HOLDOUT)}
     changes = value if isinstance(value, Mapping) else {f"rule.{chosen_option(spec)}": value}
     for key, each in changes.items():
-        _assign(plain, key, each)
+        field, _, option = key.partition(".")
+        if option and isinstance(plain.get(field), dict):
+            plain[field][option] = deepcopy(each)
+        else:
+            plain[key] = deepcopy(each)
     return plain
 
 

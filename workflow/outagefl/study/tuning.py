@@ -12,6 +12,7 @@ from functools import cache
 from itertools import product
 from typing import Any
 
+from outagefl import components
 from outagefl.errors import ConfigError, require_known
 from outagefl.study.formats.tune import Tune
 from outagefl.study.resolve import TUNING, check_spec, chosen_option, dotted_keys, with_value
@@ -55,8 +56,7 @@ def tuned_specs(tune: Tune, specs: Mapping[str, Spec], tail: float, where: str) 
         points = spread(tuple(map(len, space.values())), count)
         trials = [{key: space[key][place] for key, place in zip(space, point, strict=True)} for point in points]
         search = {"trials": trials, "seeds": sorted(tune.seeds), "holdout": tune.holdout, "tail": tail}
-        plain = with_value(spec, trials[0]) if chosen_option(spec) else spec
-        tuned[method] = {**plain, TUNING: search}
+        tuned[method] = {**with_value(spec, trials[0]), TUNING: search}  # the untuned values are of no consequence
         check_spec({**tuned[method], "seed": 0}, f"{where}, method {method}")
     return tuned
 
@@ -69,10 +69,18 @@ def _check_keys(tune: Tune, specs: Mapping[str, Spec], where: str) -> None:
                 "(expected: a hyperparameter, such as training.learning_rate or an option of a rule)"
             )
     require_known("method", tune.method_spaces, specs, f"{where}.method_spaces")
-    valid = {method: set(filter(_is_tunable, dotted_keys(spec))) for method, spec in specs.items()}
+    valid = {method: _keys_of(spec) for method, spec in specs.items()}
     require_known("key", tune.space, set().union(*valid.values()), f"{where}.space")
     for method, space in tune.method_spaces.items():
         require_known("key", space, valid[method], f"{where}.method_spaces.{method}")
+
+
+def _keys_of(spec: Spec) -> set[str]:
+    """What a run can tune, with the options that its rule and network have defaults for."""
+    keys = set(dotted_keys(spec))
+    for field, family in {"rule": f"{spec['engine']} rule", "model": "model"}.items():
+        keys |= {f"{field}.{option}" for option in components.signatures(family)[spec[field]["kind"]]}
+    return set(filter(_is_tunable, keys))
 
 
 def _is_tunable(key: str) -> bool:
@@ -85,7 +93,7 @@ def _space(tune: Tune, method: str, spec: Spec) -> Space:
     space = tune.space | tune.method_spaces.get(method, {})
     if option := chosen_option(spec):
         space.setdefault(f"rule.{option}", spec["rule"][option]["candidates"])
-    return {key: in_order(space[key]) for key in sorted(space.keys() & dotted_keys(spec))}
+    return {key: in_order(space[key]) for key in sorted(space.keys() & _keys_of(spec))}
 
 
 def are_numbers(values: list[Any]) -> bool:

@@ -10,7 +10,7 @@ from typing import Any
 
 from markupsafe import Markup
 
-from outagefl.analysis import fidelity
+from outagefl.analysis import fidelity, ranking
 from outagefl.analysis.answers import QUESTIONS, headings, notices, papers
 from outagefl.analysis.claims_figure import STYLES
 from outagefl.analysis.claims_table import page_rows, read_claims
@@ -48,6 +48,11 @@ def write_results(
     studies = sections.of_studies(tree, configuration, shown, checks)
     overview = _overview(tree, configuration, studies)
     overview["notices"] = [*notes, *overview["notices"]]
+    overview["rankings"] = {
+        name: ranking.in_words(ranking.read_ranking(results / scale / name / "tables/ranking.csv"))
+        for name, kinds in shown.items()
+        if "ranking" in kinds["tables"]
+    }
     decided: dict[str, list[dict[str, Any]]] = {}
     for row in overview["rows"]:
         if row["verdict"] != NOT_RUN:

@@ -27,7 +27,7 @@ def read(source: Path, *, slot_minutes: float, days: float) -> Trace:
     0, an end before the start or after the last day.
     """
     at = whole_slots(slot_minutes, days)
-    intervals = by_device(_intervals(source, days))
+    intervals = by_device(read_intervals(source, days))
     state = np.empty((len(at), len(intervals)), dtype=np.int8)
     for column, device in enumerate(sorted(intervals)):
         starts, ends = np.sort(intervals[device], axis=0).T
@@ -37,7 +37,7 @@ def read(source: Path, *, slot_minutes: float, days: float) -> Trace:
     return Trace(state, slot_minutes, None, {"intervals": sum(map(len, intervals.values()))})
 
 
-def _intervals(source: Path, days: float) -> Iterator[tuple[str, float, float]]:
+def read_intervals(source: Path, days: float) -> Iterator[tuple[str, float, float]]:
     """Yield the device, start and end of each row."""
     with source.open("rb") as stream:
         is_archive = stream.read(len(ZIP)) == ZIP

@@ -107,6 +107,7 @@ class Analysis(Keys):
         description="columns of the accuracy table: accuracy on training and test images, loss, area under the curve",
     )
     aided: Distinct[str] = Field(default=[], description="a list of names of methods that tables rank apart")
+    left_out: dict[str, str] = Field(default={}, description="method → why the table ranking lacks it")
     published: str | None = Field(default=None, description="the path of a table of published values")
     curves: str | None = Field(default=None, description="the path of a table of published curves")
     control: str = Field(

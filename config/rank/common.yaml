@@ -1,0 +1,19 @@
+# The study of `outagefl rank`, with server.yaml or gossip.yaml laid over it. The trace gives availability, rounds and the
+# scored window. docs/rank.md has the reasons for these values.
+setting:
+  clients: 50
+  dataset: digits
+  model: {kind: cnn, channels: [], hidden: [64]}
+  training: {steps: 5, batch_size: 16, learning_rate: 0.1, schedule: inverse_sqrt, clip_norm: 0.5}
+seeds: 12
+analysis:
+  equivalence_margin: 0.5
+  tables: [ranking]
+  figures: [accuracy_over_time, paired_differences]
+experiments:
+  rules:
+    title: Every rule, tuned equally
+    tune:
+      space: {training.learning_rate: [0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30]}
+      seeds: [1000, 1001]
+      keep_untuned: false

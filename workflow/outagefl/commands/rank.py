@@ -1,0 +1,152 @@
+"""Tune and rank the aggregation rules under your availability trace.
+
+Every rule gets the same tuning budget, and is then compared on seeds that tuning has not seen. Runs are cached: the
+same command goes on after an interruption, and more seeds or another rule train only what is new.
+"""
+
+import argparse
+import math
+import re
+import textwrap
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from outagefl import components, plugins
+from outagefl.analysis import ranking
+from outagefl.analysis.answers import WIDTH
+from outagefl.analysis.outputs import ran
+from outagefl.analysis.tables.ranking import for_readers
+from outagefl.commands.estimate import count_cores
+from outagefl.commands.launch import Launch, default_options
+from outagefl.commands.shared import RESULTS, add_cores, show
+from outagefl.errors import ConfigError
+from outagefl.execution.fleet import read_fleet
+from outagefl.execution.fleet_study import STUDY, fleet_study, own_rules
+from outagefl.execution.plan import short_hash
+from outagefl.execution.project import SNAPSHOTS, Project, main_settings
+from outagefl.execution.records import require_readable
+from outagefl.files import replacing
+from outagefl.study.checks import check
+from outagefl.study.config import merge, read_yaml, typed
+
+SCALE = {"runs_per_job": 48, "studies": {}}
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Declare what the command takes."""
+    add = parser.add_argument
+    add("--trace", type=Path, required=True, metavar="FILE", help="such as a CSV file of device,start,end in seconds")
+    add("--format", metavar="KIND", help="the kind of trace, such as fedscale; default: by suffix and columns")
+    add("--slot-minutes", type=_positive, metavar="M", help="the time that a round takes; default: 30")
+    add("--gossip", action="store_true", help="rank the gossip rules in place of the server rules")
+    add("--images", type=Path, metavar="PATH", help="a folder or archive of {train,test}/<class>/; default: digits")
+    add("--rule", type=Path, action="append", default=[], metavar="FILE", help="a rule of yours; may be repeated")
+    add("--methods", metavar="A,B", default="", help="only these, beside those of --rule")
+    add("--clients", type=_several, metavar="N", help="clients, each following a device; default: 50")
+    add("--rounds", type=_several, metavar="N", help="default: one for each slot of the trace")
+    add("--seeds", type=_several, metavar="N", help="paired runs of each tuned rule; default: 12")
+    add("--target", type=_positive, metavar="PERCENT", help="the accuracy to reach; default: 0.9 times the best")
+    add("--changes", type=Path, metavar="FILE", help="keys of a study, in YAML: network, search space, graph …")
+    add("--name", help="results go to results/rank-NAME; default: after the trace's file")
+    add("--device", choices=["auto", "cpu", "cuda"], help="where to train")
+    add("--profile", metavar="FOLDER", help="a Snakemake profile, such as that of `outagefl init`")
+    add_cores(parser)
+    parser.set_defaults(creates_directory=True)
+
+
+def _positive(text: str) -> float:
+    with suppress(ValueError):
+        number = float(text)
+        if 0 < number < math.inf:
+            return int(number) if number.is_integer() else number  # 30.0 would have another cache key than 30
+    raise argparse.ArgumentTypeError(f"{text}: expected a number above 0")
+
+
+def _several(text: str) -> int:
+    if not text.isdecimal() or int(text) < 2:
+        raise argparse.ArgumentTypeError(f"{text}: expected a whole number, 2 or more")
+    return int(text)
+
+
+def execute(arguments: argparse.Namespace) -> int:
+    """Train what is missing, write the report and print the ranking; returns the exit status of Snakemake."""
+    require_readable(RESULTS)
+    cores = count_cores(arguments.cores)
+    project = project_of(arguments)
+    plan = project.plan()
+    profile = ["--profile", arguments.profile] if arguments.profile else []
+    if status := Launch(project, cores, [*default_options(cores), *profile]).run(plan):
+        return status
+    for name, experiment in plan.experiments.items():
+        if "ranking" in experiment.analysis["tables"]:
+            tidy = ranking.read_ranking(project.results / name / "tables/ranking.csv")
+            show(f"\n{experiment.title} ({ran(experiment)})\n\n{for_readers(tidy).to_string()}\n")
+            show("\n".join(textwrap.fill(line, WIDTH) for line in ranking.in_words(tidy)))
+    show(f"\n{project.results / 'report.html'}: the ranking, learning curves and tuning on one page")
+    return 0
+
+
+def project_of(arguments: argparse.Namespace) -> Project:
+    """The user's project with the study of the fleet, at a scale of its own, in place of the papers."""
+    engine = "gossip" if arguments.gossip else "server"
+    main = typed(main_settings({"device": arguments.device} if arguments.device else {}))
+    check(main, "config", "config")
+    plugins.use(main["plugins"])
+    folders = [_use_rule(file, engine) for file in dict.fromkeys(arguments.rule)]
+    fleet = read_fleet(arguments.trace, arguments.format, arguments.slot_minutes)
+    facts = f"{fleet.devices:,} devices, online in {100 * fleet.online:.1f} % of {fleet.slots:,} slots"
+    title = f"{engine.capitalize()} rules under {arguments.trace.name}: {facts}"
+    only = arguments.methods.replace(",", " ").split()
+    if only:
+        only += [file.stem for file in arguments.rule]
+    study = fleet_study(fleet, engine, {"title": title} | _changes(arguments), only, str(arguments.changes or "rank"))
+    show(title)
+
+    name = arguments.name or arguments.trace.name.partition(".")[0] + ("-gossip" if arguments.gossip else "")
+    scale = "rank-" + re.sub("[^a-z0-9_-]", "_", name.lower())
+    folder = SNAPSHOTS / f"rank-{short_hash(study)}"
+    for path, content in {f"studies/{STUDY}.yaml": study, f"scales/{scale}.yaml": SCALE}.items():
+        with replacing(folder / path) as new:
+            new.write_text(yaml.safe_dump(content, sort_keys=False), encoding="utf-8")
+    local = main["local"] | {fleet.source: str(arguments.trace.absolute())}
+    if arguments.images:
+        local["own_images"] = str(arguments.images.absolute())
+    own = {"scale": scale, "studies": [STUDY], "local": local, "plugins": [*main["plugins"], *folders]}
+    return Project.resolve(main | own | {"overrides": {}, "describe": []}, folder)
+
+
+def _changes(arguments: argparse.Namespace) -> dict[str, Any]:
+    """What the file of changes and, over it, the flags lay over the study."""
+    changes = read_yaml(arguments.changes, may_be_empty=True) if arguments.changes else {}
+    flags = [
+        (arguments.clients, {"setting": {"clients": arguments.clients}}),
+        (arguments.rounds, {"setting": {"rounds": arguments.rounds}}),
+        (arguments.images, {"setting": {"dataset": "own_images"}}),
+        (arguments.seeds, {"seeds": arguments.seeds}),
+        (arguments.target, {"analysis": {"target": arguments.target}}),
+    ]
+    for value, overlay in flags:
+        if value is not None:
+            changes = merge(changes, overlay)
+    return changes
+
+
+def _use_rule(file: Path, engine: str) -> str:
+    """Make a plug-in of a rule's file and put it to use; returns its folder."""
+    if not file.is_file() or file.suffix != ".py" or not file.stem.isidentifier():
+        raise ConfigError(f"--rule {file}: expected an existing Python file with a name such as my_rule.py")
+    if file.stem in components.signatures(f"{engine} rule"):
+        raise ConfigError(f"--rule {file}: the {engine} rule {file.stem!r} exists already; expected another name")
+    plugins.check_names(file, plugins.parsed(file))
+    place, function, _ = components.FAMILIES[f"{engine} rule"]
+    code = file.read_text(encoding="utf-8")
+    folder = SNAPSHOTS / f"rule-{short_hash([engine, file.name, code])}"
+    with replacing(folder / place / file.name) as new:
+        new.write_text(code, encoding="utf-8")
+    plugins.use([str(folder)])
+    if file.stem not in own_rules(engine):
+        raise ConfigError(f"--rule {file}: no {engine} rule; expected a function {function!r}")
+    return str(folder)
