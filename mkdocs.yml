@@ -15,6 +15,8 @@ nav:
       - Evidence: docs/evidence/README.md
   - Use it:
       - Running: docs/running.md
+      - Which rule for my fleet?: docs/rank.md
+      - Equal tuning: docs/tuning.md
       - From Python: docs/library.md
       - Rules, images and traces of your own: docs/your_own.md
       - Results: docs/results.md

@@ -10,6 +10,7 @@ import pytest
 
 import outagefl
 from outagefl.errors import ConfigError, TrainingError
+from outagefl.simulation.rules.server import fedavg_active
 
 REPOSITORY = Path(__file__).parents[2]
 SMALL = {"seeds": 1, "rounds": 1, "clients": 5}
@@ -82,3 +83,32 @@ def test_a_rule_that_returns_something_wrong_is_named_with_its_file():
 
     with pytest.raises(TrainingError, match=rf"'lags' \({__file__}\): scores: expected ndarray of shape \(5, 5\)"):
         outagefl.compare(lags, methods=[], **SMALL)
+
+
+def test_a_server_rule_with_memory_follows_a_trace(tmp_path):
+    def counting(view, memory):
+        memory["rounds"] += 1
+        return fedavg_active.step(view, memory)
+
+    counting.memory = lambda clients, model: {"rounds": model.new_zeros(3)}
+    (tmp_path / "my.csv").write_text("device,start,end\nphone,1800,3600\n")
+    trial = outagefl.compare(counting, study="fedswe", trace=tmp_path / "my.csv", **SMALL | {"rounds": 3})
+    values = trial.metrics.query("client == -1").groupby(["method", "metric"], observed=True)["value"].agg(list)
+    assert values["counting", "online"] == [0, 1, 0]
+    assert values["counting", "accuracy"] == values["fedavg_active", "accuracy"]
+    assert values["counting", "server_memory"][0] == values["fedavg_active", "server_memory"][0] + 3
+
+
+def test_an_option_with_a_default_is_tuned():
+    trial = outagefl.compare(half_life, methods=[], tune={"space": {"rule.rounds": [1, 4]}, "seeds": [7]}, **SMALL)
+    assert set(trial.metrics["hyperparameters"]) == {"untuned", "tuned"}
+    assert [tick.get_text() for tick in trial.figures["sensitivity"].axes[0].get_xticklabels()] == ["1", "4"]
+
+
+def test_the_asynchronous_study_is_tuned_but_takes_no_trace(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    tune = {"space": {"training.learning_rate": [0.001, 0.01]}, "seeds": [7], "keep_untuned": False}
+    trial = outagefl.compare(study="dflaa", seeds=1, horizon=4, tune=tune)
+    assert list(trial.table.index) == ["Soft-DSGD", "DFL-AA"]
+    with pytest.raises(ConfigError, match="expected: a gossip or server study"):
+        outagefl.compare(study="dflaa", trace="my.csv")

@@ -1,6 +1,9 @@
 """Try a rule from Python, in one process and without Snakemake: ``outagefl.compare``."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from functools import partial
+from importlib import import_module
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, NamedTuple
@@ -8,26 +11,30 @@ from typing import Any, NamedTuple
 import pandas as pd
 from matplotlib.figure import Figure
 
-from outagefl import components
+from outagefl import components, plugins
 from outagefl.analysis import comparisons, runs
 from outagefl.analysis.drawing import theme
 from outagefl.analysis.styles import in_words
 from outagefl.data.catalog import sources
 from outagefl.errors import ConfigError
+from outagefl.execution.fleet import read_fleet
 from outagefl.execution.plan import Plan
 from outagefl.execution.train_job import make_inputs, train_missing
 from outagefl.files import checksum
-from outagefl.study import expand
+from outagefl.study import expand, tuning
 from outagefl.study.config import load
 
 CONFIG = Path(__file__).parents[3] / "config"
+TRIAL = "trial"  # the name of the experiment
+# Plain averaging and the paper's method. Any other study is compared with all its methods.
+METHODS = {"sfg": ("dfedavg", "sfg_cut"), "fedswe": ("fedavg_active", "fedswe_km"), "dflaa": ("soft_dsgd", "dflaa")}
 
 
 class Trial(NamedTuple):
     """The results of ``compare``.
 
     metrics: everything that was measured, a row per value: round, time, client (−1: the mean over clients), metric,
-        value, method, seed
+        value, method, seed; with ``tune`` also hyperparameters
     table: the final accuracy of each method with its 95 % interval, and its gain over the first one
     figures: those of the study by name, such as ``paired_differences``
     """
@@ -38,41 +45,95 @@ class Trial(NamedTuple):
 
 
 def compare(
-    *rules: Callable[..., Any], methods: Sequence[str] = ("dfedavg", "sfg_cut"), seeds: int = 5, **setting: Any
+    *rules: Callable[..., Any],
+    methods: Sequence[str] | None = None,
+    seeds: int = 5,
+    study: str = "sfg",
+    trace: Path | str | None = None,
+    tune: Mapping[str, Any] | None = None,
+    **setting: Any,
 ) -> Trial:
-    """Train gossip rules of your own and methods of the study SFG under the same outages, on small images of digits.
+    """Train rules of your own and methods of a study under the same outages, at scale ``quick``.
 
-    rules: functions like ``scores`` in the files of ``simulation/rules/gossip/``
-    methods: their names in ``config/studies/sfg.yaml``; the first is the baseline
+    rules: functions like those in ``simulation/rules/`` for the study's engine. One that keeps state has the function
+        that makes it as its attribute ``memory``
+    methods: their names in the study; the first is the baseline
     seeds: the number of runs of each rule and method
-    setting: fields of a run that replace those of scale ``quick``, such as ``rounds=50``
+    study: ``sfg`` (gossip), ``fedswe`` (server), ``dflaa`` (asynchronous), or the path of a study's folder
+    trace: a file that availability follows, a slot a round, as ``outagefl rank`` takes it
+    tune: a search space for equal tuning, as an experiment has it
+    setting: fields of a run that replace the study's, such as ``rounds=50``
 
-    Raises ConfigError before anything is trained, for a name or value that cannot be used. Raises TrainingError when
-    runs have failed, with the reason.
+    Raises ConfigError or DataError before anything is trained, for a name, value or trace that cannot be used. Raises
+    TrainingError when runs have failed, with the reason.
     """
+    name, declared = _study(study, {})
+    local = {}
+    if trace is not None:
+        if declared["engine"] == "events" or "availability" in setting:
+            raise ConfigError(f"trace: {trace} (expected: a gossip or server study, and no availability beside it)")
+        fleet = read_fleet(Path(trace))
+        setting["availability"] = fleet.availability
+        local[fleet.source] = str(trace)
     own = {rule.__name__: {"rule": {"kind": rule.__name__}} for rule in rules}
-    names = [*methods, *own]
+    names = [*(METHODS.get(name, declared["methods"]) if methods is None else methods), *own]
     trial = {"title": "Trial", "methods": names, "seeds": seeds, "analysis": {"baseline": names[:1]}}
-    study = {"setting": setting, "methods": own, "experiments": {"trial": trial}}
-    asked = {"scale": "quick", "studies": ["sfg"], "device": "auto", "overrides": {"sfg": study}}
-    settings = load(asked, CONFIG)["study_settings"]["sfg"]
-    plan = Plan(sources(CONFIG / "sources.yaml", {}))
-    with components.defined("gossip rule", rules), TemporaryDirectory() as folder:
-        root = Path(folder)
-        members = list(expand.members("sfg", settings, "trial"))
-        index = pd.DataFrame({"method": run.method, "seed": run.seed, "run": plan.add_run(run.spec)} for run in members)
-        index["experiment"] = in_words(run.spec for run in members)  # the heading of table and figures
-        if needed := [name for name, source in plan.sources.items() if not source.bundled]:
-            raise ConfigError(f"{needed[0]}: only the workflow downloads data; expected what needs no download")
-        make_inputs(plan, root, "auto", {})
-        train_missing(plan.runs, root, "auto")
-        index["checksum"] = [checksum(root / run / "metrics.parquet") for run in index["run"]]
-        analysis, figures = expand.analysis_of("sfg", settings, "trial"), {}
-        metrics = runs.collect(index, root, lambda run: pd.read_parquet(run / "metrics.parquet"))
-        scores = runs.scores(index, root, analysis["tail"])
-        table = comparisons.comparisons(scores, analysis["baseline"], analysis["equivalence_margin"])
-        for kind in analysis["figures"]:
-            draw, _ = components.load("figure", {"kind": kind})
-            with theme():
-                figures[kind] = draw(index, root, **expand.shown_options(analysis, "figure", kind))
-        return Trial(metrics.drop(columns="setting"), comparisons.comparison_table(table), figures)
+    if tune is not None:
+        trial["tune"] = dict(tune)
+    _, settings = _study(study, {name: {"setting": setting, "methods": own, "experiments": {TRIAL: trial}}})
+    plan = Plan(sources(CONFIG / "sources.yaml", local))
+    with _defined(f"{settings['engine']} rule", rules), TemporaryDirectory() as folder:
+        analysis = expand.analysis_of(name, settings, TRIAL)
+        index = _train(list(expand.members(name, settings, TRIAL)), plan, Path(folder), trace)
+        return _results(index, Path(folder), analysis)
+
+
+def _study(study: str, overrides: Mapping[str, Any]) -> tuple[str, dict[str, Any]]:
+    """The name and the settings of a study."""
+    asked = {"scale": "quick", "studies": [str(study)], "device": "auto", "overrides": overrides}
+    resolved = load(asked, CONFIG)
+    plugins.use(resolved.get("plugins", []))
+    ((name, settings),) = resolved["study_settings"].items()
+    return name, settings
+
+
+@contextmanager
+def _defined(family: str, rules: Sequence[Callable[..., Any]]) -> Iterator[None]:
+    """As ``components.defined``. The attributes of a function stand for the rest of a rule's file."""
+    with components.defined(family, rules):
+        for rule in rules:
+            module = import_module(components.module_name(family, rule.__name__))
+            step = partial(rule)
+            step.__module__ = module.__name__  # where engines look for the rest
+            vars(module).update(
+                {"memory": lambda *_, **__: {}, **vars(rule), str(components.FAMILIES[family][1]): step}
+            )
+        yield
+
+
+def _train(members: Sequence[expand.Member], plan: Plan, root: Path, trace: Path | str | None) -> pd.DataFrame:
+    """Train runs below ``root``; returns their index."""
+    index = pd.DataFrame(
+        {**run.factors, "method": run.method, "seed": run.seed, "run": plan.add_run(run.spec)} for run in members
+    )
+    index["experiment"] = in_words(run.spec for run in members)  # the heading of table and figures
+    if needed := [name for name, source in plan.sources.items() if not source.bundled and not source.local]:
+        raise ConfigError(f"{needed[0]}: only the workflow downloads data; expected what needs no download")
+    make_inputs(plan, root, "auto", {"trace": Path(trace)} if trace else {})
+    train_missing(plan.runs, root, "auto")
+    return index.assign(checksum=[checksum(root / run / "metrics.parquet") for run in index["run"]])
+
+
+def _results(index: pd.DataFrame, root: Path, analysis: Mapping[str, Any]) -> Trial:
+    metrics = runs.collect(index, root, lambda run: pd.read_parquet(run / "metrics.parquet"))
+    labels = metrics.pop("setting")
+    if tuning.FACTOR in index:
+        metrics[tuning.FACTOR] = labels
+    scores = runs.scores(index, root, analysis["tail"])
+    table = comparisons.comparisons(scores, analysis["baseline"], analysis["equivalence_margin"])
+    figures = {}
+    for kind in analysis.get("figures", []):
+        draw, _ = components.load("figure", {"kind": kind})
+        with theme():
+            figures[kind] = draw(index, root, **expand.shown_options(analysis, "figure", kind))
+    return Trial(metrics, comparisons.comparison_table(table), figures)

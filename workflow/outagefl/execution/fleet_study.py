@@ -8,7 +8,7 @@ from outagefl.errors import ConfigError, require_known
 from outagefl.execution.fleet import Fleet
 from outagefl.study.checks import check
 from outagefl.study.config import merge, read_yaml
-from outagefl.study.declared import unmet_needs
+from outagefl.study.declared import unmet_needs, value_at
 from outagefl.study.defaults import with_defaults
 from outagefl.study.resolve import assemble
 
@@ -29,7 +29,7 @@ def fleet_study(
     study["setting"] |= {"availability": fleet.availability, "rounds": _rounds(fleet)}
     study["methods"] |= {kind: {"rule": {"kind": kind}} for kind in own_rules(engine)}
     study = merge(study, changes, where)
-    check(study, "study", where, partial=True)
+    _check(study, where)
     _fit(study, fleet)
     require_known("method", only, study["methods"], "--methods")
     needs = {name: _unmet(study, name, where) for name in only or study["methods"]}
@@ -42,6 +42,16 @@ def fleet_study(
     for experiment in study["experiments"].values():
         experiment.setdefault("methods", list(study["methods"]))
     return study
+
+
+def _check(study: Mapping[str, Any], where: str) -> None:
+    """Raise ConfigError for changes that leave no study, or remove what is read here."""
+    check(study, "study", where, partial=True)
+    listed = {name: {"methods": ["all"], **each} for name, each in study.get("experiments", {}).items()}
+    check({**study, "experiments": listed}, "study", where)
+    for key in ("analysis", "setting.rounds", "setting.clients"):
+        if value_at(study, key) is None:
+            raise ConfigError(f"{where}: {key}: null (expected: a value, or no such key)")
 
 
 def own_rules(engine: str) -> list[str]:

@@ -1,0 +1,147 @@
+"""``outagefl rank``: the study that a trace gets, the statistics of a ranking, and its words."""
+
+import os
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import numpy as np
+import pandas as pd
+import pytest
+from scipy import stats
+
+from outagefl import components
+from outagefl.__main__ import command_line
+from outagefl.analysis import ranking
+from outagefl.commands.rank import project_of
+from outagefl.errors import OutageflError
+from outagefl.execution.fleet import read_fleet
+from outagefl.packaged import ROOT
+
+
+@pytest.fixture(autouse=True)
+def _folder_with_a_trace(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    Path("my.csv").write_text("device,start,end\na,0,864000\nb,0,432000\nnever,0,0\n")
+
+
+def project(*flags):
+    return project_of(command_line().parse_args(["rank", "--trace", "my.csv", *flags]))
+
+
+def test_runs_follow_the_whole_trace_and_are_scored_on_its_last_day():
+    study = project("--clients", "7").settings["study_settings"]["fleet"]
+    assert study["title"].endswith("2 devices, online in 75.0 % of 480 slots")
+    assert (study["setting"]["rounds"], study["analysis"]["last_rounds"]) == (480, 48)
+    assert [study["methods"][name]["rule"]["k"] for name in ("fedswe_k0", "fedswe_km")] == [0, 7]
+
+
+@pytest.mark.parametrize(("flags", "left_out"), [([], {"fedavg_known"}), (["--gossip"], set())])
+def test_every_rule_is_ranked_or_left_out(flags, left_out):
+    plan = project("--seeds", "2", *flags).plan()
+    specs = [run.spec for run in plan.runs.values()]
+    assert plan.experiments["fleet/rules"].analysis["left_out"].keys() == left_out
+    kinds = components.signatures(f"{specs[0]['engine']} rule").keys()
+    assert {spec["rule"]["kind"] for spec in specs} == kinds - left_out
+    assert {len(choice.runs) for choice in plan.choices.values()} == {16}
+
+
+def test_the_documented_changes_work_and_more_seeds_or_rules_keep_all_runs():
+    Path("more.yaml").write_text(re.search(r"```yaml\n(.*?)```", (ROOT / "docs/rank.md").read_text(), re.DOTALL)[1])
+    few = project("--changes", "more.yaml", "--methods", "mifa,fedprox", "--seeds", "2").plan()
+    more = project("--changes", "more.yaml", "--methods", "mifa,fedau,fedprox", "--seeds", "3").plan()
+    assert {len(choice.runs) for choice in more.choices.values()} == {32}
+    assert few.runs.keys() < more.runs.keys()
+
+
+def test_other_formats_are_recognised():
+    np.save("flash.npy", np.ones((241, 3)))
+    Path("phones.csv").write_text("user,timestamp,charging,wifi\na,1440000000,1,1\n")
+    flash = read_fleet(Path("flash.npy"))
+    assert (flash.source, flash.slots) == ("flash_matrix", 193)
+    assert read_fleet(Path("phones.csv")).source == "extrasensory"
+
+
+@pytest.mark.parametrize(
+    ("flags", "content", "message"),
+    [
+        ("--trace none.csv", "", "none.csv: no such file"),
+        ("--trace bad", "id,from,to\n", "no column 'device'"),
+        ("--trace bad", "device,start,end\n", "no device is online"),
+        ("--trace bad", "device,start,end\na,1700000000,1700003600", "line 2.*seconds from the trace's start"),
+        ("--format fedscal", "", "did you mean 'fedscale'"),
+        ("--methods mifa,fedvar", "", "did you mean 'fedvarp'"),
+        ("--methods mifa,fedavg_known", "", "two or more to rank.*fedavg_known needs"),
+        ("--rule bad", "", "expected an existing Python file"),
+        ("--target 101", "", "analysis.target: 101"),
+        ("--changes bad", "setting: {round: 3}", "bad: setting: unknown key 'round'"),
+        ("--changes bad", "setting: {rounds: null}", "bad: .*rounds"),
+        ("--changes bad", "methods: {mine: {}}", "bad: methods.mine: 'rule'"),
+    ],
+)
+def test_mistakes_are_named(flags, content, message):
+    Path("bad").write_text(content)
+    with pytest.raises(OutageflError, match=message):
+        project(*flags.split())
+
+
+def test_intervals_are_paired_and_corrected_for_all_pairs():
+    rng = np.random.default_rng(0)
+    scores = pd.DataFrame(rng.normal([70, 80, 79.9, 60], 1, (8, 4)) + rng.normal(0, 20, (8, 1)), columns=list("abcd"))
+    table = ranking.against_best(scores)
+    expected = stats.ttest_rel(scores["a"], scores[scores.mean().idxmax()]).confidence_interval(1 - 0.05 / 6)
+    assert list(table.loc["a", ["low", "high"]]) == pytest.approx(list(expected))
+    assert table["tied"].to_dict() == {"a": False, "b": True, "c": True, "d": False}
+
+
+def test_equal_rules_are_rarely_told_apart():
+    draws = np.random.default_rng(1).normal(size=(150, 12, 8))
+    assert np.mean([not ranking.against_best(pd.DataFrame(each))["tied"].all() for each in draws]) <= 0.05
+
+
+@pytest.mark.parametrize("tail", [4, 0.25])
+def test_a_daily_swing_is_no_rise(tail):
+    rounds = np.arange(1, 17)
+    swing = pd.DataFrame({"round": rounds, "value": np.tile([1.0, 2, 3, 9], 4)})
+    assert ranking.late_gain(swing, tail) == 0
+    assert ranking.late_gain(swing.assign(value=swing["value"] + rounds), tail) == 4
+
+
+def test_the_words_name_ties_and_every_caveat():
+    rows = {"label": list("ABC"), "tied": [True, True, False], "rising": [False, False, True], "diverged": [0, 1, 0]}
+    tidy = pd.DataFrame(rows).assign(setting="one", accuracy=90, n=5, tuned="", left_out="", edge=["lowest mu", "", ""])
+    assert ranking.in_words(tidy) == [
+        "A has the highest mean accuracy, 90.0 %. 5 seeds cannot tell it from B. It is significantly ahead of C.",
+        "Accuracy is still rising for C, so more rounds may change the order.",
+        "The best trial of A has the lowest mu of the grid, so a wider grid may do better.",
+        "Some runs of B diverged, and count as guessing.",
+    ]
+
+
+def outagefl(line):
+    environment = {**os.environ, "PYTHONPATH": str(ROOT / "workflow")}
+    command = [sys.executable, "-m", "outagefl", *line.split()]
+    done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+@pytest.mark.slow
+def test_a_rule_of_ones_own_is_ranked_and_the_stored_results_open_without_it():
+    shutil.copy(components.source_file("server rule", "mifa"), "mine.py")
+    tune = "{space: {training.learning_rate: [0.001, 1]}, seeds: [7]}"
+    Path("small.yaml").write_text(f"analysis: {{figures: []}}\nexperiments: {{rules: {{tune: {tune}}}}}")
+    flags = "--rule mine.py --methods mifa,fedavg_known --changes small.yaml --rounds 8 --clients 4 --seeds 2"
+    printed = outagefl(f"rank --trace my.csv {flags}")
+    shutil.rmtree(".snakemake")
+    outagefl("report results/rank-my --output again")
+    page = Path("again/results/rank-my/report.html").read_text()
+    for finding in ("2 seeds cannot tell it from mine", "highest learning rate", "Left out: FedAvg (known p) needs"):
+        assert finding in printed
+        assert finding in page
+    assert 'id="fleet/rules/figures/sensitivity"' in page
+    table = ranking.read_ranking(Path("results/rank-my/fleet/rules/tables/ranking.csv")).set_index("method")
+    parameters = 65 * 64 + 65 * 10
+    assert table.loc["mine", "server_bytes"] == 4 * parameters * (1 + 4)
