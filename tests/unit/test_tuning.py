@@ -222,3 +222,12 @@ def test_a_trace_needs_no_options(availability):
     followed = members(study(None, setting={"availability": availability}))[0].spec["availability"]
     assert followed["trace"] == {"kind": "custom", "slot_minutes": 30, "days": 7}
     assert followed["unknown"] == "offline"
+
+
+def test_a_rule_that_the_setting_cannot_serve_is_refused_only_where_it_is_used():
+    settings = study(None, setting={})
+    settings["setting"] |= {"availability": "always"}
+    assert len(planned(settings).runs) == 6
+    settings["experiments"]["copies"]["methods"].append("fedavg_known")
+    with pytest.raises(ConfigError, match="copies, method fedavg_known: availability"):
+        planned(settings)

@@ -102,9 +102,10 @@ def _defined(family: str, rules: Sequence[Callable[..., Any]]) -> Iterator[None]
     """As ``components.defined``. The attributes of a function stand for the rest of a rule's file."""
     with components.defined(family, rules):
         for rule in rules:
-            module = import_module(components.module_name(family, rule.__name__))
+            name = components.module_name(family, rule.__name__)
+            module = import_module(name)
             step = partial(rule)
-            step.__module__ = module.__name__  # where engines look for the rest
+            step.__module__ = name  # where engines look for the rest
             vars(module).update(
                 {"memory": lambda *_, **__: {}, **vars(rule), str(components.FAMILIES[family][1]): step}
             )

@@ -15,10 +15,20 @@ from outagefl.compat.imports import old_names
 from outagefl.errors import ConfigError, require_known, unknown
 from outagefl.study import tuning
 from outagefl.study.config import load, merge, typed
+from outagefl.study.declared import unmet_needs
 from outagefl.study.formats.tune import Tune
 from outagefl.study.overridden import Cell
-from outagefl.study.resolve import COMPONENTS, NESTED, component, dotted_keys, require_own_seeds, resolve, seeds_of
-from outagefl.study.spec import DEFAULTS, Training
+from outagefl.study.resolve import (
+    COMPONENTS,
+    NESTED,
+    assemble,
+    component,
+    dotted_keys,
+    require_own_seeds,
+    resolve,
+    seeds_of,
+)
+from outagefl.study.spec import DEFAULTS, RUNS, Training
 
 SHOWN = {"figures": "figure", "tables": "table"}  # key of an analysis → family of the components it lists
 # The tail of `last_rounds: 1`. A tail of 1 is all rounds; this share holds only the last, which always counts.
@@ -133,10 +143,13 @@ def check_declarations(study: str, settings: Mapping[str, Any]) -> None:
     where, named, counts = f"studies.{study}", settings.get("named", {}), settings.get("looks", [])
     if counts != sorted(counts):
         raise ConfigError(f"{where}.looks: {counts} (expected: numbers of seeds that rise)")
+    require_known("engine", [settings["engine"]], RUNS, f"{where}.engine")
     for family, names in named.items():
         for name in names:
             component(name, family, named, f"{where}.named.{family}.{name}")
     setting, methods = settings["setting"], settings["methods"]
+    # An experiment may give a rule what it needs and the study's setting lacks. If one uses it, it is checked there.
+    methods = {name: each for name, each in methods.items() if not _lacks_needs(settings, each)} or methods
     any_rule = {"rule": next(iter(methods.values()))["rule"]}
     resolve(study, settings, setting | any_rule, {}, f"{where}.setting")
     for name, method in methods.items():
@@ -148,6 +161,14 @@ def check_declarations(study: str, settings: Mapping[str, Any]) -> None:
             resolved = [resolve(study, settings, merge(chosen, method), {}, place) for method in methods.values()]
             used_elsewhere = {key for key in preset if _exists(key, settings["engine"])}
             _require_used(preset.keys() - used_elsewhere, resolved, place, "key")
+
+
+def _lacks_needs(settings: Mapping[str, Any], method: Mapping[str, Any]) -> bool:
+    """Whether the study's own setting cannot serve a method."""
+    with suppress(ConfigError):  # a mistake, which is told with its place when the method is checked
+        fields, _ = assemble(settings, merge(settings["setting"], method), {}, "")
+        return any(unmet_needs({"engine": settings["engine"], **fields}))
+    return False
 
 
 def _exists(key: str, engine: str) -> bool:
