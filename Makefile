@@ -29,7 +29,7 @@ SETTINGS += $(call flag,--config,$(if $(LOCAL),local={$(LOCAL)}))
 SETTINGS += $(call flag,--config,$(if $(DESCRIBE),describe=[$(DESCRIBE)]))
 LAUNCH := $(SETTINGS) --cores='$(CORES)' -- $(ARGS)
 OUTAGEFL := PYTHONPATH=workflow $(RUN) outagefl
-SOURCES := workflow/outagefl workflow/scripts envs tests benchmarks docs
+SOURCES := workflow/outagefl workflow/scripts workflow/templates examples envs tests benchmarks docs
 
 # make itself would take a misspelled variable, or SEEDS=3, without a word.
 KNOWN := SCALE CORES PYTHON HOURS LOCAL DESCRIBE CONFIG ARGS TARGET

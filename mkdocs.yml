@@ -18,6 +18,7 @@ nav:
       - Which rule for my fleet?: docs/rank.md
       - Equal tuning: docs/tuning.md
       - From Python: docs/library.md
+      - Add a paper: docs/add_a_paper.md
       - Rules, images and traces of your own: docs/your_own.md
       - Results: docs/results.md
       - Verdicts: docs/verdicts.md

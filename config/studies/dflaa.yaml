@@ -93,6 +93,27 @@ methods:
   soft_dsgd: {rule: {kind: soft_dsgd, over: in_neighbours}}
   fedavg_drop: {rule: {kind: fedavg_drop, over: in_neighbours, if_lossy: complete}}
 
+# Names in tables and figures. Colours: Paul Tol's bright scheme. Broken lines are controls of the solid one.
+styles:
+  dflaa: {label: DFL-AA, colour: "#aa3377", dash: "-"}
+  ipw_only: {label: IPW only, colour: "#aa3377", dash: "--"}
+  aoi_only: {label: AoI only, colour: "#aa3377", dash: ":"}
+  dflaa_additive: {label: DFL-AA (additive), colour: "#aa3377", dash: "-."}
+  swift: {label: SWIFT, colour: "#4477aa", dash: "-"}
+  swift_adaptive: {label: SWIFT (adaptive), colour: "#4477aa", dash: "--"}
+  ad_psgd: {label: AD-PSGD, colour: "#228833", dash: "-"}
+  soft_dsgd: {label: Soft-DSGD, colour: "#ccbb44", dash: "-"}
+  fedavg_drop: {label: FedAvg (drop), colour: "#bbbbbb", dash: "-"}
+  released: {label: "released code"}
+  only_out_neighbours: {label: "paper, but out neighbours as released"}
+  only_local_if_lossy: {label: "paper, but local if lossy as released"}
+  only_rates: {label: "paper, but rates as released"}
+  only_cycle: {label: "paper, but cycle as released"}
+  only_fill: {label: "paper, but fill as released"}
+  only_optimiser: {label: "paper, but optimiser as released"}
+  only_evaluation: {label: "paper, but evaluation as released"}
+  only_parameters: {label: "paper, but parameters as released"}
+
 seeds: 5                      # the paper has one, 52
 looks: [5, 10, 20, 40]        # numbers of seeds with which open headline claims are tested again
 

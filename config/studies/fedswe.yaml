@@ -98,6 +98,35 @@ methods:
   fedprox: {rule: {kind: fedprox, mu: 0.1}}
   scaffold: {rule: {kind: scaffold}}
 
+# Names in tables and figures. Colours: Paul Tol's vibrant scheme. Rules with the aid of memory or known
+# statistics are dash-dotted.
+styles:
+  fedswe: {label: FedSWE, colour: "#cc3311", dash: [5, 1]}
+  fedswe_k0: {label: FedSWE (k = 0), colour: "#cc3311", dash: "--"}
+  fedswe_km: {label: FedSWE (k = m), colour: "#cc3311", dash: "-"}
+  fedavg_active: {label: FedAvg (active), colour: "#000000", dash: "-"}
+  fedavg_all: {label: FedAvg (all), colour: "#000000", dash: ":"}
+  gfedavg: {label: gFedAvg, colour: "#999999", dash: "-"}
+  fedau: {label: FedAU, colour: "#0077bb", dash: "-"}
+  f3ast: {label: F3AST, colour: "#33bbee", dash: "--"}
+  fedavg_known: {label: FedAvg (known p), colour: "#ee7733", dash: "-."}
+  mifa: {label: MIFA, colour: "#009988", dash: "-."}
+  fedvarp: {label: FedVARP, colour: "#ee3377", dash: "-."}
+  fedprox: {label: FedProx, colour: "#000000", dash: "--"}
+  scaffold: {label: SCAFFOLD, colour: "#000000", dash: "-."}
+  sine: {label: "sine availability"}
+  staircase: {label: "staircase availability"}
+  stationary: {label: "stationary availability"}
+  periodic: {label: "groups take turns"}
+  periodic_staircase: {label: "groups take turns, staircase"}
+  released: {label: "released code"}
+  only_clipping: {label: "paper, but clipping as released"}
+  only_evaluated_model: {label: "paper, but evaluated model as released"}
+  only_probabilities: {label: "paper, but probabilities as released"}
+  only_initialisation: {label: "paper, but initialisation as released"}
+  only_augmentation: {label: "paper, but augmentation as released"}
+  only_batches: {label: "paper, but batches as released"}
+
 seeds: 3
 looks: [5, 10, 20, 40]        # numbers of seeds with which open headline claims are tested again
 

@@ -5,6 +5,10 @@
 title: "SFG: self-inclusive freshness-weighted gossip under client outages"
 engine: gossip
 own_settings: true            # the article gives no settings
+caveats: >-
+  Threats to validity that the article states about itself, to be kept in mind with every result: the cut margin was chosen by
+  trial, and the pilot was run after results for two candidate margins were known; the theory is about the error of one
+  aggregation, not about convergence; smartphone traces are laid at random onto synthetic graphs.
 
 setting:
   clients: 100                # our choice
@@ -103,6 +107,28 @@ methods:
   # these seeds. Margins and seeds are our choice. A margin of 0 keeps only the freshest models.
   sfg_validated: {rule: {kind: sfg_cut, gamma: 0.5, margin: {kind: best_mean, candidates: [0, 1, 2, 3, 5, 8], seeds: [1000, 1001, 1002], tail: 0.1}}}
   always_on: {rule: {kind: dfedavg}, availability: always}
+
+# Names in tables and figures. Colours: seaborn's colour-blind palette. Rules that share a colour share an idea: solid
+# discounts the client's own model too, dashed only what it received, long dashes have a validated margin. Controls are
+# dotted or dash-dotted.
+styles:
+  local: {label: Local only, colour: "#949494", dash: ":"}
+  dfedavg: {label: DFedAvg, colour: "#222222", dash: "-"}
+  metropolis: {label: Metropolis, colour: "#ca9161", dash: "-."}
+  aoi_received: {label: AoI (received), colour: "#de8f05", dash: "--"}
+  aoi_inclusive: {label: AoI (inclusive), colour: "#de8f05", dash: "-"}
+  lag_received: {label: Lag (received), colour: "#0173b2", dash: "--"}
+  sfg: {label: SFG, colour: "#0173b2", dash: "-"}
+  sfg_cut: {label: SFG-Cut, colour: "#d55e00", dash: "-"}
+  sfg_validated: {label: SFG-Cut (validated), colour: "#d55e00", dash: [5, 1]}
+  sfg_online: {label: SFG-Cut (online), colour: "#56b4e9", dash: "-"}
+  limited_merge: {label: Limited merge, colour: "#029e73", dash: "-"}
+  freshest: {label: Freshest, colour: "#cc78bc", dash: "-"}
+  always_on: {label: Always on, colour: "#949494", dash: "-."}
+  markov: {label: "Markov outages"}
+  smartphone_flash: {label: "outages of recorded phones"}
+  regular4: {label: "4 neighbours each"}
+  hub: {label: "graph with hubs"}
 
 seeds: 10
 looks: [5, 10, 20, 40]        # numbers of seeds with which open headline claims are tested again

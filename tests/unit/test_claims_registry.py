@@ -64,7 +64,7 @@ def kind(**options):
             "unknown method of outages 'sfg_kut'; did you mean",
         ),
         ({"measure": {"kind": "finale", "metric": "loss"}}, "sfg.S3.measure: unknown measure 'finale'"),
-        ({"measure": {"kind": "final", "metric": "los"}}, "measure.metric: unknown value 'los'; did you mean 'loss'"),
+        ({"measure": {"kind": "final", "metric": "los"}}, "measure.metric: unknown metric 'los'; did you mean 'loss'"),
         (
             {"measure": {"kind": "final", "metric": "loss"}, "says": "about", "unit": "nats"},
             "'within' is missing: only for points and % the study has a margin",

@@ -22,7 +22,8 @@ NEW_METHOD = {"methods": {"new": {"rule": {"kind": "sfg", "gamma": 0.1}}}}
         ("quick", {"sfg": NEW_METHOD}, ["sfg.methods.new"]),
         ("quick", {"sfg": {**NEW_METHOD, "experiments": {"outages": {"methods+": ["new"]}}}}, []),
         ("quick", {"sfg": {"experiments": {"clients": {"seeds": 3}}}}, ["sfg.experiments.clients"]),  # skipped
-        ("quick", {"dflaa": {"seeds": 3}}, ["dflaa"]),  # not among the studies
+        ("quick", {"dflaa": {"seeds": 3}}, []),  # merely not selected
+        ("quick", {"sfg": {"methods": {"sfg": {"label": "Ours"}}}}, []),
         ("quick", {"sfg": {"looks": [12], "analysis": {"tail": 0.3}, "seeds": 3}}, []),
         ("quick", None, []),
     ],

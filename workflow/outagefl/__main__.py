@@ -8,12 +8,14 @@ from pathlib import Path
 from outagefl import __version__
 from outagefl.commands import (
     archive,
+    check,
     claims,
     costs,
     describe,
     dry_run,
     estimate,
     init,
+    new,
     orphans,
     rank,
     report,
@@ -24,12 +26,14 @@ from outagefl.commands import (
     watch,
     why,
 )
-from outagefl.commands.shared import enter
+from outagefl.commands.shared import enter, with_study_flags
 from outagefl.errors import OutageflError
 
 COMMANDS = (
     reproduce,
     rank,
+    new,
+    check,
     init,
     estimate,
     dry_run,
@@ -50,6 +54,7 @@ EXAMPLES = """examples:
   outagefl estimate --scale laptop         what a larger scale would take
   outagefl reproduce --scale laptop --study sfg --local emnist=/data/gzip.zip
   outagefl rank --trace my.csv             which rule suits your fleet
+  outagefl new mine                        a study of your own; then: outagefl reproduce mine
   outagefl COMMAND --help                  the flags of a command
 
 Results go to results/ in the current folder. Your settings go into config/local.yaml."""
@@ -91,7 +96,8 @@ def main() -> int:
     parser = command_line()
     logging.basicConfig(level=logging.INFO, format="%(message)s", stream=sys.stderr)
     try:
-        arguments = parser.parse_args()
+        arguments, unparsed = parser.parse_known_args()
+        arguments = parser.parse_args(with_study_flags(sys.argv[1:], arguments, unparsed))
         if "execute" not in arguments:
             parser.exit(2, parser.format_help())
         if "directory" in arguments:

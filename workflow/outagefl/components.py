@@ -47,6 +47,7 @@ FAMILIES: dict[str, tuple[str, str | None, int]] = {
     "table": ("analysis/tables", "tabulate", 2),
     "theory check": ("analysis/theory", "check", 1),
 }
+OF_CLAIMS = ("measure", "statistic")  # plug-ins add to these in analysis/*_measures.py and analysis/*_contrasts.py
 
 _defined: dict[str, dict[str, dict[str, bool]]] = {}  # family → what ``signatures`` adds within ``defined``
 
@@ -94,7 +95,7 @@ def _signatures(declared: tuple[str, str | None, int], roots: tuple[Path, ...]) 
     if function:
         files = [path for root in roots for folder in places(root, place) for path in folder.glob("*.py")]
     else:
-        files = [PACKAGE / f"{place}.py"]
+        files = [PACKAGE / f"{place}.py", *set(_added(place, roots).values())]
     options = {}
     for path in sorted(files):
         for node in parsed(path).body:
@@ -108,8 +109,31 @@ def _signatures(declared: tuple[str, str | None, int], roots: tuple[Path, ...]) 
     return options
 
 
+@cache
+def _added(place: str, roots: tuple[Path, ...]) -> dict[str, Path]:
+    """The functions that plug-ins add to a module of components → their files; ConfigError for a name that is taken."""
+    if place not in [FAMILIES[family][0] for family in OF_CLAIMS]:
+        return {}
+    ours = PACKAGE / f"{place}.py"
+    theirs = [file for root in roots for file in sorted((root / place).parent.glob(f"*_{ours.name}"))]
+    owners: dict[str, Path] = {}
+    for file in (ours, *theirs):
+        for node in parsed(file).body:
+            is_public = isinstance(node, ast.FunctionDef) and (name := node.name)[0] != "_"
+            if is_public and owners.setdefault(name, file) != file:
+                raise ConfigError(f"{file}: {owners[name]} has a function {name!r}, too; expected another name")
+    return {name: file for name, file in owners.items() if file != ours}
+
+
+def added_by(family: str, kind: str) -> Path | None:
+    """The file of a measure or statistic, if a plug-in brings it."""
+    return _added(FAMILIES[family][0], (PACKAGE, *folders())).get(kind) if family in OF_CLAIMS else None
+
+
 def module_name(family: str, kind: str) -> str:
     """The dotted name of the module that has a component, e.g. ``outagefl.simulation.rules.gossip.sfg``."""
+    if file := added_by(family, kind):
+        return f"outagefl.analysis.{file.stem}"
     place, function, _ = FUNCTIONS[family] if kind in _old_style(family) else FAMILIES[family]
     return ".".join(["outagefl", *place.split("/"), *([kind] if function else [])])
 

@@ -18,6 +18,7 @@ from outagefl.compat.aliases import FOLDERS, GUIDE
 from outagefl.errors import ConfigError
 
 VARIABLE = "OUTAGEFL_PLUGINS"
+STUDY = "study.yaml"  # a folder with this file brings a study, and needs no module
 PACKAGE = Path(__file__).parent
 
 
@@ -38,7 +39,7 @@ def use(named: Iterable[str], base: Path = Path()) -> None:
             raise ConfigError(
                 f"config: plugins: {folder}: expected an existing folder, without {os.pathsep!r} in its path"
             )
-        if not modules(folder):
+        if not modules(folder) and not (folder / STUDY).is_file():
             example = f"{folder}/simulation/rules/gossip/my_rule.py"
             raise ConfigError(f"config: plugins: {folder}: has nothing that is read; expected a file such as {example}")
     used = list(dict.fromkeys([*folders(), *new]))

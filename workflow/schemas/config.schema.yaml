@@ -8,9 +8,9 @@ properties:
     pattern: ^[a-z0-9_-]+$
     type: string
   studies:
-    description: a list of names of files in config/studies
+    description: a list of names of files in config/studies, or of paths of study folders
     items:
-      pattern: ^[a-z0-9_-]+$
+      pattern: ^[a-z0-9_-]+$|/|^\.\.?$
       type: string
     minItems: 1
     type: array
@@ -55,7 +55,7 @@ properties:
     type: object
   plugins:
     default: []
-    description: a list of folders with components of your own
+    description: a list of folders with components or a study of your own
     items:
       type: string
     type: array

@@ -11,10 +11,10 @@ from typing import NamedTuple
 import pandas as pd
 
 from outagefl.analysis import fidelity, verdicts
-from outagefl.analysis.styles import counted
+from outagefl.analysis.styles import counted, label
 from outagefl.analysis.verdicts import ClaimResult
 from outagefl.analysis.writers import DASH, NO_BREAK
-from outagefl.study.claim import EFFECT, HEADLINE, WINS
+from outagefl.study.claim import EFFECT, HEADLINE, PROTOCOLS, WINS
 
 WORDS = {  # the other verdicts are answers as they are
     verdicts.REPRODUCED: "Yes",
@@ -83,10 +83,11 @@ def _beside_tuned(result: ClaimResult, claims: Sequence[ClaimResult]) -> Answer:
 
 
 def headline_claims(evaluated: pd.DataFrame) -> list[ClaimResult]:
-    """The claims that carry the papers' messages; under the released code's protocol only if under no other."""
+    """The claims that carry the papers' messages, each under the protocol ``paper``, else under its first."""
     claims = [each for each in verdicts.from_table(evaluated) if each.family == HEADLINE]
-    as_written = {(each.study, each.id) for each in claims if each.protocol != "released"}
-    return [each for each in claims if each.protocol != "released" or (each.study, each.id) not in as_written]
+    first = {(each.study, each.id): each.protocol for each in reversed(claims)}
+    first |= {(each.study, each.id): each.protocol for each in claims if each.protocol == PROTOCOLS[0]}
+    return [each for each in claims if each.protocol == first[each.study, each.id]]
 
 
 def judges(result: ClaimResult) -> bool:
@@ -165,7 +166,7 @@ def conditions(result: ClaimResult) -> str:
     """Data, size, seeds and computing time behind a claim, or a dash for one that was not run."""
     if not result.n:
         return DASH
-    protocol = "protocol of the released code" if result.protocol == "released" else ""
+    protocol = "" if result.protocol in ("", PROTOCOLS[0]) else f"protocol: {label(result.protocol)}"
     minutes = "" if math.isnan(result.minutes) else f"{short(result.minutes)} CPU-minutes"
     return "; ".join(filter(None, [result.ran, result.data, protocol, counted(f"{result.n:.0f}", "seeds"), minutes]))
 

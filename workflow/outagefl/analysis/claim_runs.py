@@ -16,10 +16,8 @@ from outagefl.analysis.runs import computing_seconds, data_note, divergence_note
 from outagefl.analysis.styles import in_words
 from outagefl.errors import DataError
 from outagefl.study import tuning
-from outagefl.study.claim import PROTOCOL, Claim
+from outagefl.study.claim import PROTOCOL, PROTOCOLS, Claim
 from outagefl.study.expand import Member
-
-PROTOCOLS = ("paper", "released")  # beside these, other protocols are the steps of an audit and decide no claim
 
 
 @dataclass(frozen=True)
@@ -28,7 +26,8 @@ class Experiment:
 
     ``margin``: of equivalence, in points. ``protocol``: that of all runs, if no factor says it. ``looks``: the numbers
     of seeds with which headline claims are tested. Other claims have the first, or all seeds if there is none.
-    ``full``: the experiment as the paper has it. Without it results have no fidelity.
+    ``full``: the experiment as the paper has it. Without it results have no fidelity. ``protocols``: those that
+    decide claims.
     """
 
     index: pd.DataFrame
@@ -38,6 +37,7 @@ class Experiment:
     protocol: str = ""
     looks: Sequence[int] = ()
     full: FullExperiment | None = None
+    protocols: Sequence[str] = PROTOCOLS
 
     def values(self, runs: pd.DataFrame, measure: Mapping[str, Any]) -> pd.DataFrame:
         """Measure some runs of the index: values as ``effects`` takes them; DataError for a run without a number."""
@@ -84,7 +84,7 @@ def by_protocol(claim: Claim, experiment: Experiment) -> Iterator[tuple[str, pd.
         yield ", ".join(claim.restrictions.get(PROTOCOL, [])), index
     else:
         levels = list(index[PROTOCOL].unique())
-        for level in [level for level in levels if level in PROTOCOLS] or levels:
+        for level in [level for level in experiment.protocols if level in levels] or levels:
             yield level, index[index[PROTOCOL] == level].drop(columns=PROTOCOL)
 
 

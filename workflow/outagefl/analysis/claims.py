@@ -26,6 +26,7 @@ from outagefl.study.sequential import Design
 __all__ = ["COLUMNS", "Claim", "ClaimResult", "Experiment", "evaluate"]
 
 FULL_SCALE = "paper"
+CLOSE_FROM = 10  # seeds; with fewer, an open claim tells of a small sample, not of a small effect
 
 
 @dataclass(frozen=True)
@@ -184,7 +185,7 @@ def _judged(tested: _Tested, judgement: Judgement) -> ClaimResult:
         return replace(result, verdict=verdicts.DEMONSTRATION)
     verdict = judgement.verdict
     is_last = np.isnan(result.next_seeds) and not np.isnan(judgement.corrected.p)
-    if verdict == verdicts.UNRESOLVED and claim.headline and is_last:
+    if verdict == verdicts.UNRESOLVED and claim.headline and is_last and result.n >= CLOSE_FROM:
         verdict = verdicts.TOO_CLOSE
     if size := evidence.bounds(claim, tested.experiment.margin).size:
         result = replace(result, size_low=evidence.in_unit(claim, size[0]), size_high=evidence.in_unit(claim, size[1]))

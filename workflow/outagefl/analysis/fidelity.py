@@ -135,6 +135,8 @@ def of_check(options: Mapping[str, Any], name: str, study: Mapping[str, Any]) ->
 
 
 def _caveats(study: Mapping[str, Any]) -> list[Difference]:
+    if reason := study.get("demonstration"):
+        return [Difference(DEMONSTRATION, reason)]
     return [Difference(AS_PUBLISHED, OWN_SETTINGS)] if study.get("own_settings") else []
 
 

@@ -7,6 +7,7 @@ Theory checks need no runs. Descriptions of data and scenarios are made when the
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
 from typing import Any
 
@@ -19,8 +20,10 @@ from outagefl.execution.jobs import metrics_file
 from outagefl.execution.plan import Experiment, Plan, short_hash, to_describe
 from outagefl.execution.steps import Step
 from outagefl.study import claims
-from outagefl.study.config import read_yaml
+from outagefl.study.config import read_study
 from outagefl.study.expand import shown_options
+from outagefl.study.folders import Shelf
+from outagefl.study.styles import Styles, styles_of
 
 # Kinds of steps, as records name them, whose rules and scripts have other names.
 RULES = {"index": "analysis", "config": "resolved_config", "describe_report": "descriptions"}
@@ -30,6 +33,7 @@ DESCRIBED = {  # kind of input → files of its description, by the names that s
     "partition": {"clients": "clients.csv", "pdf": "clients.pdf", "png": "clients.png"},
     "trace": {"statistics": "statistics.csv", "pdf": "overview.pdf", "png": "overview.png"},
 }
+STYLED = ("comparisons", "table", "figure", "theory", "claims", "report")  # steps that print labels
 NOT_ON_PAGE = ("clients", "pdf")  # files that the page of descriptions does not show
 
 
@@ -47,7 +51,7 @@ def result_steps(settings: Mapping[str, Any], plan: Plan, folder: Path) -> dict[
     that cannot be used.
     """
     checks = claims.declared_checks(settings)
-    full = {study: read_yaml(packaged.config_file(folder, f"studies/{study}.yaml")) for study in settings["studies"]}
+    full = {study: read_study(Shelf.of(settings, folder).study(study)) for study in settings["studies"]}
     return Results(settings, plan, checks, claims.declared_claims(settings, folder), full).steps()
 
 
@@ -69,6 +73,12 @@ class Results:
     def folder(self) -> str:
         """Where the scale's files are."""
         return f"results/{self.settings['scale']}"
+
+    @cached_property
+    def _styles(self) -> dict[str, Styles]:
+        """The styles of each study and, without a name, of all together."""
+        studies = self.settings["study_settings"]
+        return {"": styles_of(studies.values())} | {name: styles_of([study]) for name, study in studies.items()}
 
     def steps(self) -> dict[str, Step]:
         """All steps by name; what others are made from comes first."""
@@ -102,6 +112,8 @@ class Results:
         script, *purpose = name.split("/")
         rule = f"describe_{purpose[0]}" if script == "describe" else RULES.get(script, script)
         code = used(modules, [f"{rule}.py"])
+        if script in STYLED:
+            params["styles"] = self._styles[purpose[0] if purpose else ""]
         whole_name = "/".join([script, self.settings["scale"], *purpose])
         return Step(whole_name, output, inputs, {**params, "code": code}, wildcards or {})
 
@@ -166,7 +178,7 @@ class Results:
             "claims",
             {suffix: f"{self.folder}/claims.{suffix}" for suffix in ("csv", "html", "tex", "pdf", "png")},
             {"indexes": self._indexes(), "findings": [f"{self.folder}/findings.csv"] if self.checks else []},
-            ["outagefl.analysis.contrasts", "outagefl.analysis.measures"],
+            {"outagefl.analysis.contrasts", "outagefl.analysis.measures", *claims.claim_modules(self.registry)},
             claims=self.registry,
             full=self.full,
             checks={study: settings.get("theory", {}) for study, settings in self.settings["study_settings"].items()},

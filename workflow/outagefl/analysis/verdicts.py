@@ -35,7 +35,7 @@ MEANINGS = {  # in the order in which they are shown
     NOT_REPRODUCED: "the effect is significantly below the smallest effect of interest, or reversed. Or a bound, a "
     "value or a statement of the theory fails",
     UNRESOLVED: "with so many seeds the data do not decide",
-    TOO_CLOSE: "inconclusive at the largest sample size that the study allows",
+    TOO_CLOSE: "inconclusive at the largest sample size that the study allows, with 10 seeds or more",
     DEMONSTRATION: "measured under another schedule or scenario than the paper's. It neither supports nor refutes "
     "the claim",
     NOT_RUN: "its experiment, methods, levels or full setting are not part of the scale",

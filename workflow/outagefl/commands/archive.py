@@ -26,6 +26,7 @@ from outagefl.execution.records import KEPT, Records
 from outagefl.execution.results_lock import lock_results
 from outagefl.files import replacing
 from outagefl.study.config import read_yaml
+from outagefl.study.folders import by_names, is_study
 
 PROJECT = (
     *("Snakefile", "Makefile", "README.md", "CHANGELOG.md", "CITATION.cff", "LICENSE", "pyproject.toml"),
@@ -33,6 +34,7 @@ PROJECT = (
 )
 OTHER_RESULTS = "docs/evidence/"
 BINARY = {".parquet", ".png", ".pdf", ".npy", ".npz"}
+OF_A_STUDY = (plugins.STUDY, "claims.yaml", "README.md", "scales/*.yaml", "published/*.csv")
 MAIN = "config/config.yaml"
 WORKFLOW = "workflow/Snakefile"
 
@@ -77,6 +79,7 @@ def pack(results: Path, scale: str, target: Path, *, with_inputs: bool, given: M
             if not path.startswith("results/inputs/") or (with_inputs and is_drawn):
                 names += records.files(path) or [path]
     files = {**_project_files(results.parent, given or {}), **{path: records.at(path) for path in names}}
+    _require_studies(results / scale / "config.yaml", files)
     sums = ""
     for path, content in sorted(files.items()):
         data = content if isinstance(content, bytes) else content.read_bytes()
@@ -85,6 +88,14 @@ def pack(results: Path, scale: str, target: Path, *, with_inputs: bool, given: M
         sums += f"{hashlib.sha256(data).hexdigest()}  {path}\n"
     with replacing(target) as new:
         _crate(scale, {**files, "SHA256SUMS": sums.encode()}).write_zip(new)
+
+
+def _require_studies(resolved: Path, files: Mapping[str, Any]) -> None:
+    """Raise ConfigError for results of a study whose folder is not among the files."""
+    settings = read_yaml(resolved) if resolved.is_file() else {}
+    for name in set(settings.get("studies", [])) & set(settings.get("plugins", [])):
+        if files.keys().isdisjoint([f"config/studies/{name}.yaml", f"plugins/{name}/{plugins.STUDY}"]):
+            raise ConfigError(f"{resolved}: has the study {name}; expected its folder: outagefl archive path/to/{name}")
 
 
 def _crate(scale: str, files: Mapping[str, Path | bytes]) -> Any:
@@ -114,18 +125,24 @@ def _project_files(project: Path, given: Mapping[str, Any]) -> dict[str, Path | 
     places = _plugin_places(project, main_settings(given, project / "config").get("plugins", []))
     for folder, place in places.items():
         files |= {f"{place}/{file.relative_to(folder)}": file for file in plugins.files(folder).values()}
+        if is_study(folder):
+            files |= {
+                f"{place}/{file.relative_to(folder)}": file for pattern in OF_A_STUDY for file in folder.glob(pattern)
+            }
     configurations = {
         path: read_yaml(file, may_be_empty=True)
         for path, file in found.items()
         if path.startswith("config/") and file.suffix == ".yaml"
     }
-    changed = {path: each for path, each in configurations.items() if each.get("local") or each.get("plugins")}
+    changed = {
+        path: each for path, each in configurations.items() if each.get("local") or by_names(each).get("plugins")
+    }
     if given or places:
         changed[f"config/{LOCAL}"] = layered(configurations.get(f"config/{LOCAL}", {}), given)
     if not is_checkout and (project / MAIN).is_file():  # it takes the place of the packaged defaults
         changed[MAIN] = layered(read_yaml(packaged.ROOT / MAIN), configurations[MAIN])
     for path, content in changed.items():
-        portable = {**content, "local": {}, "plugins": list(places.values())}
+        portable = {**by_names(content), "local": {}, "plugins": list(places.values())}
         files[path] = yaml.safe_dump(portable, sort_keys=False, allow_unicode=True).encode()
     return files
 

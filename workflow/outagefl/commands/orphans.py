@@ -16,14 +16,17 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from outagefl import packaged
 from outagefl.commands.shared import CONFIG, RESULTS, add_config, configured, given_settings, show, size
 from outagefl.errors import DataError
 from outagefl.execution.kept import kept_paths
 from outagefl.execution.plan import CHECKPOINTS, is_finished
+from outagefl.execution.project import main_settings
 from outagefl.execution.records import Records, require_readable
 from outagefl.execution.results_lock import lock_results
 from outagefl.files import SCRATCH
+from outagefl.study.checks import check
+from outagefl.study.config import typed
+from outagefl.study.folders import Shelf
 
 KINDS = {"run": "runs/*/*", "choice": "choices/*/*.json", "input": "inputs/*/*"}
 
@@ -60,10 +63,12 @@ def planned_paths(settings: Mapping[str, Any], folder: Path) -> set[str]:
     ``settings`` are laid over ``config.yaml`` in ``folder``, but for scale and studies. Raises what planning raises:
     where one scale cannot be planned, nothing can be said to be an orphan.
     """
-    studies = packaged.config_names(folder, "studies")
+    main = main_settings(settings, folder)
+    check(typed(main), "config", "config")
+    shelf = Shelf.of(main, folder)
     paths: set[str] = set()
-    for scale in packaged.config_names(folder, "scales"):
-        _, plan = configured({**settings, "scale": scale, "studies": studies}, folder)
+    for scale in shelf.scales:
+        _, plan = configured({**main, "scale": scale, "studies": shelf.studies}, folder)
         paths |= {*plan.runs, *plan.inputs, *plan.choices}
     return paths
 

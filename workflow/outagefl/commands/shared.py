@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from outagefl import packaged
+from outagefl import plugins
 from outagefl.errors import ConfigError
 from outagefl.execution.plan import Plan
 from outagefl.execution.project import CONFIG as CONFIG  # noqa: PLC0414 (commands take the folders from here)
@@ -18,6 +18,7 @@ from outagefl.execution.project import Project, layered, main_settings
 from outagefl.execution.records import require_readable
 from outagefl.study import config
 from outagefl.study.checks import check
+from outagefl.study.folders import Shelf, is_study
 
 
 def configured(given: Mapping[str, Any], folder: Path = CONFIG) -> tuple[dict[str, Any], Plan]:
@@ -36,7 +37,8 @@ def add_config(parser: argparse.ArgumentParser) -> None:
         action="append",
         default=[],
         metavar="NAME",
-        help="sfg, fedswe, dflaa, or one of yours; repeat it, or use commas, for several",
+        help="sfg, fedswe, dflaa, one of yours, or the path of a study's folder, which may also stand without the "
+        "flag; repeat it, or use commas, for several",
     )
     group.add_argument(
         "--local",
@@ -78,7 +80,7 @@ def _pairs(text: str) -> list[str]:
 
 def given_settings(arguments: argparse.Namespace) -> dict[str, Any]:
     """The keys of the main configuration that a command line sets, see ``add_config``."""
-    studies = [name.strip() for names in arguments.study for name in names.split(",")]
+    studies = [name.strip() for names in arguments.study for name in ([names] if is_study(names) else names.split(","))]
     flags = {
         "scale": arguments.scale,
         "studies": list(dict.fromkeys(studies)) or None,
@@ -91,6 +93,35 @@ def given_settings(arguments: argparse.Namespace) -> dict[str, Any]:
         *(config.given([pair]) for pair in arguments.config),
         {key: value for key, value in flags.items() if value is not None},
     )
+
+
+def with_study_flags(words: list[str], arguments: argparse.Namespace, unparsed: list[str]) -> list[str]:
+    """A command line with ``--study`` before each study's folder that stands alone in it.
+
+    ``arguments`` and ``unparsed``: the same line as first parsed. What follows ``--`` is Snakemake's.
+    """
+    if "study" not in arguments:
+        return words
+    end = words.index("--") if "--" in words else len(words)
+    base = getattr(arguments, "directory", Path())
+    others = [getattr(arguments, name, None) for name in ("results", "target", "file")]
+    folders = [Path(each) for each in others if each and is_study(base / each)]
+    for word in [*getattr(arguments, "options", []), *unparsed]:
+        is_misspelt = (
+            "target" not in arguments and "/" in word and not Path(word).suffix and RESULTS.name not in Path(word).parts
+        )
+        if not word.startswith("-") and (is_study(base / word) or is_misspelt):
+            folders.append(Path(word))
+    for word in words[end:]:
+        if Path(word) in folders:
+            folders.remove(Path(word))
+    flagged = list(words)
+    for folder in folders:
+        places = [place for place in range(1, end) if Path(flagged[place]) == folder]
+        alone = [place for place in places if not words[place - 1].startswith("-")]
+        for place in (alone or places)[-1:]:
+            flagged[place] = f"--study={folder}/"
+    return flagged
 
 
 def add_cores(parser: argparse.ArgumentParser) -> None:
@@ -122,7 +153,8 @@ def results_folder(arguments: argparse.Namespace) -> Path:
         return Path(arguments.results)
     settings = config.typed(main_settings(given_settings(arguments)))
     check(settings, "config", "config")
-    packaged.config_file(CONFIG, f"scales/{settings['scale']}.yaml")
+    Shelf.of(settings, CONFIG).scale(settings["scale"])
+    plugins.use(filter(is_study, settings.get("plugins", [])))
     require_readable(RESULTS)
     return Path(RESULTS, settings["scale"])
 

@@ -20,6 +20,7 @@ from outagefl.errors import ConfigError, unknown
 from outagefl.execution.fingerprint import closure
 from outagefl.execution.revisions import revision
 from outagefl.study import expand, sequential
+from outagefl.study.declared import constant
 from outagefl.study.resolve import HOLDOUT, choice_of, chosen_option, parts, validation_specs, with_parts
 
 
@@ -48,7 +49,6 @@ INPUTS = {
     "availability": InputKind(("clients", "rounds", "seed")),
 }
 MADE_FROM = dict.fromkeys([*INPUTS, *(name for kind in INPUTS.values() for name in kind.fields)])  # fields of a spec
-HALVING = ("cnn", "residual_cnn")  # networks that halve the image once for each of their channels
 CHOICE_MODULES = ["outagefl.simulation.scores"]  # the modules that make a choice
 HOLDOUT_MODULE = "outagefl.data.holdout"  # makes the data set of tuning trials from a prepared one
 FORMAT = 1  # part of every address, so it never changes; records have a format of their own
@@ -150,7 +150,7 @@ class Plan:
             where, most = f"studies.{spec['study']}: {source.name}", min(images["shape"][:2]).bit_length() - 1
             if clients > images["train"] and not source.local:
                 raise ConfigError(f"{where}: clients: {clients} is more than the {images['train']} training images")
-            if model["kind"] in HALVING and len(model["channels"]) > most:
+            if constant("model", model["kind"], "HALVES_IMAGES", False) and len(model.get("channels", [])) > most:
                 raise ConfigError(f"{where}: model.channels: {model['channels']} halves images more than {most} times")
 
     def add_input(self, what: str, spec: Mapping[str, Any]) -> str:

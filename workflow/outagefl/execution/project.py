@@ -16,15 +16,14 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any, Self
 
-from snakemake.utils import update_config
-
 from outagefl import packaged, plugins
 from outagefl.data.catalog import Source, sources
 from outagefl.errors import ConfigError
 from outagefl.execution.plan import Plan, make_plan, short_hash
 from outagefl.files import appeared, write_json
-from outagefl.study.config import differences, load, read_yaml, typed
+from outagefl.study.config import MORE, differences, load, read_yaml, typed
 from outagefl.study.expand import idle_overrides
+from outagefl.study.folders import Shelf, by_names
 from outagefl.study.formats.main import Config
 from outagefl.study.sequential import wanted_seeds
 
@@ -39,7 +38,23 @@ def layered(*layers: Mapping[str, Any]) -> dict[str, Any]:
     """Layers of the main configuration as one; later ones win, as in Snakemake."""
     merged: dict[str, Any] = {}
     for layer in layers:
-        update_config(merged, layer)
+        merged = _over(merged, layer)
+    return merged
+
+
+def _over(base: Mapping[str, Any], layer: Mapping[str, Any]) -> dict[str, Any]:
+    """A layer's ``methods+`` adds to the ``methods`` below it, and its ``methods`` replace a ``methods+``."""
+    replaced = {f"{key}{MORE}" for key in layer}
+    merged = {key: value for key, value in base.items() if key not in replaced}
+    for key, value in layer.items():
+        name = key.removesuffix(MORE) if isinstance(key, str) else key
+        below = merged.get(name)
+        if isinstance(value, Mapping):
+            merged[key] = _over(below if isinstance(below, Mapping) else {}, value)
+        elif name not in layer and isinstance(below, list) and isinstance(value, list):
+            merged[name] = [*below, *(each for each in value if each not in below)]
+        else:
+            merged[key] = value
     return merged
 
 
@@ -48,7 +63,7 @@ def main_settings(
 ) -> dict[str, Any]:
     """All layers of the main configuration; ``given``: of the command line; ``module``: of a workflow around this."""
     own = _changes(folder / "config.yaml") if module is None else module
-    return layered(_changes(packaged.CONFIG / "config.yaml"), own, _changes(folder / LOCAL), given)
+    return by_names(layered(_changes(packaged.CONFIG / "config.yaml"), own, _changes(folder / LOCAL), given))
 
 
 def _changes(file: Path) -> dict[str, Any]:
@@ -101,7 +116,7 @@ class Project:
 
     def require_same(self, config: Mapping[str, Any]) -> None:
         """Raise ConfigError where Snakemake has a value that the command did not see, as from a user's Snakefile."""
-        for key, ours, theirs in differences(self.main, layered(self.main, typed(config))):
+        for key, ours, theirs in differences(self.main, by_names(layered(self.main, typed(config)))):
             raise ConfigError(
                 f"config: {key}: {theirs!r} in the Snakefile or a profile, but {ours!r} for the command; "
                 f"expected it in {self.folder / LOCAL} or a --configfile"
@@ -125,12 +140,17 @@ class Project:
     @property
     def hours(self) -> float:
         """The time that the scale allows for interim analyses."""
-        return float(read_yaml(self.file(f"scales/{self.scale}.yaml")).get("hours", 0))
+        return float(read_yaml(self.shelf.scale(self.scale)).get("hours", 0))
 
     @cached_property
     def catalog(self) -> dict[str, Source]:
         """The sources of data, with the user's local copies."""
         return sources(self.file("sources.yaml"), self.config.local)
+
+    @cached_property
+    def shelf(self) -> Shelf:
+        """Where the files of studies and scales are."""
+        return Shelf.of(self.main, self.folder)
 
     def file(self, name: str) -> Path:
         """A configuration file such as ``claims.yaml``: the user's, else the packaged one."""
@@ -142,10 +162,11 @@ class Project:
 
     def notes(self, plan: Plan) -> Iterator[str]:
         """Where the configuration has less effect, or another, than its author may expect."""
-        for source in self.settings["without"]:
+        has_packaged = any(study not in self.shelf.folders for study in self.config.studies)
+        for source in self.settings["without"] if has_packaged else ():
             yield (
                 f"{source} has no local path, and offline is true or other downloads have one; "
-                f"what takes its place is in {self.file(f'scales/{self.scale}.yaml')}, `without`"
+                f"what takes its place is in {self.shelf.scale(self.scale)}, `without`"
             )
         for source in sorted(self.config.local.keys() - plan.sources):
             yield f"local: {source}: not read, since no run at scale {self.scale} uses it"

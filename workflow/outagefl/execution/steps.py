@@ -18,6 +18,7 @@ from outagefl.execution.job_log import in_words, logged
 from outagefl.execution.records import checksum, environment, sealed
 from outagefl.files import appeared, write_json
 from outagefl.study.config import differences
+from outagefl.study.styles import styled
 
 log = logging.getLogger(__name__)
 
@@ -90,7 +91,8 @@ def recording(step: Step) -> Iterator[None]:
         if not appeared(Path(path)):
             raise DataError(f"{path}: missing; start Snakemake again to make it")
     planned_digests(step.params["code"])
-    yield
+    with styled(step.params.get("styles", {})):
+        yield
     write_record(step, started)
 
 

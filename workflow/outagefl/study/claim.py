@@ -24,6 +24,7 @@ ERRATA = "errata"
 RATIO = "×"
 POINTS = ("points", "%")  # units of the studies' margin of equivalence
 PROTOCOL = "protocol"  # a claim is tested under each level of this factor
+PROTOCOLS = ("paper", "released")  # the levels that decide claims, unless the study names others
 
 
 OF_EXPERIMENTS = (
@@ -73,7 +74,7 @@ class Measure(TypedDict, total=False):
     """A kind of measure and its options."""
 
     kind: Required[str]
-    metric: Literal["accuracy", "train_accuracy", "loss", "consensus_error", "consensus_distance"]
+    metric: Annotated[str, Field(description="a metric that the runs record")]
     target: Annotated[float, Field(gt=0, le=100, description="an accuracy in %")]
     client: Index
     apart: Annotated[Count, Field(description="a number of evaluations, 1 or more")]

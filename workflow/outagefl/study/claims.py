@@ -3,7 +3,7 @@
 A claim is checked against its study at full size. It may name an experiment or method that a scale leaves out.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -11,13 +11,15 @@ from outagefl import components, packaged
 from outagefl.compat.imports import old_names
 from outagefl.errors import ConfigError, require_known
 from outagefl.study.checks import check
-from outagefl.study.claim import ABOUT, AT_LEAST, AT_MOST, EFFECT, POINTS, RATIO, WINS, Claim
-from outagefl.study.config import read_claims, read_yaml
+from outagefl.study.claim import ABOUT, AT_LEAST, AT_MOST, EFFECT, POINTS, PROTOCOLS, RATIO, WINS, Claim
+from outagefl.study.config import read_study, read_yaml
+from outagefl.study.declared import constant
+from outagefl.study.folders import Shelf
 from outagefl.study.resolve import COMPONENTS, chosen_option, component, in_full
 from outagefl.study.sequential import looks
 from outagefl.study.spec import RUNS
 
-UNITS = {"loss": "nats", "consensus_error": "square norm", "consensus_distance": "square norm"}
+UNITS = {"loss": "nats", "train_loss": "nats", "consensus_error": "square norm", "consensus_distance": "square norm"}
 
 
 def declared_claims(config: Mapping[str, Any], folder: Path) -> dict[str, dict[str, Any]]:
@@ -27,20 +29,40 @@ def declared_claims(config: Mapping[str, Any], folder: Path) -> dict[str, dict[s
     unknown study, experiment, check, statistic, measure, option, method, factor, level or scale, a wrong unit, an
     effect that is not above its null, and an id that stands twice.
     """
-    path = packaged.config_file(folder, "claims.yaml")
-    registry = read_claims(path)
-    studies = packaged.config_names(folder, "studies")
-    require_known("study", registry, studies, str(path))
-    ids = [name for claims in registry.values() for name in claims]
-    if twice := [name for name in ids if ids.count(name) > 1]:
-        raise ConfigError(f"{path}: the id {twice[0]!r} stands twice")
-    chosen = {study: claims for study, claims in registry.items() if study in config["studies"]}
-    scales = packaged.config_names(folder, "scales")
-    for study, claims in chosen.items():
-        declared = read_yaml(packaged.config_file(folder, f"studies/{study}.yaml"))
-        for name, claim in claims.items():
-            _check(Claim(**claim), declared, scales, f"{path}: {study}.{name}")
+    shelf = Shelf.of(config, folder)
+    chosen: dict[str, dict[str, Any]] = {}
+    for path, registry in registries(config, shelf):
+        check(registry, "claims", str(path))
+        require_known("study", registry, shelf.studies, str(path))
+        ids = [name for claims in (*chosen.values(), *registry.values()) for name in claims]
+        if twice := [name for name in ids if ids.count(name) > 1]:
+            raise ConfigError(f"{path}: the id {twice[0]!r} stands twice")
+        for study in [study for study in registry if study in config["studies"]]:
+            declared = read_study(shelf.study(study))
+            for name, claim in registry[study].items():
+                check_claim(Claim(**claim), declared, shelf.scales, f"{path}: {study}.{name}")
+            chosen[study] = chosen.get(study, {}) | registry[study]
     return chosen
+
+
+def registries(config: Mapping[str, Any], shelf: Shelf) -> Iterator[tuple[Path, dict[str, Any]]]:
+    """The files with claims, each with its unchecked content as study → id → claim."""
+    path = packaged.config_file(shelf.config, "claims.yaml")
+    yield path, read_yaml(path)
+    for study in config["studies"]:
+        if own := shelf.own(study, "claims.yaml"):
+            yield own, {study: read_yaml(own, may_be_empty=True)}
+
+
+def claim_modules(registry: Mapping[str, Any]) -> set[str]:
+    """The modules of the measures and statistics that claims name."""
+    entries = [entry for claims in registry.values() for entry in claims.values()]
+    return {
+        components.module_name(family, entry[family]["kind"])
+        for entry in entries
+        for family in components.OF_CLAIMS
+        if family in entry
+    }
 
 
 def settings(config: Mapping[str, Any], name: str, analysis: Mapping[str, Any]) -> dict[str, Any]:
@@ -52,11 +74,13 @@ def settings(config: Mapping[str, Any], name: str, analysis: Mapping[str, Any]) 
         "tail": analysis["tail"],
         "margin": analysis["equivalence_margin"],
         "protocol": setting.get("protocol", ""),
+        "protocols": list(declared.get("protocols", PROTOCOLS)),
         "looks": looks(declared, experiment),
     }
 
 
-def _check(claim: Claim, study: Mapping[str, Any], scales: Iterable[str], where: str) -> None:
+def check_claim(claim: Claim, study: Mapping[str, Any], scales: Iterable[str], where: str) -> None:
+    """Raise ConfigError for a claim that does not fit its study at full size."""
     if claim.finding:
         require_known("check", [claim.finding["check"]], study.get("theory", {}), f"{where}.finding.check")
         return
@@ -66,6 +90,9 @@ def _check(claim: Claim, study: Mapping[str, Any], scales: Iterable[str], where:
     factors = experiment.get("factors", {})
     components.check("statistic", claim.statistic, f"{where}.statistic")
     components.check("measure", claim.measure, f"{where}.measure")
+    if "metric" in claim.measure:
+        recorded = constant("engine", study["engine"], "METRICS", ())
+        require_known("metric", [claim.measure["metric"]], recorded, f"{where}.measure.metric")
     require_known(f"method of {claim.experiment}", claim.methods, experiment["methods"], f"{where}.statistic")
     _require_others(claim, f"{where}.statistic")
     require_known(f"factor of {claim.experiment}", claim.factors, factors, where)
@@ -98,6 +125,8 @@ def _unit(claim: Claim) -> str:
         return "%"
     if claim.ratio:
         return RATIO
+    if any(components.added_by(family, getattr(claim, family)["kind"]) for family in components.OF_CLAIMS):
+        return claim.unit  # only its author knows what a plug-in computes
     metric = measure.get("metric", "")
     if not metric.endswith("accuracy"):
         return "rounds" if measure["kind"] == "first_round" else UNITS.get(metric, metric)

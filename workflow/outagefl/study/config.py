@@ -2,7 +2,7 @@
 
 Layers of a study, from the weakest to the strongest:
 
-1. ``config/studies/<study>.yaml``
+1. ``config/studies/<study>.yaml``, or the ``study.yaml`` and then the ``scales/<scale>.yaml`` of its folder
 2. ``config/scales/<scale>.yaml``, its key ``studies``
 3. the scale's key ``without``, for each source that is out of reach
 4. ``overrides`` in the main configuration
@@ -16,8 +16,9 @@ downloaded does have a local path, as on a machine without internet. So the runs
 on the state of the network.
 """
 
+import os
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -27,7 +28,8 @@ from outagefl import packaged
 from outagefl.compat.settings import upgraded
 from outagefl.errors import ConfigError, require_known, unknown
 from outagefl.study.checks import check
-from outagefl.study.defaults import with_defaults
+from outagefl.study.defaults import with_defaults, with_styles_apart
+from outagefl.study.folders import Shelf, by_names, is_study
 
 MORE = "+"  # ends a key whose list is added to another
 SCORED_ROUNDS = ("tail", "last_rounds")  # keys of an analysis that say the same in two ways
@@ -179,16 +181,31 @@ def typed(value: Any, where: str = "config") -> Any:
     return read if read is None or isinstance(read, int | float) else value
 
 
-def load(config: Mapping[str, Any], folder: Path) -> dict[str, Any]:
+def completed(study: dict[str, Any], where: str) -> dict[str, Any]:
+    """A study in today's names and with its defaults; ConfigError for keys or values that it cannot have."""
+    study = upgraded(study, where)
+    check(study, "study", where)
+    return with_defaults(with_styles_apart(study))
+
+
+def read_study(file: Path) -> dict[str, Any]:
+    """A study at full size, before any scale or override."""
+    return completed(read_yaml(file), str(file))
+
+
+def load(
+    config: Mapping[str, Any], folder: Path, complete: Callable[[dict[str, Any], str], dict[str, Any]] = completed
+) -> dict[str, Any]:
     """Resolve the configuration: ``config`` with every study's overlaid settings under ``study_settings``.
 
     Values from the command line may be text, see ``typed``. ``without`` lists the sources whose absence
     changed the settings. Files in ``folder`` take the place of the packaged ones. Raises ConfigError before
-    anything is run when a key is unknown or a value cannot be used.
+    anything is run when a key is unknown or a value cannot be used. ``complete`` gets a study after each layer.
     """
-    config = dict(sorted(typed(config).items()))  # the order of keys means nothing
+    config = dict(sorted(by_names(typed(config)).items()))  # the order of keys means nothing
     check(config, "config", "config")
-    scale_file = packaged.config_file(folder, f"scales/{config['scale']}.yaml")
+    shelf = Shelf.of(config, folder)
+    scale_file = shelf.scale(config["scale"])
     scale = read_yaml(scale_file)
     check(scale, "scale", str(scale_file))
     catalog = read_yaml(packaged.config_file(folder, "sources.yaml"))
@@ -198,22 +215,29 @@ def load(config: Mapping[str, Any], folder: Path) -> dict[str, Any]:
         *((f"{scale_file}: without: {source}", scale["without"][source]) for source in missing),
         ("config: overrides", config.get("overrides") or {}),
     ]
-    valid = packaged.config_names(folder, "studies")
     for place, overlays in layers:
-        require_known("study", overlays, valid, place)
+        require_known("study", [name for name in overlays if not is_study(name)], shelf.studies, place)
     defaults = {"runs_per_job": scale["runs_per_job"], "jobs_per_gpu": scale.get("jobs_per_gpu", 1)}
     resolved = {**defaults, **config, "without": missing, "study_settings": {}}
     for name in config["studies"]:
-        study_file = packaged.config_file(folder, f"studies/{name}.yaml")
-        study = upgraded(read_yaml(study_file), str(study_file))
-        check(study, "study", str(study_file))
+        study_file = shelf.study(name)
+        study = complete(read_yaml(study_file), str(study_file))
+        if own := shelf.own(name, f"scales/{config['scale']}.yaml"):
+            study = complete(merge(study, read_yaml(own, may_be_empty=True), str(own)), str(own))
         for place, overlays in layers:
             if name in overlays:  # what does not fit now came with this layer
-                study = merge(study, overlays[name], f"{place}: {name}")
-                study = upgraded(study, f"{place}: {name}")
-                check(study, "study", f"{place}: {name}")
-        resolved["study_settings"][name] = with_defaults(study)
+                study = complete(merge(study, overlays[name], f"{place}: {name}"), f"{place}: {name}")
+        _locate_published(study, name, shelf)
+        resolved["study_settings"][name] = study
     return resolved
+
+
+def _locate_published(study: dict[str, Any], name: str, shelf: Shelf) -> None:
+    """Let the paths of published values that lie in a study's folder begin in the current one."""
+    for part in (study, *study["experiments"].values()):
+        for key in ("published", "curves"):
+            if (path := part.get("analysis", {}).get(key)) and (file := shelf.own(name, path)):
+                part["analysis"] = {**part["analysis"], key: os.path.relpath(file)}
 
 
 def _out_of_reach(

@@ -3,6 +3,8 @@
 - ``OPTION_SCHEMA``: option → the JSON Schema of its values, with its meaning as the ``description``.
 - ``NEEDS``: a reason → dotted fields of a run → the values that the component works with.
 - ``DIRECTED``, of a graph. Without it, a graph is directed if its name begins with ``directed_``.
+- ``HALVES_IMAGES``, of a network that does so once for each of its ``channels``.
+- ``METRICS``, of an engine: what its runs record.
 
 ``OPTION_SCHEMA = other.OPTION_SCHEMA`` takes the declaration of another kind of the same family.
 """
@@ -25,6 +27,8 @@ FORMS: dict[str, tuple[Any, str]] = {  # constant → its type and an example
     "OPTION_SCHEMA": (dict[str, dict[str, Any]], '{"beta": {"type": "number", "minimum": 0}}'),
     "NEEDS": (dict[str, dict[str, list[Any]]], '{"divides by probabilities": {"availability.kind": ["independent"]}}'),
     "DIRECTED": (bool, "True"),
+    "HALVES_IMAGES": (bool, "True"),
+    "METRICS": (tuple[str, ...], '("accuracy", "loss")'),
 }
 
 
@@ -40,7 +44,7 @@ def _constants(file: Path, family: str) -> dict[str, Any]:
     for node in parsed(file).body:
         match node:
             case ast.Assign([ast.Name(name)], value) | ast.AnnAssign(ast.Name(name), _, ast.expr() as value):
-                if name in FORMS:
+                if name in FORMS and (name != "METRICS" or family == "engine"):
                     found[name] = _value(value, name, file, family)
     return found
 
@@ -72,10 +76,12 @@ def _check_schema(schema: dict[str, Any], where: str) -> None:
 
 
 def chosen(spec: Mapping[str, Any]) -> Iterator[tuple[str, str, Mapping[str, Any]]]:
-    """The components among the fields of a spec: field, family and settings."""
+    """The components of a spec, at any depth: dotted key, family and settings."""
+    families = {"rule": f"{spec.get('engine')} rule", "of": "availability"}  # the others are named like their keys
     for field, value in spec.items():
         if isinstance(value, Mapping) and "kind" in value:
-            yield field, f"{spec['engine']} rule" if field == "rule" else field, value
+            yield field, families.get(field, field), value
+            yield from ((f"{field}.{key}", family, part) for key, family, part in chosen(value))
 
 
 def unmet_needs(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:

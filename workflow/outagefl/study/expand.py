@@ -144,6 +144,8 @@ def check_declarations(study: str, settings: Mapping[str, Any]) -> None:
     if counts != sorted(counts):
         raise ConfigError(f"{where}.looks: {counts} (expected: numbers of seeds that rise)")
     require_known("engine", [settings["engine"]], RUNS, f"{where}.engine")
+    protocols = settings.get("presets", {}).get("protocol", {})
+    require_known("protocol", settings.get("protocols", []), protocols, f"{where}.protocols")
     for family, names in named.items():
         for name in names:
             component(name, family, named, f"{where}.named.{family}.{name}")
@@ -261,8 +263,7 @@ def idle_overrides(config: Mapping[str, Any], folder: Path) -> Iterator[str]:
     """The overrides that change nothing, as dotted keys: a setting that every experiment replaces, a method of none."""
     for study, sections in (overrides := typed(config.get("overrides") or {})).items():
         if study not in config["studies"]:
-            yield study
-            continue
+            continue  # its overrides are for another call
         everything = _asked_for(study, config, folder)
         for section, content in sections.items():
             for name in content if isinstance(content, Mapping) else [""]:
@@ -279,7 +280,8 @@ def _asked_for(study: str, config: Mapping[str, Any], folder: Path) -> list[Any]
     names = [name for name, declared in settings["experiments"].items() if not declared.get("skip", False)]
     asked = [(settings["experiments"][name]["title"], analysis_of(study, settings, name)) for name in names]
     runs = [list(members(study, settings, name)) for name in names]
-    return [settings["title"], settings.get("theory"), settings.get("looks"), asked, runs]
+    shown = [settings.get(key) for key in ("styles", "caveats", "protocols")]
+    return [settings["title"], settings.get("theory"), settings.get("looks"), asked, runs, shown]
 
 
 if not TYPE_CHECKING:  # or any misspelt name would pass

@@ -21,12 +21,13 @@ from outagefl.analysis.drawing import PIXELS_PER_INCH
 from outagefl.analysis.report import TEMPLATES
 from outagefl.analysis.runs import read_index, read_table
 from outagefl.analysis.styles import label, symbol
-from outagefl.analysis.tables.audit import PAPER, RELEASED, SWITCH
+from outagefl.analysis.tables.audit import SWITCH
 from outagefl.analysis.theory.result import COLUMNS, findings_table
 from outagefl.analysis.writers import DASH, html_table
 from outagefl.errors import DataError
 from outagefl.execution.fingerprint import SCRIPT
 from outagefl.execution.records import Record, Records
+from outagefl.study.claim import PROTOCOLS
 
 AUDIT = "Audit of the released code"
 OPTIONS = ("options", "analysis", "settings")  # parameters of workflow rules that a reader may want to know
@@ -215,24 +216,27 @@ def of_studies(
         groups = []
         for name in [name for name in shown if name.startswith(f"{study}/")]:
             protocols = settings["experiments"][name.split("/")[1]].get("factors", {}).get(SWITCH, [])
-            groups.append(_experiment(tree, f"{folder}/{name}", name, shown[name], protocols))
+            deciding = settings.get("protocols", PROTOCOLS)
+            is_audit = bool(set(protocols) - set(deciding)) and not set(protocols).isdisjoint(deciding)
+            groups.append(_experiment(tree, f"{folder}/{name}", name, shown[name], AUDIT if is_audit else ""))
         groups.sort(key=lambda group: bool(group.kind))
         if of_study := [check.split("/")[1] for check in checks if check.startswith(f"{study}/")]:
             groups.append(_theory(tree, folder, study, of_study))
-        sections.append(Section(study, settings["title"], groups, caption("study", study=study)))
+        sections.append(
+            Section(
+                study, settings["title"], groups, caption("study", study=study, caveats=settings.get("caveats", ""))
+            )
+        )
     return sections
 
 
-def _experiment(
-    tree: Records, folder: str, name: str, shown: Mapping[str, Sequence[str]], protocols: Iterable[str]
-) -> Group:
-    """An experiment, ``<study>/<name>``; an audit where its ``protocols`` have quirks of released code alone."""
+def _experiment(tree: Records, folder: str, name: str, shown: Mapping[str, Sequence[str]], badge: str) -> Group:
+    """An experiment, ``<study>/<name>``; its ``badge`` is AUDIT where some of its protocols decide no claim."""
     settings = require_record(tree, f"{folder}/comparison.html").content["settings"]
     items = [item(tree, f"{folder}/comparison.html", f"{name}/comparison", title="Methods compared")]
     for kind, suffix in (("tables", "html"), ("figures", "png")):
         items += [item(tree, f"{folder}/{kind}/{each}.{suffix}", f"{name}/{kind}/{each}") for each in shown[kind]]
-    kind = AUDIT if set(protocols) - {PAPER, RELEASED} else ""
-    return Group(name, settings["title"], items, kind, settings["ran"])
+    return Group(name, settings["title"], items, badge, settings["ran"])
 
 
 def _theory(tree: Records, folder: str, study: str, checks: Iterable[str]) -> Group:

@@ -35,6 +35,10 @@ class Stored:
         self.used: dict[str, Record] = {}
         self.notes: list[str] = []
         self.settings = read_yaml(self._intact(f"results/{self.scale}/config.yaml")) | {"scale": self.scale}
+        for name, study in self.settings["study_settings"].items():
+            file = ROOT / "config" / "studies" / f"{name}.yaml"
+            if file.is_file() and (caveats := read_yaml(file).get("caveats")):
+                study.setdefault("caveats", caveats)  # up to a1b42fe they were no part of a study
 
     def _intact(self, path: str) -> Path:
         """Where a file is; DataError unless it is as its record says."""

@@ -17,7 +17,7 @@ from outagefl.execution.plan import Plan
 from outagefl.packaged import ROOT
 from outagefl.study.checks import check
 from outagefl.study.claim import Claim
-from outagefl.study.config import read_claims, read_yaml
+from outagefl.study.config import read_claims, read_study, read_yaml
 from outagefl.study.resolve import COMPONENTS, with_parts
 
 # Claims that earlier releases had. Any other that only stored results have is a user's.
@@ -50,7 +50,7 @@ def full_studies(stored: Stored) -> dict[str, Any]:
         if study is None and (stored.project / path).is_file():
             study = read_yaml(stored.project / path)
         if (ROOT / path).is_file():
-            packaged = read_yaml(ROOT / path)
+            packaged = read_study(ROOT / path)
             own = study or packaged
             study = packaged | {key: own[key] | packaged[key] for key in ("methods", "experiments")}
         # Without a reference no run counts as the paper's: a study without a setting has no full runs.

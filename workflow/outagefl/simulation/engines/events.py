@@ -34,6 +34,8 @@ from outagefl.simulation.rules.inbox_view import InboxView, Memory
 from outagefl.simulation.training.local_trainer import LocalTrainer
 
 Floats = NDArray[np.float64]
+METRICS = ("accuracy", "loss", "age", "consensus_distance", "diverged")  # as ``_evaluate`` records them
+
 Rule = Callable[[InboxView, Memory], Floats]
 
 

@@ -4,6 +4,8 @@ from torch import nn
 
 from outagefl.errors import ConfigError
 
+HALVES_IMAGES = True
+
 
 def build(
     image_shape: tuple[int, int, int], classes: int, *, channels: list[int], hidden: list[int], dropout: float = 0

@@ -4,6 +4,8 @@ from torch import Tensor, nn
 
 from outagefl.simulation.models.cnn import require_halvings
 
+HALVES_IMAGES = True
+
 
 class Stage(nn.Module):
     """Two convolutions 3×3 with batch normalisation and ReLU, then max-pooling 2.

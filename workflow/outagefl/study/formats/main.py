@@ -20,7 +20,9 @@ class Config(Keys):
     """A main configuration, with scale, studies and device."""
 
     scale: FileName = Field(description="the name of a file in config/scales")
-    studies: Some[FileName] = Field(description="a list of names of files in config/studies")
+    studies: Some[Annotated[str, Field(pattern=r"^[a-z0-9_-]+$|/|^\.\.?$")]] = Field(
+        description="a list of names of files in config/studies, or of paths of study folders"
+    )
     device: Literal["auto", "cpu", "cuda"] = Field(description="cpu, cuda, or auto for the GPU if there is one")
     runs_per_job: Count | Unset = Field(default=None, description=RUNS_PER_JOB)
     jobs_per_gpu: Count | Unset = Field(default=None, description=JOBS_PER_GPU)
@@ -35,7 +37,7 @@ class Config(Keys):
     local: dict[str, LocalPath] = Field(
         default={}, description="a mapping of a source's name to the path of a file or folder"
     )
-    plugins: Distinct[str] = Field(default=[], description="a list of folders with components of your own")
+    plugins: Distinct[str] = Field(default=[], description="a list of folders with components or a study of your own")
     describe: Distinct[str] = Field(default=[], description="a list of kinds or short names of data sets and traces")
     overrides: Overlays | None = Field(default={}, description=OVERLAYS)
 

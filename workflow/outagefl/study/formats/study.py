@@ -5,8 +5,9 @@ from typing import Annotated, Any, Literal, Self
 from pydantic import ConfigDict, Field, WrapValidator, model_validator
 
 from outagefl.study import spec
+from outagefl.study.claim import PROTOCOLS
 from outagefl.study.formats.tune import Tune
-from outagefl.study.keys import BadKeyError, Distinct, Keys, Some, T, Unset, named_like
+from outagefl.study.keys import BadKeyError, Distinct, Keys, Some, T, Text, Unset, named_like
 from outagefl.study.spec import Count, Index, Positive
 
 # A study says in several places what a run has, so each may hold only some of it, or a short name. The keys that it has
@@ -65,7 +66,25 @@ class RuleOptions(Component):
     kind: str = ""
 
 
-class Method(Keys):
+class Style(Keys):
+    """How a method or a factor's level is shown."""
+
+    label: Text | Unset = Field(default=None, description="its name in tables and figures")
+    colour: Annotated[str, Field(pattern="^#[0-9a-fA-F]{6}$")] | Unset = Field(
+        default=None, description="a colour in quotes, such as '#0173b2'"
+    )
+    dash: Annotated[str, Field(pattern=r"^(-|--|-\.|:)$")] | Annotated[list[Positive], Field(min_length=2)] | Unset = (
+        Field(default=None, description="its line: '-', '--', '-.', ':', or a list of lengths of dashes and gaps")
+    )
+
+    @model_validator(mode="after")
+    def _has_gaps(self) -> Self:
+        if isinstance(self.dash, list) and len(self.dash) % 2:
+            raise BadKeyError("dash", self.dash, "a gap after every dash")
+        return self
+
+
+class Method(Style):
     """A rule, and what its runs have in place of the setting's."""
 
     rule: str | RuleOptions = Field(description=COMPONENT)
@@ -165,6 +184,15 @@ class Study(Keys):
         default=False,
         description="true or false: whether the source gives no settings, so that the study's are our own",
     )
+    demonstration: str = Field(
+        default="", description="why even its full settings are not the paper's; claims are then measured, not judged"
+    )
+    caveats: str = Field(default="", description="a paragraph that the report shows above its results")
+    protocols: Some[str] = Field(
+        default=list(PROTOCOLS),
+        description="the levels of the factor protocol that decide claims; paper gives the answer, else the first",
+    )
+    styles: dict[str, Style] = Field(default={}, description="a method or a factor's level → label, colour and dash")
     setting: Setting = Field(description="the fields of its runs, and the `task` and `protocol` among its presets")
     named: Named | Unset = Field(default=None, description="family → short name → component")
     presets: dict[str, dict[str, Preset]] = Field(

@@ -1,0 +1,2 @@
+setting: {rounds: 40}
+seeds: 5

@@ -1,0 +1,70 @@
+"""Name the mistakes in studies, their claims and their components, all at once.
+
+Nothing is trained, downloaded or written. A study's folder is checked at full size and at each of its own scales,
+unless --scale is given: outagefl check path/to/study
+"""
+
+import argparse
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from outagefl import packaged, plugins
+from outagefl.analysis.outputs import result_steps
+from outagefl.analysis.styles import counted
+from outagefl.commands.shared import CONFIG, add_config, given_settings, show
+from outagefl.errors import ConfigError
+from outagefl.execution.project import Project, main_settings
+from outagefl.study.checks import check
+from outagefl.study.config import typed
+from outagefl.study.folders import FULL_SCALE, Shelf
+from outagefl.study.mistakes import Mistakes
+
+add_arguments = add_config
+
+
+def execute(arguments: argparse.Namespace) -> int:
+    """Print a line for each mistake, or else what would be run; the status is 1 if there is a mistake."""
+    mistakes = Mistakes()
+    lines = []
+    with mistakes.noted():
+        lines = list(_checked(given_settings(arguments), mistakes))
+    if mistakes.messages:
+        show("\n".join([*mistakes.messages, counted(str(len(mistakes.messages)), "mistakes") + "."]))
+        return 1
+    show("\n".join([*lines, "No mistakes."]))
+    return 0
+
+
+def _checked(given: Mapping[str, Any], mistakes: Mistakes) -> Iterator[str]:
+    main = typed(main_settings(given))
+    check(main, "config", "config")
+    shelf = Shelf.of(main, CONFIG)
+    plugins.use(main.get("plugins", []))
+    for folder in plugins.folders():
+        for file in plugins.files(folder).values():
+            with mistakes.noted():
+                plugins.check_names(file, plugins.parsed(file))
+    by_scale = {main["scale"]: list(main["studies"])}
+    for study in main["studies"]:
+        if study in shelf.folders and "scale" not in given:
+            own = {scale for scale in shelf.scales if shelf.own(study, f"scales/{scale}.yaml")}
+            for scale in sorted({*own, FULL_SCALE} - {main["scale"]}):
+                by_scale.setdefault(scale, []).append(study)
+    for scale, studies in by_scale.items():
+        at_scale = {**main, "scale": scale, "studies": studies}
+        for study in studies:
+            mistakes.look_at(study, at_scale, shelf)
+        if not mistakes.messages:
+            with mistakes.noted():
+                yield from _planned(Project.resolve(at_scale))
+
+
+def _planned(project: Project) -> Iterator[str]:
+    """Plan as the workflow does, and say what came of it."""
+    plan = project.plan()
+    for step in result_steps(project.settings, plan, project.folder).values():
+        for key in step.input.keys() & {"published", "curves"}:
+            if not packaged.find(str(step.input[key])).is_file():
+                raise ConfigError(f"{step.wildcards['experiment']}: analysis.{key}: {step.input[key]}: no such file")
+    yield f"{', '.join(project.config.studies)} at scale {project.scale}: {counted(f'{len(plan.runs):,}', 'runs')}"
+    yield from (f"  note: {note}" for note in project.notes(plan))

@@ -1,0 +1,106 @@
+"""Where the files of studies are: in ``config/``, in the package, or in a folder of their own.
+
+Such a folder is a plug-in with a ``study.yaml``, and its name is the study's. It may also hold ``claims.yaml`` and
+``scales/<scale>.yaml``, both about this study alone.
+"""
+
+import os
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, Self
+
+from outagefl import packaged
+from outagefl.errors import ConfigError, unknown
+from outagefl.plugins import STUDY
+
+FULL_SCALE = "paper"
+RESERVED = ("describe", "more_seeds")  # folders beside those of the studies in results/<scale>
+
+
+def is_study(folder: str | Path) -> bool:
+    """Whether a path is that of a study's folder."""
+    return os.path.isfile(os.path.join(os.path.expanduser(folder), STUDY))
+
+
+def name_of(folder: str | Path) -> str:
+    """The name of the study in a folder; ConfigError for one that a study cannot have."""
+    name = Path(os.path.expanduser(folder)).resolve().name
+    if not re.fullmatch("[a-z][a-z0-9_-]*", name) or name in RESERVED:
+        raise ConfigError(
+            f"{folder}: {name!r} cannot name a study; expected a folder's name of lower-case letters, digits, _ and -, "
+            f"beginning with a letter, other than {' and '.join(RESERVED)}"
+        )
+    return name
+
+
+def by_names(config: Mapping[str, Any]) -> dict[str, Any]:
+    """A main configuration with names in place of the paths among its ``studies``; the paths join its ``plugins``."""
+    studies = config.get("studies")
+    plugins = config.get("plugins", [])
+    if not isinstance(studies, list) or not isinstance(plugins, list):  # its check tells that
+        return dict(config)
+    paths = [each for each in studies if isinstance(each, str) and ("/" in each or each in (".", ".."))]
+    if not paths:
+        return dict(config)
+    for path in paths:
+        if not is_study(path):
+            raise ConfigError(f"config: studies: {path!r}: expected a folder with a {STUDY}, as `outagefl new` writes")
+    folders = [folder for folder in dict.fromkeys(map(os.path.normpath, paths)) if folder not in plugins]
+    names = [name_of(each) if each in paths else each for each in studies]
+    return {**config, "studies": names, "plugins": [*plugins, *folders]}
+
+
+@dataclass(frozen=True)
+class Shelf:
+    """All studies within reach. ``config``: the user's ``config/``. ``folders``: study → its own folder."""
+
+    config: Path
+    folders: Mapping[str, Path]
+
+    @classmethod
+    def of(cls, main: Mapping[str, Any], config: Path) -> Self:
+        """The shelf of a main configuration; ConfigError for two studies of one name."""
+        folders: dict[str, Path] = {}
+        for given in filter(is_study, main.get("plugins", [])):
+            name = name_of(given)
+            folder = Path(os.path.expanduser(given))
+            if name in packaged.config_names(config, "studies") or not folders.setdefault(name, folder).samefile(
+                folder
+            ):
+                raise ConfigError(f"{folder}: there is another study {name!r}; expected a folder of another name")
+        return cls(config, folders)
+
+    @property
+    def studies(self) -> list[str]:
+        """The names of the studies."""
+        return [*packaged.config_names(self.config, "studies"), *self.folders]
+
+    @property
+    def scales(self) -> list[str]:
+        """The names of the scales."""
+        own = [file.stem for folder in self.folders.values() for file in folder.glob("scales/*.yaml")]
+        return sorted({*packaged.config_names(self.config, "scales"), *own})
+
+    def study(self, name: str) -> Path:
+        """The file of a study; ConfigError for none."""
+        if name in self.folders:
+            return self.folders[name] / STUDY
+        if name not in self.studies and (self.folders or is_study(name)):
+            hint = f"; the folder of this name is ./{name}" if is_study(name) else ""
+            raise ConfigError(f"config: studies: {unknown('study', name, self.studies)}{hint}")
+        return packaged.config_file(self.config, f"studies/{name}.yaml")
+
+    def scale(self, name: str) -> Path:
+        """The file of a scale; that of the full one for a scale that only folders have. ConfigError for none."""
+        if self.folders and name not in packaged.config_names(self.config, "scales"):
+            if name not in self.scales:
+                raise ConfigError(f"config: scale: {unknown('name', name, self.scales)}")
+            name = FULL_SCALE
+        return packaged.config_file(self.config, f"scales/{name}.yaml")
+
+    def own(self, study: str, name: str) -> Path | None:
+        """A file such as ``claims.yaml``, if the study has a folder with it."""
+        folder = self.folders.get(study)
+        return folder / name if folder and os.path.lexists(folder / name) else None

@@ -1,0 +1,23 @@
+"""FedAvg weighted by the clients' sample counts, with server momentum."""
+
+import torch
+from torch import Tensor
+
+from outagefl.simulation.rules.server_round import Memory, ServerRound, combine
+
+OPTION_SCHEMA = {"momentum": {"type": "number", "minimum": 0, "exclusiveMaximum": 1, "description": "of the server"}}
+
+
+def memory(clients: int, model: Tensor, *, momentum: float) -> Memory:
+    """What the server keeps between rounds."""
+    return {"velocity": torch.zeros_like(model)}
+
+
+def step(view: ServerRound, memory: Memory, *, momentum: float) -> Tensor:
+    """The global model after a round. An innovation is a client's model before its training minus that after it."""
+    if not len(view.clients):
+        return view.model
+    assert view.sizes is not None
+    sizes = view.sizes[view.clients]
+    memory["velocity"] = momentum * memory["velocity"] + combine(view.innovations, sizes / sizes.sum())
+    return view.model - view.learning_rate * memory["velocity"]
