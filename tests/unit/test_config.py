@@ -358,7 +358,7 @@ def with_availability(**changes):
     [
         ({"trace": "flash_matrx"}, ["availability.trace", "flash_matrx", "did you mean 'flash_matrix'"]),
         ({"trace": {"kind": "flash"}}, ["availability.trace", "unknown trace 'flash'"]),
-        ({"trace": {"kind": "fedscale"}}, ["availability.trace", "fedscale", "needs the option 'slot_minutes'"]),
+        ({"trace": {"kind": "fedscale", "slot_minutes": 0}}, ["availability.trace.slot_minutes", "above 0"]),
         ({"trace": {"kind": "flash_matrix", "slots": 3}}, ["availability.trace", "unknown option", "'slots'"]),
         ({"trace": 5}, ["availability.trace", "5", "a name, or a mapping with a kind"]),
         ({"trace": {**EVENTS, "idle": "screen-off"}}, ["trace.idle", "did you mean 'screen_off'"]),

@@ -48,7 +48,7 @@ def compare(
     *rules: Callable[..., Any],
     methods: Sequence[str] | None = None,
     seeds: int = 5,
-    study: str = "sfg",
+    study: Path | str = "sfg",
     trace: Path | str | None = None,
     tune: Mapping[str, Any] | None = None,
     **setting: Any,
@@ -88,9 +88,10 @@ def compare(
         return _results(index, Path(folder), analysis)
 
 
-def _study(study: str, overrides: Mapping[str, Any]) -> tuple[str, dict[str, Any]]:
+def _study(study: Path | str, overrides: Mapping[str, Any]) -> tuple[str, dict[str, Any]]:
     """The name and the settings of a study."""
-    asked = {"scale": "quick", "studies": [str(study)], "device": "auto", "overrides": overrides}
+    given = str(study.absolute()) if isinstance(study, Path) else study
+    asked = {"scale": "quick", "studies": [given], "device": "auto", "overrides": overrides}
     resolved = load(asked, CONFIG)
     plugins.use(resolved.get("plugins", []))
     ((name, settings),) = resolved["study_settings"].items()

@@ -82,6 +82,9 @@ def _fit(study: dict[str, Any], fleet: Fleet) -> None:
 def _unmet(study: Mapping[str, Any], method: str, where: str) -> str:
     """What a method needs and the setting lacks, in words; empty for nothing."""
     setting = merge(with_defaults(study)["setting"], study["methods"][method])
-    fields, _ = assemble(study, setting, {}, f"{where}: methods.{method}")
+    try:
+        fields, _ = assemble(study, setting, {}, f"{where}: methods.{method}")
+    except ConfigError as error:
+        raise ConfigError(f"{error}; --changes sets keys of the study, and --methods picks its rules") from None
     needs = unmet_needs({"engine": study["engine"], **fields})
     return "; ".join(f"needs {key}: {expected}" for key, expected in needs)
