@@ -116,6 +116,8 @@ def _warnings(rows: pd.DataFrame) -> Iterator[str]:
         yield f"Accuracy is still rising for {whose}, so more rounds may change the order."
     for edge, at_edge in rows[rows["edge"] != ""].groupby("edge", sort=False):
         yield f"The best trial of {_names(at_edge)} has the {edge} of the grid, so a wider grid may do better."
+    if (rows["tuned"] != "").any():
+        yield "Only the values in the column “tuned” were searched. A rule far behind may need its others tuned, too."
     if len(diverged := rows[rows["diverged"] > 0]):
         yield f"Some runs of {_names(diverged)} diverged, and count as guessing."
 

@@ -23,6 +23,7 @@ from outagefl.execution.train_job import make_inputs, train_missing
 from outagefl.files import checksum
 from outagefl.study import expand, tuning
 from outagefl.study.config import load
+from outagefl.study.styles import styled, styles_of
 
 CONFIG = Path(__file__).parents[3] / "config"
 TRIAL = "trial"  # the name of the experiment
@@ -85,7 +86,8 @@ def compare(
     with _defined(f"{settings['engine']} rule", rules), TemporaryDirectory() as folder:
         analysis = expand.analysis_of(name, settings, TRIAL)
         index = _train(list(expand.members(name, settings, TRIAL)), plan, Path(folder), trace)
-        return _results(index, Path(folder), analysis)
+        with styled(styles_of([settings])):
+            return _results(index, Path(folder), analysis)
 
 
 def _study(study: Path | str, overrides: Mapping[str, Any]) -> tuple[str, dict[str, Any]]:
