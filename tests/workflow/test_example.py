@@ -35,6 +35,9 @@ def test_a_folder_gets_its_report_and_its_archive(tmp_path):
     (folder / "analysis/my_contrasts.py").write_text(STATISTIC)
     with (folder / "claims.yaml").open("a") as file:
         file.write(CLAIM)
+    rule = folder / "simulation/rules/server/fedstale.py"
+    sees_sizes = "    assert view.sizes.shape == (20,) and view.sizes.min() > 50\n    stale = memory"
+    rule.write_text(rule.read_text(encoding="utf-8").replace("    stale = memory", sees_sizes), encoding="utf-8")
     environment = {**os.environ, "PYTHONPATH": str(REPOSITORY / "workflow")}
     for name in ("reproduce", "archive"):
         command = [sys.executable, "-m", "outagefl", name, str(folder)]
@@ -45,6 +48,7 @@ def test_a_folder_gets_its_report_and_its_archive(tmp_path):
     assert claims["verdict"].to_dict() == dict.fromkeys(["ST1", "ST2", "OWN"], "demonstration")
     assert claims["differences"].str.contains("the example's own").all()
     assert claims.loc["OWN", "ours"] == 6
+    assert "FedStale (β = 0.5) against" in claims.loc["ST1", "comparison"]
     page = (tmp_path / "results/quick/report.html").read_text(encoding="utf-8")
     assert "FedVARP (β = 1)" in page
     assert "neither confirm nor refute" in page

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -18,6 +18,7 @@ from outagefl.errors import DataError
 from outagefl.study import tuning
 from outagefl.study.claim import PROTOCOL, PROTOCOLS, Claim
 from outagefl.study.expand import Member
+from outagefl.study.styles import Styles
 
 
 @dataclass(frozen=True)
@@ -27,7 +28,7 @@ class Experiment:
     ``margin``: of equivalence, in points. ``protocol``: that of all runs, if no factor says it. ``looks``: the numbers
     of seeds with which headline claims are tested. Other claims have the first, or all seeds if there is none.
     ``full``: the experiment as the paper has it. Without it results have no fidelity. ``protocols``: those that
-    decide claims.
+    decide claims. ``styles``: those of its study.
     """
 
     index: pd.DataFrame
@@ -38,6 +39,7 @@ class Experiment:
     looks: Sequence[int] = ()
     full: FullExperiment | None = None
     protocols: Sequence[str] = PROTOCOLS
+    styles: Styles = field(default_factory=dict)
 
     def values(self, runs: pd.DataFrame, measure: Mapping[str, Any]) -> pd.DataFrame:
         """Measure some runs of the index: values as ``effects`` takes them; DataError for a run without a number."""

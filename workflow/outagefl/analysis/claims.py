@@ -22,6 +22,7 @@ from outagefl.compat.imports import old_names
 from outagefl.errors import ConfigError
 from outagefl.study.claim import Claim
 from outagefl.study.sequential import Design
+from outagefl.study.styles import styled
 
 __all__ = ["COLUMNS", "Claim", "ClaimResult", "Experiment", "evaluate"]
 
@@ -63,7 +64,9 @@ def evaluate(
                 fidelity = (checks or {}).get(f"{study}/{claim.finding['check']}", Fidelity())
                 entries.append(_computed(claim, result, findings, fidelity))
             else:
-                entries += _under_each_protocol(claim, result, experiments.get(f"{study}/{claim.experiment}"))
+                experiment = experiments.get(f"{study}/{claim.experiment}")
+                with styled(experiment.styles if experiment else {}):  # studies may label one name differently
+                    entries += _under_each_protocol(claim, result, experiment)
     results: dict[int, ClaimResult] = {}
     families: dict[tuple[str, str, bool, bool], dict[int, _Tested]] = {}
     for place, entry in enumerate(entries):
@@ -76,7 +79,8 @@ def evaluate(
     for family in families.values():
         judgements = decide([tested.analyses for tested in family.values()])
         for (place, tested), judgement in zip(family.items(), judgements, strict=True):
-            results[place] = _judged(tested, judgement)
+            with styled(tested.experiment.styles):
+                results[place] = _judged(tested, judgement)
     return verdicts.to_table(results[place] for place in sorted(results))
 
 

@@ -18,6 +18,7 @@ from outagefl.study.folders import Shelf
 from outagefl.study.resolve import COMPONENTS, chosen_option, component, in_full
 from outagefl.study.sequential import looks
 from outagefl.study.spec import RUNS
+from outagefl.study.styles import styles_of
 
 UNITS = {"loss": "nats", "train_loss": "nats", "consensus_error": "square norm", "consensus_distance": "square norm"}
 
@@ -75,6 +76,7 @@ def settings(config: Mapping[str, Any], name: str, analysis: Mapping[str, Any]) 
         "margin": analysis["equivalence_margin"],
         "protocol": setting.get("protocol", ""),
         "protocols": list(declared.get("protocols", PROTOCOLS)),
+        "styles": styles_of([declared]),
         "looks": looks(declared, experiment),
     }
 
