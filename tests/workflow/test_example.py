@@ -36,7 +36,7 @@ def test_a_folder_gets_its_report_and_its_archive(tmp_path):
     with (folder / "claims.yaml").open("a") as file:
         file.write(CLAIM)
     rule = folder / "simulation/rules/server/fedstale.py"
-    sees_sizes = "    assert view.sizes.shape == (20,) and view.sizes.min() > 50\n    stale = memory"
+    sees_sizes = "    assert view.sizes.shape == (20,) and view.sizes.sum() == 1438\n    stale = memory"
     rule.write_text(rule.read_text(encoding="utf-8").replace("    stale = memory", sees_sizes), encoding="utf-8")
     environment = {**os.environ, "PYTHONPATH": str(REPOSITORY / "workflow")}
     for name in ("reproduce", "archive"):
