@@ -23,6 +23,7 @@ nav:
       - Results: docs/results.md
       - Verdicts: docs/verdicts.md
       - Data: docs/data.md
+      - Training back ends: docs/training.md
       - GPUs and clusters: docs/cluster.md
       - What is computed again: docs/incremental.md
       - Upgrading: docs/upgrading.md

@@ -123,7 +123,7 @@ def main() -> None:
     rows = [[*HEADING, "share of the limit"]]
     for folder in folders.values():
         row = compare(arguments.checkout, folder, arguments.turns)
-        limit = float(np.median([peak("gemm") for _ in range(5)]))
+        limit = max(peak("gemm") for _ in range(5))
         share = operations(folder) / limit / float(row[HEADING.index("this, s")])
         rows.append([*row, f"{100 * share:.0f} % of {limit / 1e9:.0f} GFLOP/s"])
     print(table(rows))

@@ -24,7 +24,6 @@ from outagefl.simulation.training.devices import keep_freed_memory
 PAIRED: dict[str, Callable[[], Case]] = {
     "fedswe_cnn": fedswe_cnn.case,
     "dflaa_mlp": dflaa.mlp,
-    "dflaa_mlp_hardly_evaluated": dflaa.mlp_hardly_evaluated,
     "dflaa_cnn": dflaa.cnn,
     "mixing_sparse": mixing.sparse,
     "mixing_dense": mixing.dense,

@@ -149,11 +149,6 @@ def mlp(test: int = 1200) -> Case:
     return _case(setting, what)
 
 
-def mlp_hardly_evaluated() -> Case:
-    """The same without an evaluation to speak of, where a reference that transforms every image anew loses most."""
-    return mlp(test=1)
-
-
 def cnn() -> Case:
     """One activation of each of two nodes: a step takes seconds."""
     setting = Setting(CIFAR10, CNN, ResidualCnn, SGD, nodes=2, images=2500, test=64, horizon=0.5, edges=graph(2))
