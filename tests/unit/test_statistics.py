@@ -190,3 +190,15 @@ def test_commands_and_planning_start_without_the_libraries_of_statistics():
     loaded = subprocess.check_output([sys.executable, "-c", code], cwd=DATA.parents[2] / "workflow", text=True).split()
     assert "outagefl.analysis.outputs" in loaded
     assert not {"statsmodels", "seaborn"} & set(loaded)
+
+
+def test_tuned_and_untuned_runs_are_not_pooled():
+    rows = [
+        {"hyperparameters": level, "setting": level + place, "method": method, "seed": seed, "value": value}
+        for level, gain in (("untuned", 9), ("tuned", 1))
+        for method, value in (("a", 50 + gain), ("b", 50))
+        for place in "xy"
+        for seed in range(2)
+    ]
+    table = comparisons(pd.DataFrame(rows), ["b"], 0.5).query("method == 'a'").set_index("setting")["difference"]
+    assert table.filter(like="all").to_dict() == {"all settings, untuned": 9, "all settings, tuned": 1}

@@ -33,9 +33,20 @@ def comparisons(scores: pd.DataFrame, baselines: Sequence[str], margin: float) -
     for baseline in baselines:
         pairs = effects.pair(scores, baseline)
         families.append(_family(baseline, scores, pairs, margin))
-        if scores["setting"].nunique() > 1:
-            families.append(_family(baseline, scores.assign(setting=ALL), pairs.assign(setting=ALL), margin))
+        for name, settings in _pools(scores).items():
+            pooled_scores = scores[scores["setting"].isin(settings)].assign(setting=name)
+            pooled_pairs = pairs[pairs["setting"].isin(settings)].assign(setting=name)
+            families.append(_family(baseline, pooled_scores, pooled_pairs, margin))
     return pd.concat(families, ignore_index=True)
+
+
+def _pools(scores: pd.DataFrame) -> dict[str, set[str]]:
+    """The groups of several settings that are also compared as a whole. Tuned and untuned runs stay apart."""
+    pools = {ALL: set(scores["setting"])}
+    if "hyperparameters" in scores:
+        levels = scores.groupby("hyperparameters", sort=False)
+        pools = {f"{ALL}, {level!s}": set(rows["setting"]) for level, rows in levels}
+    return {name: settings for name, settings in pools.items() if len(settings) > 1}
 
 
 def _family(baseline: str, scores: pd.DataFrame, pairs: pd.DataFrame, margin: float) -> pd.DataFrame:
