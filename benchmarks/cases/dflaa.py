@@ -167,10 +167,14 @@ def check() -> str:
         setting = Setting(kind, model, naive_model, optimiser, nodes, images, 50, 2.0, graph(nodes), 0.3)
         both, sent = Both(setting), Counter[tuple[int, int]]()
 
-        def losses(chunks: int, sender: int, receiver: int, sent: Counter[tuple[int, int]] = sent) -> Sequence[bool]:
-            rng = generator(0, "channel", sender, receiver, sent[sender, receiver])
+        def losses(
+            chunks: int, sender: int, receiver: int, sent: Counter[tuple[int, int]] = sent, edges: Any = setting.edges
+        ) -> Sequence[bool]:
+            rng = generator(0, "activation", sender, sent[sender, receiver])
             sent[sender, receiver] += 1
-            return list(bernoulli.received(chunks, 0.3, rng))
+            # The engine draws for all links of an activation from one generator, in the order of the edges.
+            arrived = {target: bernoulli.received(chunks, 0.3, rng) for source, target in edges if source == sender}
+            return list(arrived[receiver])
 
         table = both.ours()
         naive = np.array(both.naive(losses)[-1]).T
