@@ -89,7 +89,7 @@ def outagefl_trainer(case: Case, data: ImageData, epochs: int) -> Trainer:
     """Local training as in a run."""
     keep_freed_memory()
     module, clients = case.network(), np.arange(case.clients)
-    options = {"steps": STEPS, "batch_size": case.batch_size, "learning_rate": LEARNING_RATE}
+    options: dict[str, Any] = {"steps": STEPS, "batch_size": case.batch_size, "learning_rate": LEARNING_RATE}
     trainer = LocalTrainer(module, data, even_partition(data, case.clients), 0, CPU, **options)
     start = as_row(module)
 

@@ -22,10 +22,10 @@ with logged(sys.argv[1]):
     ("end", "said"),
     [
         ("pass", []),
-        ("os.kill(os.getpid(), 9)", ["killed, perhaps for its memory", "raise mem_mb in profiles/", "method mine"]),
+        ("os.kill(os.getpid(), 9)", ["killed, perhaps for its memory", "raise mem_mb in your profile", "method mine"]),
         ("os.kill(os.getpid(), 15)", ["results/logs/train/a.log: interrupted by SIGTERM"]),
         ("os.kill(os.getpid(), 2)", ["results/logs/train/a.log: interrupted by SIGINT"]),
-        ("raise MemoryError('no 9 TB')", ["not enough memory (no 9 TB)", "raise mem_mb in profiles/slurm/config.yaml"]),
+        ("raise MemoryError('no 9 TB')", ["not enough memory (no 9 TB)", "raise mem_mb in your profile"]),
         ("raise ValueError('no idea')", ["results/logs/train/a.log: ValueError: no idea"]),
     ],
 )

@@ -112,9 +112,10 @@ def test_a_daily_swing_is_no_rise(tail):
 def test_the_words_name_ties_and_every_caveat():
     rows = {"label": list("ABC"), "tied": [True, True, False], "rising": [False, False, True], "diverged": [0, 1, 0]}
     tidy = pd.DataFrame(rows).assign(setting="one", accuracy=90, n=5, tuned="", left_out="", edge=["lowest mu", "", ""])
-    assert ranking.in_words(tidy) == [
+    assert ranking.in_words(tidy.assign(late_gain=[0, 15, 15])) == [
         "A has the highest mean accuracy, 90.0 %. 5 seeds cannot tell it from B. It is significantly ahead of C.",
         "Accuracy is still rising for C, so more rounds may change the order.",
+        "Accuracy may still be rising for B; the seeds are too few to tell.",
         "The best trial of A has the lowest mu of the grid, so a wider grid may do better.",
         "Some runs of B diverged, and count as guessing.",
     ]

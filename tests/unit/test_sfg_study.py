@@ -72,7 +72,7 @@ def test_an_age_reading_of_an_earlier_configuration_is_told():
     old = {
         "methods": {"aoi_received": {"rule": {"kind": "aoi_received", "gamma": 0.5, "age_reading": "after_training"}}}
     }
-    with pytest.raises(ConfigError, match="age_reading.*before training"):
+    with pytest.raises(ConfigError, match=r"age_reading.*before training"):
         list(members("sfg", sfg(**old), "outages"))
 
 

@@ -178,3 +178,10 @@ def test_lists_are_added_to_across_layers():
     more = {"outages": {"methods+": ["a", "b"]}}
     assert layered(whole, more) == {"outages": {"methods": ["a", "b"]}}
     assert layered(more, whole) == whole
+
+
+def test_check_names_files_that_would_not_be_read(outagefl, folder):
+    (folder / "claims.yaml").rename(folder / "claim.yaml")
+    (folder / "scales/quick.yaml").rename(folder / "scales/quick.yml")
+    status, told = outagefl("check", str(folder))
+    assert (status, str(told).count("is not read; did you mean")) == (1, 2)

@@ -231,3 +231,12 @@ def test_a_rule_that_the_setting_cannot_serve_is_refused_only_where_it_is_used()
     settings["experiments"]["copies"]["methods"].append("fedavg_known")
     with pytest.raises(ConfigError, match="copies, method fedavg_known: availability"):
         planned(settings)
+
+
+@pytest.mark.parametrize("rate", [0.03, 0.1, 0.3])
+def test_a_thin_search_tries_the_studys_own_values(rate):
+    spec = next(member.spec for member in members(study()) if "tuning" not in member.spec)
+    spec = {**spec, "training": {**spec["training"], "learning_rate": rate, "momentum": 0.5}}
+    space = {"training.learning_rate": [0.03, 0.1, 0.3], "training.momentum": [0, 0.5, 0.9]}
+    trials = tuning.tuned_specs(tuning.Tune(space=space, trials=2), {"a": spec}, 0.1, "")["a"]["tuning"]["trials"]
+    assert {"training.learning_rate": rate, "training.momentum": 0.5} in trials

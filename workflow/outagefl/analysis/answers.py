@@ -106,7 +106,7 @@ def answer(result: ClaimResult) -> Answer:
     if result.comparison:
         sentences.append(f"Shown: {result.comparison}")
     if result.says == EFFECT and result.verdict in (verdicts.UNRESOLVED, verdicts.TOO_CLOSE) and result.p < 1:
-        sentences.append(f"Corrected for the study's other headline claims, p = {result.p:.2f}")
+        sentences.append(f"Multiplicity-adjusted p = {result.p:.2f}")
     headings = QUESTIONS if judges(result) else MEASUREMENTS
     numbers = " ".join(f"{capitalised(each)}." for each in sentences)
     return Answer(result.verdict, f"{word(result)}.", numbers, headings[result.role == "reason"])

@@ -17,6 +17,8 @@ TARGET = 0.9  # of the best final accuracy, where no target is given
 BYTES = 4  # of a parameter
 TEXTS = ("setting", "method", "label", "tuned", "edge", "left_out")  # the columns that hold no numbers
 
+STEEP = 2.0  # points of late gain that get a word even if they are not significant
+
 
 def against_best(scores: pd.DataFrame) -> pd.DataFrame:
     """By method, the best first: accuracy, n, the paired difference to the best, its interval (low, high), and tied.
@@ -114,6 +116,8 @@ def _warnings(rows: pd.DataFrame) -> Iterator[str]:
     if len(rising):
         whose = "every rule" if len(rising) == len(rows) else _names(rising)
         yield f"Accuracy is still rising for {whose}, so more rounds may change the order."
+    if len(doubtful := rows[(rows["late_gain"] > STEEP) & ~rows["rising"].astype(bool)]):
+        yield f"Accuracy may still be rising for {_names(doubtful)}; the seeds are too few to tell."
     for edge, at_edge in rows[rows["edge"] != ""].groupby("edge", sort=False):
         yield f"The best trial of {_names(at_edge)} has the {edge} of the grid, so a wider grid may do better."
     if (rows["tuned"] != "").any():

@@ -6,6 +6,7 @@ unless --scale is given: outagefl check path/to/study
 
 import argparse
 from collections.abc import Iterator, Mapping
+from pathlib import Path
 from typing import Any
 
 from outagefl import packaged, plugins
@@ -44,6 +45,10 @@ def _checked(given: Mapping[str, Any], mistakes: Mistakes) -> Iterator[str]:
         for file in plugins.files(folder).values():
             with mistakes.noted():
                 plugins.check_names(file, plugins.parsed(file))
+    for folder in shelf.folders.values():
+        for file, meant in _misnamed(folder):
+            with mistakes.noted():
+                raise ConfigError(f"{file}: is not read; did you mean {meant}?")
     by_scale = {main["scale"]: list(main["studies"])}
     for study in main["studies"]:
         if study in shelf.folders and "scale" not in given:
@@ -57,6 +62,13 @@ def _checked(given: Mapping[str, Any], mistakes: Mistakes) -> Iterator[str]:
         if not mistakes.messages:
             with mistakes.noted():
                 yield from _planned(Project.resolve(at_scale))
+
+
+def _misnamed(folder: Path) -> Iterator[tuple[Path, Path]]:
+    """Files of a study whose names are nearly those of optional ones that it lacks, each with the right name."""
+    near = dict.fromkeys(folder.glob("[Cc]laim*.y*ml"), folder / "claims.yaml")
+    near |= {file: folder / "scales" / f"{file.stem}.yaml" for file in folder.glob("[Ss]cale*/*.y*ml")}
+    yield from ((file, meant) for file, meant in sorted(near.items()) if not meant.exists())
 
 
 def _planned(project: Project) -> Iterator[str]:

@@ -53,10 +53,10 @@ def tuned_specs(tune: Tune, specs: Mapping[str, Spec], tail: float, where: str) 
     tuned = {}
     for method, spec in specs.items():
         space = spaces[method]
-        points = spread(tuple(map(len, space.values())), count)
+        points = spread(tuple(map(len, space.values())), count, _own_point(spec, space))
         trials = [{key: space[key][place] for key, place in zip(space, point, strict=True)} for point in points]
         search = {"trials": trials, "seeds": sorted(tune.seeds), "holdout": tune.holdout, "tail": tail}
-        tuned[method] = {**with_value(spec, trials[0]), TUNING: search}  # the untuned values are of no consequence
+        tuned[method] = {**with_value(spec, trials[0]), TUNING: search}
         check_spec({**tuned[method], "seed": 0}, f"{where}, method {method}")
     return tuned
 
@@ -114,16 +114,30 @@ def _budget(tune: Tune, spaces: Mapping[str, Space], where: str) -> int:
         if not count <= size <= LARGEST_GRID:
             raise ConfigError(
                 f"{where}: the grid of {method} has size {size}, and every method gets {count} trials (expected: "
-                f"{count} to {LARGEST_GRID:,} combinations of values in the keys that it has, or other trials)"
+                f"{count} to {LARGEST_GRID:,} combinations of values in the keys that it has; give it more under "
+                "method_spaces, or set other trials)"
             )
     return count
 
 
+def _own_point(spec: Spec, space: Space) -> tuple[int, ...] | None:
+    """Where the study's own values lie in a grid, if they do. A thin search that missed them could do harm."""
+    point = []
+    for key, values in space.items():
+        field, _, option = key.partition(".")
+        value = spec[field].get(option) if option else spec[field]
+        if value not in values:
+            return None
+        point.append(values.index(value))
+    return tuple(point)
+
+
 @cache
-def spread(shape: tuple[int, ...], count: int) -> list[tuple[int, ...]]:
-    """So many points of a grid, with the values of each axis about equally often, as in a Latin hypercube."""
+def spread(shape: tuple[int, ...], count: int, first: tuple[int, ...] | None = None) -> list[tuple[int, ...]]:
+    """So many points of a grid, ``first`` among them, with each axis's values about equally often."""
     # A hash shuffles alike in every version of Python and NumPy, and the points are part of cache keys.
     left = sorted(product(*map(range, shape)), key=lambda point: hashlib.sha256(repr(point).encode()).digest())
+    left.sort(key=lambda point: point != first)
     uses: Counter[tuple[int, int]] = Counter()
     taken = []
     for _ in range(count):

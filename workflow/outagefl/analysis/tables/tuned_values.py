@@ -1,5 +1,6 @@
 """Table: the values that tuning chose for each method, and how much the choice matters."""
 
+import math
 from pathlib import Path
 from statistics import median
 
@@ -58,6 +59,9 @@ def _caption(found: list[Search]) -> str:
     seeds = counted(str(len(trials[0]["scores"])), "seeds")
     text = f"chosen values, and accuracy (%) on held-out training images. Each method had {len(trials)} trials"
     text += f" of {seeds}."
+    grids = {label(search.method): math.prod(len(search.tried(key)) for key in search.chosen) for search in found}
+    if thin := [f"{name} ({len(trials)} of {size})" for name, size in grids.items() if size > len(trials)]:
+        text += f" Only some combinations of these values were tried for {', '.join(thin)}; more trials may do better."
     if at_edge := dict.fromkeys(label(search.method) for search in found if search.edges):
         text += f" Warning: a best value lies at the edge of the grid for {', '.join(at_edge)}. Widen the grid."
     return text
