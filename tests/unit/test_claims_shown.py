@@ -15,6 +15,7 @@ from outagefl.analysis.claims_table import in_order, read_claims
 from outagefl.analysis.verdicts import MISPRINT, NOT_RUN, VERDICTS
 from outagefl.analysis.writers import write_csv
 from outagefl.commands.claims import in_words
+from outagefl.commands.results import show_results
 from outagefl.errors import ConfigError, DataError
 
 WORKFLOW = Path(__file__).parents[2] / "workflow"
@@ -147,3 +148,9 @@ def test_a_verdict_names_its_limits_and_the_runs():
     assert "reproduced (reduced, 1 of 12 settings)" in told
     assert "(theory, reduced" in told
     assert "Runs: digits; JPEG" in told
+
+
+def test_a_study_without_a_leading_claim_is_told_where_its_claims_are(tmp_path, capsys):
+    write_csv(evaluated(), tmp_path / "claims.csv")
+    show_results(tmp_path)
+    assert "sfg: `outagefl claims` lists its claims." in capsys.readouterr().out

@@ -7,8 +7,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis.claims import evaluate
-from outagefl.analysis.fidelity import Fidelity
+from outagefl.analysis.claims import Experiment, evaluate
 from outagefl.analysis.runs import factors
 from outagefl.study.config import read_claims
 
@@ -16,26 +15,21 @@ CLAIMS = read_claims(Path(__file__).parents[2] / "config" / "claims.yaml")["dfla
 LOSSES, SEEDS = ("0.1", "0.5"), range(6)
 
 
-class Known:
+class Known(Experiment):
     """An experiment whose accuracies scatter by 0.1 points around the truth: method → by loss, of each protocol."""
 
-    margin, protocol, looks = 0.5, "paper", ()
-
     def __init__(self, **protocols):
-        self.truth = protocols
         cells = [(p, loss, m, s) for p, own in protocols.items() for loss, m, s in product(LOSSES, own, SEEDS)]
-        self.index = pd.DataFrame(cells, columns=["protocol", "links.loss", "method", "seed"])
-        self.index = self.index.assign(study="dflaa", experiment="mine", task="emnist", run="", checksum="")
-        self.index["value"] = [
+        index = pd.DataFrame(cells, columns=["protocol", "links.loss", "method", "seed"])
+        index = index.assign(study="dflaa", experiment="mine", task="emnist", run="", checksum="")
+        index["value"] = [
             protocols[p][m][LOSSES.index(loss)] + noise
             for (p, loss, m, _), noise in zip(cells, np.random.default_rng(0).normal(0, 0.1, len(cells)), strict=True)
         ]
+        super().__init__(index, None, tail=0.1, margin=0.5, protocol="paper")
 
     def values(self, rows, measure):
         return rows[[*factors(rows.drop(columns="value")), "method", "seed"]].assign(value=rows["value"])
-
-    def fidelity(self, claim, rows, protocol):
-        return Fidelity("as published")
 
     def facts(self, rows):
         return {"ran": "emnist", "data": "", "diverged": ""}

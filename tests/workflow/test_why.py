@@ -60,7 +60,7 @@ def test_code_of_a_figure_that_was_edited_is_named(finished):
     append(finished, "analysis/drawing.py", "\nUNUSED = 1\n")
     told = why(finished)
     assert "4 × figure: made with other code: outagefl.analysis.drawing\n" in told
-    assert "train" not in told
+    assert "Runs to train: 0 of 8." in told
     shutil.rmtree(finished.root / "results/provenance/figure")
     assert "4 × figure: no record says how it was made\n" in why(finished)
 

@@ -105,7 +105,7 @@ def to_decide(settings: Mapping[str, Any], plan: Plan, registry: Mapping[str, An
             _, gap = select_runs(claim, pd.DataFrame(experiment.rows(experiment.members)))
             if not gap:
                 counts = looks(settings["study_settings"][study], experiment.name)
-                yield f"  {study}: {claim.headline}: {', '.join(map(str, counts))}"
+                yield f"  {study}: {claim.headline}: {', '.join(map(str, counts))} seeds"
 
 
 def next_look(claims: Sequence[ClaimResult], studies: Mapping[str, Any], registry: Mapping[str, Any]) -> dict[str, Any]:

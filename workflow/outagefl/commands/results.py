@@ -4,7 +4,7 @@ import argparse
 import shutil
 from pathlib import Path
 
-from outagefl.analysis.answers import WIDTH, in_words
+from outagefl.analysis.answers import WIDTH, in_words, papers
 from outagefl.analysis.claims_table import read_claims
 from outagefl.commands.shared import add_folder, given_settings, results_folder, show
 from outagefl.execution.project import main_settings
@@ -44,8 +44,11 @@ def show_results(results: Path) -> None:
     """Print the answer of each paper whose claims were evaluated, then a line for each file, the report last."""
     files = [name for name in reversed(FILES) if (results / name).is_file()]
     if (results / "claims.csv").is_file():
+        claims = read_claims(results / "claims.csv")
         width = min(WIDTH, max(60, shutil.get_terminal_size((WIDTH, 0)).columns))
-        show(f"\n{in_words(read_claims(results / 'claims.csv'), width)}\n")
+        show(f"\n{in_words(claims, width)}\n")
+        for study in sorted(set(claims["study"]) - {paper.study for paper in papers(claims)}):
+            show(f"{study}: `outagefl claims` lists its claims. One with `headline` and `role: lead` would stand here.")
     elif not files:
         show(f"{results}: no results yet; `outagefl reproduce` makes them")
     for name in files:
