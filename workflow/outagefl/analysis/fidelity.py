@@ -9,10 +9,11 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from outagefl.analysis.runs import dotted, last_rounds
+from outagefl.analysis.runs import last_rounds
 from outagefl.analysis.styles import label
 from outagefl.errors import ConfigError
 from outagefl.study.expand import Member, analysis_of, members
+from outagefl.study.lookup import dotted
 from outagefl.study.resolve import with_value
 from outagefl.study.spec import DEFAULTS
 from outagefl.study.tuning import tuned_keys

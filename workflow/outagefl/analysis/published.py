@@ -19,8 +19,9 @@ from typing import Any
 import pandas as pd
 
 from outagefl import packaged
-from outagefl.analysis.runs import dotted, read_record, read_table, setting
+from outagefl.analysis.runs import read_record, read_table, setting
 from outagefl.errors import DataError, unknown
+from outagefl.study.lookup import dotted
 
 METRICS = ("train", "test", "rounds")
 VALUE_COLUMNS = ("table", "method", "metric", "target", "mean", "sd")

@@ -10,7 +10,7 @@ unit.
 
 import json
 from collections.abc import Callable, Collection, Iterable, Sequence
-from functools import cache, reduce
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -23,6 +23,7 @@ from outagefl.execution.records import check_format
 from outagefl.files import checksum
 from outagefl.simulation.scores import final, means, metrics, score
 from outagefl.study.expand import LAST_ROUND
+from outagefl.study.lookup import dotted  # noqa: F401 (released under this module)
 
 INDEX_COLUMNS = ("study", "experiment", "method", "seed", "run", "checksum")  # all others are factors
 AREA = "AUC"  # the area under the curve of the test accuracy
@@ -195,11 +196,6 @@ def computing_seconds(runs: Iterable[str], root: Path) -> float:
     """How long runs were trained on one core; those that were trained at once have shared their time."""
     seconds = [[read_record(Path(root) / run, key) for key in TIMES] for run in runs]
     return float(sum((last + before) / packed for last, before, packed in seconds))
-
-
-def dotted(spec: Any, key: str) -> Any:
-    """The value of a dotted key such as ``partition.alpha``; None where the spec has no such key."""
-    return reduce(lambda part, name: part.get(name) if isinstance(part, dict) else None, key.split("."), spec)
 
 
 def data_note(index: pd.DataFrame, root: Path) -> str:

@@ -20,6 +20,7 @@ from typing import Any
 from outagefl.execution.fingerprint import closure, imports, with_parents
 from outagefl.plugins import PACKAGE, folders
 from outagefl.study.config import read_yaml
+from outagefl.study.lookup import dotted
 
 TABLES = Path(__file__).with_name("releases")
 CORRECTION = "correction:"  # before the name of one, among the modules of a key
@@ -36,7 +37,7 @@ class Correction:
     def concerns(self, modules: frozenset[str], spec: Mapping[str, Any]) -> bool:
         """Whether it changes the run or input that has these modules and this spec."""
         is_used = not modules.isdisjoint(self.modules)
-        return is_used and all(_value(spec, key) in values for key, values in self.where.items())
+        return is_used and all(dotted(spec, key) in values for key, values in self.where.items())
 
 
 def revision(modules: Iterable[str], spec: Mapping[str, Any]) -> dict[str, str]:
@@ -88,9 +89,3 @@ def _revision(modules: tuple[str, ...], plugins: tuple[Path, ...]) -> tuple[dict
         # Code that was put back to its baseline lacks the corrections since, and must not pass for released code.
         digests[module] = f"reverted {digest}" if digests.get(module) == digest else digest
     return dict(sorted(digests.items())), frozenset(reached)
-
-
-def _value(spec: Any, key: str) -> Any:
-    for name in key.split("."):
-        spec = spec.get(name) if isinstance(spec, Mapping) else None
-    return spec

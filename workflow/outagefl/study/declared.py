@@ -21,6 +21,7 @@ from jsonschema import Draft202012Validator, SchemaError
 from outagefl import components
 from outagefl.errors import ConfigError, require_known
 from outagefl.plugins import parsed
+from outagefl.study.lookup import dotted
 from outagefl.study.spec import DEFAULTS
 
 FORMS: dict[str, tuple[Any, str]] = {  # constant → its type and an example
@@ -95,10 +96,7 @@ def unmet_needs(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
 def value_at(spec: Mapping[str, Any], key: str) -> Any:
     """The value of a dotted key in a spec, or its default; None without either."""
-    value: Any = {**spec, "training": DEFAULTS | spec.get("training", {})}
-    for name in key.split("."):
-        value = value.get(name) if isinstance(value, Mapping) else None
-    return value
+    return dotted({**spec, "training": DEFAULTS | spec.get("training", {})}, key)
 
 
 def is_directed(kind: str) -> bool:

@@ -12,6 +12,7 @@ from typing import Any
 
 from outagefl.errors import ConfigError
 from outagefl.study.config import differences, merge
+from outagefl.study.lookup import dotted
 from outagefl.study.resolve import COMPONENTS, assemble, in_full
 
 ABSENT = object()  # None is a value of some keys
@@ -85,11 +86,11 @@ class Cell:
             keys = list(presets[factor][level])
         else:
             keys = [factor] if factor in self.options else self._varied(factor)
-        keys = [key for key in keys if _value(intended, key) is not ABSENT]
+        keys = [key for key in keys if dotted(intended, key, ABSENT) is not ABSENT]
         if factor in presets:
             # A preset may hold options that a run has no use for, as long as some of it applies.
-            keys = [key for key in keys if _value(spec, key) is not ABSENT] or keys
-        yield from (key for key in keys if _value(spec, key) != _value(intended, key))
+            keys = [key for key in keys if dotted(spec, key, ABSENT) is not ABSENT] or keys
+        yield from (key for key in keys if dotted(spec, key, ABSENT) != dotted(intended, key, ABSENT))
 
     def _varied(self, factor: str) -> list[str]:
         """The dotted keys in which the levels of a plain factor differ; all that it sets if it has one level."""
@@ -97,9 +98,3 @@ class Cell:
         levels = [in_full({factor: level}, self.study["engine"], named, self.where) for level in self.factors[factor]]
         others = levels[1:] or [{factor: {}}]
         return [key for other in others for key, _, _ in differences(levels[0], other)]
-
-
-def _value(spec: Any, key: str) -> Any:
-    for part in key.split("."):
-        spec = spec.get(part, ABSENT) if isinstance(spec, Mapping) else ABSENT
-    return spec

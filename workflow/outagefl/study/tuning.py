@@ -15,6 +15,7 @@ from typing import Any
 from outagefl import components
 from outagefl.errors import ConfigError, require_known
 from outagefl.study.formats.tune import Tune
+from outagefl.study.lookup import dotted
 from outagefl.study.resolve import TUNING, check_spec, chosen_option, dotted_keys, with_value
 
 FACTOR = "hyperparameters"  # a column in the index of an experiment with ``tune``
@@ -124,8 +125,7 @@ def _own_point(spec: Spec, space: Space) -> tuple[int, ...] | None:
     """Where the study's own values lie in a grid, if they do. A thin search that missed them could do harm."""
     point = []
     for key, values in space.items():
-        field, _, option = key.partition(".")
-        value = spec[field].get(option) if option else spec[field]
+        value = dotted(spec, key)
         if value not in values:
             return None
         point.append(values.index(value))

@@ -7,9 +7,10 @@ from matplotlib.figure import Figure
 
 from outagefl.analysis.curves import draw_over_time, split_settings
 from outagefl.analysis.effects import PERCENT
-from outagefl.analysis.runs import collect, dotted, read_record
+from outagefl.analysis.runs import collect, read_record
 from outagefl.errors import DataError
 from outagefl.simulation.scores import metrics
+from outagefl.study.lookup import dotted
 
 
 def draw(index: pd.DataFrame, root: Path, *, score: str) -> Figure:
