@@ -21,7 +21,7 @@ from outagefl.errors import DataError
 from outagefl.execution.kept import kept_paths
 from outagefl.execution.plan import CHECKPOINTS, is_finished
 from outagefl.execution.project import main_settings
-from outagefl.execution.records import Records, require_readable
+from outagefl.execution.records import Records, cache_entry, require_readable
 from outagefl.execution.results_lock import lock_results
 from outagefl.files import SCRATCH
 from outagefl.study.checks import check
@@ -82,7 +82,7 @@ def used_paths(results: Path) -> set[str]:
     for path, error in records.unsound.items():
         raise DataError(f"{path}: {error}; see `outagefl verify`")
     made = [path for scale in records.scales() for path in records.made(scale) if records.at(path).exists()]
-    used = {path.removeprefix("results/").removesuffix("/metrics.parquet") for path in records.behind(made)}
+    used = {cache_entry(path) for path in records.behind(made)}
     return used | kept_paths(results)
 
 

@@ -4,14 +4,14 @@ A kept report is a results folder, ``results/kept/<date>-<checksum>/``, with the
 runs stay where they are.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from datetime import UTC, datetime
 from pathlib import Path
 
 from outagefl import __version__
 from outagefl.errors import DataError
 from outagefl.execution.plan import Plan, is_finished
-from outagefl.execution.records import KEPT, RUNS, Record, Records, UnsoundError, checksum
+from outagefl.execution.records import KEPT, RUNS, Record, Records, cache_entry, checksum
 from outagefl.execution.steps import Step
 from outagefl.files import replacing
 from outagefl.study.expand import canonical
@@ -46,22 +46,6 @@ def keep_replaced(results: Path, scale: str, plan: Plan, steps: Iterable[Step]) 
     return f"the earlier report, tables and claims of {results / scale} are kept in {folder / scale}"
 
 
-def _behind(records: Records, paths: Iterable[str]) -> Iterator[str]:
-    """Results and all that they were made from. Unlike ``Records.behind`` it passes over runs that were deleted."""
-    waiting = set(paths)
-    seen = set()
-    while waiting:
-        path = waiting.pop()
-        seen.add(path)
-        yield path
-        try:
-            record = records.record(path)
-        except UnsoundError:
-            continue
-        if record:
-            waiting |= {source for source in record.inputs if source.startswith("results/")} - seen
-
-
 def kept_paths(results: Path) -> set[str]:
     """The runs, inputs and choices behind kept reports, by path below the results folder."""
     paths: set[str] = set()
@@ -70,12 +54,8 @@ def kept_paths(results: Path) -> set[str]:
         for path, error in records.unsound.items():
             raise DataError(f"{records.at(path)}: {error}; the runs behind this kept report cannot be told")
         for scale in records.scales():
-            paths.update(map(_address, _behind(records, records.made(scale))))
+            paths.update(map(cache_entry, records.behind(records.made(scale), strict=False)))
     return paths
-
-
-def _address(path: str) -> str:
-    return path.removeprefix("results/").removesuffix("/metrics.parquet")
 
 
 def _is_replaced(records: Records, scale: str, plan: Plan) -> bool:
@@ -88,9 +68,9 @@ def _is_replaced(records: Records, scale: str, plan: Plan) -> bool:
     def without_seed(run: str) -> str:
         return canonical({**plan.runs[run].spec, "seed": None})
 
-    shown = {_address(path) for path in _behind(records, [report]) if path.startswith(RUNS)}
+    shown = {cache_entry(path) for path in records.behind([report], strict=False) if path.startswith(RUNS)}
     further = records.record(f"results/{scale}/more_seeds/runs.csv")
-    if shown - plan.runs.keys() - set(map(_address, further.inputs if further else ())):
+    if shown - plan.runs.keys() - set(map(cache_entry, further.inputs if further else ())):
         return True
     return not set(map(without_seed, missing)) <= set(map(without_seed, shown & plan.runs.keys()))
 
@@ -118,7 +98,7 @@ def _keep(records: Records, scale: str) -> Path:
     made = datetime.fromtimestamp(named_after.stat().st_mtime, UTC)
     folder = records.results / KEPT / f"{made:%Y-%m-%d-%H%M}-{checksum(named_after)[:8]}"
     if not folder.is_dir():
-        of_steps = [path for path in _behind(records, records.made(scale)) if not path.startswith(RUNS)]
+        of_steps = [path for path in records.behind(records.made(scale), strict=False) if not path.startswith(RUNS)]
         with replacing(folder) as new:
             records.copy({*records.files(f"results/{scale}"), *filter(None, map(records.record_file, of_steps))}, new)
     return folder

@@ -113,8 +113,11 @@ class Records:
             return read(self.at(str(self.record_file(path))))
         return self._steps[path][1] if path in self._steps else None
 
-    def behind(self, paths: Iterable[str]) -> dict[str, Record | None]:
-        """The given results and all that they were made from, each with its record; DataError for a run's bad one."""
+    def behind(self, paths: Iterable[str], *, strict: bool = True) -> dict[str, Record | None]:
+        """The given results and all that they were made from, each with its record.
+
+        A run's damaged or deleted record raises DataError if ``strict``, and counts as none otherwise.
+        """
         reached: dict[str, Record | None] = {}
         waiting = set(paths)
         while waiting:
@@ -122,7 +125,11 @@ class Records:
             try:
                 record = reached[path] = self.record(path)
             except UnsoundError as error:
-                raise DataError(f"{self.record_file(path)}: {error}; delete it and start the workflow again") from None
+                if strict:
+                    raise DataError(
+                        f"{self.record_file(path)}: {error}; delete it and start the workflow again"
+                    ) from None
+                record = reached[path] = None
             if record:
                 waiting |= {source for source in record.inputs if source.startswith("results/")} - reached.keys()
         return reached
@@ -134,6 +141,11 @@ class Records:
             target = results / path.removeprefix("results/")
             target.parent.mkdir(parents=True, exist_ok=True)
             shutil.copyfile(source, target)
+
+
+def cache_entry(path: str) -> str:
+    """The run, input or choice that a record's input stands for, by path below the results folder."""
+    return path.removeprefix("results/").removesuffix("/metrics.parquet")
 
 
 def checksum(path: Path) -> str:
