@@ -39,13 +39,14 @@ class RuleError(OutageflError):
     """An aggregation rule that returned something its engine cannot use."""
 
 
-def unknown(what: str, name: object, valid: Iterable[object]) -> str:
-    """Say that ``name`` is not a known ``what``, with the nearest valid spelling and all valid ones."""
+def unknown(what: str, name: object, valid: Iterable[object], *, list_valid: bool = True) -> str:
+    """Say that ``name`` is not a known ``what``, with the nearest valid spelling and, if wanted, all valid ones."""
     names = sorted({str(v) for v in valid})
     lower = {known.lower(): known for known in names}
     near = get_close_matches(str(name).lower(), lower, n=1, cutoff=0.5)
     hint = f"; did you mean {lower[near[0]]!r}?" if near else ""
-    return f"unknown {what} {name!r}{hint} (valid: {', '.join(names) or 'none'})"
+    listing = f" (valid: {', '.join(names) or 'none'})" if list_valid else ""
+    return f"unknown {what} {name!r}{hint}{listing}"
 
 
 def require_known(what: str, names: Iterable[object], valid: Iterable[object], where: str) -> None:

@@ -90,7 +90,7 @@ def _files_of(target: str | None, plan: Plan, scale: str, files: Collection[str]
         return [metrics_file(run)]
     if path not in files:
         what, valid = ("file", files) if path.startswith("results/") else ("experiment", plan.experiments)
-        nearest, _, _ = unknown(what, path, valid).partition(" (valid: ")  # there may be hundreds
+        nearest = unknown(what, path, valid, list_valid=False)  # there may be hundreds
         raise ConfigError(f"{target}: {nearest}")
     return [path]
 

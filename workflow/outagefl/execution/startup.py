@@ -78,7 +78,7 @@ def _check_targets(workflow: Any, project: Project, pipeline: Pipeline) -> None:
     others = [rule for rule in workflow.rules if not rule.params.get("work")]
     for target in sorted(set(map(str, workflow.dag.targetfiles)) - files):
         if Path(target).is_relative_to(project.results) and not any(rule.is_producer(target) for rule in others):
-            raise ConfigError(unknown("result", target, files).partition(" (valid: ")[0])  # there may be hundreds
+            raise ConfigError(unknown("result", target, files, list_valid=False))  # there may be hundreds
 
 
 def _prepare_jobs(workflow: Any, project: Project, pipeline: Pipeline) -> None:
