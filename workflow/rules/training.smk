@@ -55,8 +55,8 @@ rule train:
         device=untracked(SETTINGS["device"]),
         # A cluster gives each job a GPU of its own.
         jobs_per_gpu=untracked(1 if workflow.remote_exec else SETTINGS["jobs_per_gpu"]),
-        backend=untracked(SETTINGS.get("backend", "auto")),
-        checkpoint_minutes=untracked(SETTINGS.get("checkpoint_minutes", 10)),
+        backend=untracked(PROJECT.config.backend),
+        checkpoint_minutes=untracked(PROJECT.config.checkpoint_minutes),
     script:
         "../scripts/train.py"
 

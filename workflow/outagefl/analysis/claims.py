@@ -21,12 +21,12 @@ from outagefl.analysis.verdicts import COLUMNS, ClaimResult
 from outagefl.compat.imports import old_names
 from outagefl.errors import ConfigError
 from outagefl.study.claim import Claim
+from outagefl.study.folders import FULL_SCALE
 from outagefl.study.sequential import Design
 from outagefl.study.styles import styled
 
 __all__ = ["COLUMNS", "Claim", "ClaimResult", "Experiment", "evaluate"]
 
-FULL_SCALE = "paper"
 CLOSE_FROM = 10  # seeds; with fewer, an open claim tells of a small sample, not of a small effect
 
 

@@ -13,6 +13,7 @@ from outagefl.analysis import effects
 from outagefl.analysis.layout import signed, spread, stars, wide
 from outagefl.analysis.styles import label
 from outagefl.analysis.writers import DASH
+from outagefl.study import tuning
 
 ALL = "all settings"
 TESTS = ["p_t", "p_wilcoxon", "p_sign", "p_equivalence"]
@@ -43,8 +44,8 @@ def comparisons(scores: pd.DataFrame, baselines: Sequence[str], margin: float) -
 def _pools(scores: pd.DataFrame) -> dict[str, set[str]]:
     """The groups of several settings that are also compared as a whole. Tuned and untuned runs stay apart."""
     pools = {ALL: set(scores["setting"])}
-    if "hyperparameters" in scores:
-        levels = scores.groupby("hyperparameters", sort=False)
+    if tuning.FACTOR in scores:
+        levels = scores.groupby(tuning.FACTOR, sort=False)
         pools = {f"{ALL}, {level!s}": set(rows["setting"]) for level, rows in levels}
     return {name: settings for name, settings in pools.items() if len(settings) > 1}
 

@@ -10,6 +10,7 @@ from functools import cached_property
 from typing import Any
 
 from outagefl.analysis.runs import last_rounds
+from outagefl.analysis.searches import key_name
 from outagefl.analysis.styles import label
 from outagefl.errors import ConfigError
 from outagefl.study.expand import Member, analysis_of, members
@@ -165,7 +166,7 @@ def _between(run: Member, full: Member) -> list[Difference]:
 
 
 def _name(key: str) -> str:
-    return NAMES.get(key) or key.removeprefix("training.").replace(".", " ").replace("_", " ")
+    return NAMES.get(key) or key_name(key)
 
 
 def _differences(ours: Any, full: Any, key: str = "") -> Iterator[Difference]:

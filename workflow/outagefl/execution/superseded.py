@@ -9,6 +9,7 @@ from typing import Any
 
 from outagefl.execution.plan import Plan, Run, input_modules, is_finished, run_revision, with_needs
 from outagefl.execution.revisions import CORRECTION, corrections, own_code, revision
+from outagefl.execution.steps import differing, listed
 from outagefl.study.expand import canonical
 
 
@@ -38,12 +39,11 @@ def code_changes(record: Mapping[str, Any], run: Run) -> Iterator[str]:
     """The corrections and edits of code that set a run apart from a finished one, given by its ``run.json``."""
     now = run_revision(run.spec)
     then = record.get("revision", record["code"])  # up to a1b42fe they were the same
-    changed = sorted(name for name in now.keys() | then.keys() if now.get(name) != then.get(name))
+    changed = differing(now, then)
     yield from (_correction(name) for name in changed if name.startswith(CORRECTION))
     if edited := [name for name in changed if not name.startswith(CORRECTION)]:
         since = f" since commit {record['commit'][:8]}" if record.get("commit") else ""
-        more = f" and {len(edited) - 8} more" if len(edited) > 8 else ""
-        yield f"other code{since}: {', '.join(edited[:8])}{more}"
+        yield f"other code{since}: {listed(edited, 8)}"
 
 
 def _input_changes(record: Mapping[str, Any], run: Run, plan: Plan) -> Iterator[str]:
