@@ -76,14 +76,14 @@ def size_of_jobs(settings: Mapping[str, Any]) -> int:
 def plan_jobs(plan: Plan, root: Path, runs_per_job: int) -> Jobs:
     """The jobs of a plan, each with what the cache below ``root`` lacks."""
     entries = _input_jobs(plan)
-    entries |= {choice_step(plan, path).name: [path] for path in plan.choices}
+    choices = {path: choice_step(plan, path) for path in plan.choices}
+    entries |= {step.name: [path] for path, step in choices.items()}
     for batch in runs_by_job(plan, plan.runs, runs_per_job):
         spec = plan.runs[batch[0]].spec
         entries[f"train/{spec['study']}-{spec['dataset']['kind']}-{short_hash(sorted(batch))}"] = batch
     owner = {path: name for name, paths in entries.items() for path in paths}
 
-    steps = {path: input_step(plan, path) for path in plan.inputs}
-    steps |= {path: choice_step(plan, path) for path in plan.choices}
+    steps = {path: input_step(plan, path) for path in plan.inputs} | choices
     lacking = {path: vars(step) for path, step in steps.items() if not _is_cached(step, root)}
     runs = {path: vars(run) for path, run in plan.runs.items() if not is_finished(root / path)}
     wanted = _inputs_of(plan, runs) | plan.choices.keys()
