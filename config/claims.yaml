@@ -771,6 +771,16 @@ dflaa:
     published: null
     unit: points
     note: both protocols have local fill and asynchronous nodes, the paper's reason, so this should hold under both
+  D3-local-fill-text:
+    headline: Lead of SWIFT and AD-PSGD over the text's Soft-DSGD
+    source: VI-A, VI-B
+    quote: validating that local-fill reconstruction alone cannot be robust in asynchronous environments
+    text: Soft-DSGD is also behind SWIFT and AD-PSGD when it averages over in-neighbours, as the text defines it
+    experiment: soft_dsgd
+    statistic: {kind: ordering, order: [[swift, ad_psgd], soft_dsgd]}
+    each: [links.loss]
+    published: null
+    unit: points
   D3-fedavg:
     source: VI-A
     quote: FedAvg, which simply drops partial updates, remains a lower bound
@@ -882,6 +892,17 @@ dflaa:
     published: null
     unit: points
     note: the paper infers it from the lead over SWIFT, which also weighs a node's own model differently; these runs isolate the factor
+  D3-weights:
+    headline: Lead over the text's Soft-DSGD, with uniform weights
+    role: reason
+    source: VI-A, Table III
+    quote: DFL-AA achieves the highest accuracy in every configuration across both datasets.
+    text: DFL-AA is ahead of Soft-DSGD as the text defines it, which is DFL-AA without both factors, at 10 and at 50 % loss
+    experiment: soft_dsgd
+    statistic: {kind: gain, method: dflaa, baseline: soft_dsgd}
+    each: [links.loss]
+    published: null
+    unit: points
   D3-necessary:
     source: Section V
     quote: We prove that the two components of DFL-AA’s weight formula (6) are each necessary

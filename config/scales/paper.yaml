@@ -12,3 +12,4 @@ studies:
   dflaa:
     setting: &tf32 {training: {precision: tf32}}
     presets: {task: {cifar10: *tf32, cifar10_40: *tf32, cifar10_80: *tf32, cifar10_resnet: *tf32}}
+    experiments: {soft_dsgd: {skip: false}}

@@ -42,7 +42,7 @@ presets:
   # 80 nodes are as long as the paper's. The released code's are shorter, and so contained in them.
   protocol:
     paper: {}
-    released:
+    released: &released
       rule.over: out_neighbours
       rule.if_lossy: none
       rule.update_on: aggregation
@@ -52,6 +52,7 @@ presets:
       training.nesterov: true
       training.clip_norm: 1
       evaluation.clock: events
+    released_but_in_neighbours: {<<: *released, rule.over: in_neighbours}   # Soft-DSGD as the text defines it
     only_out_neighbours: {rule.over: out_neighbours}
     only_local_if_lossy: {rule.if_lossy: none}
     only_rates: {rule.update_on: aggregation}
@@ -105,6 +106,7 @@ styles:
   soft_dsgd: {label: Soft-DSGD, colour: "#ccbb44", dash: "-"}
   fedavg_drop: {label: FedAvg (drop), colour: "#bbbbbb", dash: "-"}
   released: {label: "released code"}
+  released_but_in_neighbours: {label: "released code, but Soft-DSGD as in the text"}
   only_out_neighbours: {label: "paper, but out neighbours as released"}
   only_local_if_lossy: {label: "paper, but local if lossy as released"}
   only_rates: {label: "paper, but rates as released"}
@@ -145,6 +147,13 @@ experiments:
       links.loss: [0.1, 0.2, 0.3, 0.5]
     methods: [dflaa, ipw_only, aoi_only, dflaa_additive, soft_dsgd]
     analysis: {level: links.loss, figures: [accuracy_by_level, paired_differences]}
+  # The released Soft-DSGD ignores a message unless its sender is also an out-neighbour. All other runs are those of `loss`.
+  soft_dsgd:
+    title: Soft-DSGD as the text defines it, all else as released
+    setting: {protocol: released_but_in_neighbours}
+    factors: {links.loss: [0.1, 0.5]}
+    methods: [dflaa, swift, ad_psgd, soft_dsgd]
+    skip: true                # but for the scales that ask for it
   epochs:
     title: Three batches or three epochs at a time
     factors: {protocol: [paper, epochs]}
