@@ -14,7 +14,6 @@ from itertools import pairwise
 from pathlib import Path
 from typing import Any
 
-import numpy as np
 import torch
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "workflow"))
@@ -56,25 +55,18 @@ def specs() -> dict[str, dict[str, Any]]:
 
     return {
         "digits": small({"kind": "digits"}, clients=20, hidden=64, batch_size=16),
-        "cifar10_8x8": small(fedavg["dataset"], clients=100, hidden=64, batch_size=32),
+        "cifar10_8x8": small(fedavg["dataset"] | {"image_size": 8}, clients=100, hidden=64, batch_size=32),
         "emnist": small(dflaa["dataset"], clients=100, hidden=100, batch_size=32),
         "dflaa": dflaa,
     }
 
 
 def prepare(spec: dict[str, Any], source: Path | None, folder: Path) -> None:
-    """Make a run's inputs, and as much of its record as ``against.py`` reads. CIFAR-10 is averaged down to 8 × 8."""
+    """Make a run's inputs, and as much of its record as ``against.py`` reads."""
     kind = spec["dataset"]["kind"]
     plan = Plan({kind: Source(kind, {"bundled": "given"})})
     run = plan.runs[plan.add_run(spec)]
     make_inputs(plan, folder.parent, "cpu", {"dataset": source} if source else {})
-    if kind == "cifar10":
-        path = folder.parent / run.inputs["dataset"]
-        data = image_data.load(path)
-        train, test = (
-            x.reshape(-1, 8, 4, 8, 4, 3).mean((2, 4)).round().astype(np.uint8) for x in (data.x_train, data.x_test)
-        )
-        image_data.save(path, image_data.Images(kind, data.classes, (train, data.y_train), (test, data.y_test)))
     write_json(folder / "run.json", {"spec": run.spec, "inputs": run.inputs, "choice": None})
 
 

@@ -75,7 +75,7 @@ def page() -> str:
     lines += ["## A number chosen by runs\n", f"{declared['Choice']['description']}\n", *_fields(declared["Choice"])]
     for family, name in FAMILIES.items():
         lines += [f"## Kinds of {family}\n", *_kinds(family)]
-        used = {option for options in components.signatures(family).values() for option in options}
+        used = {option for kind in components.signatures(family) for option in components.options_of(family, kind)}
         fields = dict(declared[name]["properties"])
         for kind in components.signatures(family):
             fields |= option_schemas(family, kind)
@@ -111,7 +111,8 @@ def _fields(declared: Mapping[str, Any], names: set[str] | None = None) -> Itera
 def _kinds(family: str) -> Iterator[str]:
     """A table of the kinds of a component: the first line of each one's docstring, and its options."""
     yield "| kind | what it is | options |\n|---|---|---|"
-    for kind, options in components.signatures(family).items():
+    for kind in components.signatures(family):
+        options = components.options_of(family, kind)
         module = import_module(components.module_name(family, kind))
         _, function, _ = components.FAMILIES[family]
         docstring = (module if function else getattr(module, kind)).__doc__  # some families are functions of one module

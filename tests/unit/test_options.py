@@ -50,6 +50,7 @@ def test_the_runs_of_a_study_are_values_of_their_type(study):
 def test_every_declared_option_belongs_to_a_component(name):
     families = [family for family, declared in FAMILIES.items() if declared == name]
     used = {option for family in families for options in components.signatures(family).values() for option in options}
+    used |= {option for family in families for option in components.COMMON_OPTIONS.get(family, ())}
     assert definitions()[name]["properties"].keys() <= used
 
 

@@ -47,6 +47,8 @@ FAMILIES: dict[str, tuple[str, str | None, int]] = {
     "table": ("analysis/tables", "tabulate", 2),
     "theory check": ("analysis/theory", "check", 1),
 }
+# Optional for every kind of a family. The caller applies such an option, unless the component's signature names it.
+COMMON_OPTIONS = {"dataset": ("image_size",)}
 OF_CLAIMS = ("measure", "statistic")  # plug-ins add to these in analysis/*_measures.py and analysis/*_contrasts.py
 
 _defined: dict[str, dict[str, dict[str, bool]]] = {}  # family → what ``signatures`` adds within ``defined``
@@ -78,6 +80,12 @@ def defined(family: str, functions: Iterable[Callable[..., Any]]) -> Iterator[No
 def signatures(family: str) -> dict[str, dict[str, bool]]:
     """All components of a family, those of plug-ins among them: name → option → whether it is required."""
     return _old_style(family) | _signatures(FAMILIES[family], (PACKAGE, *folders())) | _defined.get(family, {})
+
+
+def options_of(family: str, kind: str) -> dict[str, bool]:
+    """The options of a component's signature, then those of its whole family: option → whether it is required."""
+    own = signatures(family)[kind]
+    return own | {option: False for option in COMMON_OPTIONS.get(family, ()) if option not in own}
 
 
 def _old_style(family: str) -> dict[str, dict[str, bool]]:
@@ -164,7 +172,7 @@ def check(family: str, settings: Mapping[str, Any], where: str, names: Iterable[
             expected = f"expected a function {function!r} in {folder / place / file.name}"
             raise ConfigError(f"{where}: {file}: no {family}; {expected}")
     require_known(family, [kind], [*names, *kinds], where)
-    options = kinds[kind]
+    options = options_of(family, kind)
     require_known(f"option of {family} {kind}", [name for name in settings if name != "kind"], options, where)
     for option, required in options.items():
         if required and option not in settings:
@@ -173,7 +181,7 @@ def check(family: str, settings: Mapping[str, Any], where: str, names: Iterable[
 
 def ordered(family: str, settings: Mapping[str, Any]) -> dict[str, Any]:
     """Checked settings with their options in the order of the signature, in whichever they were written."""
-    return {key: settings[key] for key in ("kind", *signatures(family)[settings["kind"]]) if key in settings}
+    return {key: settings[key] for key in ("kind", *options_of(family, settings["kind"])) if key in settings}
 
 
 def load(family: str, settings: Mapping[str, Any]) -> tuple[Callable[..., Any], dict[str, Any]]:

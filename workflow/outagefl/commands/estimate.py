@@ -109,7 +109,10 @@ def published_images(plan: Plan, spec: Mapping[str, Any]) -> dict[str, Any]:
         raise ConfigError(
             f"config/sources.yaml: {source.name}: has no images; expected the shape of one, classes, train and test"
         )
-    return dict(source.entry["images"])
+    images = dict(source.entry["images"])
+    if size := spec["dataset"].get("image_size"):
+        images["shape"] = [size, size, images["shape"][2]]
+    return images
 
 
 def data_bytes(images: Mapping[str, Any]) -> int:

@@ -9,7 +9,7 @@ known, there are also ``w_train.npy w_test.npy`` int64 (n,), indices into the na
 import json
 import shutil
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +17,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from outagefl import components, files
+from outagefl.data.shrinking import shrunk
 from outagefl.errors import DataError, faults_named
 
 Split = tuple[NDArray[np.uint8], NDArray[np.int64]]  # images (n, height, width, channels), labels (n,)
@@ -66,10 +67,27 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
     """Prepare the data set of ``spec`` (dataset) in the folder ``target``, from its ``source`` if it is not bundled."""
     source = needs.get("source")
     read, options = components.load("dataset", spec["dataset"])
-    with faults_named(source or spec["dataset"]["kind"]):
+    kind = spec["dataset"]["kind"]
+    size = None if "image_size" in components.signatures("dataset")[kind] else options.pop("image_size", None)
+    with faults_named(source or kind):
         images = read(source, **options)
     _check(images, source or images.name)
-    save(target, images)
+    save(target, images if size is None else _smaller(images, size, source or images.name))
+
+
+def _smaller(images: Images, size: int, where: object) -> Images:
+    """The images with ``size`` pixels a side, and a note of it; DataError if they have fewer."""
+    height, width = images.train[0].shape[1:3]
+    if size > min(height, width):
+        raise DataError(f"{where}: dataset.image_size: {size} (expected: at most that of its images, {width}×{height})")
+    if size == height == width:
+        return images
+    return replace(
+        images,
+        train=(shrunk(images.train[0], size), images.train[1]),
+        test=(shrunk(images.test[0], size), images.test[1]),
+        note="; ".join(filter(None, [images.note, f"images averaged down from {width}×{height} to {size}×{size}"])),
+    )
 
 
 def _check(images: Images, where: object) -> None:

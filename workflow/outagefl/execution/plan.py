@@ -147,7 +147,12 @@ class Plan:
         """Raise ConfigError for too few or too small images, as far as the catalog knows them."""
         source, model, clients = self.sources[spec["dataset"]["kind"]], spec["model"], spec["clients"]
         if images := source.entry.get("images"):
-            where, most = f"studies.{spec['study']}: {source.name}", min(images["shape"][:2]).bit_length() - 1
+            where = f"studies.{spec['study']}: {source.name}"
+            side = min(images["shape"][:2])
+            size = spec["dataset"].get("image_size", side)
+            if size > side:
+                raise ConfigError(f"{where}: dataset.image_size: {size} (expected: at most that of its images, {side})")
+            most = size.bit_length() - 1
             if clients > images["train"] and not source.local:
                 raise ConfigError(f"{where}: clients: {clients} is more than the {images['train']} training images")
             if constant("model", model["kind"], "HALVES_IMAGES", False) and len(model.get("channels", [])) > most:

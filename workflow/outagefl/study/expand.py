@@ -180,7 +180,8 @@ def _exists(key: str, engine: str) -> bool:
     if field not in COMPONENTS:
         return key.removeprefix("training.") in Training.model_fields
     for option in path:
-        if not family or not any(option in options for options in components.signatures(family).values()):
+        kinds = components.signatures(family) if family else {}
+        if not any(option in components.options_of(family, kind) for kind in kinds):
             return False
         family = NESTED.get(option, "")
     return True

@@ -186,7 +186,8 @@ def _assign(spec: dict[str, Any], key: str, value: Any) -> bool:
     *parents, last = key.split(".")
     for part in parents:
         spec = spec.get(part, {}) if isinstance(spec, dict) else {}
-    if parents and (not isinstance(spec, dict) or last not in spec):
+    common = components.COMMON_OPTIONS.get(".".join(parents), ())
+    if parents and (not isinstance(spec, dict) or last not in (*spec, *common)):
         return False
     spec[last] = deepcopy(value)
     return True

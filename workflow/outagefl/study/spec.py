@@ -103,6 +103,8 @@ class Dataset(TypedDict, total=False):
 
     test_share: Annotated[float, Field(gt=0, lt=1)]
     """share of every writer's images that is held out for tests"""
+    image_size: Count
+    """pixels of each side that images are averaged down to"""
 
 
 @options
