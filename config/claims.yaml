@@ -134,6 +134,15 @@ sfg:
     finding: {check: fresh_candidates, statement: Returning clients find a fresher candidate more often with more neighbours}
     published: null
     unit: "% of returns"
+  S5-coupling:
+    source: results, and the follow-up that the article asks for
+    text: SFG-Cut gains less over DFedAvg where phones of similar habits are neighbours
+    quote: "topology and outage correlation decide whether the method has fresh candidates to use."
+    experiment: coupling
+    statistic: {kind: change, method: sfg_cut, baseline: dfedavg, factor: availability.coupling, base: 1, level: 0}
+    published: null
+    unit: points
+    note: the article has no such runs; this is what its explanation predicts
 
 fedswe:
   # --- Section 7.2, Table 2: final test accuracies
@@ -249,7 +258,7 @@ fedswe:
   F2-cell-mifa: {<<: *cell, text: "Test accuracy of MIFA on SVHN, sine", statistic: {kind: value, method: mifa}, where: {task: svhn, availability: sine}, published: 84.1}
   F2-cell-known: {<<: *cell, text: "Test accuracy of FedAvg (known p) on SVHN, sine", statistic: {kind: value, method: fedavg_known}, where: {task: svhn, availability: sine}, published: 86.0}
   # --- Table 7: rounds to a target, sine. We take them from each run, the paper from the mean curve. A run that
-  # never reaches the target counts as never.
+  # never reaches the target counts as never. The targets belong to the paper's networks and images.
   # The authors call the slowdowns of Table 7 slight, so a larger one speaks against them. The paper evaluates every 20 rounds
   # (CIFAR-10: every 10). So its numbers are uncertain by about a quarter.
   F7-svhn-early: &slower
@@ -257,6 +266,7 @@ fedswe:
     quote: FedSWE slightly lags behind FedAvg over active clients
     text: On SVHN FedSWE (k = 0) needs at most 1.25 times the rounds of FedAvg (active) to reach 60 %
     experiment: dynamics
+    scale: paper
     statistic: {kind: gain, method: fedswe_k0, baseline: fedavg_active}
     measure: {kind: first_round, target: 60}
     ratio: true
@@ -274,6 +284,7 @@ fedswe:
     quote: FedSWE attains the target accuracy in a comparable or lower number of rounds
     text: On SVHN FedAvg (active) needs 1.10 times the rounds of FedSWE (k = 0) to reach 80 %
     experiment: dynamics
+    scale: paper
     statistic: {kind: gain, method: fedavg_active, baseline: fedswe_k0}
     measure: {kind: first_round, target: 80}
     ratio: true

@@ -3,7 +3,7 @@ cpu:
   device: AMD EPYC
   torch: 2.14.1+cu130
   date: '2026-12-25'
-  job_s: 4.41
+  job_s: 3.23
   networks:
   - {engine: server, images: [32, 32, 3], classes: 10, model: {kind: cnn, channels: [32, 32], hidden: [128]}, batch_size: 128, optimiser: sgd, augmentation: batch, parameters: 273706, step_ms: 42.2, image_ms: 0.143, memory_mb: 746.0}
   - {engine: server, images: [28, 28, 1], classes: 47, model: {kind: cnn, channels: [], hidden: [100]}, batch_size: 32, optimiser: sgd, augmentation: batch, parameters: 83247, step_ms: 0.408, image_ms: 0.00325, memory_mb: 657.0}
@@ -17,7 +17,10 @@ cpu:
   - {engine: server, images: [8, 8, 1], classes: 10, model: {kind: cnn, channels: [], hidden: [64]}, batch_size: 16, optimiser: sgd, augmentation: none, parameters: 4810, step_ms: 0.0218, image_ms: 0.00024, memory_mb: 644.0}
   - {engine: gossip, images: [28, 28, 1], classes: 47, model: {kind: cnn, channels: [], hidden: [100]}, batch_size: 16, optimiser: sgd, augmentation: none, parameters: 83247, step_ms: 0.107, image_ms: 0.00431, memory_mb: 649.0}
   - {engine: gossip, images: [32, 32, 3], classes: 10, model: {kind: cnn, channels: [32, 32], hidden: [256, 64]}, batch_size: 32, optimiser: sgd, augmentation: none, parameters: 551786, step_ms: 9.3, image_ms: 0.143, memory_mb: 707.0}
+  - {engine: gossip, images: [8, 8, 3], classes: 10, model: {kind: cnn, channels: [16], hidden: [32]}, batch_size: 32, optimiser: sgd, augmentation: none, parameters: 9002, step_ms: 0.521, image_ms: 0.00439, memory_mb: 646.0}
+  - {engine: server, images: [8, 8, 3], classes: 10, model: {kind: cnn, channels: [], hidden: [32]}, batch_size: 32, optimiser: sgd, augmentation: none, parameters: 6506, step_ms: 0.0231, image_ms: 0.000339, memory_mb: 642.0}
   - {engine: gossip, images: [32, 32, 3], classes: 100, model: {kind: cnn, channels: [32, 32], hidden: [256, 128]}, batch_size: 32, optimiser: sgd, augmentation: none, parameters: 580484, step_ms: 10.6, image_ms: 0.138, memory_mb: 707.0}
+  - {engine: server, images: [14, 14, 1], classes: 47, model: {kind: cnn, channels: [], hidden: [32]}, batch_size: 32, optimiser: sgd, augmentation: none, parameters: 7855, step_ms: 0.0294, image_ms: 0.000441, memory_mb: 643.0}
   - {engine: server, images: [28, 28, 1], classes: 47, model: {kind: cnn, channels: [], hidden: [100]}, batch_size: 32, optimiser: sgd, augmentation: none, parameters: 83247, step_ms: 0.197, image_ms: 0.00263, memory_mb: 649.0}
   - {engine: gossip, images: [28, 28, 1], classes: 62, model: {kind: cnn, channels: [32, 32], hidden: [128]}, batch_size: 32, optimiser: sgd, augmentation: none, parameters: 218398, step_ms: 7.36, image_ms: 0.122, memory_mb: 716.0}
   - {engine: events, images: [32, 32, 3], classes: 10, model: {kind: residual_cnn, channels: [64, 128, 128], hidden: [256], dropout: 0.2}, batch_size: 64, optimiser: sgd with momentum, augmentation: none, parameters: 592842, step_ms: 904.0, image_ms: 3.64, memory_mb: 883.0}

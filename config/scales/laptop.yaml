@@ -1,4 +1,5 @@
-# laptop: real images, with fewer clients, rounds and seeds than the full studies. Over two hours on two cores.
+# laptop: many experiments on EMNIST with small networks. FedSWE has its published schedule. SFG and DFL-AA are shortened, and
+# so demonstrations.
 runs_per_job: {cpu: 12, gpu: 48}
 hours: 2.5                    # for more seeds, where headline claims are open
 studies:
@@ -26,51 +27,33 @@ studies:
       returning: {skip: true}
       clients: {factors: {clients: [20, 50]}, skip: true}
       gamma_margin: {factors: {rule.gamma: [0.3, 0.5, 1], rule.margin: [0, 3, 16]}, skip: true}
-  # The experiments that decide claims, on EMNIST with a small network. Fewer and smaller steps than published.
-  # Experiments with skip: true would take longer.
+  # A few comparisons at the published schedule, on EMNIST averaged down to 14×14 with a small network.
+  # Experiments with skip: true would take hours.
   fedswe:
-    # All methods have one learning rate. Server learning rates bring their mean effective rates within 15 % of it, but for
-    # FedAvg (all) (docs/fedswe.md, "Learning rates at small scales").
-    # The learning rates of all steps sum to 300, and to 260 in the paper. Each step is ten times as large as there, so these
-    # runs are demonstrations.
     setting:
       task: emnist
-      training: {batch_size: 32, steps: 5, learning_rate: 1.0}
-      evaluation: {every: 10, last: 0, train_images: 2000}
+      training: {batch_size: 32}
+      evaluation: {train_images: 2000}
     presets:
       task:
-        emnist: {dataset: emnist, model: mlp_emnist, training.augmentation: none, rounds: 150}
-        cifar10: {dataset: cifar10, model: cnn_cifar10, rounds: 50, training.steps: 4}
-        emnist_long: {dataset: emnist, model: mlp_emnist, training.augmentation: none, rounds: 300}
+        emnist: &emnist {dataset: {kind: emnist, image_size: 14}, model: mlp_emnist, training.augmentation: none}
+        emnist_long: {<<: *emnist, rounds: 10000}
+        cifar10: &cifar10 {dataset: {kind: cifar10, image_size: 8}, model: mlp_emnist, training.augmentation: none}
+        cifar10_long: *cifar10
     named:
-      probability:
-        periodic: {kind: periodic, groups: 2, window: 5, within: stationary, base: by_label}
-        periodic_staircase: {kind: periodic, groups: 2, window: 5, within: staircase, base: by_label}
       model:
-        mlp_emnist: {kind: cnn, channels: [], hidden: [100]}
-    methods:                    # training: null removes a method's own learning rate
-      fedswe_k0: {training: null}
-      fedswe_km: {training: null, server_learning_rate: 2}
-      fedswe: {training: null}
-      fedavg_known: {training: null}
-      gfedavg: {rule: {kind: gfedavg, period: 2, amplification: 10}, server_learning_rate: 0.1}
-    seeds: 10
-    analysis: {tail: 0.2}
+        mlp_emnist: {kind: cnn, channels: [], hidden: [32]}
+    seeds: 5
     experiments:
       dynamics:
         factors: {task: [emnist], availability: [sine]}
-        methods: [fedswe_k0, fedswe_km, fedavg_active, fedavg_all, gfedavg, fedau, f3ast, fedavg_known, mifa]
+        methods: [fedswe_k0, fedswe_km, fedavg_active, fedavg_all, gfedavg, fedau, f3ast]
         analysis: {chance: 2.1}
-      periodic:                 # each group has 30 turns
-        setting: {evaluation: {every: 5}, training: {learning_rate: 0.1}}     # constant
+      periodic:
         factors: {task: [emnist_long], availability: [periodic]}
-        method_settings:
-          fedavg_known: {server_learning_rate: 2}
-          gfedavg: {rule: {kind: gfedavg, period: 10, amplification: 10}}   # a turn of both groups, as in the paper
-        analysis: {tail: 0.2}
-        seeds: 5
+        methods: [fedswe_k0, fedswe_km]
       bias:
-        setting: {task: emnist_long, training: {learning_rate: 0.2}}          # sums up to Figure 3's 1,000 rounds at 0.05
+        setting: {task: emnist}
         factors: {availability.probability.base.probability: [0.1, 0.5], availability.probability.gamma: [0.1, 0.5]}
         methods: [fedavg_active]
       dynamics_cifar10:
@@ -79,32 +62,22 @@ studies:
         methods: [fedswe_k0, fedswe_km, fedavg_active, fedau, mifa]
         skip: true
       periodic_cifar10:
-        title: Some algorithms on CIFAR-10 with two groups by turns
+        title: Some algorithms on CIFAR-10 under cyclic participation
         setting:
-          task: cifar10
+          task: cifar10_long
           partition: {kind: dirichlet_common_test, alpha: 0.1, class_groups: 2}
           availability: periodic
           training: {schedule: constant}
         methods: [fedswe_k0, fedswe_km, fedavg_active, fedau, mifa]
         skip: true
-      nonstationarity:
-        setting: {task: emnist}
-        methods: [fedswe_k0, fedavg_active, fedavg_all, fedau, f3ast, mifa]
-        seeds: 5
-      heterogeneity: {setting: {task: emnist}}
-      # A larger k slows learning by m / (m + k). In short runs one would see little else.
-      interpolation:
-        setting: {evaluation: {every: 5}, training: {learning_rate: 0.1}}
-        factors: {task: [emnist_long]}
-        analysis: {tail: 0.2}
-        skip: true
+      nonstationarity: {setting: {task: emnist}, skip: true}
+      heterogeneity: {setting: {task: emnist}, skip: true}
+      interpolation: {factors: {task: [emnist_long]}, skip: true}
       protocols:
         setting: {task: emnist}
         factors: {protocol: [paper, released], availability: [sine]}
-      tuning:
-        setting: {rounds: 200}
-        factors: {task: [emnist], server_learning_rate: null}   # two methods have one of their own here
         skip: true
+      tuning: {factors: {task: [emnist]}, skip: true}
   # EMNIST with a narrower network, for 90 of 1,000 virtual seconds. Most experiments leave FedAvg out: no message arrives
   # whole, so its nodes train alone.
   # Experiments with skip: true would take hours.

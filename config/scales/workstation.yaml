@@ -24,3 +24,67 @@ studies:
       audit: {skip: true}
       audit_cifar10: {skip: true}
       bursty: {skip: true}
+  # CIFAR-10 averaged down to 8×8, with the network 192–32–10. Crops of four pixels would leave little of such an image.
+  fedswe:
+    setting:
+      training: {batch_size: 32, augmentation: none}
+      evaluation: {train_images: 2000}
+    presets:
+      task:
+        cifar10: &small {dataset: {kind: cifar10, image_size: 8}, model: small}
+        cifar10_long: *small
+    named:
+      model:
+        small: {kind: cnn, channels: [], hidden: [32]}
+    seeds: *five
+    looks: [5, 10]
+    experiments:
+      dynamics:
+        factors: {task: [cifar10], availability: [sine]}
+        # Nine trials of full length for each method. The products of both rates go from 0.05 to 3.2 in steps of two.
+        tune:
+          space: {training.learning_rate: [0.1, 0.4, 1.6], server_learning_rate: [0.5, 1.0, 2.0]}
+          seeds: [1000]
+      periodic:
+        factors: {task: [cifar10_long], availability: [periodic]}
+      bias:                     # the paper has SVHN here
+        setting: {task: cifar10}
+        factors: {availability.probability.base.probability: [0.1, 0.5], availability.probability.gamma: [0.1, 0.5]}
+        methods: [fedavg_active]
+      nonstationarity: {skip: true}
+      heterogeneity: {skip: true}
+      interpolation: {skip: true}
+      protocols: {skip: true}
+      tuning: {skip: true}
+  # The same images, with a CNN of one convolution.
+  sfg:
+    setting: *small
+    presets:
+      task:
+        cifar10: *small
+    named:
+      model:
+        small: {kind: cnn, channels: [16], hidden: [32]}
+    seeds: *five
+    looks: [5, 10]
+    experiments:
+      outages:
+        factors: {task: [cifar10], availability: [markov, smartphone_flash], topology: [regular4]}
+        methods: [local, dfedavg, aoi_received, aoi_inclusive, lag_received, sfg, sfg_cut]
+      coupling:
+        factors: {availability.coupling: [0, 1]}
+      topologies: {skip: true}
+      clients: {skip: true}
+      outage_length: {skip: true}
+      gamma_margin: {skip: true}
+      returning: {skip: true}
+      order_of_a_round: {skip: true}
+      margins: {skip: true}
+# Where the FLASH matrix cannot be had, its runs are left out: synthetic phones would be another scenario.
+without:
+  flash_matrix:
+    sfg:
+      experiments:
+        outages:
+          factors: {availability: [markov]}
+        coupling: {skip: true}

@@ -30,8 +30,28 @@ def fidelity(study, scale="paper", about=None, note="", **override):
 @pytest.mark.parametrize("study", EXPERIMENTS)
 def test_the_scales(study):
     levels = [fidelity(study, scale).level for scale in ("quick", "laptop", "paper")]
-    assert levels == ["demonstration", "demonstration", "as published"]
+    assert levels == ["demonstration", "reduced" if study == "fedswe" else "demonstration", "as published"]
     assert (OWN_SETTINGS in fidelity(study).differences) == (study == "sfg")
+
+
+@pytest.mark.parametrize(
+    ("scale", "study", "offline"),
+    [
+        *(("workstation", study, False) for study in EXPERIMENTS),
+        ("workstation", "sfg", True),
+        ("laptop", "fedswe", False),
+    ],
+)
+def test_these_scales_train_no_demonstration(scale, study, offline):
+    settings = load(main_config(scale=scale, studies=[study], offline=offline), CONFIG)["study_settings"][study]
+    names = [name for name, declared in settings["experiments"].items() if not declared.get("skip")]
+    assert names
+    for name in names:
+        runs = list(members(study, settings, name))
+        assert len({run.seed for run in runs}) >= 5
+        first = [run for run in runs if run.seed == runs[0].seed]
+        found = full(study, name).fidelity(first, {}, analysis_of(study, settings, name)["tail"], "")
+        assert found.level in ("reduced", "as published"), found.differences
 
 
 @pytest.mark.parametrize(
