@@ -1,10 +1,7 @@
 """Inbox rules against what the released code of DFL-AA (DFedNexus) computes on given inboxes."""
 
-import json
-import os
 from functools import partial
 from importlib import import_module
-from pathlib import Path
 
 import numpy as np
 import pytest
@@ -15,9 +12,7 @@ from outagefl.simulation.engines.messages import merge
 from outagefl.simulation.rules.inbox import ad_psgd
 from outagefl.simulation.rules.inbox.dflaa import RECEPTION_RATES
 from outagefl.simulation.rules.inbox_view import InboxView
-
-FOLDER = Path(os.environ.get("ORACLE_DIR", Path(__file__).parents[3] / "shared" / "oracles"))
-FILES = sorted(FOLDER.glob("gossip_*.json"))
+from tests.oracles.recordings import read, recordings
 
 
 def rules(params):
@@ -47,10 +42,9 @@ def view_of(event, oracle):
     )
 
 
-@pytest.mark.skipif(not FILES, reason=f"no gossip_*.json in {FOLDER} (ORACLE_DIR)")
-@pytest.mark.parametrize("path", FILES, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", recordings("gossip"), ids=lambda path: path.name)
 def test_a_rule_follows_the_released_code_at_every_aggregation(path, monkeypatch):
-    oracle = json.loads(path.read_text())
+    oracle = read(path)
     known, loaded = rules(oracle["params"]), {}
     for number, event in enumerate(oracle["events"]):
         view, own = view_of(event, oracle), torch.tensor(event["local"])

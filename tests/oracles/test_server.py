@@ -1,10 +1,7 @@
 """Server rules against what the released code of FedAWE computes on quadratic losses."""
 
-import json
-import os
 from functools import partial
 from importlib import import_module
-from pathlib import Path
 
 import numpy as np
 import pytest
@@ -12,9 +9,8 @@ import torch
 
 from outagefl import components
 from outagefl.simulation.engines.server import advance, evaluated_model, start
+from tests.oracles.recordings import read, recordings
 
-FOLDER = Path(os.environ.get("ORACLE_DIR", Path(__file__).parents[3] / "shared" / "oracles"))
-FILES = sorted(FOLDER.glob("server_*.json"))
 RULES = {
     "fedavg": {"kind": "fedavg_active"},
     "fedall": {"kind": "fedavg_all"},
@@ -40,10 +36,9 @@ class QuadraticTrainer:
                 row.sub_(rate * (row - self.u[client]))
 
 
-@pytest.mark.skipif(not FILES and "ORACLE_DIR" not in os.environ, reason=f"no server_*.json in {FOLDER} (ORACLE_DIR)")
-@pytest.mark.parametrize("path", FILES, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", recordings("server"), ids=lambda path: path.name)
 def test_a_rule_follows_the_released_code_in_every_round(path):
-    oracle = json.loads(path.read_text())
+    oracle = read(path)
     step, options = components.load("server rule", RULES[oracle["method"]])
     x = torch.tensor(oracle["w0"])
     memory = import_module(step.__module__).memory(oracle["m"], x, **options)
