@@ -9,6 +9,7 @@ import torch
 import yaml
 
 from outagefl import components
+from outagefl.commands.shared import configured
 from outagefl.simulation.rules.server_round import CLIENT_MODELS, ServerRound
 from outagefl.simulation.scenario.base_probability.label_mix import class_contributions
 from outagefl.study.config import load
@@ -54,12 +55,26 @@ def relative_rates(scale, experiment, seeds):
     }
 
 
-@pytest.mark.parametrize("experiment", ["dynamics", "periodic"])
-def test_effective_rates_agree_at_laptop(experiment):
-    rates = {method: each.mean() for method, each in relative_rates("laptop", experiment, 4).items()}
-    slow = rates.pop("fedavg_all", 0)  # by definition
-    assert rates == pytest.approx(dict.fromkeys(rates, 1), rel=0.15)
-    assert slow < 1 / 2
+def schedule(spec):
+    """What a scale must keep for its runs to say something about the paper."""
+    training = {key: spec["training"][key] for key in ("steps", "learning_rate", "schedule", "clip_norm")}
+    return training | {key: spec[key] for key in ("clients", "rule", "availability", "server_learning_rate")}
+
+
+def test_laptop_has_the_published_schedule():
+    published = specs("paper", "dynamics")
+    for method, spec in specs("laptop", "dynamics").items():
+        assert schedule(spec) == schedule(published[method])
+        assert spec["rounds"] == 2000
+
+
+def test_server_rules_follow_a_trace_as_the_docs_print_it(tmp_path):
+    section = (CONFIG.parent / "docs" / "your_own.md").read_text().partition("## Your trace with server rules")[2]
+    printed = yaml.safe_load(section.split("```")[1].removeprefix("yaml"))
+    trace = tmp_path / "my_trace.csv"
+    trace.write_text("device,start,end\nphone-1,0,14400\n")
+    _, plan = configured({**printed, "studies": ["fedswe"], "local": {"custom": str(trace)}}, CONFIG)
+    assert "custom" in plan.sources
 
 
 @pytest.mark.parametrize(
@@ -86,7 +101,7 @@ def test_the_rates_of_table_6_are_kept_at_full_size():
     assert {spec["server_learning_rate"] for spec in specs("paper", "dynamics").values()} == {1.0}
 
 
-@pytest.mark.parametrize("scale", ["quick", "laptop", "paper"])
+@pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "paper"])
 def test_groups_take_at_least_thirty_turns(scale):
     for spec in specs(scale, "periodic").values():
         probability = spec["availability"]["probability"]

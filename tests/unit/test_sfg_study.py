@@ -98,7 +98,7 @@ def test_an_experiment_in_words(plan):
     assert ran(plan.experiments["sfg/clients"]) == "CIFAR-10; 50, 100, 200, 300 clients; 200 rounds; 10 seeds; 200 runs"
 
 
-@pytest.mark.parametrize("scale", ["quick", "laptop", "paper"])
+@pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "paper"])
 def test_every_experiment_is_declared_at_every_scale_beside_local(scale):
     settings = sfg(scale)
     assert settings["experiments"].keys() == sfg()["experiments"].keys()

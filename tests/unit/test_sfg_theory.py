@@ -152,6 +152,19 @@ def test_the_toy_by_hand():
     assert uniform[2] == pytest.approx([2 / 3] * 3, abs=1e-6)
 
 
+def test_the_numbers_that_the_docs_give():
+    page = " ".join((Path(__file__).parents[2] / "docs" / "sfg.md").read_text().split())
+    online = np.array([[0, 1, 1]] * 8 + [[1, 1, 1]], dtype=bool)
+    left = {name: scalar_toy.play(RULES[name], TRIANGLE, online)[0][-1, 0] for name in ("dfedavg", "sfg")}
+    assert f"an error of {left['dfedavg']:.2f} rounds" in page
+    assert f"SFG leaves {left['sfg']:.3f} to both" in page
+    assert "from five rounds offline on" in page
+    for missed in range(1, 9):
+        lags = np.array([missed, 0.0, 0, 0, 0])
+        errors = {name: error(receiver_weights(RULES[name], lags), lags, *MODEL) for name in left}
+        assert (errors["sfg"] < errors["dfedavg"]) == (missed >= 5)
+
+
 def test_findings_on_the_toy():
     outages = {"kind": "markov", "mean_on": 4, "mean_off": 8}
     found = findings(

@@ -17,8 +17,13 @@ SMALL = {"seeds": 1, "rounds": 1, "clients": 5}
 
 BEFORE = """
 import sys; sys.modules["snakemake"] = None  # an import of it fails
-import functools, outagefl; outagefl.compare = functools.partial(outagefl.compare, rounds=6)  # in place of a minute
 """
+
+
+def rows(text):
+    """Method → the numbers in its row of a printed table."""
+    found = re.findall(r"^ *([A-Za-z][A-Za-z -]*?) +(\d+\.\d+ ±.*)$", text.replace("\xa0", " "), re.MULTILINE)
+    return {name: list(map(float, re.findall(r"-?\d+\.\d+", cells.replace("−", "-")))) for name, cells in found}
 
 
 def half_life(view, *, rounds=2):
@@ -37,7 +42,10 @@ def test_the_page_and_the_notebook_work_as_printed_without_snakemake(tmp_path):
     environment = {"PYTHONPATH": str(REPOSITORY / "workflow"), "PATH": "/usr/bin:/bin"}
     done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
-    assert re.search(r"^half life +\d\d\.\d\d ± +\d+\.\d\d +[+−]\d", done.stdout.replace("\xa0", " "), re.MULTILINE)
+    documented = rows((REPOSITORY / "docs/library.md").read_text())
+    assert list(documented) == ["DFedAvg", "SFG-Cut", "half life"]
+    for method, numbers in documented.items():
+        assert rows(done.stdout)[method] == pytest.approx(numbers, abs=0.1)  # processors round differently
     assert sorted(path.name for path in tmp_path.iterdir()) == ["half_life.pdf", "printed.py"]
 
 
