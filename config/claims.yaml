@@ -416,7 +416,7 @@ fedswe:
     each: [availability.probability.base.probability]
     published: null
     unit: points
-  # --- Section 7.1: two groups of clients by turns
+  # --- Section 7.1: cyclic participation
   FP-blow-up:
     source: Figure 6 and text of 7.1
     quote: instead of decaying, we observe that the consensus errors blow up in the plots
@@ -457,7 +457,7 @@ fedswe:
     role: reason
     source: Figures 7 and 10, text of 7.1
     quote: interpolation is necessary for information diffusion over rounds under periodic unavailability
-    text: Interpolation is needed when groups take turns, so k = 100 does better than k = 0
+    text: Interpolation is needed under cyclic participation, so k = 100 does better than k = 0
     experiment: periodic
     statistic: {kind: gain, method: fedswe_km, baseline: fedswe_k0}
     each: [task, availability]
@@ -896,7 +896,7 @@ dflaa:
     role: reason
     source: VI-B
     quote: confirming that IPW correction becomes proportionally more effective as channel quality worsens
-    text: Inverse weighting adds more accuracy at 50 % loss than at 10 %
+    text: Inverse probability weighting adds more accuracy at 50 % loss than at 10 %
     experiment: ablation
     statistic: {kind: change, method: ipw_only, baseline: soft_dsgd, factor: links.loss, base: 0.1, level: 0.5}
     each: [task]

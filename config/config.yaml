@@ -1,6 +1,7 @@
 # The defaults of the main configuration. Your changes go into config/local.yaml, which `outagefl init` writes.
 
-# The size, a file in scales/. quick: bundled digits, minutes, no network. laptop: EMNIST, hours. paper: as published.
+# The size, a file in scales/. quick: bundled digits, minutes, no network. laptop: EMNIST, hours.
+# workstation: the papers' schedules with small networks, hours for each study. paper: as published.
 scale: quick
 
 # The papers, files in studies/.

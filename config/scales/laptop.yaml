@@ -78,7 +78,7 @@ studies:
         factors: {protocol: [paper, released], availability: [sine]}
         skip: true
       tuning: {factors: {task: [emnist]}, skip: true}
-  # EMNIST with a narrower network, for 90 of 1,000 virtual seconds. Most experiments leave FedAvg out: no message arrives
+  # EMNIST with a narrower network, for 90 of 1,000 simulated seconds. Most experiments leave FedAvg out: no message arrives
   # whole, so its nodes train alone.
   # Experiments with skip: true would take hours.
   dflaa:

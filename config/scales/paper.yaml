@@ -4,7 +4,7 @@
 runs_per_job: 12
 jobs_per_gpu: 6               # large networks train one by one: a single job would leave the GPU idle most of the time
 hours: 48                     # for more seeds, where headline claims are open
-# On a GPU, products and convolutions have the precision of its tensor cores. By arithmetic that takes a third of the time, and
+# On a GPU, products and convolutions have the precision of its tensor cores. By a roofline estimate that takes a third of the time, and
 # where a CPU imitated it, results stayed the same (benchmarks/precision.py).
 studies:
   sfg: {setting: {training: {precision: tf32}}}

@@ -32,7 +32,7 @@ studies:
       returning: {seeds: 1, skip: true}
       clients: {factors: {clients: [10, 20]}, seeds: 1, skip: true}
   fedswe:
-    # Server learning rates are those of laptop.yaml. These runs are too short for them to give equal effective rates: FedAU and
+    # Server learning rates aim at equal effective rates. These runs are too short for that: FedAU and
     # FedSWE with k = m stay below FedAvg, and F3AST's rate depends on the seed (docs/fedswe.md, "Learning rates at small scales").
     setting:
       task: digits
@@ -64,7 +64,7 @@ studies:
         factors: {availability.probability.base.probability: [0.1], availability.probability.gamma: [0.1, 0.5]}
         methods: [fedavg_active]
         seeds: 20
-      # Each group has 30 turns of one round. With an odd number of rounds between evaluations, both are evaluated equally often.
+      # Each group has 30 windows of one round. With an odd number of rounds between evaluations, both are evaluated equally often.
       periodic:
         setting: &turns {rounds: 60, training: {steps: 2}, evaluation: {every: 3}}
         factors: {task: [digits], availability: [periodic]}

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../study.schema.json
-# DFL-AA: asynchronous gossip over links that lose parts of models.
+# DFL-AA: asynchronous decentralised learning over lossy links.
 # These are the numbers of the full study. A smaller scale replaces some of them. "Our choice" marks values on which the
 # paper is silent.
 title: "DFL-AA: asynchronous decentralised learning over lossy links"
@@ -9,12 +9,12 @@ setting:
   task: emnist
   protocol: paper
   clients: 20
-  horizon: 1000               # virtual seconds, as in the released code. The text does not say
+  horizon: 1000               # simulated seconds, as in the released code. The text does not say
   partition: {kind: dirichlet_over_clients, alpha: 0.1}
   topology: random
   links: {kind: homogeneous, loss: 0.1}
   channel: bernoulli
-  speeds: low                 # nodes are active every 0.5, 1 or 2 virtual seconds, a third of them each
+  speeds: low                 # nodes are active every 0.5, 1 or 2 simulated seconds, a third of them each
   # Training of a node each time it is active: three batches, as in the released code. The published curves fit that. The text
   # says three epochs (`protocol: epochs`).
   training: {steps: 3, unit: batches, batch_size: 64, order: whole_epochs, optimiser: adam, learning_rate: 0.001}
@@ -85,7 +85,7 @@ named:
 methods:
   dflaa: {rule: {kind: dflaa, tau: 5, beta: 0.05, c_min: 0.1, q_floor: 0.05, update_on: reception}}
   swift: {rule: {kind: swift, own_weight: 0.5}}
-  # Controls: even averaging, DFL-AA with one factor alone, and with the sum of both in place of the product.
+  # Controls: uniform averaging, DFL-AA with one factor alone, and with the sum of both in place of the product.
   swift_adaptive: {rule: {kind: swift_adaptive}}
   ipw_only: {rule: {kind: ipw_only, beta: 0.05, c_min: 0.1, q_floor: 0.05, update_on: reception}}
   aoi_only: {rule: {kind: aoi_only, tau: 5, c_min: 0.1}}
@@ -117,7 +117,7 @@ styles:
   only_parameters: {label: "paper, but parameters as released"}
 
 seeds: 5                      # the paper has one, 52
-looks: [5, 10, 20, 40]        # numbers of seeds with which open headline claims are tested again
+looks: [5, 10, 20, 40]        # numbers of seeds at the interim analyses of headline claims
 
 # A score is the mean accuracy on the common test set over the last `tail` of the evaluations.
 analysis:
@@ -165,12 +165,12 @@ experiments:
       topology: [random, ring, complete]
     methods: *published
   tau:                        # Table V
-    title: How fast a message loses weight with age
+    title: Time constant of the age-of-information decay
     factors: {rule.tau: [1, 2, 3, 5, 10, 15, 20]}
     methods: [dflaa, aoi_only, swift]
     analysis: {level: rule.tau, figures: [accuracy_over_time, accuracy_by_level]}
   staleness:                  # Table VI, which shows only DFL-AA
-    title: How far apart the nodes' speeds are
+    title: Heterogeneity of the nodes' speeds
     factors: {speeds: [low, medium, high]}
     methods: [dflaa, swift, swift_adaptive, ipw_only, ad_psgd]
   nodes:                      # Figure 6
@@ -184,7 +184,7 @@ experiments:
     methods: *published
     analysis: {level: partition.alpha, figures: [accuracy_over_time, consensus_over_time, accuracy_by_level, paired_differences]}
   links:                      # Figure 8, first row
-    title: Links that lose alike and links that do not
+    title: Homogeneous and heterogeneous packet loss
     setting: {task: cifar10}
     factors: {links: [alike, unlike]}
     methods: *published
@@ -193,7 +193,7 @@ experiments:
     setting: {task: cifar10_resnet}
     methods: *published
   audit:
-    title: How much of DFL-AA's lead is the rule, the self weight, or a quirk of the released code
+    title: How much of DFL-AA's lead is the rule, the self weight, or an implementation difference
     factors:
       protocol: [paper, only_out_neighbours, only_local_if_lossy, only_rates, only_fill, only_cycle, only_evaluation, released]
       topology: [random, ring, complete]

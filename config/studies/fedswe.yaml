@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../study.schema.json
-# FedSWE: a server with clients that come and go. How often depends on their data.
+# FedSWE: federated learning under intermittent availability, which depends on each client's data.
 # These are the numbers of the full study. A smaller scale replaces some of them. "Our choice" marks values on which the
 # paper is silent.
 title: "FedSWE: federated learning under non-stationary client availability"
@@ -59,7 +59,7 @@ named:
     sine: {kind: independent, probability: sine}
     interleaved: {kind: independent, probability: interleaved}          # released code only
     common_sine: {kind: independent, probability: common_sine}
-    # Two groups of clients by turns (section 7.1); their classes are disjoint with class_groups: 2.
+    # Cyclic participation of two groups (section 7.1); their classes are disjoint with class_groups: 2.
     periodic: {kind: independent, probability: periodic}
     periodic_staircase: {kind: independent, probability: periodic_staircase}
   probability:
@@ -71,7 +71,7 @@ named:
     periodic: {kind: periodic, groups: 2, window: 50, within: stationary, base: by_label}
     periodic_staircase: {kind: periodic, groups: 2, window: 50, within: staircase, base: by_label}
   base:
-    # p_i follows from the client's label mix: the one that was drawn (paper), or that of its images (released code).
+    # p_i follows from the client's label distribution: the one that was drawn (paper), or that of its images (released code).
     by_label: {kind: label_mix, labels: drawn}
   model:
     # Table 5: 273,706, 551,786 and 1,193,130 parameters.
@@ -117,8 +117,8 @@ styles:
   sine: {label: "sine availability"}
   staircase: {label: "staircase availability"}
   stationary: {label: "stationary availability"}
-  periodic: {label: "groups take turns"}
-  periodic_staircase: {label: "groups take turns, staircase"}
+  periodic: {label: "cyclic participation"}
+  periodic_staircase: {label: "cyclic participation, staircase"}
   released: {label: "released code"}
   only_clipping: {label: "paper, but clipping as released"}
   only_evaluated_model: {label: "paper, but evaluated model as released"}
@@ -128,7 +128,7 @@ styles:
   only_batches: {label: "paper, but batches as released"}
 
 seeds: 3
-looks: [5, 10, 20, 40]        # numbers of seeds with which open headline claims are tested again
+looks: [5, 10, 20, 40]        # numbers of seeds at the interim analyses of headline claims
 
 # A score is the mean accuracy on the common test set over the last `tail` rounds. Up to 1, `tail` is a share of all rounds.
 analysis:
@@ -155,7 +155,7 @@ experiments:
         svhn: {every: 20, accuracy: [20, 40, 60, 80]}
         cifar10: {every: 10, accuracy: [15, 30, 45, 60]}
         cinic10: {every: 20, accuracy: [10, 20, 30, 40]}
-      chance: 10              # accuracy of guessing, in %. Targets up to this count as met at the start
+      chance: 10              # chance level, in %. Targets up to this count as met at the start
   nonstationarity:            # Table 8
     title: Degree of non-stationarity
     setting: {task: svhn}
@@ -177,19 +177,19 @@ experiments:
     methods: [fedavg_active, fedswe_k0]
     analysis: {baseline: fedavg_active, level: availability.probability.gamma, figures: [accuracy_by_level]}
   periodic:                   # Figures 6, 7 and 10
-    title: Two groups of clients by turns
+    title: Cyclic participation of two groups
     setting: &periodic
       partition: {kind: dirichlet_common_test, alpha: 0.1, class_groups: 2}
       availability: periodic
       training: {schedule: constant}
-      evaluation: {every: 50, last: 0}   # after each group's turn
+      evaluation: {every: 50, last: 0}   # after each group's window
     factors:
       task: [svhn_long, cifar10_long]
       availability: [periodic, periodic_staircase]
     methods: [fedswe_k0, fedswe_km, fedavg_active, gfedavg, fedau, fedavg_known, mifa, fedvarp]
     analysis: {tail: 500, figures: [window_ends, consensus_over_time, paired_differences]}
   interpolation:              # Figures 6, 8, 9, 11 and 12
-    title: How much the global model counts
+    title: Interpolation with the previous global model
     setting: *periodic
     factors:
       task: [svhn_long, cifar10_long]
@@ -224,7 +224,7 @@ experiments:
 theory:
   # Example 2, Fig. 2. Learning rate and steps are those of the experiments. They do not influence the mean.
   fedavg_bias: {kind: fedavg_bias, probabilities: [0.1, 0.3, 0.5, 0.7, 0.9], rounds: 200, repetitions: 1000, learning_rate: 0.05, steps: 10}
-  # Example 16, Fig. 4, Lemmas 5 and 11: two groups that take turns of 10 rounds make P = 20. The example shows that (20) as
+  # Example 16, Fig. 4, Lemmas 5 and 11: two groups with windows of 10 rounds make P = 20. The example shows that (20) as
   # printed is false.
   mixing: {kind: mixing, clients: 10, virtual_clients: [0, 1, 2, 5, 10, 20, 50, 100], probabilities: [0.1, 0.3, 0.5, 0.7, 0.9, 1], group_probabilities: [[0.1, 0.1], [0.1, 0.9], [0.5, 0.5], [0.9, 0.9]], group_rounds: 10, example_probability: 0.5, example_virtual_clients: 5}
   # Proposition 17, Fig. 5: one local step with the learning rate 0.1 / √(t/10 + 1).

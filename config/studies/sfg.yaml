@@ -17,7 +17,7 @@ setting:
   order: mix_then_train       # or train_then_mix: experiment order_of_a_round, docs/sfg.md
   returning: trains_and_mixes # in a client's first round back; or only_mixes, or only_trains (our choice)
   dataset: cifar10
-  # Each client has a label mix drawn from Dirichlet(alpha), and test_images test images of its own (our choice).
+  # Each client has a label distribution drawn from Dirichlet(alpha), and test_images test images of its own (our choice).
   partition: {kind: dirichlet, alpha: 0.3, test_images: 100}
   topology: regular4
   availability: markov
@@ -52,7 +52,7 @@ named:
   availability:
     always: {kind: always}
     markov: {kind: markov, mean_on: 8, mean_off: 16}          # our choice
-    bernoulli: {kind: bernoulli, probability: 0.333}          # the same share online as markov, without memory
+    bernoulli: {kind: bernoulli, probability: 0.333}          # the same share online as markov, but i.i.d.
     diurnal: {kind: diurnal, period: 48, low: 0.05, high: 0.62, phase_spread: 0.25}
     # Recorded phones: every client follows a random one, one slot of the trace a round. docs/options.md explains the options
     # (our choice). Phones that are offline in all rounds of a run are left out, since they score the same under every method.
@@ -63,7 +63,7 @@ named:
     smartphone_flash: {<<: *follow, trace: flash_matrix, start_slot: 48}
     flash_events: {<<: *follow, trace: flash_events, start_slot: 48}
     smartphone_synthetic: {kind: smartphone, drop_never_online: true}   # fitted to the statistics of FLASH
-    # Outages that go with the graph (our choice, docs/sfg.md). regional: whole communities go off, each client as often as
+    # Outages correlated with the graph (our choice, docs/sfg.md). regional: whole communities go off, each client as often as
     # under markov. coupled_flash: the phones of smartphone_flash, with phones of similar habits as neighbours.
     regional: {kind: regional, mean_on: 8, mean_off: 16, correlation: 0.5, communities: five}
     coupled_flash: {kind: coupled, of: smartphone_flash, coupling: 1, communities: five}
@@ -90,7 +90,7 @@ named:
     # Small ones, for 8×8 digits and for EMNIST on a laptop (our choice).
     mlp_emnist: {kind: cnn, channels: [], hidden: [100]}
 
-# A method is a rule and its options. It may also replace the availability: always_on, the ceiling, has no outages.
+# A method is a rule and its options. It may also replace the availability: always_on, the upper bound, has no outages.
 methods:
   local: {rule: {kind: local}}
   dfedavg: {rule: {kind: dfedavg}}
@@ -131,7 +131,7 @@ styles:
   hub: {label: "graph with hubs"}
 
 seeds: 10
-looks: [5, 10, 20, 40]        # numbers of seeds with which open headline claims are tested again
+looks: [5, 10, 20, 40]        # numbers of seeds at the interim analyses of headline claims
 
 # How runs are compared and shown. An experiment may replace every key. A score is the mean accuracy over all clients and
 # the last rounds; `tail` is their share of all rounds.
@@ -196,7 +196,7 @@ experiments:
       order: [mix_then_train, train_then_mix]
     methods: *some
   margins:
-    title: Who chooses the cut margin
+    title: Fixed, validated and adaptive cut margins
     factors:
       availability: [markov, smartphone_flash]
       topology: [regular4, small_world]

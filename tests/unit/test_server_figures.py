@@ -113,7 +113,7 @@ def test_consensus_error_has_a_line_per_level_on_a_logarithmic_axis(runs):
     low, high = axes.get_ylim()
     assert 0.5 < low < 1
     assert 100 < high < 200
-    assert axes.get_title() == "groups take turns"
+    assert axes.get_title() == "cyclic participation"
 
 
 def test_consensus_error_without_levels_and_without_any(runs):
