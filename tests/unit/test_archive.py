@@ -55,12 +55,12 @@ def test_an_archive_holds_results_runs_choices_records_code_and_configuration(ar
     assert not any(name.startswith("results/inputs/") or "__pycache__" in name for name in held)
 
 
-def test_pages_are_packed_but_not_the_evidence_of_other_runs(project):
-    for path in ("docs/results.md", "docs/evidence/report.html", "config/notes.txt"):
+def test_pages_are_packed_with_the_evidence_that_reports_quote(project):
+    for path in ("docs/results.md", "docs/evidence/claims.csv", "config/notes.txt"):
         write(path, "Text.")
     held = names(packed(project))
-    assert {"docs/results.md", "config/README.md"} <= held
-    assert not held & {"docs/evidence/report.html", "config/notes.txt"}
+    assert {"docs/results.md", "config/README.md", "docs/evidence/claims.csv"} <= held
+    assert "config/notes.txt" not in held
 
 
 def test_inputs_are_packed_on_request_but_not_data_from_elsewhere(project):

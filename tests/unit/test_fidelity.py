@@ -121,3 +121,5 @@ def test_the_records_of_runs_decide_what_a_claim_may_say(tmp_path, change, lead,
     assert found.loc["C", "ours"] == pytest.approx(100 * lead, abs=0.3)
     assert np.isnan(found.loc["C", "p"]) == (level == "demonstration")
     assert found.loc["Full", "verdict"] == ("not run at this scale" if level == "reduced" else verdict)
+    elsewhere = table({"Full": gain(where=levels, scale="paper")}, runs, scale="workstation")
+    assert elsewhere.loc["Full", "verdict"] == (verdict if level == "as published" else "not run at this scale")

@@ -65,6 +65,11 @@ rule claims:
         png=report(
             "results/{scale}/claims.png", category="Claims", labels={"result": "headline claims"}
         ),
+        stability_csv="results/{scale}/stability.csv",
+        stability_pdf="results/{scale}/stability.pdf",
+        stability_png=report(
+            "results/{scale}/stability.png", category="Claims", labels={"result": "stability"}
+        ),
         record="results/provenance/claims/{scale}.json",
     log:
         "results/logs/claims/{scale}.log",

@@ -5,7 +5,7 @@ Two claims of a study answer, those with a ``role`` in the registry. A demonstra
 
 import math
 import textwrap
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 import pandas as pd
@@ -55,6 +55,15 @@ class Paper(NamedTuple):
     reason: Answer | None
     tested: str
     distance: str
+
+
+class Recorded(NamedTuple):
+    """A paper's answer from runs that came with the package, and where it is from."""
+
+    paper: Paper
+    scale: str
+    trained_by: str
+    command: str
 
 
 def papers(evaluated: pd.DataFrame) -> Iterator[Paper]:
@@ -200,12 +209,27 @@ def headings(answered: Sequence[Paper]) -> tuple[str, ...]:
     return ("Paper", *(QUESTIONS if asks else MEASUREMENTS), "Tested on")
 
 
-def in_words(evaluated: pd.DataFrame, width: int = WIDTH) -> str:
-    """The table of answers as lines for a terminal, a paragraph for each paper."""
+def in_words(evaluated: pd.DataFrame, width: int = WIDTH, recorded: Mapping[str, Recorded] | None = None) -> str:
+    """The table of answers as lines for a terminal, a paragraph for each paper; ``recorded``: by study."""
     paragraphs = [textwrap.fill(notice, width) for notice in notices(evaluated)]
     for paper in papers(evaluated):
-        cells = [(each.heading, f"{each.word} {each.numbers}") for each in (paper.lead, paper.reason) if each]
-        cells += [("Tested on", paper.tested), ("Fidelity", paper.distance)]
-        rows = [textwrap.fill(f"  {heading:<21} {cell}", width, subsequent_indent=" " * 24) for heading, cell in cells]
-        paragraphs.append("\n".join([paper.title, *rows]))
+        lines = _aligned(_cells(paper), width)
+        if other := (recorded or {}).get(paper.study):
+            cells = [*_cells(other.paper), ("Trained by", other.trained_by), ("To repeat", other.command)]
+            lines = [
+                f"MEASURED HERE, at scale {evaluated['scale'].iloc[0]}",
+                *lines,
+                f"RECORDED with the package, not run here: longer runs at scale {other.scale}",
+                *_aligned(cells, width),
+            ]
+        paragraphs.append("\n".join([paper.title, *lines]))
     return "\n\n".join(paragraphs)
+
+
+def _cells(paper: Paper) -> list[tuple[str, str]]:
+    answers = [(each.heading, f"{each.word} {each.numbers}") for each in (paper.lead, paper.reason) if each]
+    return [*answers, ("Tested on", paper.tested), ("Fidelity", paper.distance)]
+
+
+def _aligned(cells: Sequence[tuple[str, str]], width: int) -> list[str]:
+    return [textwrap.fill(f"  {heading:<21} {cell}", width, subsequent_indent=" " * 24) for heading, cell in cells]

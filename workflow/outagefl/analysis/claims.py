@@ -14,7 +14,7 @@ import pandas as pd
 from outagefl.analysis import claim_runs, evidence, verdicts
 from outagefl.analysis.claim_runs import Experiment
 from outagefl.analysis.effects import ALPHA
-from outagefl.analysis.fidelity import DEMONSTRATION, REDUCED, Fidelity
+from outagefl.analysis.fidelity import AS_PUBLISHED, DEMONSTRATION, REDUCED, Fidelity
 from outagefl.analysis.judgement import Analysis, Judgement, decide
 from outagefl.analysis.measures import TooLittleError
 from outagefl.analysis.verdicts import COLUMNS, ClaimResult
@@ -146,7 +146,7 @@ def _under_each_protocol(
     claim: Claim, result: ClaimResult, experiment: Experiment | None
 ) -> Iterator[ClaimResult | _Tested]:
     """A claim's analyses, or why it has none. There is always at least one entry."""
-    if claim.scale and claim.scale != result.scale:
+    if claim.scale not in ("", result.scale) and not _has_full_schedule(claim, experiment):
         yield _noted(result, f"needs the full setting, scale {claim.scale}")
     elif experiment is None:
         yield result
@@ -158,6 +158,17 @@ def _under_each_protocol(
                     yield _tested(claim, variant, experiment, runs)
                 except TooLittleError as gap:
                     yield _noted(variant, str(gap))
+
+
+def _has_full_schedule(claim: Claim, experiment: Experiment | None) -> bool:
+    """Whether another scale's runs may judge a claim about the full setting; ``_tested`` names what they still lack."""
+    if claim.scale != FULL_SCALE or experiment is None:
+        return False
+    runs, gap = claim_runs.select_runs(claim, experiment.index)
+    if gap:
+        return False
+    by_protocol = claim_runs.by_protocol(claim, replace(experiment, index=runs))
+    return all(experiment.fidelity(claim, part, name).level in (AS_PUBLISHED, REDUCED) for name, part in by_protocol)
 
 
 def _tested(claim: Claim, result: ClaimResult, experiment: Experiment, index: pd.DataFrame) -> _Tested:

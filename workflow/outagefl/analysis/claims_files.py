@@ -6,7 +6,7 @@ from typing import Any
 
 import pandas as pd
 
-from outagefl.analysis import claims_table, fidelity
+from outagefl.analysis import claims_table, fidelity, stability, stability_figure
 from outagefl.analysis.claims import Experiment, evaluate
 from outagefl.analysis.claims_figure import draw
 from outagefl.analysis.drawing import save, theme
@@ -17,7 +17,7 @@ from outagefl.analysis.writers import write_csv, write_html, write_long_latex
 def write_claims(
     output: Mapping[str, str], indexes: Iterable[str], findings: Iterable[str], root: Path, params: Mapping[str, Any]
 ) -> None:
-    """Evaluate the claims, and write them to ``output``: csv, html, tex, pdf and png.
+    """Evaluate the claims, and write them to ``output``: csv, html, tex, pdf and png, and those of stability.
 
     ``params``: ``claims``, ``scale`` and ``titles`` as ``claims.evaluate`` takes them; the settings of ``experiments``
     and ``checks`` at this scale; and ``full``: study → the content of its file.
@@ -44,6 +44,11 @@ def write_claims(
     with theme():
         figure = draw(evaluated)
     save(figure, output["pdf"], output["png"])
+    by_length = stability.by_length(evaluated, params["claims"], experiments)
+    write_csv(by_length, output["stability_csv"])
+    with theme():
+        figure = stability_figure.draw(by_length)
+    save(figure, output["stability_pdf"], output["stability_png"], stability_figure.data_note(by_length))
 
 
 def _by_experiment(indexes: Iterable[str]) -> dict[tuple[str, str], pd.DataFrame]:

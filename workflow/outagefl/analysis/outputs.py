@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from outagefl import packaged
+from outagefl.analysis.recorded import shipped_checksums
 from outagefl.analysis.report import template_files
 from outagefl.analysis.styles import counted, in_words
 from outagefl.data.catalog import without_paths
@@ -174,9 +175,11 @@ class Results:
             name: claims.settings(self.settings, name, experiment.analysis)
             for name, experiment in self.plan.experiments.items()
         }
+        output = {suffix: f"{self.folder}/claims.{suffix}" for suffix in ("csv", "html", "tex", "pdf", "png")}
+        output |= {f"stability_{suffix}": f"{self.folder}/stability.{suffix}" for suffix in ("csv", "pdf", "png")}
         return self._step(
             "claims",
-            {suffix: f"{self.folder}/claims.{suffix}" for suffix in ("csv", "html", "tex", "pdf", "png")},
+            output,
             {"indexes": self._indexes(), "findings": [f"{self.folder}/findings.csv"] if self.checks else []},
             {"outagefl.analysis.contrasts", "outagefl.analysis.measures", *claims.claim_modules(self.registry)},
             claims=self.registry,
@@ -200,6 +203,7 @@ class Results:
             scale=self.settings["scale"],
             experiments=experiments,
             checks=list(self.checks),
+            evidence=shipped_checksums(),
         )
 
     def _descriptions(self) -> list[Step]:

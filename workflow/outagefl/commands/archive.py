@@ -32,7 +32,6 @@ PROJECT = (
     *("Snakefile", "Makefile", "README.md", "CHANGELOG.md", "CITATION.cff", "LICENSE", "pyproject.toml"),
     *("config", "docs", "envs", "profiles/default", "report", "workflow"),
 )
-OTHER_RESULTS = "docs/evidence/"
 BINARY = {".parquet", ".png", ".pdf", ".npy", ".npz"}
 OF_A_STUDY = (plugins.STUDY, "claims.yaml", "README.md", "scales/*.yaml", "published/*.csv")
 MAIN = "config/config.yaml"
@@ -154,7 +153,7 @@ def _files_in(root: Path, names: Iterable[str]) -> Iterator[tuple[str, Path]]:
             # Of config/ only what the workflow reads, and its page: editors leave copies there.
             is_left_over = path.startswith("config/") and file.suffix not in (".yaml", ".csv", ".md")
             is_hidden = any(part.startswith((".", "__pycache__")) for part in Path(path).parts)
-            if file.is_file() and not is_hidden and not is_left_over and not path.startswith(OTHER_RESULTS):
+            if file.is_file() and not is_hidden and not is_left_over:
                 yield path, file
 
 

@@ -6,6 +6,7 @@ from pathlib import Path
 
 from outagefl.analysis.answers import WIDTH, in_words, papers
 from outagefl.analysis.claims_table import read_claims
+from outagefl.analysis.recorded.quote import recorded_beside
 from outagefl.commands.shared import add_folder, given_settings, results_folder, show
 from outagefl.execution.project import main_settings
 from outagefl.execution.steps import changes, listed
@@ -46,7 +47,7 @@ def show_results(results: Path) -> None:
     if (results / "claims.csv").is_file():
         claims = read_claims(results / "claims.csv")
         width = min(WIDTH, max(60, shutil.get_terminal_size((WIDTH, 0)).columns))
-        show(f"\n{in_words(claims, width)}\n")
+        show(f"\n{in_words(claims, width, recorded_beside(claims))}\n")
         for study in sorted(set(claims["study"]) - {paper.study for paper in papers(claims)}):
             show(f"{study}: `outagefl claims` lists its claims. One with `headline` and `role: lead` would stand here.")
     elif not files:

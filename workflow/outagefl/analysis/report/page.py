@@ -14,6 +14,7 @@ from outagefl.analysis import fidelity, ranking
 from outagefl.analysis.answers import QUESTIONS, headings, notices, papers
 from outagefl.analysis.claims_figure import STYLES
 from outagefl.analysis.claims_table import page_rows, read_claims
+from outagefl.analysis.recorded.quote import recorded_beside
 from outagefl.analysis.report import TEMPLATES, sections
 from outagefl.analysis.runs import read_index
 from outagefl.analysis.styles import counted, label
@@ -98,6 +99,9 @@ def _overview(tree: Records, configuration: Mapping[str, Any], studies: Sequence
         "studies": list(evaluated["study"].unique()),
         "meanings": MEANINGS,
         "figure": figure,
+        "stability": sections.item(tree, f"{folder}/stability.png", "stability", "stability", "By length of training"),
+        "recorded": list(recorded_beside(evaluated).values()),
+        "recorded_headings": headings([]),
         "facts": facts({path: record for path, record in sorted(behind.items()) if record}, compared, configuration),
         "caption": sections.caption("claims"),
         "rows": page_rows(evaluated[~is_slip], places),

@@ -1,0 +1,113 @@
+"""Condense a scale's results into recorded evidence."""
+
+import json
+import shutil
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+
+from outagefl.analysis import runs, stability_figure
+from outagefl.analysis.drawing import save, theme
+from outagefl.analysis.published import published_beside
+from outagefl.analysis.recorded import CLAIMS, ORIGIN
+from outagefl.analysis.report.page import trained_by
+from outagefl.analysis.report.sections import require_record
+from outagefl.analysis.stability import read_stability
+from outagefl.analysis.writers import write_csv
+from outagefl.errors import DataError, require_known
+from outagefl.execution.jobs import metrics_file
+from outagefl.execution.records import Records
+from outagefl.simulation.scores import read_choice
+from outagefl.study.config import read_yaml
+from outagefl.study.styles import styled, styles_of
+
+TEST = "test"
+TRIAL = "trial"  # a run from which hyperparameters were chosen
+
+
+def write_evidence(folder: Path, target: Path, figures: Sequence[str] = (), beside: Sequence[Path] = ()) -> None:
+    """Write the evidence of the results in ``folder`` into the existing folder ``target``.
+
+    ``figures``: ``<study>/<experiment>/<figure>``. ``beside``: results of other scales, for the table of stability.
+    """
+    drawn = {"/".join([*path.parts[-4:-2], path.stem]): path for path in sorted(folder.glob("*/*/figures/*.png"))}
+    require_known("figure", figures, drawn, "--figure")
+    for name in figures:
+        shutil.copyfile(drawn[name], target / f"{name.replace('/', '-')}.png")
+    for name in (CLAIMS, "claims.png", "config.yaml"):
+        shutil.copyfile(folder / name, target / name)
+    settings = read_yaml(folder / "config.yaml")
+    scores = pd.DataFrame(_scores(folder, settings["study_settings"]))
+    if scores.empty:
+        raise DataError(f"{folder / 'runs.csv'}: has no runs; expected the results of an experiment")
+    scores["diverged"] = [runs.diverged(folder.parent / run) for run in scores["run"]]
+    scores["data"] = [runs.read_record(folder.parent / run, "data_note") for run in scores["run"]]
+    write_csv(scores, target / "scores.csv")
+    write_csv(pd.DataFrame(_origins(scores, folder.parent, settings["scale"])), target / ORIGIN)
+    with styled(styles_of(settings["study_settings"].values())):
+        _write_stability(folder, beside, target)
+
+
+def _scores(folder: Path, studies: Mapping[Any, Any]) -> Iterator[dict[str, Any]]:
+    """A row for each run of each experiment, and for each trial behind them."""
+    root = folder.parent
+    records = Records(root)
+    for (study, name), index in runs.read_index(folder / "runs.csv").groupby(["study", "experiment"], sort=False):
+        analysis = studies[study]["analysis"] | studies[study]["experiments"][name].get("analysis", {})
+        compared = require_record(records, f"results/{folder.name}/{study}/{name}/comparisons.csv")
+        tail = compared.content["settings"]["analysis"]["tail"]
+        factors = [factor for factor in runs.factors(index) if (index[factor] != "").any()]
+        published = published_beside(index, root, analysis.get("published"), [TEST])
+        means = published.groupby(["setting", "method"])["published_mean"].first()
+        trials: dict[str, dict[str, Any]] = {}
+        for run in runs.scores(index, root, tail).to_dict("records"):
+            levels = " ".join(f"{factor}={run[factor]}" for factor in factors)
+            common = {"study": study, "experiment": name, "setting": levels, "method": run["method"]}
+            inputs = runs.read_record(root / run["run"], "inputs")
+            choice = read_choice(root / inputs["choice"]) if "choice" in inputs else {}
+            trials |= {trial["run"]: common | trial for trial in _trials(choice)}
+            yield common | {
+                "role": TEST,
+                "seed": run["seed"],
+                "score": run["value"],
+                "published": None if choice else means.get((run["setting"], run["method"])),
+                "values": json.dumps(choice["value"]) if choice else "",
+                "run": run["run"],
+            }
+        yield from trials.values()
+
+
+def _trials(choice: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
+    paths = iter(choice.get("runs", []))
+    for candidate in choice.get("candidates", []):
+        for seed, score in zip(choice["seeds"], candidate["scores"], strict=True):
+            values = json.dumps(candidate["value"])
+            yield {"role": TRIAL, "seed": seed, "score": score, "values": values, "run": next(paths)}
+
+
+def _origins(scores: pd.DataFrame, root: Path, scale: str) -> Iterator[dict[str, Any]]:
+    records = Records(root)
+    for study, rows in scores.drop_duplicates("run").groupby("study", sort=False):
+        of_runs = {path: records.record(path) for path in map(metrics_file, rows["run"])}
+        yield {
+            "study": study,
+            "scale": scale,
+            "runs": len(rows),
+            "minutes": round(runs.computing_seconds(rows["run"], root) / 60),
+            "trained_by": " and ".join(trained_by(of_runs)),
+            "data": runs.data_note(rows, root),
+            "command": f"outagefl reproduce --scale {scale} --study {study}",
+        }
+
+
+def _write_stability(folder: Path, beside: Sequence[Path], target: Path) -> None:
+    own = read_stability(folder)
+    claims = own[["study", "id"]].drop_duplicates()
+    table = pd.concat([own, *(read_stability(other).merge(claims) for other in beside)], ignore_index=True)
+    write_csv(table, target / "stability.csv")
+    with theme():
+        figure = stability_figure.draw(table)
+    save(figure, target / "stability.pdf", target / "stability.png", stability_figure.data_note(table))
+    (target / "stability.pdf").unlink()

@@ -1,0 +1,55 @@
+"""Write the few files of a scale's results that a repository should keep.
+
+These are the claims, each run's score, the configuration, the headline effects by length of training, and figures of
+your choice. Other files in the folder stay. `outagefl archive` packs everything.
+"""
+
+import argparse
+import logging
+import tempfile
+from pathlib import Path
+
+from outagefl.analysis.recorded import ORIGIN
+from outagefl.commands.shared import add_folder, results_folder, show
+from outagefl.commands.verify import SHOWN, check, in_words
+from outagefl.errors import ConfigError, DataError
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Declare what the command takes."""
+    add_folder(parser)
+    parser.add_argument("--output", type=Path, default=Path("evidence"), help="the folder; default: %(default)s")
+    what = "a figure to keep, as STUDY/EXPERIMENT/FIGURE; may be repeated"
+    parser.add_argument("--figure", action="append", default=[], help=what)
+    what = "results of another scale, such as results/quick, whose effects are shown too; may be repeated"
+    parser.add_argument("--beside", type=Path, action="append", default=[], metavar="FOLDER", help=what)
+
+
+def execute(arguments: argparse.Namespace) -> int:
+    """Verify the results, and replace the files only when all are made."""
+    logging.getLogger("fontTools").setLevel(logging.WARNING)  # it tells of every glyph in a PDF
+    folder = results_folder(arguments)
+    output = arguments.output.resolve()
+    results = folder.absolute().parent
+    if output.is_file() or output.is_relative_to(results.resolve()):
+        raise ConfigError(f"--output: {arguments.output} (expected: a folder outside {results})")
+    from outagefl.analysis.recorded.write import write_evidence  # noqa: PLC0415 (Matplotlib takes a second)
+
+    checked, faults = check(folder)
+    if faults:
+        show(in_words(checked, faults, SHOWN))
+        raise DataError(f"{folder}: not recorded, because of what was found")
+    output.parent.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=output.parent) as scratch:
+        write_evidence(folder.absolute(), Path(scratch), arguments.figure, arguments.beside)
+        made = sorted(Path(scratch).iterdir())
+        for file in made:
+            if (output / file.name).exists() and not (output / ORIGIN).exists():
+                raise ConfigError(
+                    f"--output: {arguments.output / file.name} exists (expected: a new folder, or one of evidence)"
+                )
+        output.mkdir(exist_ok=True)
+        for file in made:
+            file.replace(output / file.name)
+    show("\n".join(str(arguments.output / file.name) for file in made))
+    return 0
