@@ -3,7 +3,7 @@
 # A source has one of these three keys:
 #   files       files to download. `urls` are mirrors, tried in order. `checksum` (md5:…, sha256:… or git-blob:…) and `bytes`
 #               are compared before a file is read. If the publisher does not state the size, `bytes_at_most` limits how much a
-#               server may send.
+#               server may send. An address in a repository names a commit; one that follows a branch is only a fallback.
 #   bundled     true: the data come with a package.
 #   local_only  how to get the files; the user gives their path with the key `local` of config.yaml. `local` also
 #               replaces any download.
@@ -59,7 +59,6 @@ emnist:
     - name: gzip.zip  # all six splits of EMNIST
       urls:
         - https://biometrics.nist.gov/cs_links/EMNIST/gzip.zip
-        - https://www.itl.nist.gov/iaui/vip/cs_links/EMNIST/gzip.zip
       bytes: 561753746
       checksum: md5:58c8d27c78d21e728a6bc7b3cc06412e
   images: {shape: [28, 28, 1], classes: 47, train: 112800, test: 18800}
@@ -67,7 +66,7 @@ emnist:
   citation: >-
     Cohen, G., Afshar, S., Tapson, J., van Schaik, A. (2017). EMNIST: an extension of MNIST to handwritten letters.
     https://arxiv.org/abs/1702.05373
-  note: checksum as in torchvision.datasets.EMNIST, size as in TensorFlow Datasets; the second address is NIST's older one
+  note: checksum as in torchvision.datasets.EMNIST, size as in TensorFlow Datasets
 
 svhn:
   title: SVHN, cropped digits (73,257 training and 26,032 test images of 32×32 in 10 classes)
@@ -99,14 +98,14 @@ cinic10:
       urls:
         - https://datashare.ed.ac.uk/bitstream/handle/10283/3192/CINIC-10.tar.gz
         - https://datashare.ed.ac.uk/server/api/core/bitstreams/e8e186cc-2688-48f1-aa5a-3fda1a43f8b6/content
-      bytes_at_most: 1000000000
+      bytes: 687544992
       checksum: md5:6ee4d0c996905fe93221de577967a372
   images: {shape: [32, 32, 3], classes: 10, train: 90000, test: 90000}
   licence: CC BY 4.0
   citation: >-
     Darlow, L. N., Crowley, E. J., Antoniou, A., Storkey, A. J. (2018). CINIC-10 Is Not ImageNet or CIFAR-10. University
     of Edinburgh, https://doi.org/10.7488/ds/2448
-  note: about 690 MB; the MD5 is the archive's ETag at DataShare as recorded in public code that downloads it
+  note: size and MD5 (the archive's ETag at DataShare) as recorded in public code that downloads it
 
 femnist:
   title: FEMNIST (814,277 handwritten characters of 28×28 in 62 classes, by writer)
@@ -144,18 +143,18 @@ flash_matrix:
   citation: &flash >-
     Yang, C. et al. (2021). Characterizing Impacts of Heterogeneity in Federated Learning upon Large-Scale Smartphone
     Data. The Web Conference. https://doi.org/10.1145/3442381.3449851
-  note: made from flash_events by the owners of the repository it is taken from
+  note: made from flash_events by the owners of the repository it is taken from, by other rules than FLASH's (docs/data.md)
 
 flash_events:
   title: FLASH, raw events (1,000 phones, January and February 2020)
   files:
     - name: state_traces.json
       urls:
-        - https://raw.githubusercontent.com/PKU-Chengxu/FLASH/HEAD/data/state_traces.json
+        - https://raw.githubusercontent.com/PKU-Chengxu/FLASH/55cbede0131877b583ed55333e980985a1925afd/data/state_traces.json
         - https://github.com/PKU-Chengxu/FLASH/raw/HEAD/data/state_traces.json
       bytes_at_most: 100000000  # GitHub takes no larger files
       checksum: git-blob:ef5c8286588932652d3562183d0c962260c54dc9
-  licence: none found in the repository; the authors ask for the citation
+  licence: BSD 2-Clause (the repository); the authors ask for the citation
   citation: *flash
 
 fedscale:
@@ -163,7 +162,7 @@ fedscale:
   files:
     - name: client_behave_trace
       urls:
-        - https://raw.githubusercontent.com/SymbioticLab/FedScale/master/benchmark/dataset/data/device_info/client_behave_trace
+        - https://raw.githubusercontent.com/SymbioticLab/FedScale/7ec441c2afa99510535adebe155d89fa8bb2c637/benchmark/dataset/data/device_info/client_behave_trace
         - https://github.com/SymbioticLab/FedScale/raw/master/benchmark/dataset/data/device_info/client_behave_trace
       bytes: 25640150
       checksum: git-blob:5bc3b516c0ee0a0de2c6267e39cd863717d5a63b
@@ -176,8 +175,9 @@ extrasensory:
   title: ExtraSensory, charging and Wi-Fi by the minute
   local_only: >-
     Take the features and labels from http://extrasensory.ucsd.edu/ (a CSV file a user) and write one CSV of all users
-    with the columns user, timestamp, charging and wifi, the last two from discrete:battery_state and
-    discrete:wifi_status as 1, 0, or empty where missing
+    with the columns user, timestamp, charging and wifi. charging is 1 where discrete:battery_state:is_charging or
+    discrete:battery_state:is_full is 1, else 0. wifi is discrete:wifi_status:is_reachable_via_wifi. Leave charging empty
+    where discrete:battery_state:missing or :is_unknown is 1, and wifi where discrete:wifi_status:missing is 1
   licence: none stated; the authors ask for the citation
   citation: >-
     Vaizman, Y., Ellis, K., Lanckriet, G. (2017). Recognizing Detailed Human Context in the Wild from Smartphones and

@@ -5,9 +5,11 @@ from __future__ import annotations
 import hashlib
 import itertools
 import random
+import ssl
 import threading
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
+from dataclasses import dataclass
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
@@ -17,12 +19,21 @@ SHA256 = "sha256:" + hashlib.sha256(CONTENT).hexdigest()
 REDIRECTS = {"/moved": "/file", "/local": "file:///etc/hostname"}
 
 
+@dataclass(frozen=True)
+class Answer:
+    """A fault: this answer, whatever was asked."""
+
+    status: int
+    headers: dict[str, str]
+    body: bytes = b""
+
+
 class Mirror(ThreadingHTTPServer):
-    """Serves one content; each request takes the next of ``faults``: a status code, or a name used in ``Handler``."""
+    """Serves one content; each request takes the next of ``faults``: a status, an ``Answer`` or a name, see below."""
 
     daemon_threads = True
 
-    def __init__(self, content: bytes, faults: Iterable[int | str]) -> None:
+    def __init__(self, content: bytes, faults: Iterable[int | str | Answer]) -> None:
         super().__init__(("127.0.0.1", 0), Handler)
         self.content, self.faults = content, iter(faults)
         self.ranges: list[str | None] = []
@@ -44,6 +55,16 @@ class Handler(BaseHTTPRequestHandler):
         asked = self.headers.get("Range")
         self.server.ranges.append(asked)
         fault = next(self.server.faults, None)
+        if isinstance(fault, Answer):
+            self.send_response_only(fault.status)
+            for header in fault.headers.items():
+                self.send_header(*header)
+            self.end_headers()
+            self.write(fault.body)
+        else:
+            self.serve(asked, fault)
+
+    def serve(self, asked: str | None, fault: int | str | None) -> None:
         if fault == "late 404":
             self.server.release.wait()
             fault = 404
@@ -68,6 +89,8 @@ class Handler(BaseHTTPRequestHandler):
             body += OTHER
         if fault in ("cut", "cut without length"):
             body = body[: len(body) // 2]
+        if fault == "a tenth":
+            body = body[: len(self.server.content) // 10]
         if fault == "stall":
             self.write(body[: len(body) // 2])
             self.server.release.wait()
@@ -96,8 +119,13 @@ def mirrors() -> Iterator[Callable[..., Mirror]]:
     """Yield what makes a running server: ``start(*faults, content=CONTENT)``."""
     running = []
 
-    def start(*faults: int | str, content: bytes = CONTENT, always: bool = False) -> Mirror:
+    def start(
+        *faults: int | str | Answer, content: bytes = CONTENT, always: bool = False, tls: ssl.SSLContext | None = None
+    ) -> Mirror:
         server = Mirror(content, itertools.repeat(faults[0]) if always else faults)
+        if tls:
+            server.socket = tls.wrap_socket(server.socket, server_side=True)
+            server.url = server.url.replace("http:", "https:")
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         running.append(server)
         return server

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import logging
 import os
+import shutil
 import socket
+import ssl
 import subprocess
 import sys
 import time
@@ -18,7 +20,7 @@ import pytest
 import outagefl
 from outagefl.data import download
 from outagefl.errors import DataError
-from tests.unit.mirrors import CONTENT, OTHER, SHA256, Mirror, mirrors
+from tests.unit.mirrors import CONTENT, OTHER, SHA256, Answer, Mirror, mirrors
 
 HALF = len(CONTENT) // 2
 SIZE = {"bytes": len(CONTENT)}
@@ -100,6 +102,96 @@ def test_a_server_that_drips_is_given_up_and_continued(mirror, target, monkeypat
     assert server.ranges[1] is not None
 
 
+def test_only_attempts_without_progress_count(mirror, target):
+    server = mirror(*["a tenth", 503, 503, 503] * 9)
+    fetch(target, server)
+    assert only_file(target)
+    assert server.sent == len(CONTENT)
+
+
+def test_the_same_bytes_again_are_no_progress(mirror, target):
+    server = mirror(Answer(200, {}, CONTENT[:HALF]), always=True)
+    with pytest.raises(DataError, match=f"ended after {HALF}"):
+        fetch(target, server)
+    assert len(server.ranges) == 1 + download.ATTEMPTS
+
+
+@pytest.mark.parametrize(("second", "requests"), [(None, 1), (404, 2)])
+def test_a_slow_mirror_is_used_only_if_no_other_serves(mirror, target, monkeypatch, second, requests):
+    monkeypatch.setattr(download, "REPORT_SECONDS", 0.2)
+    monkeypatch.setattr(download, "SLOW", 1000)
+    monkeypatch.setattr(download, "SLOWEST", 0)
+    slow = mirror("drip")
+    other = mirror(second)
+    fetch(target, slow, other)
+    assert only_file(target)
+    assert len(slow.ranges) == requests
+    assert other.ranges[0] is not None
+
+
+@pytest.mark.parametrize(
+    ("asked", "seconds"),
+    [("20", 20), ("Mon, 01 Jan 2024 00:01:30 GMT", 90), ("Sun, 01 Jan 2023 00:00:00 GMT", 0.001), ("soon", 0.001)],
+)
+def test_retry_after_is_heeded(mirror, target, monkeypatch, asked, seconds):
+    waits = []
+    monkeypatch.setattr(time, "sleep", waits.append)
+    fetch(target, mirror(Answer(429, {"Retry-After": asked, "Date": "Mon, 01 Jan 2024 00:00:00 GMT"})))
+    assert only_file(target)
+    assert waits == [seconds]
+
+
+def test_a_mirror_that_asks_to_wait_for_hours_is_left(mirror, target):
+    with pytest.raises(DataError, match="503 Service Unavailable, and asks to wait 120 minutes"):
+        fetch(target, mirror(Answer(503, {"Retry-After": "7200"})))
+
+
+@pytest.mark.parametrize("size", [SIZE, AT_MOST], ids=["size known", "size unknown"])
+@pytest.mark.parametrize(
+    "page",
+    [
+        Answer(200, {"Content-Type": "text/html; charset=utf-8"}, b"<html>" * 40_000),
+        Answer(200, {"Content-Length": "6"}, b"<html>"),
+        Answer(200, {}, b"<html>"),
+        None,
+    ],
+    ids=["longer than the part", "with length", "without headers", "from a server that knows ranges"],
+)
+def test_a_web_page_never_replaces_a_part(mirror, target, page, size):
+    part(target).write_bytes(CONTENT[:HALF])
+    with pytest.raises(DataError, match="no mirror could serve it"):
+        fetch(target, mirror(page, content=b"<html>", always=True), size=size)
+    assert list(target.parent.iterdir()) == [part(target)]
+    assert part(target).read_bytes() == CONTENT[:HALF]
+
+
+def test_a_file_of_the_right_size_may_be_labelled_as_a_page(mirror, target):
+    fetch(target, mirror(Answer(200, {"Content-Type": "text/html", "Content-Length": str(len(CONTENT))}, CONTENT)))
+    assert only_file(target)
+
+
+@pytest.mark.skipif(not shutil.which("openssl"), reason="needs openssl to make a certificate")
+@pytest.mark.parametrize("store", ["system", "SSL_CERT_FILE"])
+def test_a_certificate_must_be_trusted_by_the_system_or_the_user(mirror, target, tmp_path, monkeypatch, store):
+    request = "openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out root -subj /CN=test -addext"
+    subprocess.run([*request.split(), "subjectAltName=IP:127.0.0.1"], cwd=tmp_path, check=True, capture_output=True)
+    root = str(tmp_path / "root")
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    tls.load_cert_chain(root, tmp_path / "key")
+    server = mirror(tls=tls)
+    for name in list(os.environ):
+        if name.upper() in download.ENVIRONMENT:
+            monkeypatch.delenv(name)
+    with pytest.raises(DataError, match=r"certificate verify failed.*set SSL_CERT_FILE"):
+        fetch(target, server)
+    if store == "system":
+        monkeypatch.setattr(ssl.SSLContext, "set_default_verify_paths", lambda self: self.load_verify_locations(root))
+    else:
+        monkeypatch.setenv(store, root)
+    fetch(target, server)
+    assert only_file(target)
+
+
 def test_redirects_are_followed_but_not_out_of_the_web(mirror, target):
     server = mirror()
     with pytest.raises(DataError, match=r"Request URL has an unsupported protocol 'file://'"):
@@ -121,7 +213,7 @@ def test_the_next_mirror_continues_the_part_of_the_one_before(mirror, target):
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
         down = f"http://127.0.0.1:{closed.getsockname()[1]}/file"
-    first, second = mirror("cut", 503, 503, 503), mirror()
+    first, second = mirror("cut", 503, 503, 503, 503), mirror()
     fetch(target, down, first, mirror(content=OTHER + OTHER), second)
     assert only_file(target)
     assert second.ranges == [f"bytes={HALF}-"]
@@ -188,7 +280,7 @@ def test_failure_names_every_mirror_its_fault_and_the_remedy(mirror, target):
 
 def test_a_failed_download_keeps_what_it_got(mirror, target):
     with pytest.raises(DataError, match="503"):
-        fetch(target, mirror("cut", 503, 503, 503))
+        fetch(target, mirror("cut", 503, 503, 503, 503))
     assert not target.exists()
     assert part(target).read_bytes() == CONTENT[:HALF]
 
