@@ -57,7 +57,7 @@ $(VENV)/bin/outagefl: | $(VENV)/bin/python
 
 # Missing, or a link to a Python that is no longer there.
 $(VENV)/bin/python:
-	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11) and f"outagefl needs Python 3.11 or newer; {sys.executable} is {sys.version.split()[0]}. Name another one: make PYTHON=python3.12")'
+	@$(PYTHON) envs/check_platform.py
 	$(PYTHON) -m venv --clear $(VENV)
 
 init: $(VENV)/.ready ## write config/local.yaml for your settings, and a Slurm profile

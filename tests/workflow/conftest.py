@@ -14,6 +14,7 @@ import pandas as pd
 import pytest
 import yaml
 
+from tests.platforms import time_limit
 from tests.workflow import warm
 
 REPOSITORY = Path(__file__).parents[2]
@@ -111,7 +112,7 @@ class Project:
     def run(self, *arguments: str, **options: str) -> subprocess.CompletedProcess[str]:
         environment = {**os.environ, "PYTHONDONTWRITEBYTECODE": "1"}
         return subprocess.run(
-            ["timeout", "-k", "5", "2400", warm.python(), *self.command(*arguments, **options)],
+            [*time_limit(2400), warm.python(), *self.command(*arguments, **options)],
             cwd=self.root,
             capture_output=True,
             text=True,

@@ -7,8 +7,11 @@ import subprocess
 import sys
 from pathlib import Path
 
+from tests.platforms import needs_linux
 from tests.workflow import chaos, workspaces
 from tests.workflow.conftest import Project, kill_group, two_runs, wait_for
+
+pytestmark = needs_linux("/proc")
 
 RUNS = "results/tiny/runs.csv"
 

@@ -8,8 +8,11 @@ from functools import partial
 
 import pytest
 
+from tests.platforms import needs_linux
 from tests.workflow import warm, workspaces
 from tests.workflow.conftest import Project
+
+pytestmark = needs_linux("CPU affinity")
 
 
 @pytest.fixture(scope="module")

@@ -11,6 +11,7 @@ import pytest
 from outagefl.commands.shared import configured
 from outagefl.study.claims import declared_claims
 from outagefl.study.schema import Config
+from tests.platforms import time_limit
 from tests.workflow.conftest import REPOSITORY, two_runs, whole
 
 PAGES = [REPOSITORY / "README.md", REPOSITORY / "config" / "README.md", *sorted((REPOSITORY / "docs").rglob("*.md"))]
@@ -59,7 +60,7 @@ def call(project, command: str) -> str:
         subprocess.run(["make", "--silent", words[0]], cwd=project.root, check=True)
     make = ["--old-file=.venv/.ready", "CORES=2"] if words[0] == "make" else []
     done = subprocess.run(
-        ["timeout", "900", *words, *make], cwd=project.root, capture_output=True, text=True, check=False
+        [*time_limit(900), *words, *make], cwd=project.root, capture_output=True, text=True, check=False
     )
     assert done.returncode == 0, done.stdout[-2000:] + done.stderr[-4000:]
     return done.stdout + done.stderr

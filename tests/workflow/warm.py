@@ -10,6 +10,7 @@ import json
 import os
 import runpy
 import select
+import shlex
 import shutil
 import site
 import socket
@@ -49,12 +50,23 @@ def python() -> str:
 def start(environment: Mapping[str, str]) -> str:
     """Such a program of its own. Libraries that are loaded when a process starts come from ``environment``."""
     folder = Path(tempfile.mkdtemp(prefix="python-"))
+    if not hasattr(os, "pidfd_open"):
+        return plain(folder)
     environment = {**environment, "PYTHONDONTWRITEBYTECODE": "1"}
     pipe = subprocess.PIPE
     server = subprocess.Popen([sys.executable, __file__, folder], stdin=pipe, stdout=pipe, env=environment)
     atexit.register(server.communicate)  # closes the pipe; so does the end of this process, however it comes
     assert server.stdout.readline() == b"ready\n"
     return str(folder / "python")
+
+
+def plain(folder: Path) -> str:
+    """This Python as it is, where the system is not Linux. A script, since a link to it would lose its packages."""
+    program = folder / "python"
+    program.write_text(f'#!/bin/sh\nexec {shlex.quote(sys.executable)} "$@"\n')
+    program.chmod(0o755)
+    atexit.register(shutil.rmtree, folder)
+    return str(program)
 
 
 def serve(folder: Path) -> None:

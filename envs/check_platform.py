@@ -1,0 +1,52 @@
+"""End with the reason if the pinned packages cannot be installed for this Python. Runs on Python 3.6, too."""
+
+import platform
+import re
+import shutil
+import sys
+
+OLDEST = (3, 11)
+WITHOUT_WHEEL = (3, 14)  # of immutables, which Snakemake needs
+GLIBC = (2, 28)
+MACOS = (14,)
+MACHINES = {"Linux": ("x86_64", "aarch64"), "Darwin": ("arm64",)}
+SUPPORTED = (
+    "The pinned PyTorch needs Linux on x86_64 or aarch64 with glibc 2.28 or newer (a container or WSL 2 will do), "
+    "or macOS 14 or newer with a Python for Apple silicon."
+)
+OTHER_PYTHON = "make PYTHON=python3.12"
+
+
+def numbers(version: str) -> "tuple[int, ...]":
+    """The major and minor number of a version."""
+    return tuple(map(int, re.findall(r"\d+", version)[:2]))
+
+
+def obstacle(system: str, machine: str, release: str, python: str, has_compiler: bool) -> str:
+    """Why set-up would fail; empty if it would not. ``release``: of macOS or of glibc, empty without either."""
+    if numbers(python) < OLDEST:
+        return f"this is Python {python}; expected 3.11 or newer. Name another one: {OTHER_PYTHON}"
+    if machine not in MACHINES.get(system, ()):
+        return f"this is {system.replace('Darwin', 'macOS')} on {machine}. {SUPPORTED}"
+    if system == "Linux" and numbers(release) < GLIBC:
+        library = f"glibc {release}" if release else "no glibc"
+        return f"this Linux has {library}. {SUPPORTED}"
+    if system == "Darwin" and numbers(release) < MACOS:
+        return f"this is macOS {release}. {SUPPORTED}"
+    if system == "Linux" and numbers(python) >= WITHOUT_WHEEL and not has_compiler:
+        return f"with Python {python}, the package immutables needs a C compiler. Install gcc, or: {OTHER_PYTHON}"
+    return ""
+
+
+def main() -> None:
+    """Check this Python on this machine."""
+    library, version = platform.libc_ver()
+    release = version if library == "glibc" else platform.mac_ver()[0]
+    has_compiler = any(map(shutil.which, ("cc", "gcc", "clang")))
+    reason = obstacle(platform.system(), platform.machine(), release, platform.python_version(), has_compiler)
+    if reason:
+        sys.exit(f"outagefl cannot be set up with {sys.executable}: {reason}")
+
+
+if __name__ == "__main__":
+    main()
