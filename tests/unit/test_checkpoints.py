@@ -157,6 +157,27 @@ def test_one_of_another_device_or_version_is_told_and_not_used(
     assert f"{file}: made with numpy {np.version.version}; not used" in told
 
 
+def test_a_run_goes_on_on_another_model_of_gpu(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
+    for done, device in enumerate(["A100", "H200", "L4"]):
+        one = checkpoint(tmp_path, minutes=1e-12, device=device)
+        one.resume(GossipState)
+        assert one.began == done
+        one.offer(done + 1, state(done + 1))
+    assert one.devices_before == ["A100", "H200"]
+    assert "changes from L4 to A100" in resumed(tmp_path, caplog, device="A100")[1]
+    assert resumed(tmp_path, caplog, device="cpu")[0] is None
+
+
+def test_one_that_finds_the_gpu_full_is_not_taken_for_damaged(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def full(*_: object, **__: object) -> None:
+        raise torch.OutOfMemoryError("CUDA out of memory")
+
+    keep(tmp_path)
+    monkeypatch.setattr(torch, "load", full)
+    with pytest.raises(torch.OutOfMemoryError):
+        checkpoint(tmp_path).resume(GossipState)
+
+
 class Evil:
     def __reduce__(self) -> Any:
         return os.system, ("touch /tmp/outagefl-was-here",)

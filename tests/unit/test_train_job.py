@@ -10,6 +10,7 @@ import sys
 import time
 from dataclasses import replace
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pandas as pd
@@ -298,3 +299,16 @@ def test_a_run_records_its_back_end_and_has_one_address_under_all(tmp_path: Path
         [path] = runs
         assert json.loads((tmp_path / asked / path / "run.json").read_text())["backend"] == recorded
     pd.testing.assert_frame_equal(metrics(tmp_path / "auto", path), metrics(tmp_path / "autograd", path), rtol=1e-5)
+
+
+@pytest.mark.parametrize(("system", "counted"), [("linux", 300 << 10), ("darwin", 300 << 20)])
+def test_peak_memory_is_in_megabytes(monkeypatch: pytest.MonkeyPatch, system: str, counted: int) -> None:
+    monkeypatch.setattr(train_job, "sys", SimpleNamespace(platform=system))
+    monkeypatch.setattr(train_job.resource, "getrusage", lambda _: SimpleNamespace(ru_maxrss=counted))
+    assert train_job.peak_memory_mb() == 300
+
+
+def test_runs_without_stacks_share_no_time(tmp_path: Path) -> None:
+    runs = planned(tmp_path, rule(0.5), rule(1.0))
+    train_job.train_together(runs, tmp_path, "cpu", backend="autograd")
+    assert [json.loads((tmp_path / path / "run.json").read_text())["packed_runs"] for path in runs] == [1, 1]

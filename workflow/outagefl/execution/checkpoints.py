@@ -24,6 +24,7 @@ from torch import Tensor
 from torch.serialization import safe_globals
 
 from outagefl.execution import interrupts
+from outagefl.execution.gpu_memory import is_out_of_memory
 from outagefl.execution.interrupts import Interrupted
 from outagefl.files import replacing
 from outagefl.simulation.engines.common import Checkpoint
@@ -40,9 +41,10 @@ class RunCheckpoint(Checkpoint):
 
     The name of the file has the run's address, so its settings, code and inputs are those of the run. The bits of a
     state depend on the device, the back end and the versions of torch and NumPy, too; the file says which they were.
+    Any GPU goes on from the state of another, since the last bits on a GPU depend on the pack anyway.
 
     resumed_from: the rounds at which the run was resumed. seconds_before: how long it had trained up to the last of
-    them, without work that was lost.
+    them, without work that was lost. devices_before: the device that had trained up to each of them.
     """
 
     def __init__(self, file: Path, device: str, rounds: int, minutes: float, packed: int = 1) -> None:
@@ -57,6 +59,7 @@ class RunCheckpoint(Checkpoint):
         self._due = self._started + self._seconds
         self._saved_round: int | None = None
         self.resumed_from: list[int] = []
+        self.devices_before: list[str] = []
         self.seconds_before = 0.0
         self.backend: str | None = None
 
@@ -77,6 +80,7 @@ class RunCheckpoint(Checkpoint):
         else:
             self.began = self._saved_round = header["round"]
             self.resumed_from = [*header["resumed_from"], self.began]
+            self._note_devices(header)
             self.seconds_before = header["seconds"]
             log.info("%s goes on from round %d/%d", self._file.stem, self.began, self._rounds)
         self._leave_if_asked()
@@ -92,6 +96,7 @@ class RunCheckpoint(Checkpoint):
             "round": round_number,
             "seconds": round(self.seconds_before + begun - self._started, 2),
             "resumed_from": self.resumed_from,
+            "devices_before": self.devices_before,
         }
         try:
             size = write(self._file, header, state)
@@ -103,6 +108,14 @@ class RunCheckpoint(Checkpoint):
             log.info("%s: checkpoint, %.1f MB in %.2f s", self._file.stem, size / 1e6, took)
         self._due = time.monotonic() + max(self._seconds, self._pause * (time.monotonic() - begun))
         self._leave_if_asked()
+
+    def _note_devices(self, header: Mapping[str, Any]) -> None:
+        device = self._made_with["device"]
+        last = header["made_with"].get("device", device)
+        # Releases that did not list the devices went on only on the same one.
+        self.devices_before = [*header.get("devices_before", [last] * len(header["resumed_from"])), last]
+        if last != device:
+            log.info("%s changes from %s to %s", self._file.stem, last, device)
 
     def _leave_if_asked(self) -> None:
         if signal := interrupts.asked():
@@ -120,7 +133,7 @@ def discard(file: Path) -> None:
 
 
 class UnusableError(Exception):
-    """A checkpoint that is damaged, or was made with another device or other versions."""
+    """A checkpoint that is damaged, or was made with another kind of device or other versions."""
 
 
 def _array(values: Tensor) -> NDArray[Any]:
@@ -171,13 +184,22 @@ def read(path: Path, made_with: Mapping[str, Any], classes: Sequence[type]) -> t
         stream.seek(DIGEST + 1)
         try:
             header = json.loads(stream.readline())
-            others = [f"{key} {old}" for key, old in header["made_with"].items() if old != made_with.get(key)]
+            others = [f"{key} {old}" for key, old in header["made_with"].items() if not _fits(key, old, made_with)]
             if others:
                 raise UnusableError(f"made with {', '.join(others)}")
             with safe_globals([_array, *classes]):
                 return header, torch.load(stream, weights_only=True)
         except (ValueError, KeyError, EOFError, RuntimeError, pickle.UnpicklingError) as error:
+            if is_out_of_memory(error):  # the file is sound, and a smaller pack goes on from it
+                raise
             raise UnusableError(f"not a checkpoint ({error})") from None
+
+
+def _fits(key: str, old: object, made_with: Mapping[str, Any]) -> bool:
+    """Whether an entry of a file's ``made_with`` lets this process go on from it."""
+    new = made_with.get(key)
+    are_gpus = key == "device" and "cpu" not in (old, new)
+    return are_gpus or old == new
 
 
 def _digest(stream: IO[bytes]) -> str:

@@ -13,6 +13,7 @@ from pathlib import Path
 from traceback import extract_tb
 
 from outagefl.errors import OutageflError
+from outagefl.execution.gpu_memory import is_out_of_memory, shortage
 from outagefl.execution.records import allocation
 from outagefl.plugins import folders
 
@@ -78,8 +79,8 @@ def in_words(error: BaseException) -> str:
     """The message of an error for the user, with the line of a plug-in that it came from."""
     if isinstance(error, OutageflError):
         return str(error)
-    if type(error).__name__ == "OutOfMemoryError":  # torch's, of a GPU
-        return f"not enough memory on the GPU ({error}); set a smaller runs_per_job"
+    if is_out_of_memory(error):
+        return shortage(error)
     if isinstance(error, MemoryError) or "can't allocate memory" in str(error):  # NumPy's and torch's
         return f"not enough memory ({str(error) or 'none is left'}); {MORE_MEMORY}"
     if isinstance(error, OSError):

@@ -1,14 +1,17 @@
 """A training job: train those of its runs that do not exist yet, one after the other or, on a GPU, several at once."""
 
+import gc
 import logging
 import os
 import resource
 import shutil
+import sys
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import ExitStack
 from functools import cache, partial
 from pathlib import Path
+from traceback import format_exception
 from typing import Any
 
 import pyarrow as pa
@@ -18,6 +21,7 @@ import torch
 from outagefl.data import image_data
 from outagefl.errors import DataError, OutageflError, TrainingError
 from outagefl.execution.checkpoints import RunCheckpoint, discard
+from outagefl.execution.gpu_memory import is_out_of_memory
 from outagefl.execution.interrupts import Interrupted, deferred
 from outagefl.execution.job_log import ROUND, in_words
 from outagefl.execution.jobs import pack_of
@@ -36,8 +40,9 @@ from outagefl.files import locked, replacing, write_json
 from outagefl.simulation.engines.common import Checkpoint
 from outagefl.simulation.run import execute, read_input
 from outagefl.simulation.scores import read_choice, write_choice
+from outagefl.simulation.training.backends.stacked import Stacked
 from outagefl.simulation.training.devices import resolve
-from outagefl.simulation.training.pack import Pack
+from outagefl.simulation.training.pack import Pack, Stopped
 from outagefl.study.resolve import with_value
 
 log = logging.getLogger(__name__)
@@ -67,7 +72,7 @@ def train_missing(
 
     On a CPU one after the other, so that every bit is that of the run alone; on a GPU those of one pack at once.
     A run that fails does not stop the others. One that was in training when its job was killed comes last: it may need
-    more memory than there is.
+    more memory than there is. A pack that does not fit the GPU is halved, and its runs go on from their checkpoints.
 
     Raises TrainingError, when all have ended, naming the runs that failed and why. Raises at once what every other run
     would meet as well: DataError when the code no longer gives the planned addresses (results of new code must not get
@@ -78,12 +83,19 @@ def train_missing(
     alone = resolve(device).type == "cpu"
     for path in sorted(runs, key=lambda path: _lock(path, root).exists()):
         groups.setdefault(path if alone else pack_of(_chosen_spec(runs[path], root)), []).append(path)
-    failures: dict[str, BaseException] = {}
-    for paths in groups.values():
-        failures |= train_together({path: runs[path] for path in paths}, root, device, checkpoint_minutes, backend)
-    for path in [] if alone else list(failures):  # runs that are trained at once may fail through one of them
-        del failures[path]
-        failures |= train_together({path: runs[path]}, root, device, checkpoint_minutes, backend)
+    failures: dict[str, str] = {}
+    waiting = list(groups.values())
+    while waiting:
+        pack = {path: runs[path] for path in waiting.pop(0)}
+        errors = train_together(pack, root, device, checkpoint_minutes, backend)
+        if len(pack) > 1:
+            waiting = _smaller_packs(errors) + waiting
+        else:
+            failures |= {path: in_words(error) for path, error in errors.items()}
+        if errors or not alone:
+            errors.clear()  # their tracebacks hold every tensor of the pack, in cycles
+            gc.collect()
+            torch.cuda.empty_cache()
     if failures:
         raise TrainingError(_summary(failures, runs, root))
 
@@ -102,7 +114,7 @@ def train_together(
             read = cache(read_input)  # what runs share is read once, and put on the device once
             options = (root, device, checkpoint_minutes, read, len(missing), backend)
             calls = [partial(train, path, runs[path], *options) for path in missing]
-            errors = Pack(len(calls)).play(calls) if len(calls) > 1 else [_error_of(call) for call in calls]
+            errors = _play(calls) if len(calls) > 1 else [_error_of(call) for call in calls]
             return _failures(dict(zip(missing, errors, strict=True)))
 
 
@@ -144,11 +156,13 @@ def train(
             "revision": run_revision(run.spec),
             "device": device_name(device),
             "backend": checkpoint.backend,
-            "packed_runs": packed,  # runs that shared the device in this process, and so its time and memory
+            # Runs that shared the device's time. Without stacks, those of a pack train one after the other.
+            "packed_runs": packed if checkpoint.backend == Stacked.name else 1,
             **environment(started),
             "resumed_from": checkpoint.resumed_from,
+            "devices_before": checkpoint.devices_before,
             "seconds_before": checkpoint.seconds_before,
-            "peak_memory_mb": resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024,
+            "peak_memory_mb": peak_memory_mb(),
             **checksums(path, new / "metrics.parquet", run, root),
         }
         write_json(new / "run.json", sealed(record))
@@ -163,6 +177,11 @@ def _chosen_spec(run: Run, root: Path) -> dict[str, Any]:
 def device_name(device: str) -> str:
     """What computes where ``device`` is asked for: ``cpu``, or the name of the GPU."""
     return "cpu" if resolve(device).type == "cpu" else str(torch.cuda.get_device_name())
+
+
+def peak_memory_mb() -> int:
+    """The most memory that this process has had. macOS counts it in bytes, Linux in KiB."""
+    return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // (1024**2 if sys.platform == "darwin" else 1024)
 
 
 def checksums(path: str, metrics: Path, run: Run, root: Path) -> dict[str, dict[str, str]]:
@@ -191,6 +210,36 @@ def _progress(name: str, rounds: int, checkpoint: Checkpoint) -> Callable[[int, 
 def _lock(path: str, root: Path) -> Path:
     """The file of a run's lock, which remains when the process that trains the run is killed."""
     return root / ".locks" / f"{os.path.basename(path)}.lock"
+
+
+def _play(calls: Sequence[Callable[[], None]]) -> list[BaseException | None]:
+    """Train runs at once; returns the error of each. One that finds the GPU full ends the others with its error.
+
+    They would go on with no memory left for stacks, a few clients at a time.
+    """
+    pack = Pack(len(calls))
+
+    def train_or_stop_all(call: Callable[[], None]) -> None:
+        try:
+            call()
+        except RuntimeError as error:
+            if is_out_of_memory(error):
+                pack.stop()
+            raise
+
+    errors = pack.play([partial(train_or_stop_all, call) for call in calls])
+    cause = next((error for error in errors if error and is_out_of_memory(error)), None)
+    return [cause if cause and isinstance(error, Stopped) else error for error in errors]
+
+
+def _smaller_packs(errors: Mapping[str, BaseException]) -> list[list[str]]:
+    """How to try the failed runs of a pack again: in halves if memory ran out, else alone, as one may be to blame."""
+    crowded = [path for path, error in errors.items() if is_out_of_memory(error)]
+    half = (len(crowded) + 1) // 2
+    if len(crowded) > 1:
+        log.warning("no memory for %d runs at once; going on with %d", len(crowded), half)
+    halves = [paths for paths in (crowded[:half], crowded[half:]) if paths]
+    return halves + [[path] for path in errors if path not in crowded]
 
 
 def _error_of(call: Callable[[], None]) -> BaseException | None:
@@ -223,7 +272,8 @@ def _failures(errors: Mapping[str, BaseException | None]) -> dict[str, BaseExcep
         if isinstance(error, Interrupted):
             interrupted.append(str(error))
         elif isinstance(error, Exception | SystemExit):
-            log.error("%s failed: %s", path, error, exc_info=None if isinstance(error, OutageflError) else error)
+            if len(errors) == 1 or not is_out_of_memory(error):  # a pack that is too large is no run's fault
+                log.error("%s failed: %s", path, _for_log(error))
             failures[path] = error
         elif error is not None:
             raise error
@@ -235,15 +285,22 @@ def _failures(errors: Mapping[str, BaseException | None]) -> dict[str, BaseExcep
     return failures
 
 
+def _for_log(error: BaseException) -> str:
+    """An error as text, an unexpected one with its traceback: a handler that keeps records must keep no tensors."""
+    if isinstance(error, OutageflError):
+        return str(error)
+    return f"{error}\n{''.join(format_exception(error)).rstrip()}"
+
+
 def _name(path: str, run: Run, root: Path) -> str:
     method = run.method or run.spec["rule"]["kind"]
     return f"study {run.spec['study']}, method {method}, seed {run.spec['seed']} ({root / path})"
 
 
-def _summary(failures: Mapping[str, BaseException], runs: Mapping[str, Run], root: Path) -> str:
+def _summary(failures: Mapping[str, str], runs: Mapping[str, Run], root: Path) -> str:
     """The runs that failed by study, method and seed, with their paths; runs of one cause together, the cause last."""
     causes: dict[str, list[str]] = {}
-    for path, error in failures.items():
-        causes.setdefault(in_words(error), []).append(_name(path, runs[path], root))
+    for path, cause in failures.items():
+        causes.setdefault(cause, []).append(_name(path, runs[path], root))
     lines = [f"{len(failures)} of {len(runs)} runs failed, {len(runs) - len(failures)} finished"]
     return "\n".join([*lines, *(line for cause, names in causes.items() for line in (*names, f"    {cause}"))])

@@ -23,7 +23,7 @@ Item = TypeVar("Item")
 
 
 class Stopped(BaseException):
-    """Ends a run whose pack was interrupted."""
+    """Ends a run whose pack was interrupted or stopped."""
 
 
 @dataclass(frozen=True)
@@ -63,12 +63,16 @@ class Pack:
             for thread in threads:
                 thread.join()
         except BaseException:
-            self._stopped = True
+            self.stop()
             for thread in threads:
                 if thread.ident is not None:
                     thread.join()
             raise
         return errors
+
+    def stop(self) -> None:
+        """End all runs with ``Stopped``, at their next request or before they begin."""
+        self._stopped = True
 
     def ask(self, number: int, request: Request) -> Tensor:
         """Wait for the result of a run's request; called by the thread that is awake. Raises the error of the call."""
