@@ -27,11 +27,13 @@ from harness import Operations
 from outagefl.commands.estimate import published_images, work
 from outagefl.commands.shared import add_config, configured, given_settings
 from outagefl.data.image_data import ImageData
+from outagefl.execution.gpu_sharing import Card
 from outagefl.execution.jobs import pack_of, runs_by_job, size_of_jobs
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.network import initial_model
 from outagefl.simulation.training.stacked import trainer_class
 
+CARDS = {"H200": Card(141 * 1024), "A100": Card(80 * 1024)}
 BANDWIDTH = {"H200": 4.8e12, "A100": 2.0e12}  # bytes a second
 SPEED = {  # operations a second; those in bfloat16 count half, since they take half as long as in TF32
     "H200": {"float32": 67e12, "tf32": 494e12, "bf16": 494e12},
@@ -149,7 +151,7 @@ def main() -> None:
     add_config(parser)
     arguments = parser.parse_args()
     settings, plan = configured({"scale": arguments.named_scale, **given_settings(arguments), "device": "cuda"})
-    of = Hours(arguments.chip, settings["jobs_per_gpu"], arguments.precision)
+    of = Hours(arguments.chip, CARDS[arguments.chip].places(settings["jobs_per_gpu"]), arguments.precision)
     hours: dict[str, Counter[str]] = {}
     runs: Counter[str] = Counter()
     # Record what a GPU does, however slow it is here.

@@ -16,6 +16,7 @@ device: auto
 
 # How many training jobs share a GPU. Without this key the scale decides. With more than one, the GPU works for one job while
 # the processor prepares the next steps of another. Each job needs a core, and gets an equal share of the GPU's memory.
+# auto: as many as its memory allows (docs/gpu.md).
 # jobs_per_gpu: 1
 
 # What computes local training. auto: compiled code on a CPU and stacked clients on a GPU, where they know the network.

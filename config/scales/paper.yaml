@@ -2,7 +2,7 @@
 # On a GPU, a job trains its runs together. 12 runs with 100 clients each are 1,200 small models at once. On a cluster with many
 # GPUs, one run per job may be faster: --config runs_per_job=1 on the command line, or config: [runs_per_job=1] in a profile.
 runs_per_job: 12
-jobs_per_gpu: 6               # large networks train one by one: a single job would leave the GPU idle most of the time
+jobs_per_gpu: auto            # up to six, by its memory: with large networks a single job would leave the GPU idle most of the time
 hours: 48                     # for more seeds, where headline claims are open
 # On a GPU, products and convolutions have the precision of its tensor cores. By a roofline estimate that takes a third of the time, and
 # where a CPU imitated it, results stayed the same (benchmarks/precision.py).

@@ -1,8 +1,10 @@
 // A GPU that computes nothing, for a machine without one. Preloaded, it stands before NVIDIA's libraries, so that all of
 // torch's own code for CUDA runs: checks, memory, streams, launches. Its memory is ordinary memory. What kernels would have
-// written there, emulation.py computes. Functions that are not here succeed without doing anything (fake_gpu.py).
+// written there, emulation.py computes. Functions that are not here succeed without doing anything (build.py).
 //
 // FAKE_GPU_DRIVER: the CUDA version of its driver, 13000. FAKE_GPU_CHIP: its compute capability, 80. FAKE_GPU_MB: its memory.
+// FAKE_GPU_BUSY: how many requests for memory it refuses at first, as if another process had it in exclusive mode.
+// FAKE_GPU_HOLLOW: its memory is counted but never written, so it may be larger than the machine's. All of it reads as zero.
 #include <cuda_runtime_api.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -47,12 +49,15 @@ cudaError_t cudaDeviceGetAttribute(int *value, enum cudaDeviceAttr what, int dev
 cudaError_t cudaGetLastError(void) { cudaError_t error = last; last = cudaSuccess; return error; }
 cudaError_t cudaPeekAtLastError(void) { return last; }
 const char *cudaGetErrorString(cudaError_t error) {
+  if (error == cudaErrorDevicesUnavailable) return "CUDA-capable device(s) is/are busy or unavailable";
   return error == cudaErrorNoKernelImageForDevice ? "no kernel image is available for execution on the device" : "an error";
 }
 const char *cudaGetErrorName(cudaError_t error) { return "cudaError"; }
 
 // --- memory
 cudaError_t cudaMalloc(void **at, size_t bytes) {
+  static long refused;
+  if (refused++ < setting("FAKE_GPU_BUSY", 0)) return fail(cudaErrorDevicesUnavailable);
   if (used + bytes > size()) return fail(cudaErrorMemoryAllocation);
   size_t *page = mmap(unused, bytes + PAGE, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_FIXED, -1, 0);
   if (page == MAP_FAILED) return fail(cudaErrorMemoryAllocation);
@@ -76,10 +81,17 @@ cudaError_t cudaPointerGetAttributes(struct cudaPointerAttributes *found, const 
   *found = (struct cudaPointerAttributes){.type = here ? cudaMemoryTypeDevice : cudaMemoryTypeUnregistered, .devicePointer = here ? (void *)at : NULL};
   return cudaSuccess;
 }
-cudaError_t cudaMemcpy(void *to, const void *from, size_t bytes, enum cudaMemcpyKind kind) { memmove(to, from, bytes); return cudaSuccess; }
-cudaError_t cudaMemcpyAsync(void *to, const void *from, size_t bytes, enum cudaMemcpyKind kind, cudaStream_t stream) { memmove(to, from, bytes); return cudaSuccess; }
-cudaError_t cudaMemset(void *at, int value, size_t bytes) { memset(at, value, bytes); return cudaSuccess; }
-cudaError_t cudaMemsetAsync(void *at, int value, size_t bytes, cudaStream_t stream) { memset(at, value, bytes); return cudaSuccess; }
+static int is_hollow(const char *at) { return at >= MEMORY && at < unused && setting("FAKE_GPU_HOLLOW", 0); }
+cudaError_t cudaMemcpy(void *to, const void *from, size_t bytes, enum cudaMemcpyKind kind) {
+  if (!is_hollow(to)) memmove(to, from, bytes);
+  return cudaSuccess;
+}
+cudaError_t cudaMemset(void *at, int value, size_t bytes) {
+  if (!is_hollow(at)) memset(at, value, bytes);
+  return cudaSuccess;
+}
+cudaError_t cudaMemcpyAsync(void *to, const void *from, size_t bytes, enum cudaMemcpyKind kind, cudaStream_t stream) { return cudaMemcpy(to, from, bytes, kind); }
+cudaError_t cudaMemsetAsync(void *at, int value, size_t bytes, cudaStream_t stream) { return cudaMemset(at, value, bytes); }
 
 // --- kernels
 cudaError_t cudaFuncGetAttributes(struct cudaFuncAttributes *found, const void *kernel) {

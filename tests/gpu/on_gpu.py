@@ -1,5 +1,6 @@
 """What jobs do on a GPU; test_fake_gpu.py runs this file where torch has the fake one."""
 
+import json
 import logging
 import os
 from collections.abc import Iterator
@@ -16,17 +17,18 @@ import torch
 from outagefl.commands.run import CATALOG
 from outagefl.data.catalog import sources
 from outagefl.data.image_data import ImageData
-from outagefl.errors import ConfigError
+from outagefl.errors import ConfigError, TrainingError
 from outagefl.execution import gpu, interrupts
 from outagefl.execution.checkpoints import RunCheckpoint
 from outagefl.execution.interrupts import Interrupted
-from outagefl.execution.plan import Plan, is_finished, make_input
+from outagefl.execution.plan import Plan, Run, is_finished, make_input
 from outagefl.execution.train_job import train_missing
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.network import initial_model
 from outagefl.simulation.training.stacked import trainer_class
 from tests.gpu.emulation import Emulation
 from tests.recorded import RECORDED, RUNS, by_metric
+from tests.unit.test_train_job import planned
 
 # Every engine, optimiser and kind of network, and a pack of two: mifa and fedau.
 NAMES = ["gossip_train_then_mix", "server_mifa", "server_fedau", "events_adam", "events_nesterov"]
@@ -52,8 +54,13 @@ def job(device: str, environment: dict[str, str]) -> str:
 
 @pytest.mark.parametrize(
     ("environment", "fault"),
-    [({}, ""), ({"FAKE_GPU_DRIVER": "12020"}, "driver .* too old"), ({"FAKE_GPU_CHIP": "61"}, "no kernel image")],
-    ids=["several", "old driver", "old chip"],
+    [
+        ({}, ""),
+        ({"FAKE_GPU_BUSY": "3"}, ""),
+        ({"FAKE_GPU_DRIVER": "12020"}, "driver .* too old"),
+        ({"FAKE_GPU_CHIP": "61"}, "no kernel image"),
+    ],
+    ids=["several", "busy at first", "old driver", "old chip"],
 )
 def test_jobs_take_a_gpu_each_if_torch_can_use_it(
     environment: dict[str, str], fault: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
@@ -62,6 +69,7 @@ def test_jobs_take_a_gpu_each_if_torch_can_use_it(
     for place in ("0000:01:00.0", "0000:02:00.0"):
         (tmp_path / place).mkdir()
     monkeypatch.setattr(gpu, "DRIVER", tmp_path)
+    monkeypatch.setattr(gpu, "POLL", 0)
     with get_context("fork").Pool(1, maxtasksperchild=1) as pool:
         first = gpu._lock(f" {place}") if not fault else None  # another job has the second
         chosen, error = (pool.apply(job, (device, environment)) for device in ("auto", "cuda"))
@@ -73,8 +81,8 @@ def test_jobs_take_a_gpu_each_if_torch_can_use_it(
 
 
 def has_room(jobs: int) -> bool:
-    """Whether one of so many jobs on a GPU of 64 MB may have 30 of them."""
-    os.environ["FAKE_GPU_MB"] = "64"
+    """Whether one of so many jobs on a GPU of 100 MB may have 30 of them, with a user's settings for the allocator."""
+    os.environ.update(FAKE_GPU_MB="100", PYTORCH_CUDA_ALLOC_CONF="max_split_size_mb:512")
     with gpu.one_gpu("cuda", jobs), suppress(torch.OutOfMemoryError):
         return torch.empty(30 << 20, dtype=torch.uint8, device="cuda").is_cuda
     return False
@@ -84,7 +92,42 @@ def test_jobs_that_share_a_gpu_have_equal_parts_of_its_memory(tmp_path: Path, mo
     (tmp_path / "0000:01:00.0").mkdir()
     monkeypatch.setattr(gpu, "DRIVER", tmp_path)
     with get_context("fork").Pool(1, maxtasksperchild=1) as pool:
-        assert pool.map(has_room, [1, 2, 3], chunksize=1) == [True, True, False]
+        assert pool.map(has_room, [1, 2, 3], chunksize=1) == [True, True, False]  # a third, less the reserve
+
+
+def train_on(megabytes: int, jobs: int, runs: dict[str, Run], root: Path) -> None:
+    """Train as one of so many jobs on a GPU of that size, in a process of its own."""
+    with get_context("fork").Pool(1) as pool:
+        pool.apply(_train_on, (megabytes, jobs, runs, root))
+
+
+def _train_on(megabytes: int, jobs: int, runs: dict[str, Run], root: Path) -> None:
+    os.environ.update(FAKE_GPU_MB=str(megabytes), CUDA_VISIBLE_DEVICES=f"GPU-fake-{os.getpid()}")
+    with gpu.one_gpu("cuda", jobs) as device:
+        train_missing(runs, root, device)
+
+
+LARGE = {"clients": 20, "rounds": 1, "model": {"kind": "mlp", "hidden": [1000, 1000]}}  # 82 MB of models
+
+
+def test_a_pack_that_does_not_fit_trains_in_halves(tmp_path: Path) -> None:
+    runs = planned(tmp_path, *({**LARGE, "seed": seed} for seed in range(4)))
+    train_on(320, 1, runs, tmp_path)
+    assert [json.loads((tmp_path / path / "run.json").read_text())["packed_runs"] for path in runs] == [2] * 4
+
+
+@pytest.mark.parametrize(
+    ("megabytes", "jobs", "advice"),
+    [
+        (400, 4, "its job may use 0.07 of 0.39 GiB; set a smaller jobs_per_gpu"),
+        (70, 1, "the GPU has 0.07 GiB for all its processes; use a GPU with more"),
+    ],
+)
+def test_a_run_that_does_not_fit_alone_says_what_it_needs(
+    tmp_path: Path, megabytes: int, jobs: int, advice: str
+) -> None:
+    with pytest.raises(TrainingError, match=rf"needs at least 0\.(08|09|1\d) GiB, and {advice}"):
+        train_on(megabytes, jobs, planned(tmp_path, LARGE), tmp_path)
 
 
 def trained(device: str, model: dict[str, Any], precision: str = "float32", clients: int = 10) -> torch.Tensor:

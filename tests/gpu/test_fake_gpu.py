@@ -2,49 +2,26 @@
 
 import json
 import os
-import platform
-import re
-import shutil
 import subprocess
 import sys
-import sysconfig
 from pathlib import Path
 
 import pandas as pd
 import pytest
 
+from tests.gpu.build import build, obstacle
 from tests.workflow import warm
 from tests.workflow.conftest import Project
 
 HERE = Path(__file__).parent
-PACKAGES = Path(sysconfig.get_path("purelib"))
 
 
 @pytest.fixture(scope="session")
 def fake_gpu(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
     """The environment in which torch has the fake GPU, which is built in seconds."""
-    torch_cuda = PACKAGES / "torch/lib/libtorch_cuda.so"
-    if sys.platform != "linux" or platform.machine() != "x86_64" or not torch_cuda.exists():
-        pytest.skip("the fake GPU needs Linux on x86-64 and a PyTorch for CUDA")
-    if missing := [tool for tool in ("gcc", "nm") if not shutil.which(tool)]:
-        pytest.skip(f"the fake GPU needs {missing}")
-    wanted = set()
-    for name in ("torch_cuda", "torch_python", "c10_cuda", "caffe2_nvrtc"):
-        listed = subprocess.check_output(["nm", "-D", "-u", torch_cuda.with_name(f"lib{name}.so")], text=True)
-        wanted |= set(re.findall(r" U ((?:__cuda|cuda|cublas|cudnn|cu[A-Z])\w+)", listed))
-    folder = tmp_path_factory.mktemp("fake_gpu")
-    others, library = folder / "others.c", folder / "libcuda.so.1"  # weak: those of fake_gpu.c come first
-    others.write_text("".join(f"__attribute__((weak)) int {name}() {{ return 0; }}\n" for name in sorted(wanted)))
-    headers = [f"-I{PACKAGES / place / 'include'}" for place in ("nvidia/cu13", "triton/backends/nvidia")]
-    options = ["-O1", "-w", "-shared", "-fPIC", "-Wl,-soname,libcuda.so.1", *headers]
-    subprocess.run(["gcc", *options, HERE / "fake_gpu.c", others, "-o", library], check=True)
-    # The newer interface of cuDNN has no functions that could be replaced.
-    return {
-        **os.environ,
-        "LD_PRELOAD": str(library),
-        "TORCH_CUDNN_V8_API_DISABLED": "1",
-        "TORCH_DISABLE_NATIVE_JIT": "1",  # as the package sets it, where torch is not imported before it
-    }
+    if reason := obstacle():
+        pytest.skip(reason)
+    return build(tmp_path_factory.mktemp("fake_gpu"))
 
 
 def test_training_on_the_fake_gpu(fake_gpu: dict[str, str]) -> None:

@@ -11,9 +11,10 @@ from pathlib import Path
 import pytest
 import torch
 
-from outagefl.errors import ConfigError
+from outagefl.errors import ConfigError, TrainingError
 from outagefl.execution import gpu
-from outagefl.execution.gpu import one_gpu, usable_gpus, visible_devices
+from outagefl.execution.gpu import commit_to_gpus, one_gpu, usable_gpus, visible_devices
+from outagefl.execution.gpu_sharing import JobsPerGpu
 from outagefl.execution.jobs import size_of_jobs
 from outagefl.study.config import load
 
@@ -25,7 +26,7 @@ WAITS = "waits for a free GPU: {} in use"
 class Job:
     """A process that asks for a slot, says which GPU CUDA would see, or that it waits, and keeps it until told."""
 
-    def __init__(self, device: str, per_gpu: int, environment: dict[str, str]) -> None:
+    def __init__(self, device: str, per_gpu: JobsPerGpu, environment: dict[str, str]) -> None:
         self.line, end = FORK.Pipe()
         self.process = FORK.Process(target=_job, args=(end, device, per_gpu, environment))
         self.process.start()
@@ -41,7 +42,7 @@ class Job:
         assert self.process.exitcode == 0
 
 
-def _job(line, device: str, per_gpu: int, environment: dict[str, str]) -> None:
+def _job(line, device: str, per_gpu: JobsPerGpu, environment: dict[str, str]) -> None:
     class Tell(logging.Handler):
         def emit(self, record: logging.LogRecord) -> None:
             if "waits" in record.getMessage():
@@ -50,6 +51,7 @@ def _job(line, device: str, per_gpu: int, environment: dict[str, str]) -> None:
     os.environ.update(environment)
     gpu.POLL = 0.02
     gpu.gpu_fault = lambda: ""
+    gpu.limit_memory = lambda _: None
     gpu.log.setLevel(logging.INFO)
     gpu.log.addHandler(Tell())
     with one_gpu(device, per_gpu):
@@ -58,7 +60,7 @@ def _job(line, device: str, per_gpu: int, environment: dict[str, str]) -> None:
 
 
 @contextmanager
-def jobs(count: int, device: str = "auto", per_gpu: int = 1, **environment: str) -> Iterator[list[Job]]:
+def jobs(count: int, device: str = "auto", per_gpu: JobsPerGpu = 1, **environment: str) -> Iterator[list[Job]]:
     """So many jobs at once, none of which outlives the body."""
     started = [Job(device, per_gpu, environment) for _ in range(count)]
     try:
@@ -76,10 +78,15 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.delenv("SLURM_JOB_ID", raising=False)
     monkeypatch.setenv("CUDA_DEVICE_ORDER", "FASTEST_FIRST")
     monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")
+    monkeypatch.setenv(gpu.CHECKED, "")
+    monkeypatch.setenv("CUDA_MPS_PIPE_DIRECTORY", str(tmp_path))
+    monkeypatch.setattr(gpu, "fault_in_new_process", lambda: "")
 
-    def has(count: int) -> list[str]:
+    def has(count: int, *memory_and_mode: str) -> list[str]:
         uuids = [f"GPU-{number}-{os.getpid()}-{tmp_path.name}" for number in range(count)]
         nvidia_smi(tmp_path, "".join(f"GPU {n}: NVIDIA A100 (UUID: {uuid})\n" for n, uuid in enumerate(uuids)))
+        rows = (f"{uuid}, {told}\n" for uuid, told in zip(uuids, memory_and_mode, strict=False))
+        (tmp_path / "queried").write_text("".join(rows))
         return uuids
 
     return has
@@ -87,7 +94,9 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
 
 def nvidia_smi(folder: Path, told: str, status: int = 0) -> None:
     tool = folder / "nvidia-smi"
-    tool.write_text(f"#!/bin/sh\n[ \"$*\" = -L ] || exit 9\ncat <<'END'\n{told}END\nexit {status}\n")
+    tool.write_text(
+        f"#!/bin/sh\n[ \"$*\" = -L ] || exec cat '{folder}/queried'\ncat <<'END'\n{told}END\nexit {status}\n"
+    )
     tool.chmod(0o755)
 
 
@@ -165,7 +174,6 @@ def test_the_fault_of_a_gpu_is_the_first_line_of_what_torch_says(monkeypatch, me
         ("cuda", {"CUDA_VISIBLE_DEVICES": "-1"}, "-1"),
         ("cpu", {"SLURM_JOB_ID": "7"}, "unset"),
         ("auto", {"SLURM_JOB_ID": "7"}, ""),  # Slurm has given it no GPU
-        ("cuda", {"SLURM_JOB_ID": "7"}, ""),
     ],
 )
 def test_who_uses_no_gpu_waits_for_none(machine, device, environment, seen):
@@ -236,11 +244,71 @@ def test_a_divided_gpu_is_its_parts(machine, tmp_path):
         "  MIG 3g.40gb     Device  1: (UUID: MIG-c)\nGPU 1: NVIDIA H100 (UUID: GPU-d)\n",
     )
     assert list(visible_devices()) == ["MIG-b", "MIG-c", "GPU-d"]
+    assert commit_to_gpus("auto", "auto") == 4 + 4 + 1  # each by its own memory; that of the last is unknown
     nvidia_smi(tmp_path, "NVIDIA-SMI has failed because it could not communicate with the NVIDIA driver.\n", 9)
     assert visible_devices() == {}
 
 
 def test_the_scale_says_how_many_jobs_share_a_gpu_unless_the_configuration_does():
     paper = {"scale": "paper", "studies": ["sfg"], "device": "auto"}
-    assert [load({**paper, "scale": scale}, CONFIG)["jobs_per_gpu"] for scale in ("quick", "paper")] == [1, 6]
+    assert [load({**paper, "scale": scale}, CONFIG)["jobs_per_gpu"] for scale in ("quick", "paper")] == [1, "auto"]
     assert load({**paper, "jobs_per_gpu": 2}, CONFIG)["jobs_per_gpu"] == 2
+    assert load({**paper, "scale": "quick", "jobs_per_gpu": "auto"}, CONFIG)["jobs_per_gpu"] == "auto"
+    for wrong in (0, "all"):
+        with pytest.raises(ConfigError, match=rf"jobs_per_gpu.*{wrong}.*auto"):
+            load({**paper, "jobs_per_gpu": wrong}, CONFIG)
+
+
+@pytest.mark.parametrize(
+    ("card", "configured", "places"),
+    [
+        ("6144, Default", "auto", 1),
+        ("15360, Default", "auto", 2),
+        ("24564, Default", "auto", 3),
+        ("40960, Default", "auto", 5),
+        ("81920, Default", "auto", 6),
+        ("[N/A], Default", "auto", 1),
+        ("15360, Default", 8, 8),
+        ("81920, Exclusive_Process", "auto", 1),
+        ("81920, Exclusive_Process", 6, 1),
+    ],
+)
+def test_memory_and_mode_say_how_many_jobs_share_a_gpu(machine, card, configured, places):
+    machine(1, card)
+    assert commit_to_gpus("auto", configured) == places
+
+
+def test_the_multi_process_service_shares_an_exclusive_gpu(machine, tmp_path):
+    machine(1, "81920, Exclusive_Process")
+    (tmp_path / "control").touch()
+    assert commit_to_gpus("auto", 4) == 4
+
+
+def test_unlike_gpus_each_have_their_own_number_of_jobs(machine):
+    small, large = machine(2, "8192, Default", "16384, Default")
+    with jobs(4, per_gpu="auto") as started:
+        assert sorted(job.says() for job in started) == [small, large, large, WAITS.format(2)]
+
+
+def test_a_gpu_that_stays_busy_fails_the_job(machine, monkeypatch):
+    monkeypatch.setenv("CUDA_VISIBLE_DEVICES", *machine(1))
+    monkeypatch.setattr(gpu, "gpu_fault", lambda: gpu.BUSY)
+    monkeypatch.setattr(gpu, "PATIENCE", 0)
+    with pytest.raises(TrainingError, match=r"it is busy.*jobs_per_gpu"):
+        one_gpu("auto").__enter__()
+
+
+def test_after_the_first_check_no_job_changes_to_the_cpu(machine, monkeypatch):
+    monkeypatch.setenv("CUDA_VISIBLE_DEVICES", *machine(1))
+    commit_to_gpus("auto", 1)
+    monkeypatch.setattr(gpu, "gpu_fault", lambda: "unknown error")
+    with pytest.raises(ConfigError, match=r"torch cannot use the GPU .*: unknown error"):
+        one_gpu("auto").__enter__()
+
+
+def test_cuda_on_a_cluster_without_gres_names_the_variable(machine, monkeypatch):
+    machine(1)
+    monkeypatch.setenv("SLURM_JOB_ID", "7")
+    for start in (one_gpu("cuda").__enter__, lambda: usable_gpus("cuda")):
+        with pytest.raises(ConfigError, match="export CUDA_VISIBLE_DEVICES=0"):
+            start()

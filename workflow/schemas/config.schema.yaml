@@ -27,9 +27,12 @@ properties:
     minimum: 1
     type: integer
   jobs_per_gpu:
-    description: how many training jobs share a GPU, 1 or more
+    description: how many training jobs share a GPU, 1 or more, or auto for as many as its memory allows
     minimum: 1
-    type: integer
+    pattern: ^auto$
+    type:
+    - integer
+    - string
   backend:
     default: auto
     description: auto for the fastest back end of local training, or autograd for plain PyTorch

@@ -11,6 +11,7 @@ from typing import Any
 from outagefl.data.catalog import confirm
 from outagefl.errors import OutageflError
 from outagefl.execution.gpu import one_gpu
+from outagefl.execution.gpu_sharing import JobsPerGpu
 from outagefl.execution.interrupts import listen
 from outagefl.execution.job_log import Terminated, in_words, logged
 from outagefl.execution.jobs import CacheJob
@@ -66,7 +67,9 @@ def make_choices(job: CacheJob) -> None:
             write_choice(step.params["settings"], step.params["runs"], ROOT, Path(step.output["file"]))
 
 
-def train(job: CacheJob, device: str, jobs_per_gpu: int, checkpoint_minutes: float, backend: str = "auto") -> None:
+def train(
+    job: CacheJob, device: str, jobs_per_gpu: JobsPerGpu, checkpoint_minutes: float, backend: str = "auto"
+) -> None:
     """Train runs. Without any, neither PyTorch nor a GPU is needed."""
     if not job.missing:
         return

@@ -14,7 +14,7 @@ from snakemake.settings.enums import RerunTrigger
 
 from outagefl.errors import ConfigError, OutageflError, unknown
 from outagefl.execution import events, patches, superseded
-from outagefl.execution.gpu import usable_gpus
+from outagefl.execution.gpu import commit_to_gpus
 from outagefl.execution.job_log import in_words, repeat_failures
 from outagefl.execution.jobs import manifest
 from outagefl.execution.kept import keep_replaced
@@ -84,8 +84,8 @@ def _check_targets(workflow: Any, project: Project, pipeline: Pipeline) -> None:
 def _prepare_jobs(workflow: Any, project: Project, pipeline: Pipeline) -> None:
     if workflow.local_exec:
         patches.lift_rate_limit(workflow)
-        if gpus := usable_gpus(project.settings["device"]):  # else jobs that wait for one keep others from the cores
-            workflow.register_resource("gpu", gpus * project.settings["jobs_per_gpu"])
+        if places := commit_to_gpus(project.settings["device"], project.settings["jobs_per_gpu"]):
+            workflow.register_resource("gpu", places)  # else jobs that wait for one keep others from the cores
     else:
         pipeline.share()
         patches.run_locally({manifest(name) for name, job in pipeline.jobs.by_name.items() if not job.missing})

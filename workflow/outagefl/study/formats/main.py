@@ -9,11 +9,12 @@ from outagefl.study.spec import Count, NotNegative
 
 FileName = Annotated[str, Field(pattern="^[a-z0-9_-]+$")]
 LocalPath = Annotated[str, Field(description="<source>: <path>, with a space after the colon")]
+Auto = Annotated[str, Field(pattern="^auto$")]  # in the schema of a union, a Literal would bind numbers too
 Overlays = dict[str, dict[str, Any]]
 
 OVERLAYS = "a mapping of a study's name to settings laid over it"
 RUNS_PER_JOB = "how many runs of a study on one data set a training job takes, 1 or more"
-JOBS_PER_GPU = "how many training jobs share a GPU, 1 or more"
+JOBS_PER_GPU = "how many training jobs share a GPU, 1 or more, or auto for as many as its memory allows"
 
 
 class Config(Keys):
@@ -25,7 +26,7 @@ class Config(Keys):
     )
     device: Literal["auto", "cpu", "cuda"] = Field(description="cpu, cuda, or auto for the GPU if there is one")
     runs_per_job: Count | Unset = Field(default=None, description=RUNS_PER_JOB)
-    jobs_per_gpu: Count | Unset = Field(default=None, description=JOBS_PER_GPU)
+    jobs_per_gpu: Count | Auto | Unset = Field(default=None, description=JOBS_PER_GPU)
     backend: Literal["auto", "autograd"] = Field(
         default="auto", description="auto for the fastest back end of local training, or autograd for plain PyTorch"
     )
@@ -53,7 +54,7 @@ class Scale(Keys):
     """A scale, with runs_per_job and studies."""
 
     runs_per_job: Count | ByDevice = Field(description=f"{RUNS_PER_JOB}, or {{cpu: N, gpu: N}}")
-    jobs_per_gpu: Count = Field(default=1, description=JOBS_PER_GPU)
+    jobs_per_gpu: Count | Auto = Field(default=1, description=JOBS_PER_GPU)
     hours: NotNegative | Unset = Field(default=None, description="hours that `reproduce` may take for more seeds")
     studies: Overlays = Field(description=OVERLAYS)
     without: dict[str, Overlays] = Field(
