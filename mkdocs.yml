@@ -24,7 +24,8 @@ nav:
       - Verdicts: docs/verdicts.md
       - Data: docs/data.md
       - Training back ends: docs/training.md
-      - GPUs and clusters: docs/cluster.md
+      - GPUs: docs/gpu.md
+      - Clusters: docs/cluster.md
       - What is computed again: docs/incremental.md
       - Upgrading: docs/upgrading.md
   - Look it up:
