@@ -66,9 +66,10 @@ def test_a_waiting_process_gets_the_lock_when_the_holder_is_done(tmp_path):
     assert time.monotonic() - start < 30
 
 
-def test_where_there_are_no_locks_work_goes_on_with_a_note(tmp_path, monkeypatch, capsys):
+@pytest.mark.parametrize("number", [errno.ENOSYS, 524])
+def test_where_there_are_no_locks_work_goes_on_with_a_note(number, tmp_path, monkeypatch, capsys):
     def refuse(*_):
-        raise OSError(errno.ENOSYS, "Function not implemented")
+        raise OSError(number, "not supported")
 
     monkeypatch.setattr(fcntl, "flock", refuse)
     with locked(tmp_path / "x.lock"), locked(tmp_path / "x.lock"):

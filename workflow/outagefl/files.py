@@ -13,7 +13,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import IO, Any
 
-NO_LOCKS = (errno.ENOSYS, errno.ENOTSUP, errno.ENOLCK)  # some parallel and network file systems
+ENOTSUPP = 524  # the Linux kernel's own number, which Cray's DVS passes on
+NO_LOCKS = (errno.ENOSYS, errno.ENOTSUP, errno.ENOLCK, ENOTSUPP)  # some parallel and network file systems
 SCRATCH = ".tmp-"  # begins the names of folders with unfinished files
 
 
