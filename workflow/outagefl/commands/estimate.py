@@ -12,28 +12,52 @@ import argparse
 import json
 import os
 from collections.abc import Mapping, Sequence
-from math import ceil, prod
 from pathlib import Path
-from statistics import mean
 from typing import Any
 
 import pandas as pd
 
-from outagefl import packaged
 from outagefl.commands.shared import RESULTS, add_config, add_cores, configured, given_settings, show, size
 from outagefl.errors import ConfigError
-from outagefl.execution.jobs import runs_by_job, size_of_jobs
+from outagefl.execution.costs import (
+    COSTS,
+    LABEL_MIX_ONLINE,
+    MEASURED,
+    MODELS,
+    PHONES_ONLINE,
+    Costs,
+    data_bytes,
+    network,
+    online_share,
+    published_images,
+    recorded_costs,
+    work,
+)
+from outagefl.execution.jobs import runs_by_job, seconds_of_runs, size_of_jobs
 from outagefl.execution.plan import Plan, is_finished
-from outagefl.study.checks import check
-from outagefl.study.config import read_yaml
 
-COSTS = (RESULTS / "costs.yaml", Path("config/costs.yaml"))  # of this machine, of the repository
-MEASURED = ("parameters", "step_ms", "image_ms", "memory_mb")  # of a network; its other keys say which one it is
-
-# Shares of clients online that the options of an availability do not tell. Phones: those of the FLASH trace that take
-# part in a run of 100 rounds. Label mix: the mean of what the classes contribute, (0.5 + 0.25) / 2.
-PHONES_ONLINE, LABEL_MIX_ONLINE = 0.15, 0.375
-MODELS = {"gossip": 1, "server": 3, "events": 7}  # held in memory for each client, the optimiser's state included
+# With the names of the cost model, which programs also import from here.
+__all__ = [
+    "COSTS",
+    "LABEL_MIX_ONLINE",
+    "MEASURED",
+    "MODELS",
+    "PHONES_ONLINE",
+    "Costs",
+    "add_arguments",
+    "count_cores",
+    "data_bytes",
+    "duration",
+    "estimate",
+    "execute",
+    "network",
+    "online_share",
+    "published_images",
+    "recorded_costs",
+    "summary",
+    "totals",
+    "work",
+]
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -58,124 +82,6 @@ def count_cores(cores: str) -> int:
     if not count:
         raise ConfigError(f"--cores {cores}: expected all or a number above 0")
     return count
-
-
-def online_share(availability: Mapping[str, Any]) -> float:
-    """The share of clients that is online in a round, on average; 1 where the options tell nothing."""
-    share = 1.0
-    match availability:
-        case {"mean_on": on, "mean_off": off}:
-            share = on / (on + off)
-        case {"low": low, "high": high}:
-            share = (low + high) / 2
-        case {"kind": "trace" | "smartphone"}:
-            share = PHONES_ONLINE
-        case {"of": placed}:
-            share = online_share(placed)
-        case {"probability": {"base": base} as dynamics}:
-            swing = 1 - dynamics.get("gamma", 0)
-            share = base.get("probability", LABEL_MIX_ONLINE) * swing / dynamics.get("groups", 1)
-        case {"probability": probability}:
-            share = probability
-    return share
-
-
-def work(spec: Mapping[str, Any], images: Mapping[str, Any]) -> tuple[float, float]:
-    """The training steps and evaluated images of a run, on average; ``images``: see ``published_images``.
-
-    A client trains in every round in which it is online or, where virtual time passes, at intervals of its own.
-    """
-    clients, training, evaluation = spec["clients"], spec["training"], spec["evaluation"]
-    if spec["engine"] == "events":
-        trained = clients * spec["horizon"] * mean(1 / interval for interval in spec["speeds"]["intervals"])
-        evaluated = spec["horizon"] / evaluation["every"] * clients * (evaluation.get("images") or images["test"])
-    else:
-        trained = clients * spec["rounds"] * online_share(spec["availability"])
-        evaluations = spec["rounds"] / evaluation["every"] + evaluation.get("last", 0) / evaluation.get("last_every", 1)
-        if spec["engine"] == "server":  # measures one model, on all training images where their number is null
-            evaluated = evaluations * (images["test"] + (evaluation["train_images"] or images["train"]))
-        else:
-            evaluated = evaluations * clients * spec["partition"].get("test_images", images["test"] / clients)
-    steps = training["steps"]
-    if training.get("unit") == "epochs":
-        steps *= ceil(images["train"] / clients / training["batch_size"])
-    return trained * steps, evaluated
-
-
-def published_images(plan: Plan, spec: Mapping[str, Any]) -> dict[str, Any]:
-    """What the catalog says of a spec's data set: shape, classes, train, test; ConfigError if nothing."""
-    source = plan.sources[spec["dataset"]["kind"]]
-    if "images" not in source.entry:
-        raise ConfigError(
-            f"config/sources.yaml: {source.name}: has no images; expected the shape of one, classes, train and test"
-        )
-    images = dict(source.entry["images"])
-    if size := spec["dataset"].get("image_size"):
-        images["shape"] = [size, size, images["shape"][2]]
-    return images
-
-
-def data_bytes(images: Mapping[str, Any]) -> int:
-    """The size of a prepared data set, on disk and in the memory of every job."""
-    return int((images["train"] + images["test"]) * (prod(images["shape"]) + 16))
-
-
-def network(spec: Mapping[str, Any], images: Mapping[str, Any]) -> dict[str, Any]:
-    """All that the time of a step and of an evaluated image depends on, as files of costs have it."""
-    training = spec["training"]
-    optimiser = training.get("optimiser", "sgd")
-    return {
-        "engine": spec["engine"],
-        "images": list(images["shape"]),
-        "classes": images["classes"],
-        "model": dict(spec["model"]),
-        "batch_size": training["batch_size"],
-        "optimiser": f"{optimiser} with momentum" if training.get("momentum") else optimiser,
-        "augmentation": training.get("augmentation", "none"),
-    }
-
-
-class Costs:
-    """The first file with measured costs on a device, ``cpu`` or ``cuda``; ConfigError where there is none."""
-
-    def __init__(self, device: str, files: Sequence[Path] = COSTS) -> None:
-        for file in map(packaged.find, files):
-            content = read_yaml(file) if file.exists() else {}
-            check(content, "costs", str(file))
-            if device in content:
-                self.device, self.file, self.section = device, file, content[device]
-                return
-        where = " and ".join(map(str, files))
-        raise ConfigError(f"{where}: no recorded costs on {device}; `outagefl costs` measures them here")
-
-    def of(self, wanted: Mapping[str, Any]) -> dict[str, Any]:
-        """What was measured of a network; ConfigError if nothing was."""
-        for entry in self.section["networks"]:
-            if {key: value for key, value in entry.items() if key not in MEASURED} == wanted:
-                return dict(entry)
-        options = ", ".join(f"{key} {value}" for key, value in wanted["model"].items() if key != "kind")
-        others = ", ".join(f"{key} {wanted[key]}" for key in ("engine", "batch_size", "optimiser", "augmentation"))
-        raise ConfigError(
-            f"{self.file}: no recorded cost of the network {wanted['model']['kind']} ({options}) on images of "
-            f"{'×'.join(map(str, wanted['images']))} in {wanted['classes']} classes with {others}; "
-            "`outagefl costs` with the same flags measures it on this machine"
-        )
-
-    def run(self, spec: Mapping[str, Any], images: Mapping[str, Any]) -> dict[str, float]:
-        """The seconds and the megabytes of memory that a run takes."""
-        measured = self.of(network(spec, images))
-        steps, evaluated = work(spec, images)
-        models = spec["clients"] * MODELS[spec["engine"]] * measured["parameters"] * 4  # bytes, in float32
-        return {
-            "seconds": (steps * measured["step_ms"] + evaluated * measured["image_ms"]) / 1000,
-            "memory_mb": measured["memory_mb"] + (models + data_bytes(images)) / 1e6,
-        }
-
-
-def recorded_costs(device: str) -> Costs:
-    """The costs on a GPU if any were recorded and the configured ``device`` may be one, else on a CPU."""
-    on_gpu = device != "cpu" and any(path.exists() and "cuda" in read_yaml(path) for path in map(packaged.find, COSTS))
-    return Costs("cuda" if on_gpu else "cpu")
 
 
 def estimate(settings: Mapping[str, Any], plan: Plan, cores: int) -> str:
@@ -232,8 +138,9 @@ def _missing_and_everything(settings: Mapping[str, Any], plan: Plan, costs: Cost
     """The ``totals`` of the unfinished runs, and those of all runs."""
     run_costs = {path: costs.run(run.spec, published_images(plan, run.spec)) for path, run in plan.runs.items()}
     unfinished = [path for path in plan.runs if not is_finished(RESULTS / path)]
+    seconds = seconds_of_runs(settings, plan)
     return [
-        totals(plan, runs_by_job(plan, paths, size_of_jobs(settings)), run_costs, costs.section["job_s"])
+        totals(plan, runs_by_job(plan, paths, size_of_jobs(settings), seconds), run_costs, costs.section["job_s"])
         for paths in (unfinished, plan.runs)
     ]
 

@@ -1,22 +1,25 @@
 """The jobs that fill the cache of data, scenarios, choices and runs.
 
-The configuration alone says which entries share a job, so the DAG is the same before and after training. The cache
-says which of them a job has to make.
+The configuration and the recorded costs say which entries share a job, so the DAG is the same before and after
+training. The cache says which of them a job has to make.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 from outagefl.errors import DataError
 from outagefl.execution import gpu
+from outagefl.execution.costs import rough_seconds
 from outagefl.execution.fingerprint import used
 from outagefl.execution.plan import CHOICE_MODULES, Plan, input_modules, is_finished, short_hash, with_needs
 from outagefl.execution.steps import Step
 from outagefl.study.expand import canonical
 
 PER_RUN = ("learning_rate", "schedule")  # options of training in which runs that are trained at once may differ
+RUNTIME_MINUTES = 240  # that a training job asks a cluster for
+JOB_SECONDS = 60 * RUNTIME_MINUTES / 2  # of estimated training in a job: estimates hold within a factor of two
 
 
 @dataclass(frozen=True)
@@ -73,12 +76,18 @@ def size_of_jobs(settings: Mapping[str, Any]) -> int:
     return int(size["gpu" if settings["device"] == "cuda" or is_usable else "cpu"])
 
 
-def plan_jobs(plan: Plan, root: Path, runs_per_job: int) -> Jobs:
-    """The jobs of a plan, each with what the cache below ``root`` lacks."""
+def seconds_of_runs(settings: Mapping[str, Any], plan: Plan) -> dict[str, float]:
+    """The estimated times by which jobs are filled, on the configured device."""
+    device = settings["device"]
+    return rough_seconds(plan, on_gpu=device == "cuda" or (device == "auto" and bool(gpu.visible_devices())))
+
+
+def plan_jobs(plan: Plan, root: Path, runs_per_job: int, seconds: Mapping[str, float] | None = None) -> Jobs:
+    """The jobs of a plan, each with what the cache below ``root`` lacks; ``seconds``: see ``runs_by_job``."""
     entries = _input_jobs(plan)
     choices = {path: choice_step(plan, path) for path in plan.choices}
     entries |= {step.name: [path] for path, step in choices.items()}
-    for batch in runs_by_job(plan, plan.runs, runs_per_job):
+    for batch in runs_by_job(plan, plan.runs, runs_per_job, seconds):
         spec = plan.runs[batch[0]].spec
         entries[f"train/{spec['study']}-{spec['dataset']['kind']}-{short_hash(sorted(batch))}"] = batch
     owner = {path: name for name, paths in entries.items() for path in paths}
@@ -133,11 +142,14 @@ def pack_of(spec: Mapping[str, Any]) -> str:
     return canonical([spec["engine"], spec["dataset"], spec["model"], training])
 
 
-def runs_by_job(plan: Plan, missing: Iterable[str], size: int) -> list[list[str]]:
+def runs_by_job(
+    plan: Plan, missing: Iterable[str], size: int, seconds: Mapping[str, float] | None = None
+) -> list[list[str]]:
     """Runs in jobs of at most ``size``: of one data set, seed after seed, and those of one pack together.
 
     The runs of a job belong to the same experiments, so that an edit makes no other experiment out of date. Validation
     runs have jobs of their own, so that a choice waits for no other run, and so have runs that wait for a choice.
+    With the ``seconds`` of runs, a job takes no more than ``JOB_SECONDS``, or else a single run.
     """
     users = _users(plan)
     groups: dict[tuple[object, ...], list[str]] = {}
@@ -149,7 +161,21 @@ def runs_by_job(plan: Plan, missing: Iterable[str], size: int) -> list[list[str]
     for group in groups.values():
         group.sort(key=lambda path: plan.runs[path].spec["seed"])
         group.sort(key=lambda path: order.setdefault(pack_of(plan.runs[path].spec), len(order)))
-    return [group[start : start + size] for group in groups.values() for start in range(0, len(group), size)]
+    return [job for group in groups.values() for job in _filled(group, size, seconds or {})]
+
+
+def _filled(runs: Iterable[str], size: int, seconds: Mapping[str, float]) -> Iterator[list[str]]:
+    job: list[str] = []
+    total = 0.0
+    for path in runs:
+        cost = seconds.get(path, 0)
+        if job and (len(job) == size or total + cost > JOB_SECONDS):
+            yield job
+            job = []
+            total = 0
+        job.append(path)
+        total += cost
+    yield job
 
 
 def _users(plan: Plan) -> dict[str, set[str]]:
