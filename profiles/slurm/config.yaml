@@ -5,12 +5,14 @@
 
 executor: slurm
 
-# Number of jobs in the queue at the same time. --cores is the number of cores of one job; every job takes one.
+# The most jobs in the queue at the same time. Where the cluster takes fewer, the others wait for their turn.
+# --cores is the number of cores of one job; every job takes one.
 jobs: 200
 
 # How often a failed job is tried again. The second attempt gets twice the memory and time of the first, the third three times,
-# and so on. Finished runs are kept, and others go on from their checkpoints. Snakemake also repeats jobs that fail every time,
-# for example through a mistake in a rule. Set 0 while you look for one.
+# and so on, up to the limits of the partition. An attempt that finishes a run or leaves a later checkpoint does not count.
+# Snakemake also repeats jobs that fail every time, for example through a mistake in a rule. Set 0 while you look for one:
+# then no job is repeated.
 retries: 3
 
 # Seconds to wait for files that another machine has written (network file systems).
@@ -21,7 +23,9 @@ default-resources:
   mem_mb: 2000 * attempt
   runtime: 30 * attempt
   # slurm_account: "'my_project'" # without it the plugin guesses; the double quotes are needed
-  # slurm_extra: "'--mail-type=FAIL'" # anything else for sbatch
+  # qos: "'normal'"
+  # constraint: "'avx512'"
+  # slurm_extra: "'--mail-type=FAIL'" # options of sbatch that have no resource: not --qos, --constraint, --gres or --gpus
 
 # In place of the values of the workflow rules, for your data and nodes.
 set-resources:
@@ -31,16 +35,13 @@ set-resources:
     slurm_extra: "'--signal=TERM@120'"
     # mem_mb: 4000 * attempt # default: 2000 * attempt, on a GPU 8000 * attempt
     # runtime: 120 * attempt # default: 240 * attempt
-    # gpu_model: "'a100'" # with device: cuda a job has one GPU, of any model
+    # gpu_model: "'a100-80gb'" # with device: cuda a job has one GPU, of any model
+    # gres: "'gpu:a100:1'" # for clusters that want --gres in place of --gpus; needs gpu: 0
     # gpu: 0 # where Slurm does not hand out GPUs (no gres): docs/cluster.md, "On a cluster"
 
 # The limits of your partitions. Each job goes to one that fits its needs. If you have one partition for all jobs, remove this
 # line and put `slurm_partition: "'name'"` into default-resources.
 slurm-partition-config: partitions.yaml
-
-# Submit many jobs as one array, for clusters that limit submissions. All jobs of an array get the memory and time of the first.
-# slurm-array-jobs: train
-# slurm-array-limit: 500
 
 # How to ask for the state of jobs. sacct needs accounting (slurmdbd), which some clusters lack. squeue forgets finished jobs
 # after MinJobAge (scontrol show config). If that is less than three times the seconds below, the plugin uses sacct.

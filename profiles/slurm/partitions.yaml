@@ -1,5 +1,6 @@
-# The partitions of your cluster. Replace names and limits by those that `sinfo` and `scontrol show partition` show. A limit that
-# is missing here counts as none. Every job goes to the partition that fits it best. Jobs without a GPU avoid those with GPUs.
+# The partitions of your cluster. Replace names and limits by those that `sinfo` and `scontrol show partition` show. Every job goes
+# to the partition that fits it best. Jobs without a GPU avoid those with GPUs. Time and memory are cut to the limits here and
+# to those that `sinfo` shows. If your account or QOS has lower ones, enter these.
 partitions:
   cpu:
     max_runtime: 1440 # minutes

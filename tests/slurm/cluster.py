@@ -1,7 +1,7 @@
 """A Slurm cluster of three nodes and two pretended GPUs on this machine, without systemd, cgroups or a database.
 
-The daemons are Debian's. Their configuration is in ``/etc/slurm``, since Snakemake's plugin for jobs drops the variable
-that could name another place: there can be one such cluster at a time, and none where Slurm is configured already.
+The daemons are Debian's. While they run, ``SLURM_CONF`` in this process names their configuration, and nothing else
+leads to it. Their ports are fixed, so there can be one such cluster at a time.
 """
 
 from __future__ import annotations
@@ -55,18 +55,19 @@ SchedulerParameters=sched_interval=2,sched_min_interval=0,batch_sched_delay=0,bf
 SlurmdTimeout=8
 SlurmctldTimeout=15
 InactiveLimit=0
-KillWait=10
+KillWait=60
 MinJobAge=3600
 NodeName=DEFAULT CPUs=8 RealMemory=64000 State=UNKNOWN
 NodeName=n1 NodeHostname={host} NodeAddr=127.0.0.1 Port=17001 Weight=2
 NodeName=n2 NodeHostname={host} NodeAddr=127.0.0.1 Port=17002 Weight=1
-NodeName=n3 NodeHostname={host} NodeAddr=127.0.0.1 Port=17003 Gres=gpu:a100:2
+NodeName=n3 NodeHostname={host} NodeAddr=127.0.0.1 Port=17003 Gres=gpu:a100-80gb:2
 PartitionName=cpu Nodes=n1,n2 Default=YES MaxTime=1440 State=UP
+PartitionName=short Nodes=n1 MaxTime=30 State=UP
 PartitionName=gpu Nodes=n3 MaxTime=1440 State=UP
 """
 GPUS = """
-NodeName=n3 Name=gpu Type=a100 File=/dev/null
-NodeName=n3 Name=gpu Type=a100 File=/dev/zero
+NodeName=n3 Name=gpu Type=a100-80gb File=/dev/null
+NodeName=n3 Name=gpu Type=a100-80gb File=/dev/zero
 """
 CONFIGURATION = {"slurm.conf": SLURM, "gres.conf": GPUS}
 
@@ -116,9 +117,7 @@ class Cluster:
         key.chmod(0o400)
         for name, content in CONFIGURATION.items():
             (self.folder / name).write_text(content.format(folder=self.folder, host=socket.gethostname()))
-            link = CONFIGURED / name
-            link.unlink(missing_ok=True)  # one that leads nowhere: tests were killed
-            link.symlink_to(self.folder / name)
+        os.environ["SLURM_CONF"] = str(self.folder / "slurm.conf")
 
     def start(self) -> None:
         self.configure()
@@ -136,7 +135,7 @@ class Cluster:
     def wait_for_nodes(self, seconds: float = 60) -> None:
         """Wait until all nodes are up, idle or at work."""
         end = time.monotonic() + seconds
-        while run("sinfo", "-h", "-N", "-t", "idle,mixed,alloc", "-o", "%N").split() != sorted(NODES):
+        while set(run("sinfo", "-h", "-N", "-t", "idle,mixed,alloc", "-o", "%N").split()) != set(NODES):
             assert time.monotonic() < end, run("sinfo", "-N") + (self.folder / "slurmctld.log").read_text()[-3000:]
             time.sleep(0.1)
 
@@ -168,5 +167,4 @@ class Cluster:
         for daemon in (*self.daemon("slurmctld"), *self.daemon("munge")):
             daemon.terminate()
             daemon.wait(30)
-        for name in CONFIGURATION:
-            (CONFIGURED / name).unlink(missing_ok=True)
+        os.environ["SLURM_CONF"] = os.devnull  # as in all other tests

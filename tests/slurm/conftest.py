@@ -9,11 +9,10 @@ from tests.slurm.cluster import Cluster, obstacle
 
 
 @pytest.fixture
-def cluster(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> Iterator[Cluster]:
+def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
     """A running cluster; where there can be none the test is skipped with the reason, but never in CI."""
     if reason := obstacle():
         pytest.fail(reason) if os.environ.get("CI") else pytest.skip(reason)
-    monkeypatch.delenv("SLURM_CONF")  # which all other tests have
     cluster = Cluster(tmp_path_factory.mktemp("slurm"))
     try:
         cluster.start()

@@ -7,10 +7,13 @@ as a subtest.
 from __future__ import annotations
 
 import json
+import os
 import re
 import shutil
+import signal
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -18,10 +21,12 @@ import psutil
 import pytest
 import yaml
 
+from outagefl.execution.slurm import controller
 from tests.slurm.cluster import Cluster, processes, run
 from tests.workflow.conftest import Project, kill_group, two_runs, wait_for
 
 INDEX = "results/tiny/runs.csv"
+METRICS = "results/runs/*/*/metrics.parquet"
 HURRIED = ("--latency-wait", "5")  # this machine's own disk is there at once
 NOT_N2 = ("--slurm-exclude-failed-nodes", "n2")  # that node will be killed
 PATIENCE = 1500  # seconds, also on a slow and busy machine
@@ -33,9 +38,19 @@ plugin.Executor.next_seconds_between_status_checks = property(lambda _: 2, lambd
 SLOW = """
 _offer = RunCheckpoint.offer
 def _slow(self, number, state):
+    with open(f"{self._file.stem}.rounds", "a") as trained:
+        print(number, file=trained)
     _offer(self, number, state)
     time.sleep(0.1)
 RunCheckpoint.offer = _slow
+"""
+# Limits on submitted jobs need Slurm's database. In a folder with a file `refusals`, this allows one job in `short`.
+LIMITED_SBATCH = """#!/bin/sh
+if [ -e refusals ] && [ -n "$(squeue --noheader --partition short)" ]; then
+    echo 'sbatch: error: QOSMaxSubmitJobPerUserLimit' | tee -a refusals >&2
+    exit 1
+fi
+exec {sbatch} "$@"
 """
 
 
@@ -97,7 +112,7 @@ def partitions(cluster: Cluster, prepared: Project) -> None:
     """Jobs that ask for a GPU go where there are some, and see theirs; others go to the other partition."""
     assert "gpu=1" in prepared.finish("-n", INDEX, config="device=cuda")
     shutil.rmtree(prepared.root / "results" / "inputs" / "topology")  # something for a job without GPU
-    workflow = Workflow(prepared, *NOT_N2, "--set-resources", "train:gpu=1", "train:gpu_model='a100'")
+    workflow = Workflow(prepared, *NOT_N2, "--set-resources", "train:gpu=1", "train:gpu_model='a100-80gb'")
     workflow.finish()
     for rule, partition in {"scenarios": "cpu", "train": "gpu"}.items():
         [job] = workflow.jobs(rule)
@@ -106,42 +121,47 @@ def partitions(cluster: Cluster, prepared: Project) -> None:
         assert workflow.given(variable) == [value, value]
 
 
-def cancelled(cluster: Cluster, prepared: Project) -> None:
-    """A job that somebody cancels saves where it is, and goes on there when it is tried again."""
-    workflow = Workflow(prepared, *NOT_N2)
-    workflow.wait_for_training()
-    [job] = workflow.jobs()
+def crowded(cluster: Cluster, prepared: Project) -> None:
+    """Submissions are refused, a job is cancelled and then warned of a short time limit: none of it costs a retry."""
+    refusals = prepared.root / "refusals"
+    refusals.touch()
+    (prepared.root / "profiles" / "slurm" / "partitions.yaml").write_text("partitions: {short: {max_runtime: 1440}}")
+    prepared.tiny.write_text(prepared.tiny.read_text().replace("runs_per_job: 4", "runs_per_job: 1"))
+    workflow = Workflow(prepared, "--retries", "1")
+    [job] = wait_for(workflow.jobs, PATIENCE)
+    assert "TimeLimit=00:30:00" in run("scontrol", "show", "job", job)
+    workflow.wait_for_training().suspend()  # Slurm wakes it up to end it
+    wait_for(lambda: len(refusals.read_text().splitlines()) > 2, PATIENCE)
+    [rounds] = prepared.root.glob("*.rounds")
     run("scancel", job)
+    wait_for(lambda: f"SLURM-job '{job}' failed, SLURM status is: 'CANCELLED'" in workflow.output, PATIENCE)
+
+    before = rounds.read_text()
+    wait_for(lambda: rounds.read_text() != before, PATIENCE)
+    [training] = workflow.at_work()
+    training.suspend()
+    job = workflow.jobs()[-1]
+    minutes = int(run("squeue", "--noheader", "--format=%M", "--jobs", job).split(":")[0])
+    run("scontrol", "update", f"JobId={job}", f"TimeLimit={minutes + 2}")  # the profile's warning is due
+    wait_for(lambda: f"STEP {job}.0 ON n1 CANCELLED" in workflow.logs(), PATIENCE)
+    with suppress(psutil.NoSuchProcess):
+        training.resume()
     workflow.finish()
-    assert f"SLURM-job '{job}' failed, SLURM status is: 'CANCELLED'" in workflow.output
-    assert len(workflow.jobs()) == 2
-    assert workflow.resumed()
+    assert "interrupted by SIGTERM" in workflow.output
+    assert len(workflow.jobs()) == 4
+    assert sorted(len(record["resumed_from"]) for record in workflow.records()) == [0, 2]
 
 
 def time_limit(cluster: Cluster, prepared: Project) -> None:
-    """A job that reaches its time limit says so, saves where it is, and goes on there with more time."""
-    workflow = Workflow(prepared, *NOT_N2, "--set-resources", "train:runtime=1 * attempt")
+    """A job that reaches its time limit without a warning says so, saves where it is, and goes on there."""
+    workflow = Workflow(prepared, *NOT_N2, "--set-resources", "train:runtime=60 * attempt")
     workflow.wait_for_training().suspend()  # Slurm wakes it up at the limit
+    [job] = workflow.jobs()
+    run("scontrol", "update", f"JobId={job}", "TimeLimit=1")  # only now, since a busy machine is slow to begin
     workflow.finish()
     assert "SLURM status is: 'TIMEOUT'" in workflow.output
     assert "DUE TO TIME LIMIT" in workflow.output
-    assert workflow.asked("runtime")[:2] == [1, 2]
-    assert workflow.resumed()
-
-
-def warning(cluster: Cluster, prepared: Project) -> None:
-    """A job that is warned before its time limit ends by itself, and goes on where it was with more time."""
-    warned = "train:slurm_extra='--signal=TERM@10'"  # what the profile says, for a job of a minute
-    workflow = Workflow(prepared, *NOT_N2, "--set-resources", "train:runtime=1 * attempt", warned)
-    training = workflow.wait_for_training()  # where it takes longer than the warning to begin: of another attempt
-    training.suspend()
-    job = workflow.jobs()[-1]
-    wait_for(lambda: f"STEP {job}.0 ON n1 CANCELLED" in workflow.logs(), PATIENCE)
-    training.resume()
-    workflow.finish()
-    assert "SLURM status is: 'FAILED'" in workflow.output
-    assert "interrupted by SIGTERM" in workflow.output
-    assert workflow.asked("runtime")[:2] == [1, 2]
+    assert workflow.asked("runtime") == [60]
     assert workflow.resumed()
 
 
@@ -176,15 +196,31 @@ def snakemake(cluster: Cluster, prepared: Project) -> None:
     assert again.given("SLURM_JOB_ID")[0] == job
 
 
-def test_faults(cluster: Cluster, tmp_path: Path, subtests: pytest.Subtests) -> None:
+def interrupted(cluster: Cluster, prepared: Project) -> None:
+    """Ctrl-C takes the workflow's jobs out of the queue, and no others."""
+    workflow = Workflow(prepared, "--set-resources", "train:slurm_extra='--hold'")
+    [job] = wait_for(workflow.jobs, PATIENCE)
+    controller.cancel("", "another-workflow", [job])
+    assert controller.state("", job) == "PENDING"
+    workflow.process.send_signal(signal.SIGINT)
+    assert workflow.process.wait(PATIENCE) != 0
+    assert controller.state("", job) == "CANCELLED"
+    assert controller.state("", "9999") == controller.FORGOTTEN
+
+
+def contents(project: Project, pattern: str) -> dict[Path, bytes]:
+    return {file.relative_to(project.root): file.read_bytes() for file in project.root.glob(pattern)}
+
+
+def test_faults(cluster: Cluster, tmp_path: Path, subtests: pytest.Subtests, monkeypatch: pytest.MonkeyPatch) -> None:
     faults: list[Callable[[Cluster, Project], None]] = [
         time_limit,
-        warning,
+        crowded,
         node,
         memory,
-        cancelled,
         snakemake,
         partitions,
+        interrupted,
     ]
     prepared = Project.new(tmp_path / "prepared")
     prepared.change(two_runs)
@@ -197,8 +233,21 @@ def test_faults(cluster: Cluster, tmp_path: Path, subtests: pytest.Subtests) -> 
     main.write_text(yaml.safe_dump(yaml.safe_load(main.read_text()) | {"checkpoint_minutes": 0.01}))
     prepared.finish("--cores", "2", INDEX, "--until", "scenarios")
     projects = {fault: Project(shutil.copytree(prepared.root, tmp_path / fault.__name__)) for fault in faults}
+    sbatch = tmp_path / "bin" / "sbatch"
+    sbatch.parent.mkdir()
+    sbatch.write_text(LIMITED_SBATCH.format(sbatch=shutil.which("sbatch")))
+    sbatch.chmod(0o755)
+    monkeypatch.setenv("PATH", str(sbatch.parent), prepend=os.pathsep)
     with ThreadPoolExecutor(len(faults)) as pool:
         done = {fault: pool.submit(fault, cluster, project) for fault, project in projects.items()}
+        prepared.finish("--cores", "1", INDEX, "--until", "train")
+    local = contents(prepared, METRICS)
+    assert len(local) == 2
     for fault, each in done.items():
         with subtests.test(fault.__doc__):
             each.result()
+            assert contents(projects[fault], METRICS) == ({} if fault is interrupted else local)
+            if fault in (crowded, time_limit, snakemake):  # no round was trained twice
+                assert contents(projects[fault], "*.rounds") == contents(prepared, "*.rounds")
+    wait_for(lambda: not run("squeue", "--noheader"))
+    wait_for(lambda: not processes(*(f"{project.root}/" for project in projects.values())))

@@ -1,6 +1,6 @@
 """Each patch of Snakemake has its effect, and without it Snakemake still needs it.
 
-That of the Slurm plug-in is in ``tests/unit/test_slurm.py``.
+Those of the Slurm plug-in are in ``tests/unit/test_slurm.py``.
 """
 
 import os
@@ -77,4 +77,5 @@ def test_a_job_whose_runs_are_cached_is_not_submitted(finished, tmp_path, monkey
     append(finished, "outagefl/execution/patches.py", ASK_OFTEN)
     arguments = ("--executor", "slurm", "--jobs", "2", "-R", "train", "--until", "train")
     assert finished.finish(*arguments).count("(Rule: train)") == 2
+    assert "slurm-array-jobs: train: job arrays hang" in finished.fail(*arguments, "--slurm-array-jobs", "train")
     without(finished, "run_locally").fail(*arguments)

@@ -11,6 +11,7 @@ from outagefl.execution.records import require_readable
 from outagefl.execution.results_lock import check_folders
 
 patches.shorten_python_path()
+patches.keep_slurm_conf()
 patches.inherit_resources(workflow)
 # Planning makes many objects. Else Python would look for garbage in all that Snakemake has imported, too, again and again.
 gc.freeze()
@@ -28,7 +29,9 @@ with startup.one_line():
             jobs.require_sources(PLAN, RESULTS)
         PIPELINE = Pipeline(
             PLAN,
-            jobs.plan_jobs(PLAN, RESULTS, jobs.size_of_jobs(SETTINGS)),
+            jobs.plan_jobs(
+                PLAN, RESULTS, jobs.size_of_jobs(SETTINGS), jobs.seconds_of_runs(SETTINGS, PLAN)
+            ),
             result_steps(SETTINGS, PLAN, PROJECT.folder),
         )
         startup.start(workflow, PROJECT, PIPELINE)

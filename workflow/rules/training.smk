@@ -28,7 +28,8 @@ rule scenarios:
         "../scripts/scenarios.py"
 
 
-# Fills results/runs/ with a block of seeds. A job that was stopped for its memory or time asks for more the next time.
+# Fills results/runs/ with a block of seeds. A job that fails without progress asks for more memory and time the next time.
+# On Slurm, both are cut to the limits of its partition.
 rule train:
     input:
         data=upstream(jobs.manifests_of("data")),
@@ -48,7 +49,7 @@ rule train:
     threads: 1
     resources:
         mem_mb=lambda w, attempt: (8000 if SETTINGS["device"] == "cuda" else 2000) * attempt,
-        runtime=lambda w, attempt: 240 * attempt,
+        runtime=lambda w, attempt: jobs.RUNTIME_MINUTES * attempt,
         gpu=gpus,
     params:
         **cache_params(),

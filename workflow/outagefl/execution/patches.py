@@ -1,4 +1,4 @@
-"""All that reaches into Snakemake or its Slurm plug-in, each with its reason.
+"""All that reaches into Snakemake or, with ``slurm/``, into its Slurm plug-in, each with its reason.
 
 ``tests/workflow/test_patches.py`` shows each reason without the patch, and so fails once a patch is needless.
 """
@@ -7,17 +7,19 @@ import os
 import shlex
 import subprocess
 import sys
-from collections import Counter
-from collections.abc import AsyncIterator, Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from importlib.metadata import version
-from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 from snakemake.io import IOFile
 from snakemake.jobs import Job
 
-VERSIONS = {"snakemake": "9.27.1", "snakemake-executor-plugin-slurm": "2.8.0"}
-CHECKS = 3  # in a row that a job may be missing: the first three take two and a half minutes, with our profile
+VERSIONS = {
+    "snakemake": "9.27.1",
+    "snakemake-executor-plugin-slurm": "2.8.0",
+    "snakemake-executor-plugin-slurm-jobstep": "0.6.1",
+}
 SPLIT = {  # a rule of a1b42fe → the rules that now do part of its work
     "analysis": ("comparisons", "table", "figure"),
     "descriptions": ("describe_dataset", "describe_partition", "describe_trace"),
@@ -84,36 +86,21 @@ def lift_rate_limit(workflow: Any) -> None:
     workflow.scheduling_settings.max_jobs_per_timespan = None
 
 
-def notice_lost_jobs() -> None:
-    """Let the plug-in end a job that Slurm no longer lists: as finished if its output is there, else as failed.
+def extend_slurm(workflow: Any) -> None:
+    """Use our subclass of the plug-in's executor. Profiles go on naming ``slurm`` and its settings."""
+    from outagefl.execution.slurm.executor import Executor  # noqa: PLC0415 (asks Slurm for its configuration)
 
-    Slurm forgets finished jobs after a while (MinJobAge). The plug-in takes them for new ones and waits without end.
-    So it does when Slurm has not answered once.
-    """
-    import snakemake_executor_plugin_slurm as plugin  # noqa: PLC0415 (asks Slurm for its configuration)
+    workflow.executor_plugin.executor = Executor
 
-    query, check = plugin.query_job_status, plugin.Executor.check_active_jobs
-    if subprocess.getstatusoutput("sacct -nj1")[0]:  # the plug-in would ask it all the same, in vain and without end
-        plugin.is_query_tool_available = lambda tool: tool != "sacct"
-    missed: Counter[str] = Counter()
-    listed: set[str] | None = None  # jobs and arrays, without the numbers of tasks; None where Slurm did not answer
 
-    async def query_job_status(*arguments: Any) -> Any:
-        nonlocal listed
-        states, seconds = await query(*arguments)
-        listed = None if states is None else {number.partition("_")[0] for number in states}
-        return states, seconds
+def keep_slurm_conf() -> None:
+    """Within a job, let ``srun`` find Slurm's configuration. The plug-in drops SLURM_CONF and SLURM_CONF_SERVER."""
+    kept = {name: value for name, value in os.environ.items() if name.startswith("SLURM_CONF")}
+    if not kept or "SLURM_JOB_ID" not in os.environ:
+        return
+    import snakemake_executor_plugin_slurm_jobstep as jobstep  # noqa: PLC0415 (only jobs need it)
 
-    async def check_active_jobs(executor: Any, active_jobs: Iterable[Any]) -> AsyncIterator[Any]:
-        unfinished = [job async for job in check(executor, active_jobs)]
-        for job in active_jobs if listed is None else unfinished:
-            number = job.external_jobid
-            missed[number] = 0 if listed is None or number.partition("_")[0] in listed else missed[number] + 1
-            if missed[number] < CHECKS:
-                yield job
-            elif all(Path(file).exists() for file in job.job.output):
-                executor.report_job_success(job)
-            else:
-                executor.report_job_error(job, msg=f"Slurm no longer lists job {number}, which has left no output. ")
+    def popen(call: str, *, env: dict[str, str], **options: Any) -> Any:
+        return subprocess.Popen(call, env=env | kept, **options)
 
-    plugin.query_job_status, plugin.Executor.check_active_jobs = query_job_status, check_active_jobs
+    jobstep.subprocess = SimpleNamespace(**vars(subprocess) | {"Popen": popen})

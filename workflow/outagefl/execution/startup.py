@@ -61,6 +61,7 @@ def start(workflow: Any, project: Project, pipeline: Pipeline) -> None:
 def _before_dag(workflow: Any, project: Project, pipeline: Pipeline) -> None:
     with one_line():
         _check_targets(workflow, project, pipeline)
+        _refuse_arrays(workflow)
     if RerunTrigger.PARAMS not in workflow.rerun_triggers:
         _note("rerun-triggers lacks params, so edits of settings and library code make no table or figure again")
     if workflow.executor_plugin and not workflow.dryrun:
@@ -81,6 +82,16 @@ def _check_targets(workflow: Any, project: Project, pipeline: Pipeline) -> None:
             raise ConfigError(unknown("result", target, files, list_valid=False))  # there may be hundreds
 
 
+def _refuse_arrays(workflow: Any) -> None:
+    """The Slurm plug-in drops jobs that do not fill an array, and Snakemake waits for them without end."""
+    settings = workflow.executor_settings
+    if type(settings).__module__ == "snakemake_executor_plugin_slurm" and settings.array_jobs:
+        raise ConfigError(
+            f"slurm-array-jobs: {settings.array_jobs}: job arrays hang in Snakemake's Slurm plug-in; remove the option "
+            "(where a cluster limits submissions, jobs wait for their turn)"
+        )
+
+
 def _prepare_jobs(workflow: Any, project: Project, pipeline: Pipeline) -> None:
     if workflow.local_exec:
         patches.lift_rate_limit(workflow)
@@ -90,7 +101,7 @@ def _prepare_jobs(workflow: Any, project: Project, pipeline: Pipeline) -> None:
         pipeline.share()
         patches.run_locally({manifest(name) for name, job in pipeline.jobs.by_name.items() if not job.missing})
         if workflow.executor_plugin.name == "slurm":
-            patches.notice_lost_jobs()
+            patches.extend_slurm(workflow)
     os.environ.update(OUTAGEFL_LATENCY_WAIT=str(workflow.execution_settings.latency_wait))
     if kept := keep_replaced(RESULTS, project.scale, pipeline.plan, list(pipeline.steps.values())):
         _note(kept)

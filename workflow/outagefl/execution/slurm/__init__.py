@@ -1,0 +1,1 @@
+"""Slurm, through Snakemake's plug-in: what long training on a shared cluster needs and the plug-in lacks."""
