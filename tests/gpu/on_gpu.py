@@ -126,7 +126,7 @@ def test_a_pack_that_does_not_fit_trains_in_halves(tmp_path: Path) -> None:
 def test_a_run_that_does_not_fit_alone_says_what_it_needs(
     tmp_path: Path, megabytes: int, jobs: int, advice: str
 ) -> None:
-    with pytest.raises(TrainingError, match=rf"needs at least 0\.(08|09|1\d) GiB, and {advice}"):
+    with pytest.raises(TrainingError, match=rf"needs more than 0\.(08|09|1\d) GiB, and {advice}"):
         train_on(megabytes, jobs, planned(tmp_path, LARGE), tmp_path)
 
 

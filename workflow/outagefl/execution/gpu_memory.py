@@ -24,7 +24,7 @@ def shortage(error: BaseException) -> str:
     if not asked or not total:
         cause = str(error).partition("\n")[0]
         return f"not enough memory on the GPU ({cause}); set a smaller jobs_per_gpu, or {larger}"
-    needs = f"not enough memory on the GPU: the run needs at least {held + asked:.2f} GiB"
+    needs = f"not enough memory on the GPU: the run needs more than {held + asked:.2f} GiB"
     if allowed and held + asked < total:
         return f"{needs}, and its job may use {allowed:.2f} of {total:.2f} GiB; set a smaller jobs_per_gpu"
     return f"{needs}, and the GPU has {total:.2f} GiB for all its processes; {larger}"
