@@ -12,6 +12,7 @@ import argparse
 import json
 import os
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -86,7 +87,7 @@ def count_cores(cores: str) -> int:
 
 def estimate(settings: Mapping[str, Any], plan: Plan, cores: int) -> str:
     """The costs of all that is missing, and of everything where that is more, as tables with notes."""
-    costs = recorded_costs(settings["device"])
+    costs = _costs_of_all(plan, settings["device"])
     on_gpu = costs.device == "cuda"
     missing, everything = _missing_and_everything(settings, plan, costs)
     where = "one GPU" if on_gpu else f"{cores} core{'s' * (cores > 1)}"
@@ -99,7 +100,7 @@ def estimate(settings: Mapping[str, Any], plan: Plan, cores: int) -> str:
         "Inputs, theory, tables and figures take minutes more.",
     ]
     unmade = [made for path, made in plan.inputs.items() if made.source and not (RESULTS / path).exists()]
-    if downloads := [f"{name} {size(count)}" for name, count in _downloads(plan).items()]:
+    if downloads := [f"{name} {size(count)}" for name, count in missing_downloads(plan).items()]:
         prepared = sum(data_bytes(published_images(plan, made.spec)) for made in unmade if made.what == "dataset")
         lines.append(f"Downloads (at most, where no size is published): {', '.join(downloads)}.")
         lines.append(f"Prepared data sets take {size(prepared)} of disk more.")
@@ -112,7 +113,7 @@ def estimate(settings: Mapping[str, Any], plan: Plan, cores: int) -> str:
 
 def summary(settings: Mapping[str, Any], plan: Plan, cores: int) -> dict[str, Any]:
     """The estimate as JSON. Times are by device, and null for the one that they were not estimated for."""
-    costs = recorded_costs(settings["device"])
+    costs = _costs_of_all(plan, settings["device"])
     missing, everything = _missing_and_everything(settings, plan, costs)
 
     def parts(table: pd.DataFrame) -> dict[Any, Any]:
@@ -125,13 +126,25 @@ def summary(settings: Mapping[str, Any], plan: Plan, cores: int) -> dict[str, An
 
     return {
         "scale": settings["scale"],
-        "downloads": _downloads(plan),
+        "downloads": missing_downloads(plan),
         "recorded": {costs.device: f"{costs.section['device']} ({costs.file})"},
         "missing": parts(missing),
         "everything": parts(everything),
         "device": costs.device,
         "cores": cores,
     }
+
+
+def _costs_of_all(plan: Plan, device: str) -> Costs:
+    """The costs measured here or, where they lack some network of the plan, the packaged ones."""
+    preferred = recorded_costs(device)
+    for kind, files in ((preferred.device, COSTS), ("cpu", COSTS), ("cpu", COSTS[1:])):
+        with suppress(ConfigError):
+            costs = Costs(kind, files)
+            for run in plan.runs.values():
+                costs.of(network(run.spec, published_images(plan, run.spec)))
+            return costs
+    return preferred  # which names what is missing
 
 
 def _missing_and_everything(settings: Mapping[str, Any], plan: Plan, costs: Costs) -> list[pd.DataFrame]:
@@ -173,7 +186,7 @@ def _table(costs: pd.DataFrame, on_gpu: bool) -> str:
     return pd.DataFrame(columns).to_string()
 
 
-def _downloads(plan: Plan) -> dict[str, int]:
+def missing_downloads(plan: Plan) -> dict[str, int]:
     """The bytes that are still to be downloaded, by source."""
     needed = {made.source for path, made in plan.inputs.items() if made.source and not (RESULTS / path).exists()}
     sizes = {}
