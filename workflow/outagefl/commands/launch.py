@@ -46,6 +46,7 @@ class Launch:
     cores: int
     options: list[str]
     runs_jobs: bool = True
+    parsed: argparse.Namespace | None = None  # the user's options and profile, as Snakemake reads them
 
     def command(self, *first: str) -> list[str]:
         """The command line, which begins with targets or options; the project is shared with what is started."""
@@ -87,7 +88,9 @@ def prepare(arguments: argparse.Namespace) -> Launch:
     if options and theirs.directory:
         enter(Path(theirs.directory), create=True)
         options += ["--directory", "."]
-    return Launch(Project.resolve(given), cores, [*default_options(cores), *options], not options or _runs_jobs(theirs))
+    runs_jobs = not options or _runs_jobs(theirs)
+    parsed = theirs if options else None
+    return Launch(Project.resolve(given), cores, [*default_options(cores), *options], runs_jobs, parsed)
 
 
 def _runs_jobs(options: argparse.Namespace) -> bool:
