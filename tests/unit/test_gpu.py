@@ -17,6 +17,9 @@ from outagefl.execution.gpu import commit_to_gpus, one_gpu, usable_gpus, visible
 from outagefl.execution.gpu_sharing import JobsPerGpu
 from outagefl.execution.jobs import size_of_jobs
 from outagefl.study.config import load
+from tests.platforms import needs_linux
+
+pytestmark = needs_linux("the abstract sockets that lock a GPU")
 
 CONFIG = Path(__file__).parents[2] / "config"
 FORK = get_context("fork")
