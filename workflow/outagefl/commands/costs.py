@@ -7,14 +7,25 @@ On a CPU times are those that one core spends; they are longer while others keep
 """
 
 import argparse
+from collections.abc import Collection
 from pathlib import Path
+from textwrap import indent
 from typing import Any
 
-from outagefl.commands.estimate import COSTS, network, published_images
+import yaml
+
 from outagefl.commands.shared import add_config, configured, given_settings
+from outagefl.execution.costs import COSTS, MEASURED, network, published_images
 from outagefl.execution.gpu import one_gpu
 from outagefl.execution.jobs import size_of_jobs
+from outagefl.execution.plan import Plan
+from outagefl.files import replacing
+from outagefl.study.checks import check
+from outagefl.study.config import read_yaml
 from outagefl.study.expand import canonical
+
+HEADER = "# Measured costs of training, for `outagefl estimate`. Written by `outagefl costs`.\n"
+Network = tuple[dict[str, Any], dict[str, Any], int]  # a spec that trains it, its data set's images, the runs of a job
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -25,14 +36,61 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def execute(arguments: argparse.Namespace) -> int:
     """Measure the networks that the configuration plans."""
-    from outagefl.commands.timing import record  # noqa: PLC0415 (torch takes seconds)
+    from outagefl.commands import timing  # noqa: PLC0415 (torch takes seconds)
     from outagefl.simulation.training.devices import resolve  # noqa: PLC0415
 
     settings, plan = configured(given_settings(arguments))
-    networks: dict[str, Any] = {}
-    for run in plan.runs.values():
-        images = published_images(plan, run.spec)
-        networks.setdefault(canonical(network(run.spec, images)), (run.spec, images))
-    with one_gpu(settings["device"]) as device:
-        record(arguments.file, resolve(device), networks, size_of_jobs(settings))
+    read(arguments.file)
+    networks = networks_of(plan, size_of_jobs(settings))
+    with one_gpu(settings["device"]) as taken:
+        device = resolve(taken)
+        section = timing.new_section(device)
+        for spec, images, runs in timing.smallest_first(networks):
+            entry = timing.of_training(spec, images, runs, device, settings.get("backend", "auto"))
+            print(_line(entry), end="", flush=True)
+            store(arguments.file, device.type, {**section, "networks": [entry]})
+    print(arguments.file)
     return 0
+
+
+def networks_of(plan: Plan, runs_per_job: int, without: Collection[str] = ()) -> list[Network]:
+    """Each network of a plan once, ``without`` those on some data sets."""
+    networks: dict[str, Network] = {}
+    for run in plan.runs.values():
+        if run.spec["dataset"]["kind"] not in without:
+            images = published_images(plan, run.spec)
+            networks.setdefault(canonical(network(run.spec, images)), (run.spec, images, runs_per_job))
+    return list(networks.values())
+
+
+def read(file: Path) -> dict[str, Any]:
+    """A file of costs, which may be missing; ConfigError for a damaged one."""
+    content = read_yaml(file) if file.exists() else {}
+    check(content, "costs", str(file))
+    return content
+
+
+def store(file: Path, device: str, section: dict[str, Any]) -> None:
+    """Write the section ``cpu`` or ``cuda``. Other networks stay, if device and version of torch are the same."""
+    content = read(file)
+    before = content.get(device, {})
+    is_same = all(before.get(key) == section[key] for key in ("device", "torch"))
+    networks = {_key(each): each for each in [*(before["networks"] if is_same else []), *section["networks"]]}
+    content[device] = {**section, "networks": [networks[key] for key in sorted(networks)]}
+    with replacing(file) as new:
+        new.write_text(HEADER + "".join(map(_written, content, content.values())), encoding="utf-8")
+
+
+def _line(entry: dict[str, Any]) -> str:
+    return yaml.safe_dump(entry, sort_keys=False, default_flow_style=True, width=10**6)
+
+
+def _written(device: str, section: dict[str, Any]) -> str:
+    """A section of the file, a line a network."""
+    rest = yaml.safe_dump({key: value for key, value in section.items() if key != "networks"}, sort_keys=False)
+    networks = map(_line, section["networks"])
+    return f"{device}:\n{indent(rest, '  ')}  networks:\n{''.join(f'  - {line}' for line in networks)}"
+
+
+def _key(entry: dict[str, Any]) -> str:
+    return canonical({key: value for key, value in entry.items() if key not in MEASURED})
