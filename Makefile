@@ -39,7 +39,7 @@ $(error $(firstword $(filter-out $(KNOWN),$(GIVEN))): unknown variable; expected
 endif
 
 .DEFAULT_GOAL := help
-.PHONY: help setup estimate costs init reproduce report watch describe claims dry-run why verify archive orphans test lint options declare site lock clean-results
+.PHONY: help setup doctor estimate costs init reproduce report watch describe claims dry-run why verify archive orphans test lint options declare site lock clean-results
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 18
@@ -62,6 +62,9 @@ $(VENV)/bin/python:
 
 init: $(VENV)/.ready ## write config/local.yaml for your settings, and a Slurm profile
 	@$(OUTAGEFL) init $(ARGS) $(SETTINGS)
+
+doctor: $(VENV)/.ready ## try in minutes whether SCALE will work here, or on a cluster (ARGS="--profile …")
+	@$(OUTAGEFL) doctor $(LAUNCH)
 
 estimate: $(VENV)/.ready ## say what `reproduce` would take: time, memory, downloads
 	@$(OUTAGEFL) estimate --cores='$(CORES)' $(ARGS) $(SETTINGS)
@@ -109,7 +112,7 @@ lint: $(VENV)/.ready ## check formatting, style, types, the workflow, licences a
 	$(RUN) ruff format --check $(SOURCES)
 	$(RUN) ruff check $(SOURCES)
 	$(RUN) mypy
-	$(RUN) snakefmt --check Snakefile workflow/Snakefile workflow/rules
+	$(RUN) snakefmt --check Snakefile workflow/Snakefile workflow/doctor/Snakefile workflow/rules
 	$(RUN) snakemake --lint
 	$(RUN) reuse lint --quiet
 	$(RUN) check_jsonschema --builtin-schema vendor.citation-file-format CITATION.cff

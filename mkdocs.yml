@@ -24,6 +24,7 @@ nav:
       - Verdicts: docs/verdicts.md
       - Data: docs/data.md
       - Training back ends: docs/training.md
+      - Check before a large run: docs/doctor.md
       - GPUs: docs/gpu.md
       - Clusters: docs/cluster.md
       - What is computed again: docs/incremental.md

@@ -30,7 +30,7 @@ def settings(*arguments: str) -> dict:
     return given_settings(command_line().parse_args(alias(*arguments)))
 
 
-@pytest.mark.parametrize("target", ["reproduce", "describe", "dry-run", "why", "estimate", "costs"])
+@pytest.mark.parametrize("target", ["reproduce", "describe", "dry-run", "why", "estimate", "costs", "doctor"])
 @pytest.mark.parametrize("path", ["/data/a.csv", "/data/a, b.csv", "/data/a: b.csv", "/data/it's {1}.csv", "~/a b.csv"])
 def test_a_local_path_arrives_as_it_is(target, path):
     given = settings(target, f'LOCAL=custom: "{path}"', "DESCRIBE=custom, 'svhn'")

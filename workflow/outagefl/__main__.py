@@ -12,6 +12,7 @@ from outagefl.commands import (
     claims,
     costs,
     describe,
+    doctor,
     dry_run,
     estimate,
     evidence,
@@ -36,6 +37,7 @@ COMMANDS = (
     new,
     check,
     init,
+    doctor,
     estimate,
     dry_run,
     why,
@@ -54,6 +56,7 @@ COMMANDS = (
 EXAMPLES = """examples:
   outagefl reproduce                       a demonstration of all papers: minutes, offline
   outagefl estimate --scale laptop         what a larger scale would take
+  outagefl doctor --scale paper            whether it will work here; on a cluster with --profile
   outagefl reproduce --scale laptop --study sfg --local emnist=/data/gzip.zip
   outagefl rank --trace my.csv             which rule suits your fleet
   outagefl new mine                        a study of your own; then: outagefl reproduce mine

@@ -1,0 +1,1 @@
+"""The parts of ``outagefl doctor``: ``node`` runs in a job, the others in the command."""

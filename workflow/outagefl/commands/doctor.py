@@ -1,0 +1,104 @@
+"""Find out in minutes whether a large run will work, here or on a cluster.
+
+Give it the flags that you will give to `reproduce`. It sends a tiny job of each engine through Snakemake and the
+profile, and compares the results with plain PyTorch on a CPU. One more job tries checkpoints, locks and the disk where
+training runs, and times the configured networks for `estimate`. Of your results only costs.yaml changes.
+Exit status 1: a check has failed.
+"""
+
+import argparse
+import shutil
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack
+
+from outagefl.commands import costs
+from outagefl.commands.checkup import dispatch
+from outagefl.commands.checkup.agreement import trained
+from outagefl.commands.checkup.capacity import capacity, sources
+from outagefl.commands.checkup.protocol import NETWORKS, REPORT, Finding, Report
+from outagefl.commands.launch import Launch, add_launch, prepare
+from outagefl.commands.shared import RESULTS, show
+from outagefl.errors import ConfigError
+from outagefl.execution.costs import COSTS, Costs
+from outagefl.execution.jobs import size_of_jobs
+from outagefl.execution.plan import Plan, is_finished
+from outagefl.execution.results_lock import check_folders
+from outagefl.files import locked, write_json
+
+FOLDER = RESULTS / ".doctor"  # on the file system of the results, which may be a link
+add_arguments = add_launch
+
+
+def execute(arguments: argparse.Namespace) -> int:
+    """Run the checks and print what they have found; 1 where one has failed."""
+    launch = prepare(arguments)
+    if not launch.runs_jobs:
+        raise ConfigError(f"{' '.join(arguments.options)}: expected options with which Snakemake runs jobs")
+    check_folders(RESULTS)
+    plan = launch.project.plan()
+    costs.read(COSTS[0])  # a damaged file is named before any job waits in a queue
+    with ExitStack() as held:
+        try:
+            held.enter_context(locked(FOLDER.with_suffix(".lock"), wait=False))
+        except BlockingIOError:
+            raise ConfigError(f"{FOLDER}: in use by another `outagefl doctor`; wait until it has finished") from None
+        if FOLDER.exists():
+            shutil.rmtree(FOLDER)
+        findings = list(_findings(launch, plan))
+        has_failed = any(finding.verdict == "failed" for finding in findings)
+        show(in_words(findings))
+        if not has_failed:
+            shutil.rmtree(FOLDER, ignore_errors=True)  # Slurm may still have a log open
+    return int(has_failed)
+
+
+def _findings(launch: Launch, plan: Plan) -> Iterator[Finding]:
+    runs_per_job = size_of_jobs(launch.project.settings)
+    data_sets = {run.spec["dataset"]["kind"] for run in plan.runs.values()}
+    unknown = sorted(name for name in data_sets if "images" not in plan.sources[name].entry)
+    write_json(FOLDER / NETWORKS, costs.networks_of(plan, runs_per_job, without=unknown))
+    tiny = dispatch.tiny_project(launch.project, plan)
+    status = dispatch.send(launch, tiny, FOLDER)
+    file = FOLDER / REPORT
+    report = Report.model_validate_json(file.read_bytes()) if file.exists() else None
+    tiny_plan = tiny.plan()
+    is_trained = all(is_finished(FOLDER / RESULTS / path) for path in tiny_plan.runs)
+    if status:
+        yield from dispatch.failures(FOLDER)
+    elif report and report.is_complete and is_trained:
+        yield Finding("jobs", "ok", f"all have finished {'on the cluster' if report.is_remote else 'on this machine'}")
+    else:
+        remedy = "leave out targets and options such as --until, or raise latency-wait in the profile"
+        yield Finding("jobs", "failed", "Snakemake has ended without their results", remedy)
+    yield sources(plan, launch.project.config.offline)
+    if report is None:
+        return
+    yield from report.findings
+    yield from trained(tiny_plan, FOLDER / RESULTS, report.reference)
+    if timed := report.costs.get("networks"):
+        costs.store(COSTS[0], report.device, report.costs)
+        yield Finding("costs", "ok", f"networks timed on {report.costs['device']}: {len(timed)}, in {COSTS[0]}")
+    for name in unknown:
+        yield Finding("costs", "warning", f"not timed on {name}", f"give {name} the key images in config/sources.yaml")
+    if report.is_complete:
+        jobs = (report.is_remote and getattr(launch.parsed, "jobs", None)) or launch.cores
+        at_once = jobs * (runs_per_job if report.gpu_memory else 1)
+        yield from capacity(plan, report, Costs(report.device if timed else "cpu"), at_once)
+
+
+def in_words(findings: Sequence[Finding]) -> str:
+    """A line for each finding, its remedy below it, and the conclusion."""
+    width = max(len(finding.check) for finding in findings)
+    lines = []
+    for finding in findings:
+        start = f"{finding.verdict:7}  {finding.check:{width}}  "
+        lines.append(start + finding.found)
+        if finding.remedy:
+            lines.append(f"{' ' * len(start)}-> {finding.remedy}")
+    verdicts = {finding.verdict for finding in findings}
+    if "failed" in verdicts:
+        conclusion = f"Not ready. The logs are in {FOLDER}, until the next `outagefl doctor`."
+    else:
+        ready = "Ready, with warnings" if "warning" in verdicts else "Ready"
+        conclusion = f"{ready}. `outagefl estimate` with the same configuration says how long the runs will take."
+    return "\n".join([*lines, "", conclusion])
