@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from outagefl import packaged
-from outagefl.analysis.recorded import shipped_checksums
+from outagefl.analysis.recorded.files import shipped_checksums
 from outagefl.analysis.report import template_files
 from outagefl.analysis.styles import counted, in_words
 from outagefl.data.catalog import without_paths

@@ -9,7 +9,7 @@ import logging
 import tempfile
 from pathlib import Path
 
-from outagefl.analysis.recorded import ORIGIN
+from outagefl.analysis.recorded.files import ORIGIN
 from outagefl.commands.shared import add_folder, results_folder, show
 from outagefl.commands.verify import SHOWN, check, in_words
 from outagefl.errors import ConfigError, DataError

@@ -11,7 +11,7 @@ import pandas as pd
 from outagefl.analysis import runs, stability_figure
 from outagefl.analysis.drawing import save, theme
 from outagefl.analysis.published import published_beside
-from outagefl.analysis.recorded import CLAIMS, ORIGIN
+from outagefl.analysis.recorded.files import CLAIMS, ORIGIN
 from outagefl.analysis.report.page import trained_by
 from outagefl.analysis.report.sections import require_record
 from outagefl.analysis.stability import read_stability
