@@ -187,7 +187,7 @@ def test_the_figure_of_claims_that_were_all_not_run():
     assert text.get_text() == "No headline claim was run."
 
 
-def test_the_readme_shows_the_answers_of_quick():
+def test_the_manual_shows_the_answers_of_quick():
     """``quick.csv`` has the headline claims of a whole run."""
     answers = in_words(read_claims_table(REPOSITORY / "tests" / "data" / "quick.csv"))
-    assert indent(answers, "    ") in (REPOSITORY / "README.md").read_text()
+    assert indent(answers, "    ") in (REPOSITORY / "docs" / "results.md").read_text()
