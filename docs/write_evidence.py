@@ -13,7 +13,7 @@ import pandas as pd
 
 from outagefl import packaged
 from outagefl.analysis.answers import short
-from outagefl.analysis.claims_table import in_order, read_claims
+from outagefl.analysis.claims_table import in_order, qualified, read_claims
 from outagefl.analysis.recorded.files import CLAIMS, SHIPPED
 from outagefl.analysis.stability import read_stability
 from outagefl.analysis.styles import label
@@ -47,7 +47,13 @@ def claims(study: str) -> Rows:
         name = (f"**{row.id}**" if row.headline else row.id) + (" (tuned)" if row.is_tuned else "")
         shown = f". Shown: {row.comparison}" if row.comparison else ""
         needed = "" if math.isnan(row.seeds_needed) else f"; needs about {row.seeds_needed:,.0f} seeds"
-        yield [name, row.text + shown, f"{_ours(row)} {row.unit}", f"{row.n:.0f}", row.verdict + needed]
+        yield [
+            name,
+            row.text + shown,
+            f"{_ours(row)} {row.unit}",
+            f"{row.n:.0f}",
+            qualified(row).replace(" (reduced)", "").replace("reduced, ", "") + needed,
+        ]
 
 
 def scores(study: str, experiment: str, *headings: str) -> Rows:

@@ -43,8 +43,8 @@ def test_results_without_the_table_give_their_full_length(tables, tmp_path, them
     assert old[["percent", "ours"]].to_numpy().tolist() == [[100, pytest.approx(evaluated["ours"][0])]]
     both = pd.concat([table, old], ignore_index=True)
     figure = stability_figure.draw(both)
-    assert [axes.get_title() for axes in figure.axes] == ["Lead: Lead", "Least: Least"]
-    assert [text.get_text() for text in figure.legends[0].texts] == ["long", "short (demonstration)"]
+    assert [axes.get_title() for axes in figure.axes] == ["sfg, Lead: Lead", "sfg, Least: Least"]
+    assert [text.get_text() for text in figure.legends[0].texts[:-1]] == ["long", "short (demonstration)"]
     assert stability_figure.data_note(both) == "sfg at long: JPEG images"
 
 

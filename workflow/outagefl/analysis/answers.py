@@ -33,6 +33,10 @@ NOTICES = {
     fidelity.NOT_RECORDED: "An earlier release stored these results, without their distance from the papers' settings. "
     "They do not judge the papers until `outagefl reproduce` has analysed them again.",
 }
+REPEATING = (
+    "Repeating a recorded study takes up to hours, and downloads the official data in place of any stand-ins. "
+    "The minutes above are those of one comparison."
+)
 NAMED_DIFFERENCES = 4  # the table of claims has all
 WIDTH = 110  # characters
 
@@ -214,15 +218,15 @@ def in_words(evaluated: pd.DataFrame, width: int = WIDTH, recorded: Mapping[str,
     paragraphs = [textwrap.fill(notice, width) for notice in notices(evaluated)]
     for paper in papers(evaluated):
         lines = _aligned(_cells(paper), width)
+        if recorded:
+            lines.insert(0, f"MEASURED HERE, at scale {evaluated['scale'].iloc[0]}")
         if other := (recorded or {}).get(paper.study):
             cells = [*_cells(other.paper), ("Trained by", other.trained_by), ("To repeat", other.command)]
-            lines = [
-                f"MEASURED HERE, at scale {evaluated['scale'].iloc[0]}",
-                *lines,
-                f"RECORDED with the package, not run here: longer runs at scale {other.scale}",
-                *_aligned(cells, width),
-            ]
+            lines.append(f"RECORDED with the package, not run here: longer runs at scale {other.scale}")
+            lines += _aligned(cells, width)
         paragraphs.append("\n".join([paper.title, *lines]))
+    if recorded:
+        paragraphs.append(textwrap.fill(REPEATING, width))
     return "\n\n".join(paragraphs)
 
 

@@ -5,6 +5,7 @@ from itertools import cycle
 import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
+from matplotlib.patches import Patch
 
 from outagefl.analysis import drawing
 from outagefl.analysis.fidelity import DEMONSTRATION
@@ -26,7 +27,7 @@ def draw(table: pd.DataFrame) -> Figure:
     table = table.assign(line=[_name(row) for _, row in table.iterrows()])
     looks = dict(zip(table["line"].unique(), zip(cycle(COLOURS), cycle(MARKERS)), strict=False))
     claims = [rows for _, rows in table.groupby(["study", "id"], sort=False)]
-    titles = [f"{rows['id'].iloc[0]}: {rows['headline'].iloc[0]}" for rows in claims]
+    titles = ["{study}, {id}: {headline}".format_map(rows.iloc[0]) for rows in claims]
     figure, panels = drawing.panels(titles, "% of the run's length", "", height=2.3, sharey=False)
     entries: dict[str, Line2D] = {}
     for axes, of_claim in zip(panels, claims, strict=True):
@@ -44,7 +45,7 @@ def draw(table: pd.DataFrame) -> Figure:
                 axes.fill_between(rows["percent"], rows["low"], rows["high"], color=colour, alpha=0.15, linewidth=0)
             else:
                 axes.vlines(rows["percent"], rows["low"], rows["high"], color=colour, alpha=0.5)
-    drawing.legend(figure, list(entries.values()))
+    drawing.legend(figure, [*entries.values(), Patch(color="#777777", alpha=0.25, label="confidence interval")])
     return figure
 
 

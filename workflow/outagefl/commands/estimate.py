@@ -11,6 +11,7 @@ Nothing is downloaded, drawn or trained.
 import argparse
 import json
 import os
+import sys
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -18,7 +19,7 @@ from typing import Any
 
 import pandas as pd
 
-from outagefl.commands.shared import RESULTS, add_config, add_cores, configured, given_settings, show, size
+from outagefl.commands.shared import RESULTS, add_config, add_cores, given_settings, show, size
 from outagefl.errors import ConfigError
 from outagefl.execution.costs import (
     COSTS,
@@ -36,6 +37,7 @@ from outagefl.execution.costs import (
 )
 from outagefl.execution.jobs import runs_by_job, seconds_of_runs, size_of_jobs
 from outagefl.execution.plan import Plan, is_finished
+from outagefl.execution.project import Project
 
 # With the names of the cost model, which programs also import from here.
 __all__ = [
@@ -71,7 +73,11 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def execute(arguments: argparse.Namespace) -> int:
     """Print the estimate."""
     cores = count_cores(arguments.cores)
-    settings, plan = configured(given_settings(arguments))
+    project = Project.resolve(given_settings(arguments))
+    settings = project.settings
+    plan = project.plan()
+    for note in project.notes(plan):
+        print(f"outagefl: note: {note}", file=sys.stderr)
     show(json.dumps(summary(settings, plan, cores), indent=2) if arguments.json else estimate(settings, plan, cores))
     return 0
 

@@ -47,7 +47,9 @@ def execute(arguments: argparse.Namespace) -> int:
             new.write_text(text, encoding="utf-8")
         show(f"wrote  {path}")
     show(f"The packaged studies and scales are in {packaged.CONFIG}.")
-    show(f"Next: `outagefl reproduce`. On Slurm, edit the profile and add `--cores 1 --profile {PROFILE}`.")
+    show(
+        f"Next: `outagefl doctor`, then `reproduce`. On Slurm, edit the profile and add `--cores 1 --profile {PROFILE}`."
+    )
     return 0
 
 

@@ -166,7 +166,7 @@ class Project:
         for source in self.settings["without"] if has_packaged else ():
             yield (
                 f"{source} has no local path, and offline is true or other downloads have one; "
-                f"what takes its place is in {self.shelf.scale(self.scale)}, `without`"
+                f"its runs are replaced or left out, as `without` in {self.shelf.scale(self.scale)} says"
             )
         for source in sorted(self.config.local.keys() - plan.sources):
             yield f"local: {source}: not read, since no run at scale {self.scale} uses it"

@@ -45,7 +45,7 @@ def write_evidence(folder: Path, target: Path, figures: Sequence[str] = (), besi
     scores["diverged"] = [runs.diverged(folder.parent / run) for run in scores["run"]]
     scores["data"] = [runs.read_record(folder.parent / run, "data_note") for run in scores["run"]]
     write_csv(scores, target / "scores.csv")
-    write_csv(pd.DataFrame(_origins(scores, folder.parent, settings["scale"])), target / ORIGIN)
+    write_csv(pd.DataFrame(_origins(scores, folder, settings["scale"])), target / ORIGIN)
     with styled(styles_of(settings["study_settings"].values())):
         _write_stability(folder, beside, target)
 
@@ -87,8 +87,11 @@ def _trials(choice: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
             yield {"role": TRIAL, "seed": seed, "score": score, "values": values, "run": next(paths)}
 
 
-def _origins(scores: pd.DataFrame, root: Path, scale: str) -> Iterator[dict[str, Any]]:
+def _origins(scores: pd.DataFrame, folder: Path, scale: str) -> Iterator[dict[str, Any]]:
+    root = folder.parent
     records = Records(root)
+    more = folder / "more_seeds" / "runs.csv"
+    continued = set(runs.read_index(more)["study"]) if more.is_file() else set()
     for study, rows in scores.drop_duplicates("run").groupby("study", sort=False):
         of_runs = {path: records.record(path) for path in map(metrics_file, rows["run"])}
         yield {
@@ -98,7 +101,8 @@ def _origins(scores: pd.DataFrame, root: Path, scale: str) -> Iterator[dict[str,
             "minutes": round(runs.computing_seconds(rows["run"], root) / 60),
             "trained_by": " and ".join(trained_by(of_runs)),
             "data": runs.data_note(rows, root),
-            "command": f"outagefl reproduce --scale {scale} --study {study}",
+            "command": f"outagefl reproduce --scale {scale} --study {study}"
+            + ("" if study in continued else " --hours 0"),
         }
 
 

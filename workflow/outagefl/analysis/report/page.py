@@ -11,7 +11,7 @@ from typing import Any
 from markupsafe import Markup
 
 from outagefl.analysis import fidelity, ranking
-from outagefl.analysis.answers import QUESTIONS, headings, notices, papers
+from outagefl.analysis.answers import QUESTIONS, REPEATING, headings, notices, papers
 from outagefl.analysis.claims_figure import STYLES
 from outagefl.analysis.claims_table import page_rows, read_claims
 from outagefl.analysis.recorded.quote import recorded_beside
@@ -101,6 +101,7 @@ def _overview(tree: Records, configuration: Mapping[str, Any], studies: Sequence
         "figure": figure,
         "stability": sections.item(tree, f"{folder}/stability.png", "stability", "stability", "By length of training"),
         "recorded": list(recorded_beside(evaluated).values()),
+        "repeating": REPEATING,
         "recorded_headings": headings([]),
         "facts": facts({path: record for path, record in sorted(behind.items()) if record}, compared, configuration),
         "caption": sections.caption("claims"),
