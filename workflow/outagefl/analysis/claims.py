@@ -162,7 +162,7 @@ def _under_each_protocol(
 
 def _has_full_schedule(claim: Claim, experiment: Experiment | None) -> bool:
     """Whether another scale's runs may judge a claim about the full setting; ``_tested`` names what they still lack."""
-    if claim.scale != FULL_SCALE or experiment is None:
+    if claim.scale != FULL_SCALE or experiment is None or experiment.full is None:
         return False
     runs, gap = claim_runs.select_runs(claim, experiment.index)
     if gap:

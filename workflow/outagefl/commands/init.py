@@ -48,7 +48,7 @@ def execute(arguments: argparse.Namespace) -> int:
         show(f"wrote  {path}")
     show(f"The packaged studies and scales are in {packaged.CONFIG}.")
     show(
-        f"Next: `outagefl doctor`, then `reproduce`. On Slurm, edit the profile and add `--cores 1 --profile {PROFILE}`."
+        f"Next: `outagefl doctor` and `reproduce`. On Slurm, edit the profile and add `--cores 1 --profile {PROFILE}`."
     )
     return 0
 

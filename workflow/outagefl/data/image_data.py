@@ -67,9 +67,10 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
     """Prepare the data set of ``spec`` (dataset) in the folder ``target``, from its ``source`` if it is not bundled."""
     source = needs.get("source")
     read, options = components.load("dataset", spec["dataset"])
-    kind = spec["dataset"]["kind"]
-    size = None if "image_size" in components.signatures("dataset")[kind] else options.pop("image_size", None)
-    with faults_named(source or kind):
+    size = None
+    if "image_size" in options and "image_size" not in components.signatures("dataset")[spec["dataset"]["kind"]]:
+        size = options.pop("image_size")
+    with faults_named(source or spec["dataset"]["kind"]):
         images = read(source, **options)
     _check(images, source or images.name)
     save(target, images if size is None else _smaller(images, size, source or images.name))
