@@ -452,6 +452,17 @@ fedswe:
     each: [task, availability]
     published: null
     unit: points
+  FP-strongest:
+    headline: Lead over FedVARP and known p, cyclic participation
+    source: Figures 7 and 10, text of 7.1
+    quote: obtains even better accuracy than FedKnown … FedSWE surpasses MIFA and FedVARP
+    text: FedSWE with k = 100 outperforms FedAvg with known probabilities and FedVARP
+    experiment: periodic
+    statistic: {kind: ordering, order: [fedswe_km, [fedavg_known, fedvarp]]}
+    each: [task, availability]
+    published: null
+    unit: points
+    note: the part of FP-order about the two strongest baselines of Table 2 on CIFAR-10
   FP-interpolation:
     headline: Gain from interpolation under cyclic participation
     role: reason

@@ -47,6 +47,7 @@ studies:
           seeds: [1000]
       periodic:
         factors: {task: [cifar10_long], availability: [periodic]}
+        methods: [fedswe_k0, fedswe_km, fedavg_known, fedvarp]      # the two best baselines of Table 2 on CIFAR-10, sine
       bias:                     # the paper has SVHN here
         setting: {task: cifar10}
         factors: {availability.probability.base.probability: [0.1, 0.5], availability.probability.gamma: [0.1, 0.5]}
