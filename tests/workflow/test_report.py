@@ -79,7 +79,7 @@ def shown_claims(browser):
 
 def test_everything_is_there_and_nothing_else_is_needed(opened):
     images = script(opened, "[...document.querySelectorAll('main img')].map(i => [i.complete, i.naturalWidth])")
-    assert len(images) == 1 + len(FIGURES)
+    assert len(images) == 2 + len(FIGURES)  # with those of the claims and of their stability
     assert all(complete and width >= 800 for complete, width in images)
     links = script(opened, "[...document.links].map(link => link.getAttribute('href'))")
     ids = script(opened, "[...document.querySelectorAll('[id]')].map(each => each.id)")
