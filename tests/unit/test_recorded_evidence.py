@@ -39,7 +39,11 @@ def test_every_headline_claim_is_decided_or_says_what_it_needs():
 
 @pytest.mark.parametrize(
     ("claim", "setting", "method", "baseline"),
-    [("S3", "cifar10", "sfg_cut", "dfedavg"), ("F2-active", "untuned", "fedswe_km", "fedavg_active")],
+    [
+        ("S3", "cifar10", "sfg_cut", "dfedavg"),
+        ("F2-active", "untuned", "fedswe_km", "fedavg_active"),
+        ("D3-emnist-50", "loss=0.5", "dflaa", "swift"),
+    ],
 )
 def test_the_scores_give_the_claims_values(claim, setting, method, baseline):
     row = pd.read_csv(SHIPPED / "claims.csv").query("id == @claim").iloc[0]
