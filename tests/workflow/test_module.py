@@ -15,7 +15,7 @@ import yaml
 from tests.workflow import warm, workspaces
 from tests.workflow.conftest import ALL_OF_IT, REPOSITORY, TINY, Project
 
-PARTS = ("config", "workflow", "profiles", "report", "envs", "Snakefile", *ALL_OF_IT)
+PARTS = ("config", "workflow", "profiles", "report", "envs", "docs", "Snakefile", *ALL_OF_IT)
 LIBRARY = Path("installed", "outagefl_workflow", "workflow")  # below the folder of a test, as pip lays it out
 CONFIG = "results/tiny/config.yaml"
 MODULE = """
