@@ -5,10 +5,13 @@ Those of the Slurm plug-in are in ``tests/unit/test_slurm.py``.
 
 import os
 import shutil
+import signal
+import subprocess
 import sys
 
 from outagefl.execution import patches
 from tests.slurm.test_faults import ASK_OFTEN
+from tests.workflow.conftest import REPOSITORY
 
 CONFIG = "results/tiny/config.yaml"
 
@@ -79,3 +82,24 @@ def test_a_job_whose_runs_are_cached_is_not_submitted(finished, tmp_path, monkey
     assert finished.finish(*arguments).count("(Rule: train)") == 2
     assert "slurm-array-jobs: train: job arrays hang" in finished.fail(*arguments, "--slurm-array-jobs", "train")
     without(finished, "run_locally").fail(*arguments)
+
+
+SIGTERM_UNDER_LOCK = """
+import signal, sys, threading, types
+from outagefl.execution import patches
+if sys.argv[1] == "patched":
+    patches.end_on_sigterm()
+scheduler = types.SimpleNamespace(_lock=threading.Lock(), _open_jobs=threading.Semaphore(0))
+signal.signal(signal.SIGTERM, types.MethodType(patches.JobScheduler.exit_gracefully, scheduler))
+signal.alarm(60 if sys.argv[1] == "patched" else 1)
+with scheduler._lock:
+    signal.raise_signal(signal.SIGTERM)
+scheduler._open_jobs.acquire()
+assert scheduler._user_kill == "graceful"
+"""
+
+
+def test_sigterm_ends_a_scheduler_that_holds_its_lock():
+    for variant, status in {"patched": 0, "plain": -signal.SIGALRM}.items():
+        command = [sys.executable, "-c", SIGTERM_UNDER_LOCK, variant]
+        assert subprocess.run(command, cwd=REPOSITORY / "workflow", check=False).returncode == status

@@ -12,6 +12,7 @@ from outagefl.execution.results_lock import check_folders
 
 patches.shorten_python_path()
 patches.keep_slurm_conf()
+patches.end_on_sigterm()
 patches.inherit_resources(workflow)
 # Planning makes many objects. Else Python would look for garbage in all that Snakemake has imported, too, again and again.
 gc.freeze()

@@ -3,6 +3,7 @@
 ``tests/workflow/test_patches.py`` shows each reason without the patch, and so fails once a patch is needless.
 """
 
+import _thread
 import os
 import shlex
 import subprocess
@@ -14,6 +15,7 @@ from typing import Any
 
 from snakemake.io import IOFile
 from snakemake.jobs import Job
+from snakemake.scheduling.job_scheduler import JobScheduler
 
 VERSIONS = {
     "snakemake": "9.27.1",
@@ -38,6 +40,13 @@ def shorten_python_path() -> None:
     if shlex.quote(sys.executable) != sys.executable:
         folder, sys.executable = os.path.split(sys.executable)
         os.environ.update(PATH=os.pathsep.join([folder, os.environ.get("PATH", os.defpath)]))
+
+
+def end_on_sigterm() -> None:
+    """Handle SIGTERM in a thread. Snakemake's handler takes a lock that the interrupted code may hold, and hangs."""
+    handler = JobScheduler.exit_gracefully
+    # Not ``threading``, which takes locks too.
+    JobScheduler.exit_gracefully = lambda *arguments: _thread.start_new_thread(handler, arguments)
 
 
 def inherit_resources(workflow: Any) -> None:
