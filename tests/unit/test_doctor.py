@@ -14,6 +14,7 @@ from outagefl.commands import costs, timing
 from outagefl.commands.checkup import agreement, capacity, dispatch, node
 from outagefl.commands.launch import prepare
 from outagefl.execution import checkpoints
+from outagefl.execution.costs import read_costs
 from outagefl.execution.project import Project
 from outagefl.execution.train_job import make_inputs
 from outagefl.files import locked
@@ -124,11 +125,11 @@ def test_timed_work_grows_while_it_is_short_and_fits(monkeypatch, seconds, fitti
 
 
 def test_costs_of_other_networks_stay_only_on_the_same_device(tmp_path):
-    section = costs.read(dispatch.STUDIES.parents[1] / "config" / "costs.yaml")["cpu"]
+    section = read_costs(dispatch.STUDIES.parents[1] / "config" / "costs.yaml")["cpu"]
     first, second, *_ = section["networks"]
     file = tmp_path / "costs.yaml"
     for entry in (first, second, first):
         costs.store(file, "cpu", section | {"networks": [entry]})
-    assert len(costs.read(file)["cpu"]["networks"]) == 2
+    assert len(read_costs(file)["cpu"]["networks"]) == 2
     costs.store(file, "cpu", section | {"device": "another", "networks": [second]})
-    assert costs.read(file)["cpu"]["networks"] == [second]
+    assert read_costs(file)["cpu"]["networks"] == [second]

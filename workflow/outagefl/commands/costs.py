@@ -15,13 +15,11 @@ from typing import Any
 import yaml
 
 from outagefl.commands.shared import add_config, configured, given_settings
-from outagefl.execution.costs import COSTS, MEASURED, network, published_images
+from outagefl.execution.costs import COSTS, network, network_of, published_images, read_costs
 from outagefl.execution.gpu import one_gpu
 from outagefl.execution.jobs import size_of_jobs
 from outagefl.execution.plan import Plan
 from outagefl.files import replacing
-from outagefl.study.checks import check
-from outagefl.study.config import read_yaml
 from outagefl.study.expand import canonical
 
 HEADER = "# Measured costs of training, for `outagefl estimate`. Written by `outagefl costs`.\n"
@@ -40,7 +38,7 @@ def execute(arguments: argparse.Namespace) -> int:
     from outagefl.simulation.training.devices import resolve  # noqa: PLC0415
 
     settings, plan = configured(given_settings(arguments))
-    read(arguments.file)
+    read_costs(arguments.file)
     networks = networks_of(plan, size_of_jobs(settings))
     with one_gpu(settings["device"]) as taken:
         device = resolve(taken)
@@ -63,16 +61,9 @@ def networks_of(plan: Plan, runs_per_job: int, without: Collection[str] = ()) ->
     return list(networks.values())
 
 
-def read(file: Path) -> dict[str, Any]:
-    """A file of costs, which may be missing; ConfigError for a damaged one."""
-    content = read_yaml(file) if file.exists() else {}
-    check(content, "costs", str(file))
-    return content
-
-
 def store(file: Path, device: str, section: dict[str, Any]) -> None:
     """Write the section ``cpu`` or ``cuda``. Other networks stay, if device and version of torch are the same."""
-    content = read(file)
+    content = read_costs(file)
     before = content.get(device, {})
     is_same = all(before.get(key) == section[key] for key in ("device", "torch"))
     networks = {_key(each): each for each in [*(before["networks"] if is_same else []), *section["networks"]]}
@@ -93,4 +84,4 @@ def _written(device: str, section: dict[str, Any]) -> str:
 
 
 def _key(entry: dict[str, Any]) -> str:
-    return canonical({key: value for key, value in entry.items() if key not in MEASURED})
+    return canonical(network_of(entry))

@@ -19,7 +19,7 @@ from outagefl.commands.checkup.protocol import NETWORKS, REPORT, Finding, Report
 from outagefl.commands.launch import Launch, add_launch, prepare
 from outagefl.commands.shared import RESULTS, show
 from outagefl.errors import ConfigError
-from outagefl.execution.costs import COSTS, Costs
+from outagefl.execution.costs import COSTS, Costs, read_costs
 from outagefl.execution.jobs import size_of_jobs
 from outagefl.execution.plan import Plan, is_finished
 from outagefl.execution.results_lock import check_folders
@@ -36,7 +36,7 @@ def execute(arguments: argparse.Namespace) -> int:
         raise ConfigError(f"{' '.join(arguments.options)}: expected options with which Snakemake runs jobs")
     check_folders(RESULTS)
     plan = launch.project.plan()
-    costs.read(COSTS[0])  # a damaged file is named before any job waits in a queue
+    read_costs(COSTS[0])  # a damaged file is named before any job waits in a queue
     with ExitStack() as held:
         try:
             held.enter_context(locked(FOLDER.with_suffix(".lock"), wait=False))

@@ -98,13 +98,29 @@ def network(spec: Mapping[str, Any], images: Mapping[str, Any]) -> dict[str, Any
     }
 
 
+def network_of(entry: Mapping[str, Any]) -> dict[str, Any]:
+    """The ``network`` that an entry in a file of costs is about."""
+    return {key: value for key, value in entry.items() if key not in MEASURED}
+
+
+def model_bytes(spec: Mapping[str, Any], measured: Mapping[str, Any]) -> int:
+    """The size of all models that a run holds, in float32; ``measured``: its network's entry."""
+    return int(spec["clients"] * MODELS[spec["engine"]] * measured["parameters"] * 4)
+
+
+def read_costs(file: Path) -> dict[str, Any]:
+    """A file of costs, which may be missing; ConfigError for a damaged one."""
+    content = read_yaml(file) if file.exists() else {}
+    check(content, "costs", str(file))
+    return content
+
+
 class Costs:
     """The first file with measured costs on a device, ``cpu`` or ``cuda``; ConfigError where there is none."""
 
     def __init__(self, device: str, files: Sequence[Path] = COSTS) -> None:
         for file in map(packaged.find, files):
-            content = read_yaml(file) if file.exists() else {}
-            check(content, "costs", str(file))
+            content = read_costs(file)
             if device in content:
                 self.device, self.file, self.section = device, file, content[device]
                 return
@@ -114,7 +130,7 @@ class Costs:
     def of(self, wanted: Mapping[str, Any]) -> dict[str, Any]:
         """What was measured of a network; ConfigError if nothing was."""
         for entry in self.section["networks"]:
-            if {key: value for key, value in entry.items() if key not in MEASURED} == wanted:
+            if network_of(entry) == wanted:
                 return dict(entry)
         options = ", ".join(f"{key} {value}" for key, value in wanted["model"].items() if key != "kind")
         others = ", ".join(f"{key} {wanted[key]}" for key in ("engine", "batch_size", "optimiser", "augmentation"))
@@ -128,10 +144,9 @@ class Costs:
         """The seconds and the megabytes of memory that a run takes."""
         measured = self.of(network(spec, images))
         steps, evaluated = work(spec, images)
-        models = spec["clients"] * MODELS[spec["engine"]] * measured["parameters"] * 4  # bytes, in float32
         return {
             "seconds": (steps * measured["step_ms"] + evaluated * measured["image_ms"]) / 1000,
-            "memory_mb": measured["memory_mb"] + (models + data_bytes(images)) / 1e6,
+            "memory_mb": measured["memory_mb"] + (model_bytes(spec, measured) + data_bytes(images)) / 1e6,
         }
 
 
@@ -165,13 +180,11 @@ def rough_seconds(plan: Plan, on_gpu: bool) -> dict[str, float]:
 def _all_measured(on_gpu: bool) -> list[dict[str, Any]]:
     """The networks of all files of costs, the most telling first. For a GPU, those of CPUs follow, sped up."""
     speedups = {"cuda": 1, "cpu": GPU_SPEEDUP} if on_gpu else {"cpu": 1}
-    files = {str(file): read_yaml(file) for file in map(packaged.find, COSTS) if file.exists()}
-    for name, content in files.items():
-        check(content, "costs", name)
+    contents = [read_costs(packaged.find(file)) for file in COSTS]
     return [
         entry | {key: entry[key] / speedup for key in ("step_ms", "image_ms")}
         for device, speedup in speedups.items()
-        for content in files.values()
+        for content in contents
         for entry in content.get(device, {}).get("networks", [])
     ]
 

@@ -10,7 +10,7 @@ from outagefl.commands.checkup.protocol import Finding, Report
 from outagefl.commands.estimate import missing_downloads
 from outagefl.commands.shared import RESULTS, size
 from outagefl.errors import ConfigError
-from outagefl.execution.costs import MODELS, Costs, data_bytes, network, published_images
+from outagefl.execution.costs import Costs, data_bytes, model_bytes, network, published_images
 from outagefl.execution.plan import Plan, is_finished
 
 RUN_BYTES = 35_000  # of a short run, with its part of the inputs, records and figures
@@ -43,7 +43,7 @@ def capacity(plan: Plan, report: Report, costs: Costs, at_once: int) -> Iterator
         with suppress(ConfigError):  # not timed, which another finding says
             images = published_images(plan, spec)
             measured = costs.of(network(spec, images))
-            state = spec["clients"] * MODELS.get(spec["engine"], 1) * measured["parameters"] * 4
+            state = model_bytes(spec, measured)
             states.append(state)
             on_gpu.append(state + data_bytes(images))
             on_host.append(measured["memory_mb"] * 1e6 + data_bytes(images) + (0 if report.gpu_memory else state))
