@@ -100,6 +100,7 @@ def main() -> int:
     """Parse the command line and execute the command; a user's mistake ends in one line and exit status 1."""
     parser = command_line()
     logging.basicConfig(level=logging.INFO, format="%(message)s", stream=sys.stderr)
+    logging.getLogger("fontTools").setLevel(logging.WARNING)  # it tells of every glyph in a PDF
     try:
         arguments, unparsed = parser.parse_known_args()
         arguments = parser.parse_args(with_study_flags(sys.argv[1:], arguments, unparsed))

@@ -46,9 +46,7 @@ def write_claims(
     save(figure, output["pdf"], output["png"])
     by_length = stability.by_length(evaluated, params["claims"], experiments)
     write_csv(by_length, output["stability_csv"])
-    with theme():
-        figure = stability_figure.draw(by_length)
-    save(figure, output["stability_pdf"], output["stability_png"], stability_figure.data_note(by_length))
+    stability_figure.write(by_length, output["stability_pdf"], output["stability_png"])
 
 
 def _by_experiment(indexes: Iterable[str]) -> dict[tuple[str, str], pd.DataFrame]:

@@ -1,6 +1,7 @@
 """Figure: each headline effect against the length of training, a line for each scale, protocol and tuning."""
 
 from itertools import cycle
+from pathlib import Path
 
 import pandas as pd
 from matplotlib.figure import Figure
@@ -16,6 +17,13 @@ from outagefl.study.tuning import TUNED
 COLOURS = ("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#777777", "#e69f00", "#56b4e9")  # Okabe and Ito's
 MARKERS = "os^Dv"
 NO_EFFECT = {"points": 0, RATIO: 1}
+
+
+def write(table: pd.DataFrame, pdf: Path | str, png: Path | str) -> None:
+    """Draw a table of ``stability`` and save it, with the note on its data."""
+    with drawing.theme():
+        figure = draw(table)
+    drawing.save(figure, pdf, png, data_note(table))
 
 
 def draw(table: pd.DataFrame) -> Figure:

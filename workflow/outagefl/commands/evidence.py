@@ -5,7 +5,6 @@ your choice. Other files in the folder stay. `outagefl archive` packs everything
 """
 
 import argparse
-import logging
 import tempfile
 from pathlib import Path
 
@@ -27,7 +26,6 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def execute(arguments: argparse.Namespace) -> int:
     """Verify the results, and replace the files only when all are made."""
-    logging.getLogger("fontTools").setLevel(logging.WARNING)  # it tells of every glyph in a PDF
     folder = results_folder(arguments)
     output = arguments.output.resolve()
     results = folder.absolute().parent

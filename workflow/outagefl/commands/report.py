@@ -5,7 +5,6 @@ never executed. The stored results stay as they are: everything is written to a 
 """
 
 import argparse
-import logging
 from itertools import chain, count
 from pathlib import Path
 
@@ -30,7 +29,6 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def execute(arguments: argparse.Namespace) -> int:
     """Write the new folder, whole or not at all, and print each scale's notes, answers and report."""
-    logging.getLogger("fontTools").setLevel(logging.WARNING)  # it tells of every glyph in a PDF
     numbered = chain([OUTPUT], (f"{OUTPUT}-{number}" for number in count(2)))
     output = arguments.output or next(path for path in map(Path, numbered) if not path.exists())
     if output.exists() and (not output.is_dir() or any(output.iterdir()) or output.samefile(".")):

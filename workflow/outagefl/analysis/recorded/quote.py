@@ -1,7 +1,5 @@
 """What recorded runs found, to be shown beside results that cannot judge a paper themselves."""
 
-from pathlib import Path
-
 import pandas as pd
 
 from outagefl.analysis.answers import QUESTIONS, Recorded, papers
@@ -10,15 +8,15 @@ from outagefl.analysis.recorded.files import CLAIMS, ORIGIN, SHIPPED
 from outagefl.analysis.runs import read_table
 
 
-def recorded_beside(evaluated: pd.DataFrame, folder: Path = SHIPPED) -> dict[str, Recorded]:
+def recorded_beside(evaluated: pd.DataFrame) -> dict[str, Recorded]:
     """Study → its recorded answer, where ``evaluated`` has none. A study under another title is another study."""
     unanswered = {(each.study, each.title) for each in papers(evaluated) if each.lead.heading not in QUESTIONS}
-    if not unanswered or not (folder / ORIGIN).is_file():
+    if not unanswered or not (SHIPPED / ORIGIN).is_file():
         return {}
     columns = ("study", "scale", "trained_by", "command")
-    origins = read_table(folder / ORIGIN, "the origin of recorded evidence", columns, dtype=str).set_index("study")
+    origins = read_table(SHIPPED / ORIGIN, "the origin of recorded evidence", columns, dtype=str).set_index("study")
     found = {}
-    for paper in papers(read_claims(folder / CLAIMS)):
+    for paper in papers(read_claims(SHIPPED / CLAIMS)):
         if (paper.study, paper.title) in unanswered and paper.lead.heading in QUESTIONS:
             origin = origins.loc[paper.study]
             found[paper.study] = Recorded(

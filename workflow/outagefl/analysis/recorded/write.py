@@ -9,7 +9,6 @@ from typing import Any
 import pandas as pd
 
 from outagefl.analysis import runs, stability_figure
-from outagefl.analysis.drawing import save, theme
 from outagefl.analysis.published import published_beside
 from outagefl.analysis.recorded.files import CLAIMS, ORIGIN
 from outagefl.analysis.report.page import trained_by
@@ -111,7 +110,5 @@ def _write_stability(folder: Path, beside: Sequence[Path], target: Path) -> None
     claims = own[["study", "id"]].drop_duplicates()
     table = pd.concat([own, *(read_stability(other).merge(claims) for other in beside)], ignore_index=True)
     write_csv(table, target / "stability.csv")
-    with theme():
-        figure = stability_figure.draw(table)
-    save(figure, target / "stability.pdf", target / "stability.png", stability_figure.data_note(table))
+    stability_figure.write(table, target / "stability.pdf", target / "stability.png")
     (target / "stability.pdf").unlink()
