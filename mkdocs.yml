@@ -32,6 +32,7 @@ nav:
   - Look it up:
       - Configuration: config/README.md
       - All options: docs/options.md
+      - Limits: docs/limits.md
       - Architecture: docs/architecture.md
       - Benchmarks: benchmarks/README.md
       - Changelog: CHANGELOG.md
