@@ -28,4 +28,6 @@ dependencies:
       - seaborn==0.13.2
       - jinja2==3.1.6
       - markupsafe==3.0.4
+      - pylatexenc==2.11
+      - anyascii==0.3.3
       - rocrate==0.16.0
