@@ -17,6 +17,8 @@ dependencies:
       - scikit-learn==1.9.1
       - networkx==3.6.1
       - pillow==13.0.0
+      - imagecodecs==2026.3.6
+      - tifffile==2026.3.3
       - httpx==0.28.1
       - tenacity==9.2.1
       - jsonschema==4.26.0
