@@ -14,6 +14,8 @@ dependencies:
       - scipy==1.17.1
       - pandas==3.1.1
       - pyarrow==26.0.1
+      - python-calamine==0.11.0
+      - charset-normalizer==3.5.3
       - scikit-learn==1.9.1
       - networkx==3.6.1
       - pillow==13.0.0
