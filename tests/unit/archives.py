@@ -13,9 +13,10 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+import imagecodecs
 import numpy as np
 import pytest
-from PIL import Image
+from PIL import ExifTags, Image
 
 from outagefl.data import image_data
 from outagefl.errors import DataError
@@ -59,6 +60,29 @@ def prepared(kind: str, source: Path, folder: Path, **options: Any) -> image_dat
 
 def noise(*shape: int, seed: int = 0) -> np.ndarray:
     return np.random.default_rng(seed).integers(0, 256, shape, dtype=np.uint8)
+
+
+def filled(*folders: str, each: int = 5) -> dict[str, bytes]:
+    """Grey images of 8×8, all different. ``*`` in a folder stands for the classes cat and dog."""
+    expanded = dict.fromkeys(folder.replace("*", name) for folder in folders for name in ("cat", "dog"))
+    names = [f"{folder}/{number}.png" for folder in expanded for number in range(each)]
+    return {name: encode(noise(8, 8, seed=seed)) for seed, name in enumerate(names)}
+
+
+def png16(pixels: np.ndarray) -> bytes:
+    return bytes(imagecodecs.png_encode(pixels.astype(np.uint16)))
+
+
+def oriented(image: Image.Image, kind: str, orientation: int) -> bytes:
+    exif = Image.Exif()
+    exif[ExifTags.Base.Orientation] = orientation
+    buffer = io.BytesIO()
+    image.save(buffer, kind, exif=exif, lossless=True)
+    return buffer.getvalue()
+
+
+def in_every_folder(content: bytes, suffix: str = "png") -> dict[str, bytes]:
+    return {f"{part}/{name}/0.{suffix}": content for part in ("train", "test") for name in ("cat", "dog")}
 
 
 def npz(**content: np.ndarray) -> bytes:

@@ -198,14 +198,14 @@ def test_a_tar_cut_between_two_members_is_refused(tmp_path):
     refused(source, "end-of-archive marker is missing")
 
 
-def test_an_archive_with_a_link_is_refused(tmp_path):
-    """Nothing is unpacked, so there is nothing to follow it to."""
+def test_a_link_in_an_archive_is_followed(tmp_path):
     source = pack(tmp_path / "a", "tar", class_folders())
     with tarfile.open(source, "a") as file:
         link = tarfile.TarInfo("train/cat/3.png")
         link.type, link.linkname = tarfile.SYMTYPE, "2.png"
         file.addfile(link)
-    refused(source, "train/cat/3.png: a link or device; only archives of plain files are read$")
+    note = prepared("cifar10", source, tmp_path / "prepared").note
+    assert note == "1 image repeated within a part; not the whole data set: 31 training and 20 test images"
 
 
 def test_an_archive_that_leads_elsewhere_writes_nothing_there(tmp_path):
@@ -232,11 +232,11 @@ def test_folders_in_an_archive_do_no_harm(tmp_path, form):
     ("left_out", "added", "message"),
     [
         ("/", {"notes.txt": b""}, "holds neither the official files data_batch_1, .* nor {train,test}/<class>/<n>.png"),
-        ("train/", {}, "train/ lacks the classes airplane, automobile, bird, cat"),
+        ("train/", {}, "has the one part test/; expected train/ and test/"),
         ("test/deer", {}, "test/ lacks the classes deer$"),
         ("?", {"test/dogs/1.png": b""}, "test/: unknown class of CIFAR-10 'dogs'; did you mean 'dog'"),
         ("?", {"train/cat/7.png": b"not an image"}, "train/cat/7.png: neither PNG nor JPEG"),
-        ("?", {"train/cat/7.png": encode(IMAGES[0], "BMP")}, "train/cat/7.png: neither PNG nor JPEG"),
+        ("?", {"train/cat/7.png": encode(IMAGES[0], "PCX")}, "train/cat/7.png: neither PNG nor JPEG"),
         ("?", {"train/cat/7.png": encode(IMAGES[0])[:-1000]}, "train/cat/7.png: damaged, truncated"),
         ("?", {"train/cat/7.png": encode(IMAGES[0][:28])}, "7.png: colour, 32 × 28 pixels; expected colour, 32 × 32"),
         ("?", {"train/cat/7.png": encode(IMAGES[0][..., 0])}, "7.png: grey, 32 × 32 pixels; expected colour"),
@@ -271,15 +271,14 @@ def test_every_data_set_is_read_from_arrays(tmp_path, kind):
     ("changes", "message"),
     [
         ({"classes": np.array(cifar10.CLASSES[::-1])}, "its classes are not those of CIFAR-10"),
-        ({"x_train": IMAGES[:10] / 255}, r"training images float64 \(10, 32, 32, 3\) .* expected uint8"),
         ({"x_train": IMAGES[:10, :28]}, r"training images of shape \(28, 32, 3\), expected \(32, 32, 3\)"),
         ({"x_test": IMAGES[:10, ..., 0]}, r"test images of shape \(32, 32, 1\), expected \(32, 32, 3\)"),
-        ({"y_train": np.int8([0, 1, -2, *range(7)])}, "training labels from -2 to 6, expected 0 to 9"),
-        ({"y_train": np.float32(range(10))}, "Cannot cast array data from .*float32.* to .*int64"),
-        ({"y_test": np.uint8([1])}, r"with labels int64 \(1,\)"),
+        ({"y_train": np.int8([0, 1, -2, *range(7)])}, "y_train, y_test: labels from -2 to 9, expected 0 to 9"),
+        ({"y_train": np.arange(10) % 8}, "y_train lacks the classes ship, truck; expected all 10 of CIFAR-10"),
+        ({"y_test": np.uint8([1])}, r"with y_test \(1,\); expected as many labels as images"),
         ({"x_test": IMAGES[:0], "y_test": np.uint8([])}, "holds no test images"),
-        ({"y_test": np.array([{}, {}])}, "expected an archive with the arrays .*Object arrays cannot be loaded"),
-        ({"y_test": None}, "expected an archive with the arrays .*y_test is not a file in the archive"),
+        ({"y_test": np.array([{}, {}])}, "y_test: pickled objects are not read"),
+        ({"y_test": None}, "images in x_test and labels in no array"),
     ],
 )
 def test_unfit_arrays_are_refused(tmp_path, changes, message):

@@ -1,19 +1,25 @@
-"""Images of one's own: whatever classes and size they have, all alike."""
+"""Images of one's own: how folders and archives are laid out."""
 
 from __future__ import annotations
 
+import os
 import re
+import stat
+import tarfile
+import zipfile
 
+import numpy as np
 import pytest
 from numpy.testing import assert_array_equal
 
-from tests.unit.archives import FORMATS, encode, noise, pack, prepared, refused
+from outagefl.data import catalog
+from tests.unit.archives import FORMATS, encode, filled, noise, pack, prepared, refused
 
 
 def folders(*shape: int) -> dict[str, bytes]:
     """Two classes with two training images and a test image each."""
     return {
-        f"mine/{part}/{name}/{number}.png": encode(noise(*shape, seed=number))
+        f"mine/{part}/{name}/{number}.png": encode(noise(*shape, seed=number + 100 * (name == "dog")))
         for name in ("dog", "cat")
         for part, numbers in (("train", (2, 10)), ("test", (3,)))
         for number in numbers
@@ -37,15 +43,13 @@ def test_classes_and_size_are_those_of_the_images(tmp_path, form, shape):
     [
         (
             {"mine/train/dog/5.png": encode(noise(8, 9))},
-            ["mine/train/dog/5.png", "grey, 9 × 8 pixels", "expected grey, 8 × 8"],
+            ["mine/train/dog/5.png has 9×8 pixels", "6 of 7 have 8×8", "set dataset.image_size"],
         ),
-        ({"mine/train/dog/5.png": encode(noise(8, 8, 3))}, ["mine/train/dog/5.png", "colour, 8 × 8", "expected grey"]),
         ({"mine/train/bird/1.png": encode(noise(8, 8))}, ["test/ lacks the classes bird"]),
         ({"mine/test/bird/1.png": encode(noise(8, 8))}, ["train/ lacks the classes bird"]),
-        ({"mine/train/cat/notes.txt": b"x"}, ["mine/train/cat/notes.txt", "expected {train,test}/<class>/<n>.png"]),
-        ({"mine/train/cat/more/9.png": encode(noise(8, 8))}, ["mine/train/cat/more/9.png", "expected"]),
         ({"mine/test/cat/1.png": b"no image"}, ["mine/test/cat/1.png", "PNG"]),
-        ({"mine/train/dog/5.png": encode(noise(8, 8, 4))}, ["mine/train/dog/5.png", "colour with transparency"]),
+        ({"mine/test/cat/1.png": b""}, ["1.png: an empty file"]),
+        ({"mine/test/cat/1.HEIC": b"ftypheic"}, [".HEIC is not read; save it as PNG"]),
     ],
 )
 def test_what_is_unfit_is_named(tmp_path, changes, words):
@@ -54,8 +58,8 @@ def test_what_is_unfit_is_named(tmp_path, changes, words):
 
 
 def test_a_source_needs_images_of_two_classes(tmp_path):
-    source = pack(tmp_path / "a", "folder", {"cat/1.png": encode(noise(8, 8))})
-    refused("own_images", source, ": holds no {train,test}/<class>/<n>.png or .jpg$")
+    source = pack(tmp_path / "a", "folder", {"cat/1.wav": b""})
+    refused("own_images", source, ": holds no images, but cat/1.wav; expected a folder for each class")
     cats = {name: image for name, image in folders(8, 8).items() if "cat" in name}
     refused("own_images", pack(tmp_path / "b", "folder", cats), ": holds the one class cat; expected two or more$")
 
@@ -64,3 +68,166 @@ def test_hidden_files_and_what_lies_beside_the_parts_do_not_count(tmp_path):
     more = {"mine/train/cat/.directory": b"x", "mine/test/cat/Thumbs.db": b"x", "mine/licence.txt": b"x"}
     data = prepared("own_images", pack(tmp_path / "a", "folder", folders(8, 8) | more), tmp_path / "p")
     assert len(data.y_train) == 4
+
+
+def read(tmp_path, members, form="zip", **options):
+    return prepared("own_images", pack(tmp_path / "a", form, members), tmp_path / "p", **options)
+
+
+DRAWN = "20 % of each class drawn as the test part (dataset.test_share)"
+
+
+@pytest.mark.parametrize(
+    ("layout", "counts", "note"),
+    [
+        ("Train/* TEST/*", (10, 10), ""),
+        ("a/b/Training/* a/b/Testing/*", (10, 10), ""),
+        (".cache/train/* .cache/test/*", (10, 10), ""),
+        ("test/train/* test/test/*", (10, 10), ""),
+        ("train/images/* test/images/*", (10, 10), ""),
+        ("seg_train/seg_train/* seg_test/seg_test/*", (10, 10), "seg_test/ holds the test part"),
+        ("*/train */test", (10, 10), "train/ holds the training part in 2 places (cat, dog)"),
+        ("a/train/* b/train/* test/*", (20, 10), "in 2 places (a, b)"),
+        ("train/* val/*", (10, 10), "val/ used as the test part"),
+        ("train/* Validation/*", (10, 10), "Validation/ used as the test part"),
+        ("train/* valid/* test/*", (10, 10), "valid/ not read (10 images)"),
+        ("train/* train_old/* test/*", (10, 10), "train_old/ not read (10 images)"),
+        ("train/* val/* test/unknown", (10, 10), "5 images outside the class folders not read (test/unknown/0.png"),
+        ("train/* test", (8, 2), "5 images outside the class folders not read (test/0.png"),
+        ("train/* test/* train/cat/more", (15, 10), "5 images in subfolders of their class"),
+        ("train/* test/* train/.ipynb_checkpoints __MACOSX/train/cat", (10, 10), "10 images in hidden folders"),
+        ("train/*", (8, 2), DRAWN),
+        ("*", (8, 2), DRAWN),
+        ("pets/images/* pets", (8, 2), "5 images outside"),
+        ("cat/tom cat/felix dog/rex", (12, 3), "15 images in subfolders"),
+    ],
+)
+def test_layouts(tmp_path, layout, counts, note):
+    data = read(tmp_path, filled(*layout.split()))
+    assert data.classes == ("cat", "dog")
+    assert (len(data.y_train), len(data.y_test)) == counts
+    assert note in data.note if note else not data.note
+
+
+@pytest.mark.parametrize("layout", ["car train", "train/car train/train test/car test/train"])
+def test_a_class_may_be_called_train(tmp_path, layout):
+    assert read(tmp_path, filled(*layout.split())).classes == ("car", "train")
+
+
+@pytest.mark.parametrize(
+    ("layout", "message"),
+    [
+        ("train test", "its images are in no class folders"),
+        (".", "its images are in no class folders"),
+        ("train/* test_a/* test_b/*", "each of test_a, test_b could be the part test"),
+        ("train/* unseen/*", "images beside train/ .*unseen/cat.* dataset.test_share"),
+        ("north/* south/*", r"outer folders \(north, south\) or the inner ones \(cat, dog\); set dataset.class_folder"),
+    ],
+)
+def test_ambiguous_layouts_are_refused(tmp_path, layout, message):
+    refused("own_images", pack(tmp_path / "a", "zip", filled(*layout.split())), message)
+
+
+@pytest.mark.parametrize(("which", "classes"), [("outer", ("north", "south")), ("inner", ("cat", "dog"))])
+def test_an_option_says_which_folder_is_the_class(tmp_path, which, classes):
+    assert read(tmp_path, filled("north/*", "south/*"), class_folder=which).classes == classes
+
+
+def test_other_files_and_an_idle_share_are_noted(tmp_path):
+    more = {"README.md": b"", "labels.csv": b"", "train/cat/0.xml": b""}
+    assert read(tmp_path, filled("train/*", "test/*") | more, test_share=0.5).note == (
+        "2 files other than images not read (labels.csv, train/cat/0.xml); "
+        "dataset.test_share has no effect, since there is a test part"
+    )
+
+
+def test_a_drawn_test_part_is_stratified_repeatable_and_keeps_copies_together(tmp_path):
+    members = filled("cat", "cat/more", "dog", each=10)
+    members |= {name.replace(".png", " copy.png"): content for name, content in members.items()}
+    data = read(tmp_path, members, test_share=0.3)
+    assert np.bincount(data.y_test).tolist() == [12, 6]
+    assert set(map(bytes, data.x_train)).isdisjoint(map(bytes, data.x_test))
+    again = prepared("own_images", pack(tmp_path / "b", "folder", members), tmp_path / "q", test_share=0.3)
+    assert_array_equal(again.x_test, data.x_test)
+
+
+def test_one_image_cannot_be_divided(tmp_path):
+    source = pack(tmp_path / "a", "zip", filled("*") | {"fox/0.png": encode(noise(8, 8, seed=99))})
+    refused("own_images", source, "no test part can be drawn from the classes fox;")
+
+
+def test_windows_paths_and_upper_case_suffixes(tmp_path):
+    members = {name.replace("/", "\\").upper(): content for name, content in filled("train/*", "test/*").items()}
+    data = read(tmp_path, members | {"TRAIN\\": b""})
+    assert (data.classes, data.note) == (("CAT", "DOG"), "")
+
+
+@pytest.mark.parametrize(("name", "encoding"), [("Bär", "utf-8"), ("Löwe", "cp437")])
+def test_zip_names_without_a_declared_encoding(tmp_path, name, encoding):
+    source = pack(tmp_path / "a", "zip", filled("XXXX", "cat"))
+    source.write_bytes(source.read_bytes().replace(b"XXXX", name.encode(encoding)))
+    data = prepared("own_images", source, tmp_path / "p")
+    assert data.classes == (name, "cat")
+    assert ("code page 437" in data.note) == (encoding == "cp437")
+
+
+def test_bytes_of_a_name_that_are_not_utf8_are_escaped(tmp_path):
+    assert read(tmp_path, filled("B\udce4r", "cat"), "tar").classes == ("B\\xe4r", "cat")
+
+
+@pytest.mark.parametrize("form", ["folder", "tar.bz2", "zip"])
+def test_links_are_followed_or_named(tmp_path, form):
+    members = filled("train/*", "test/*", ".store/a", ".store/b")
+    links = {
+        "train/fox": "../.store/a",
+        "test/fox": "../.store/b/",
+        "train/cat/7.png": "../fox/0.png",
+        "train/cat/up": "..",
+        "train/gone": "../nowhere",
+        "train/self": "self",
+    }
+    source = pack(tmp_path / "a", "zip" if form == "zip" else "folder", members)
+    for name, target in links.items():
+        if form == "zip":
+            link = zipfile.ZipInfo(name)
+            link.external_attr = stat.S_IFLNK << 16
+            with zipfile.ZipFile(source, "a") as archive:
+                archive.writestr(link, target)
+        else:
+            (source / name).symlink_to(target)
+    if form == "tar.bz2":
+        os.link(source / "test/dog/0.png", source / ".store/hard")  # stored first, so that the image is the link
+        with tarfile.open(tmp_path / "b", "w:bz2") as archive:
+            archive.add(source, ".")
+        source = tmp_path / "b"
+    data = prepared("own_images", source, tmp_path / "p")
+    assert data.classes == ("cat", "dog", "fox")
+    assert np.bincount(data.y_train).tolist() == [6, 5, 5]
+    assert np.bincount(data.y_test).tolist() == [5, 5, 5]
+    assert_array_equal(data.x_train[5], data.x_train[11])
+    assert "2 links leading nowhere not read" in data.note
+    assert "1 link leading in a circle not read" in data.note
+
+
+def test_a_refusal_names_dead_links(tmp_path):
+    source = pack(tmp_path / "a", "folder", filled("train/*", "test/cat"))
+    (source / "test/dog").symlink_to("nowhere")
+    refused("own_images", source, r"test/ lacks the classes dog; 1 link leading nowhere not read \(test/dog\)$")
+
+
+def test_the_checksum_of_a_folder_changes_only_where_links_add_files(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    names = [".hidden", "a/b", "a b/c", "a.txt"]  # in the order of paths, which is not that of text
+    source = pack(tmp_path / "a", "folder", dict.fromkeys(names, b""))
+    (source / "loop").symlink_to("..")
+    (source / "dead").symlink_to("nowhere")
+
+    def checksum():
+        return catalog.Source("own_images", {}, source).identity.removeprefix("sha256:")
+
+    plain = checksum()
+    assert plain == catalog._sha256([(name, catalog.file_checksum(source / name)) for name in names])
+    (source / "fox").symlink_to(pack(tmp_path / "b", "folder", {"1.png": b"1"}))
+    linked = checksum()
+    (tmp_path / "b/1.png").write_bytes(b"22")
+    assert len({plain, linked, checksum()}) == 3

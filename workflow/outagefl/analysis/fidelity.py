@@ -12,6 +12,7 @@ from typing import Any
 from outagefl.analysis.runs import last_rounds
 from outagefl.analysis.searches import key_name
 from outagefl.analysis.styles import label
+from outagefl.data.image_notes import marks_stand_in, phrases
 from outagefl.errors import ConfigError
 from outagefl.study.expand import Member, analysis_of, members
 from outagefl.study.lookup import dotted
@@ -125,9 +126,8 @@ class FullExperiment:
         if tail != full_tail:
             words = f"scored on the {last_rounds(tail)} instead of the {last_rounds(full_tail)}"
             differences.append(Difference(REDUCED, words))
-        for note in filter(None, data_note.split("; ")):
-            # The official CINIC-10 has grey images, which every reader converts.
-            differences.append(Difference(AS_PUBLISHED if " converted to " in note else REDUCED, note))
+        for note in phrases(data_note):
+            differences.append(Difference(REDUCED if marks_stand_in(note) else AS_PUBLISHED, note))
         return Fidelity.of([*differences, *_caveats(self.settings)])
 
 

@@ -8,6 +8,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
+from outagefl.data.links import in_folder
 from outagefl.errors import ConfigError, DataError, unknown
 from outagefl.files import checksum as file_checksum
 from outagefl.files import replacing
@@ -145,7 +146,7 @@ def _local_checksum(path: Path) -> str:
     try:
         if not path.is_file() and not path.is_dir():  # a pipe would be waited for
             raise DataError(f"config: local: {path}: no such file or folder")
-        files = sorted(p for p in path.rglob("*") if p.is_file()) if path.is_dir() else [path]
+        files = [path / name for name in in_folder(path).names] if path.is_dir() else [path]
         stats = [(str(file), file.stat().st_size, file.stat().st_mtime_ns) for file in files]
         cached = CACHE / _sha256([str(path.resolve()), stats])
         if not cached.exists():

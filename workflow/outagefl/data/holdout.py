@@ -28,9 +28,9 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
     image_data.save(target, Images(name, data.classes, train, validation, data.note, writers))
 
 
-def held_out(groups: NDArray[np.int64], share: float) -> NDArray[np.bool_]:
+def held_out(groups: NDArray[np.int64], share: float, purpose: str = "validation split") -> NDArray[np.bool_]:
     """Which images are held out, (n,): always the same share of each group, at least one, and never its last."""
-    shuffled = generator(0, "validation split").permutation(len(groups))
+    shuffled = generator(0, purpose).permutation(len(groups))
     by_group = shuffled[np.argsort(groups[shuffled], kind="stable")]
     _, sizes = np.unique(groups, return_counts=True)
     held = np.zeros(len(groups), dtype=bool)

@@ -2,6 +2,8 @@
 
 ``x_train.npy x_test.npy`` uint8 (n, height, width, channels), C order; ``y_train.npy y_test.npy`` int64 (n,);
 ``info.json`` {name, classes, mean, std, note}. Mean and std are per channel, of the training images scaled to 0..1.
+A constant channel has std 1, so that normalisation only centres it.
+
 The note tells readers of the results what is special about the data, or is empty. Where the writer of every image is
 known, there are also ``w_train.npy w_test.npy`` int64 (n,), indices into the names under ``writers`` in ``info.json``.
 """
@@ -17,14 +19,16 @@ import numpy as np
 from numpy.typing import NDArray
 
 from outagefl import components, files
-from outagefl.data.shrinking import shrunk
+from outagefl.data.image_notes import SEPARATOR, phrases
+from outagefl.data.shrinking import resizing_notes, shrunk
 from outagefl.errors import DataError, faults_named
 
 Split = tuple[NDArray[np.uint8], NDArray[np.int64]]  # images (n, height, width, channels), labels (n,)
 
 ARRAYS = ("x_train", "y_train", "x_test", "y_test")
 WRITERS = ("w_train", "w_test")
-BLOCK = 1000  # images counted at a time, to keep intermediate copies small
+BLOCK = 1 << 20  # pixels counted at a time, to keep intermediate copies small
+CONSTANT = 1e-9  # a standard deviation below this is rounding: one odd pixel in 10¹³ gives more
 
 
 @dataclass(frozen=True)
@@ -79,15 +83,14 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
 def _smaller(images: Images, size: int, where: object) -> Images:
     """The images with ``size`` pixels a side, and a note of it; DataError if they have fewer."""
     height, width = images.train[0].shape[1:3]
-    if size > min(height, width):
-        raise DataError(f"{where}: dataset.image_size: {size} (expected: at most that of its images, {width}×{height})")
-    if size == height == width:
+    notes = resizing_notes({(height, width): 1}, size, where)
+    if not notes:
         return images
     return replace(
         images,
         train=(shrunk(images.train[0], size), images.train[1]),
         test=(shrunk(images.test[0], size), images.test[1]),
-        note="; ".join(filter(None, [images.note, f"images averaged down from {width}×{height} to {size}×{size}"])),
+        note=SEPARATOR.join([*phrases(images.note), *notes]),
     )
 
 
@@ -111,12 +114,16 @@ def _check(images: Images, where: object) -> None:
 def save(folder: Path, images: Images) -> None:
     """Write a prepared data set; ``folder`` appears complete or not at all, in place of an older one."""
     mean, std = channel_statistics(images.train[0])
+    notes = phrases(images.note)
+    for channel in np.flatnonzero(std < CONSTANT):
+        std[channel] = 1
+        notes.append(f"channel {channel + 1} of {len(std)} is constant in training")
     info = {
         "name": images.name,
         "classes": list(images.classes),
         "mean": mean.tolist(),
         "std": std.tolist(),
-        "note": images.note,
+        "note": SEPARATOR.join(dict.fromkeys(notes)),
     }
     content = dict(zip(ARRAYS, (*images.train, *images.test), strict=True))
     if images.writers:
@@ -142,7 +149,7 @@ def load(folder: Path) -> ImageData:
             **arrays,
             classes=tuple(info["classes"]),
             mean=tuple(info["mean"]),
-            std=tuple(info["std"]),
+            std=tuple(1.0 if std < CONSTANT else std for std in info["std"]),  # older releases stored 0
             note=info["note"],
             writers=Writers(tuple(info["writers"]), *writers) if writers else None,
         )
@@ -156,9 +163,10 @@ def channel_statistics(images: NDArray[np.uint8]) -> tuple[NDArray[np.float64], 
     Exact up to the last float64 operation: computed from how often each of the 256 values occurs.
     """
     counts = np.zeros((images.shape[-1], 256), dtype=np.int64)
-    for start in range(0, len(images), BLOCK):
+    at_once = max(1, BLOCK // max(1, images.shape[1] * images.shape[2]))
+    for start in range(0, len(images), at_once):
         for channel in range(len(counts)):
-            counts[channel] += np.bincount(images[start : start + BLOCK, ..., channel].ravel(), minlength=256)
+            counts[channel] += np.bincount(images[start : start + at_once, ..., channel].ravel(), minlength=256)
     share = counts / counts.sum(axis=1, keepdims=True)
     values = np.arange(256) / 255
     mean = share @ values

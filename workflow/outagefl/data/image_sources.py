@@ -3,8 +3,6 @@
 Each data set names the forms that its source may have. ``read_images`` reads whichever form is there.
 """
 
-import io
-import re
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 from functools import partial
@@ -13,16 +11,17 @@ from typing import Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
-from PIL import Image, UnidentifiedImageError
 
-from outagefl.data import readers, storage
-from outagefl.data.image_data import ARRAYS, Images, Split
-from outagefl.errors import DataError, faults_named, unknown
+from outagefl.data import image_arrays, image_file, image_stack, readers
+from outagefl.data.duplicates import Duplicates
+from outagefl.data.image_data import Images, Split
+from outagefl.data.image_file import MODES
+from outagefl.data.image_layout import has_parts, layout_of
+from outagefl.data.image_notes import SEPARATOR, listed
+from outagefl.errors import DataError
 
 PARTS = ("train", "test")
 SUFFIXES = (".png", ".jpg", ".jpeg")
-MODES = {1: "L", 3: "RGB"}  # channels → Pillow's name
-KINDS = {"L": "grey", "RGB": "colour", "RGBA": "colour with transparency", "P": "palette"}  # Pillow's names in words
 
 Reading = tuple[Split, Split, list[str]]  # training part, test part, and notes for readers of the results
 
@@ -55,17 +54,18 @@ def read_images(published: Published, forms: Sequence[Form], source: Path) -> Im
 
     Raises DataError naming ``source`` and what is unfit.
     """
-    names = readers.names(source)
-    form = next((form for form in forms if form.fits(names)), None)
-    if form is None:
-        raise DataError(f"{source}: holds neither {' nor '.join(form.description for form in forms)}")
-    train, test, notes = form.read(source, names, published)
+    listing = readers.listing(source)
+    with listing.told():
+        form = next((form for form in forms if form.fits(listing.names)), None)
+        if form is None:
+            raise DataError(f"{source}: holds neither {' nor '.join(form.description for form in forms)}")
+        train, test, notes = form.read(source, listing.names, published)
     if train[0].shape[1:] != published.shape:
         raise DataError(f"{source}: training images of shape {train[0].shape[1:]}, expected {published.shape}")
     counts = len(train[1]), len(test[1])
     if counts != (published.train, published.test):
         notes = [*notes, f"not the whole data set: {counts[0]} training and {counts[1]} test images"]
-    return Images(published.name, published.classes, train, test, "; ".join(notes))
+    return Images(published.name, published.classes, train, test, SEPARATOR.join([*notes, *listing.notes]))
 
 
 # --- Official files ---
@@ -98,24 +98,35 @@ def as_split(x: NDArray[Any], y: NDArray[Any]) -> Split:
 
 def _read_arrays(source: Path, names: Collection[str], published: Published) -> Reading:
     if "classes.npy" in names:
-        [classes] = storage.read(source, "classes")
+        [classes] = image_arrays.read_limited(source, "classes")
         if classes.astype(str).tolist() != list(published.classes):
             raise DataError(f"{source}: its classes are not those of {published.name}, in order")
-    x_train, y_train, x_test, y_test = storage.read(source, *ARRAYS)
-    return as_split(x_train, y_train), as_split(x_test, y_test), []
+    arrays = image_arrays.read_arrays(source, names, published.classes, published.shape)
+    if len(arrays.parts) < 2:
+        raise DataError(f"{source}: holds no test images; expected x_test and y_test (own_images draws a test part)")
+    of_train, of_test = arrays.parts
+    if missing := arrays.lacking(of_train):
+        raise DataError(
+            f"{source}: {of_train} lacks the classes {listed(missing)}; "
+            f"expected all {len(published.classes)} of {published.name} (own_images takes any classes)"
+        )
+    untested = [f"no test images of the classes {listed(missing)}"] if (missing := arrays.lacking(of_test)) else []
+    train, test = arrays.parts.values()
+    return train, test, [*arrays.notes, *untested, *Duplicates.of(train, test).notes]
 
 
-ARRAY_FILE = Form("x_train, y_train, x_test, y_test in an .npz", lambda names: "x_train.npy" in names, _read_arrays)
+ARRAY_FILE = Form("x_train, y_train, x_test, y_test in an .npz", image_arrays.has_training_part, _read_arrays)
 
 
 # --- Class folders: {train,test}/<class>/<n>.{png,jpg}, the layout of many image archives ---
 
 
-def class_folders(*also: str) -> Form:
-    """Return the form of class folders; images of the Pillow modes ``also`` are accepted and converted."""
-    return Form(
-        "{train,test}/<class>/<n>.png or .jpg", lambda names: any(map(is_image, names)), partial(_read_folders, also)
-    )
+def class_folders(*also: str, official: bool = False) -> Form:
+    """Return the form of class folders; images of the Pillow modes ``also`` are accepted and converted.
+
+    Where this is the ``official`` form, duplicates and further parts belong to the data set and get no note.
+    """
+    return Form("{train,test}/<class>/<n>.png or .jpg", has_parts, partial(_read_folders, also, official))
 
 
 def is_image(name: str) -> bool:
@@ -125,52 +136,20 @@ def is_image(name: str) -> bool:
     return is_picture and len(path.parts) >= 3 and path.parts[-3] in PARTS
 
 
-def _read_folders(also: Collection[str], source: Path, names: Collection[str], published: Published) -> Reading:
-    """Read images in the order of the classes, and within a class in the order of the numbers in the file names.
-
-    The names say where each image goes, so no more is in memory than the arrays and one image.
-    """
-    splits: dict[str, Split] = {}
-    places: dict[str, tuple[str, int]] = {}
-    for part in PARTS:
-        ordered, labels = _order(source, part, names, published)
-        splits[part] = (np.empty((len(ordered), *published.shape), dtype=np.uint8), labels)
-        places |= {name: (part, index) for index, name in enumerate(ordered)}
-    jpeg, converted = False, 0
-    for name, content in readers.members(source, places.__contains__):
-        picture = decode(content, f"{source}: {name}", published.shape, also)
-        part, index = places.pop(name)
-        splits[part][0][index] = picture.pixels
-        jpeg |= picture.jpeg
-        converted += picture.converted
-    if places:
-        raise DataError(f"{source}: changed while it was read; {next(iter(places))} is gone")
-    notes = ["images JPEG-recompressed"] if jpeg else []
-    if converted:
-        notes.append(f"{converted} images converted to {published.shape[2]} channels")
-    return splits["train"], splits["test"], notes
-
-
-def _order(
-    source: Path, part: str, names: Collection[str], published: Published
-) -> tuple[list[str], NDArray[np.int64]]:
-    """Return the names of a part's images in the order of the arrays, and their labels."""
-    paths = {name: PurePosixPath(name) for name in names if is_image(name)}
-    class_of = {name: path.parts[-2] for name, path in paths.items() if path.parts[-3] == part}
-    labels = {name: label for label, name in enumerate(published.classes)}
-    present = set(class_of.values())
-    if others := sorted(present - labels.keys()):
-        raise DataError(f"{source}: {part}/: {unknown(f'class of {published.name}', others[0], labels)}")
-    if missing := [name for name in labels if name not in present]:
-        raise DataError(f"{source}: {part}/ lacks the classes {', '.join(missing)}")
-    ordered = sorted(class_of, key=lambda name: (labels[class_of[name]], _numeric(name), name))
-    return ordered, np.array([labels[class_of[name]] for name in ordered], dtype=np.int64)
-
-
-def _numeric(name: str) -> list[str | tuple[int, str]]:
-    """Return a sort key under which ``2.png`` comes before ``10.png``: text and numbers (length, digits) in turns."""
-    parts = enumerate(re.split("0*([0-9]+)", name))
-    return [(len(part), part) if place % 2 else part for place, part in parts]
+def _read_folders(
+    also: tuple[str, ...], official: bool, source: Path, names: Collection[str], published: Published
+) -> Reading:
+    """Read images in the order of the classes, and within a class in the order of the numbers in the file names."""
+    layout = layout_of(source, names, "outer")
+    if not layout.test.class_of:
+        raise DataError(f"{source}: has the one part {layout.train.folder}/; expected train/ and test/")
+    of_train, y_train = layout.train.ordered(source, published.classes, published.name)
+    of_test, y_test = layout.test.ordered(source, published.classes, published.name)
+    images, conversions = image_stack.stacked(source, of_train + of_test, published.shape, also)
+    train = (images[: len(y_train)], y_train)
+    test = (images[len(y_train) :], y_test)
+    remarks = [] if official else layout.omissions + Duplicates.of(train, test).notes
+    return train, test, [*conversions, *layout.notes, *remarks]
 
 
 class Picture(NamedTuple):
@@ -184,20 +163,17 @@ class Picture(NamedTuple):
 def decode(
     content: bytes, where: str, shape: tuple[int, int, int] | None = None, also: Collection[str] = ()
 ) -> Picture:
-    """Decode a PNG or JPEG that must have ``shape`` (height, width, 1: grey or 3: RGB), if one is given.
+    """Decode one image that must have ``shape`` (height, width, 1: grey or 3: RGB), if one is given.
 
     Pictures of the Pillow modes ``also`` are converted. Raises DataError, naming ``where`` the picture comes from, for
     any other mode or size and for a damaged picture.
     """
-    with faults_named(where):
-        try:
-            image = Image.open(io.BytesIO(content), formats=("PNG", "JPEG"))
-        except UnidentifiedImageError:
-            raise DataError(f"{where}: neither PNG nor JPEG, or damaged in its first bytes") from None
-        height, width, channels = shape or (image.height, image.width, 1 if image.mode == "L" else 3)
-        mode = MODES[channels]
-        if image.size != (width, height) or image.mode not in (mode, *also):
-            found = f"{KINDS.get(image.mode, image.mode)}, {image.width} × {image.height} pixels"
-            raise DataError(f"{where}: {found}; expected {KINDS[mode]}, {width} × {height} pixels")
-        pixels = np.asarray(image if image.mode == mode else image.convert(mode))
-        return Picture(pixels.reshape(height, width, channels), image.format == "JPEG", image.mode != mode)
+    file = image_file.opened(content, where)
+    shape = shape or (*file.size, 1 if file.mode == "L" else 3)
+    file.require(shape, tuple(also))
+    pixels = file.pixels()[..., : file.channels]
+    if file.deep:  # one image does not tell the range of its data set, so that of its type is taken
+        if pixels.dtype != np.uint16:
+            raise DataError(f"{where}: pixels of {pixels.dtype}; expected 8 or 16 bits a channel")
+        pixels = (pixels >> 8).astype(np.uint8)
+    return Picture(image_file.with_channels(pixels, shape[2]), file.jpeg, file.deep or file.mode != MODES[shape[2]])

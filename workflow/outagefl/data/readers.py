@@ -1,21 +1,33 @@
 """Files from elsewhere: members of archives, and pickles. Nothing is unpacked to disk, and no code in them runs."""
 
+import bz2
 import gzip
 import io
 import lzma
 import os
 import pickle
+import posixpath
+import stat
 import tarfile
 import zipfile
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
+from math import inf
 from pathlib import Path, PurePosixPath
 from typing import IO, Any, NamedTuple, cast
 
+from outagefl.data import links
 from outagefl.errors import DataError, faults_named
 
-Entries = Iterator[tuple[str, Callable[[], bytes]]]  # name of a file, and a function that returns its content
+ZIP = b"PK\x03\x04"
+COMPRESSIONS: dict[bytes, Callable[..., Any]] = {b"\x1f\x8b": gzip.open, b"\xfd7zXZ\0": lzma.open, b"BZh": bz2.open}
+GIB = 2**30
+UNPACKED = 2 * GIB  # bytes that any archive may hold
+RATIO = 200  # beyond them: times its own size
+LINK_BYTES = 4096
+ENCRYPTED = 0x1  # flags of a member of a zip file
+UTF8 = 0x800
 
 # The names that the pickle of a NumPy array refers to; NumPy 1 and Python 2 wrote the first.
 ARRAY_PARTS = {
@@ -33,26 +45,67 @@ class File(NamedTuple):
     where: str
 
 
+class _Entry(NamedTuple):
+    """A file, or a link with its ``target`` from the archive's top."""
+
+    name: str
+    size: int
+    read: Callable[[], bytes]
+    target: str | None = None
+    guessed_encoding: bool = False
+
+
 def names(source: Path) -> list[str]:
     """List the files in a folder or archive. Raises DataError as ``members`` does, and for a name that occurs twice."""
+    return listing(source).names
+
+
+def listing(source: Path) -> links.Listing:
+    """The ``names``, and what could not be followed."""
     with faults_named(source):
-        listed = [name for name, _ in _entries(source)]
-    for name, count in Counter(listed).items():
+        if source.is_dir():
+            return links.in_folder(source)
+        entries = [entry._replace(read=bytes) for entry in _entries(source)]  # without the buffers of open files
+        plain = [entry.name for entry in entries if entry.target is None]
+        found, _ = links.in_archive(source, plain, {entry.name: entry.target for entry in entries if entry.target})
+    found.names = plain + found.names
+    found.guessed_encoding = any(entry.guessed_encoding for entry in entries)
+    for name, count in Counter(found.names).items():
         if count > 1:
             raise DataError(f"{source}: {name}: there are {count} files of this name; expected one")
-    return listed
+    return found
 
 
-def members(source: Path, wanted: Callable[[str], bool]) -> Iterator[tuple[str, bytes]]:
-    """Yield name and content of every file in a folder, tar, tar.gz, tar.xz or zip whose name is ``wanted``.
+def members(source: Path, wanted: Callable[[str], bool], largest: float = inf) -> Iterator[tuple[str, bytes]]:
+    """Yield name and content of every file in a folder, zip or tar (gz, bz2, xz) whose name is ``wanted``.
 
-    Names are relative, with ``/``, in the archive's order. Raises DataError naming ``source`` if it is no archive,
-    holds a link, is damaged or truncated. Damage may show only after the last file, so use nothing before the end.
+    Names are relative, with ``/``, in the archive's order; what its links add comes last. Raises DataError naming
+    ``source`` if it is no archive, is damaged or truncated, or a wanted file has more than ``largest`` bytes. Damage
+    may show only after the last file, so use nothing before the end.
     """
+
+    def content(entry: _Entry) -> bytes:
+        if entry.size > largest:
+            raise DataError(f"{source}: {entry.name}: a file of {entry.size:,} bytes (limit: {largest:,})")
+        return entry.read()
+
     with faults_named(source):
-        for name, read in _entries(source):
-            if wanted(name):
-                yield name, read()
+        plain = []
+        targets = {}
+        for entry in _entries(source):
+            if entry.target is not None:
+                targets[entry.name] = entry.target
+                continue
+            plain.append(entry.name)
+            if wanted(entry.name):
+                yield entry.name, content(entry)
+        aliases = defaultdict(list)
+        _, behind = links.in_archive(source, plain, targets)
+        for name in filter(wanted, behind):
+            aliases[behind[name]].append(name)
+        for entry in _entries(source) if aliases else ():  # a compressed tar can only be read from its start
+            if entry.name in aliases:
+                yield from dict.fromkeys(aliases[entry.name], content(entry)).items()
 
 
 def files(source: Path, wanted: Sequence[str]) -> list[File]:
@@ -88,41 +141,90 @@ class _DataUnpickler(pickle.Unpickler):
         return super().find_class(module, name)
 
 
-def _entries(source: Path) -> Entries:
+def _entries(source: Path) -> Iterator[_Entry]:
     """Yield all files; each must be read before the next is asked for. The content tells the kind of archive."""
     if source.is_dir():
-        for path in sorted(source.rglob("*")):
-            if path.is_file():
-                yield path.relative_to(source).as_posix(), path.read_bytes
+        for name in links.in_folder(source).names:
+            path = source / name
+            yield _Entry(name, path.stat().st_size, path.read_bytes)
         return
     with open(source, "rb") as stream:
         head = stream.read(512)
-    if head.startswith(b"PK\x03\x04"):
-        with zipfile.ZipFile(source) as archive:
-            for member in archive.infolist():
-                if not member.is_dir():
-                    yield member.filename, partial(archive.read, member)
-    elif head.startswith(b"\x1f\x8b"):
-        yield from _in_tar(source, gzip.open)
-    elif head.startswith(b"\xfd7zXZ\0"):
-        yield from _in_tar(source, lzma.open)
+    if head.startswith(ZIP):
+        yield from _in_zip(source)
+    elif openers := [opener for mark, opener in COMPRESSIONS.items() if head.startswith(mark)]:
+        yield from _in_tar(source, openers[0])
     elif head[257:262] == b"ustar":
         _require_tar_end(source)
         yield from _in_tar(source, open)
     else:
-        raise DataError(f"{source}: not an archive; expected a folder or a tar, tar.gz, tar.xz or zip file")
+        raise DataError(
+            f"{source}: not an archive; expected a folder or a tar, tar.gz, tar.bz2, tar.xz, zip or npz file"
+        )
 
 
-def _in_tar(source: Path, opener: Callable[..., Any]) -> Entries:
+def _in_zip(source: Path) -> Iterator[_Entry]:
+    with zipfile.ZipFile(source) as archive:
+        links.check_count(source, len(archive.infolist()))
+        _check_unpacked(source, sum(member.file_size for member in archive.infolist()))
+        for member in archive.infolist():
+            name, guessed = _zip_name(member)
+            read = partial(_read_zipped, archive, member)
+            if stat.S_ISLNK(member.external_attr >> 16) and member.file_size <= LINK_BYTES:
+                yield _Entry(name, 0, bytes, posixpath.join(posixpath.dirname(name), os.fsdecode(read())))
+            elif not name.endswith("/"):
+                yield _Entry(name, member.file_size, read, guessed_encoding=guessed)
+
+
+def _read_zipped(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> bytes:
+    if member.flag_bits & ENCRYPTED:
+        raise DataError(f"{archive.filename}: needs a password; unpack it and give the folder")
+    with archive.open(member) as stream:
+        return stream.read(member.file_size + 1)  # without a size, a stream is inflated past what its header says
+
+
+def _zip_name(member: zipfile.ZipInfo) -> tuple[str, bool]:
+    """A member's name with ``/``, and whether the encoding of its folders is a guess.
+
+    Many programs write UTF-8 without saying so. Only folders are decoded again, since they name classes: the names of
+    files set the order of images, which stored runs depend on.
+    """
+    name = member.filename if "/" in member.filename else member.filename.replace("\\", "/")
+    if name.isascii() or member.flag_bits & UTF8:
+        return name, False
+    folder, slash, file = name.rpartition("/")
+    try:
+        return folder.encode("cp437").decode() + slash + file, False
+    except UnicodeError as error:  # what cannot be encoded came from a field for Unicode names
+        return name, isinstance(error, UnicodeDecodeError)
+
+
+def _in_tar(source: Path, opener: Callable[..., Any]) -> Iterator[_Entry]:
+    unpacked = 0
     with opener(source, "rb") as stream:
         with tarfile.open(fileobj=stream, mode="r|") as archive:
-            for member in archive:
+            for count, member in enumerate(archive, start=1):
+                unpacked += member.size
+                links.check_count(source, count)
+                _check_unpacked(source, unpacked)
                 if member.isfile():
-                    yield member.name, cast(IO[bytes], archive.extractfile(member)).read
+                    yield _Entry(member.name, member.size, cast(IO[bytes], archive.extractfile(member)).read)
+                elif member.islnk():
+                    yield _Entry(member.name, 0, bytes, member.linkname)
+                elif member.issym():
+                    yield _Entry(member.name, 0, bytes, posixpath.join(posixpath.dirname(member.name), member.linkname))
                 elif not member.isdir():
-                    raise DataError(f"{source}: {member.name}: a link or device; only archives of plain files are read")
+                    raise DataError(f"{source}: {member.name}: a device or pipe; expected files, folders and links")
         while stream.read(1 << 20):  # the checksum of the compressed content is compared at its end
-            pass
+            _check_unpacked(source, stream.tell())
+
+
+def _check_unpacked(source: Path, size: int) -> None:
+    if size > UNPACKED and size > RATIO * source.stat().st_size:
+        raise DataError(
+            f"{source}: unpacks to {size / GIB:,.1f} GiB or more (limit: {UNPACKED // GIB} GiB, or {RATIO} times its "
+            "size); if that is right, unpack it and give the folder"
+        )
 
 
 def _require_tar_end(source: Path) -> None:

@@ -102,9 +102,13 @@ class Dataset(TypedDict, total=False):
     """Images and their classes."""
 
     test_share: Annotated[float, Field(gt=0, lt=1)]
-    """share of every writer's images that is held out for tests"""
+    """share of each writer's images held out for tests; `own_images` without a test part: of each class (0.2)"""
     image_size: Count
     """pixels of each side that images are averaged down to"""
+    class_folder: Literal["outer", "inner"]
+    """which of nested folders names the class of an image"""
+    channel_axis: Literal["first", "last"]
+    """where the images of an array have their channels, if its shape does not tell"""
 
 
 @options

@@ -19,4 +19,4 @@ def read(source: Path) -> Images:
     Images from ImageNet that are not RGB (some are grey) are converted, and the note says how many. Raises DataError
     naming ``source`` and what is unfit.
     """
-    return read_images(CINIC10, [class_folders("L", "LA", "P", "RGBA"), ARRAY_FILE], source)
+    return read_images(CINIC10, [class_folders("L", "LA", "P", "RGBA", official=True), ARRAY_FILE], source)

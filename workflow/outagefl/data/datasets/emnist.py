@@ -12,7 +12,7 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
-from outagefl.data import storage
+from outagefl.data.image_arrays import read_limited
 from outagefl.data.image_data import Images
 from outagefl.data.image_sources import (
     ARRAY_FILE,
@@ -83,7 +83,7 @@ def _idx(file: File) -> NDArray[np.uint8]:
 
 def _read_merged(source: Path, names: Collection[str], published: Published) -> Reading:
     """Draw a balanced data set from EMNIST ByMerge."""
-    images, labels, mapping = storage.read(source, "x", "y", "mapping")
+    images, labels, mapping = read_limited(source, "x", "y", "mapping")
     if not np.array_equal(mapping.ravel(), [ord(name) for name in published.classes]):
         raise DataError(
             f"{source}: its mapping is not that of EMNIST ByMerge, the codes of {''.join(published.classes)}"

@@ -73,6 +73,6 @@ def _images(files: list[Path], test: NDArray[np.bool_]) -> tuple[NDArray[np.uint
     for file in files:
         for batch in ParquetFile(file).iter_batches(BATCH, columns=["image"]):  # a dataset would read far ahead
             for content in batch.column("image").field("bytes").to_pylist():
-                parts[int(test[row])][place[row]] = decode(content, f"{file}: image {row}", SHAPE).pixels
+                parts[int(test[row])][place[row]] = decode(content or b"", f"{file}: image {row}", SHAPE).pixels
                 row += 1
     return parts[0], parts[1]

@@ -1,0 +1,100 @@
+"""Local images that the readers up to 9e5f0fe accepted, but got wrong. Runs that were trained on them are stale."""
+
+import zipfile
+from collections.abc import Collection, Iterable
+from importlib import import_module
+from pathlib import Path, PurePosixPath
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from outagefl import components
+from outagefl.data import image_arrays, image_file, image_limits, readers
+from outagefl.data.image_layout import layout_of
+from outagefl.data.image_sources import PARTS, Published, is_image
+from outagefl.errors import OutageflError, faults_named
+
+ORIENTED = (b"Exif", b"eXIf", b"exif", b"Orientation", b"adobe.xmp")  # a file without any has no orientation
+
+
+def misread(kind: str, source: Path) -> bool:
+    """Whether ``source`` gave the data set ``kind`` other arrays, classes or standard deviations than it does today.
+
+    The answer means nothing for a source that was refused. Files in a data set's official format count as rightly read.
+    """
+    try:
+        with faults_named(source):
+            published = _published(kind)
+            if published is None and kind != "own_images":
+                return False
+            names = readers.names(source)
+            if any(map(is_image, names)):
+                return _misread_folders(source, names)
+            return published is not None and "x_train.npy" in names and _misread_arrays(source, published)
+    except (OutageflError, OSError, MemoryError):
+        return False
+
+
+def _published(kind: str) -> Published | None:
+    module = import_module(components.module_name("dataset", kind))
+    return next((value for value in reversed(vars(module).values()) if isinstance(value, Published)), None)
+
+
+def _misread_arrays(source: Path, published: Published) -> bool:
+    images, labels = image_arrays.read_limited(source, "x_train", "y_train")
+    variation = _Variation()
+    return len(np.unique(labels)) < len(published.classes) or not any(map(variation.add, images))
+
+
+def _misread_folders(source: Path, names: Collection[str]) -> bool:
+    layout = layout_of(source, names, "outer")
+    before = [PurePosixPath(name).parts[-3:] for name in _names_before(source, names) if is_image(name)]
+    today = [
+        (role, label, name.rpartition("/")[2])
+        for role, part in zip(PARTS, (layout.train, layout.test), strict=True)
+        for name, label in part.class_of.items()
+    ]
+    if sorted(before) != sorted(today):
+        return True
+    variation = _Variation()
+    highest = -1  # of 16-bit values. Their high byte was taken, which is right once the highest bit is in use.
+    wanted = layout.train.class_of | layout.test.class_of
+    for name, content in readers.members(source, wanted.__contains__, image_limits.FILE_BYTES):
+        if any(mark in content for mark in ORIENTED) and image_file.opened(content, name).turned:
+            return True
+        is_deep = image_file.is_deep_png(content)
+        may_vary = not variation.everywhere and name in layout.train.class_of
+        if may_vary or (is_deep and highest < 2**15):
+            file = image_file.opened(content, name)
+            pixels = file.pixels()[..., : file.channels]
+            if is_deep:
+                highest = max(highest, int(pixels.max()))
+            if may_vary:
+                variation.add(pixels >> 8 if is_deep else pixels)
+    return 0 < highest < 2**15 or not variation.everywhere
+
+
+def _names_before(source: Path, names: Iterable[str]) -> Iterable[str]:
+    """Links to folders were not followed, and the names in a zip file were taken as they came."""
+    if source.is_dir():
+        return [path.relative_to(source).as_posix() for path in source.rglob("*") if path.is_file()]
+    with open(source, "rb") as stream:
+        return zipfile.ZipFile(stream).namelist() if stream.read(4) == readers.ZIP else names
+
+
+class _Variation:
+    """Whether every channel has had two values. One that has not was divided by a standard deviation of 0."""
+
+    def __init__(self) -> None:
+        self.everywhere = False
+        self._first: NDArray[Any] | None = None
+        self._varies = np.zeros(1, dtype=bool)
+
+    def add(self, image: NDArray[Any]) -> bool:
+        pixels = np.atleast_3d(image)
+        if self._first is None:
+            self._first = pixels[0, 0]
+        self._varies = self._varies | (pixels != self._first).any(axis=(0, 1))
+        self.everywhere = bool(self._varies.all())
+        return self.everywhere

@@ -1,0 +1,199 @@
+"""Class folders: the part and the class of every image, told from the names of the files alone."""
+
+import re
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
+from os.path import commonprefix
+from pathlib import Path
+
+import numpy as np
+from numpy.typing import NDArray
+
+from outagefl.data.image_file import READ, REFUSED
+from outagefl.data.image_notes import counted, listed, not_read, printable
+from outagefl.errors import DataError, unknown
+
+ROLES = {
+    **dict.fromkeys(("train", "training"), "train"),
+    **dict.fromkeys(("test", "testing"), "test"),
+    **dict.fromkeys(("val", "valid", "validation", "dev", "eval", "evaluation"), "val"),
+}
+OF_SYSTEMS = ("__MACOSX", "@eaDir", "$RECYCLE.BIN", "__pycache__", "Thumbs.db", "desktop.ini")  # hidden without a dot
+FOR_PEOPLE = ("readme", "licence", "license", "copying", "citation")
+EXPECTED = "expected a folder for each class, as in train/<class>/1.png or <class>/1.png"
+
+Folder = tuple[str, ...]
+Tree = dict[Folder, list[str]]  # the names of the images directly in each folder
+
+
+@dataclass(frozen=True)
+class Part:
+    """The name of a part's folder, and the class of each of its images."""
+
+    folder: str
+    class_of: dict[str, str]
+
+    @property
+    def classes(self) -> list[str]:
+        """In alphabetical order."""
+        return sorted(set(self.class_of.values()))
+
+    def ordered(self, source: Path, classes: Sequence[str], owner: str) -> tuple[list[str], NDArray[np.int64]]:
+        """Names and labels by class, then by the numbers in the names; DataError unless it has just these classes."""
+        labels = {name: label for label, name in enumerate(classes)}
+        present = set(self.classes)
+        if others := sorted(present - labels.keys()):
+            raise DataError(f"{source}: {self.folder}/: {unknown(f'class of {owner}', others[0], labels)}")
+        if missing := [name for name in labels if name not in present]:
+            raise DataError(f"{source}: {self.folder}/ lacks the classes {listed(missing)}")
+        names = sorted(self.class_of, key=lambda name: (labels[self.class_of[name]], _numeric(name), name))
+        return names, np.array([labels[self.class_of[name]] for name in names], dtype=np.int64)
+
+
+@dataclass(frozen=True)
+class Layout:
+    """The parts of a source; ``test`` may be empty. ``outside``: images in neither, nor in another known part.
+
+    ``notes`` say what was assumed, and ``omissions`` which images are left out.
+    """
+
+    train: Part
+    test: Part
+    outside: list[str]
+    notes: list[str]
+    omissions: list[str]
+
+
+def is_picture(name: str) -> bool:
+    """Whether a file is named like an image, and is not hidden itself."""
+    return name.lower().endswith(READ + REFUSED) and not name.rpartition("/")[2].startswith(".")
+
+
+def has_parts(names: Collection[str]) -> bool:
+    """Whether there are images in class folders of a part."""
+    return any(is_picture(name) and any(map(_role, name.split("/")[:-2])) for name in names)
+
+
+def other_files(names: Iterable[str]) -> list[str]:
+    """The files that are neither images, nor hidden, nor a README or the like."""
+    others = (name for name in names if not is_picture(name) and not any(map(_is_hidden, name.split("/"))))
+    return [name for name in others if not name.rpartition("/")[2].lower().startswith(FOR_PEOPLE)]
+
+
+def layout_of(source: Path, names: Collection[str], class_folder: str | None = None) -> Layout:
+    """Sort the images among ``names``; DataError if that is ambiguous.
+
+    ``class_folder``: whether the ``outer`` or the ``inner`` of nested folders names the class.
+    """
+    tree, hidden = _visible(names)
+    trees = _by_part(tree)
+    first = _chosen(source, trees, "train") or _chosen(source, trees, "val") or _chosen(source, trees, "test")
+    train = _part(source, first, trees.pop(first, tree), class_folder)
+    if all(name.lower() in ROLES for name in train.classes) and first != "train":
+        found = listed(sorted(_names(tree) or hidden), 2)
+        raise DataError(f"{source}: its images are in no class folders ({found}); {EXPECTED}")
+    notes = _assumed(train, "train") if first else []
+    test = Part("test", {})
+    for role in ("test", "val"):
+        if not test.class_of and (folder := _chosen(source, trees, role)):
+            part = _part(source, folder, trees.pop(folder), class_folder)
+            if len(part.classes) > 1 or set(part.classes) <= set(train.classes):  # unlike test/unlabelled/
+                test = part
+                notes += _assumed(test, "test")
+    used = train.class_of | test.class_of
+    if nested := sum(used.get(name, folder[-1]) != folder[-1] for folder in tree if folder for name in tree[folder]):
+        notes.append(f"{counted(nested)} in subfolders of their class")
+    unused = {folder: _names(each) for folder, each in sorted(trees.items())}
+    outside = sorted(set(_names(tree)).difference(used, *unused.values()))
+    omissions = [
+        *(f"{folder}/ not read ({counted(len(images))})" for folder, images in unused.items()),
+        *not_read(outside, "image", "outside the class folders"),
+        *not_read(hidden, "image", "in hidden folders"),
+    ]
+    return Layout(train, test, outside, notes, omissions)
+
+
+def _assumed(part: Part, role: str) -> list[str]:
+    """Notes on a part that is not plainly named, or that lies in several places."""
+    what = f"the {'training' if role == 'train' else role} part"
+    notes = []
+    if _role(part.folder) != role:
+        notes.append(f"{part.folder}/ used as {what}")
+    elif part.folder.lower() not in ROLES:
+        notes.append(f"{part.folder}/ holds {what}")
+    places = {f"/{name}".partition(f"/{part.folder}/")[0][1:] or "." for name in part.class_of}
+    if len(places) > 1:
+        notes.append(f"{part.folder}/ holds {what} in {len(places):,} places ({listed(sorted(places), 2)})")
+    return notes
+
+
+def _visible(names: Iterable[str]) -> tuple[Tree, list[str]]:
+    """The images by folder, and those in hidden folders. A folder around them all hides nothing."""
+    tree: Tree = defaultdict(list)
+    for name in filter(is_picture, names):
+        tree[tuple(part for part in printable(name).split("/")[:-1] if part not in ("", "."))].append(name)
+    around = len(commonprefix(list(tree)))  # noqa: RUF071 (of tuples, so by whole names)
+    hidden = {folder: tree.pop(folder) for folder in list(tree) if any(map(_is_hidden, folder[around:]))}
+    return tree, _names(hidden)
+
+
+def _is_hidden(name: str) -> bool:
+    return (name.startswith(".") and name not in (".", "..")) or name in OF_SYSTEMS
+
+
+def _names(tree: Tree) -> list[str]:
+    return [name for names in tree.values() for name in names]
+
+
+def _role(folder: str) -> str | None:
+    """The part that a name such as ``Train``, ``seg_test`` or ``valset`` stands for."""
+    words = [word.lower().removesuffix("set") for word in re.findall("[A-Z]?[a-z]+|[A-Z]+", folder)]
+    roles = {ROLES[word] for word in words if word in ROLES}
+    return roles.pop() if len(roles) == 1 else None
+
+
+def _by_part(tree: Tree) -> dict[str, Tree]:
+    """What lies below each folder that is named like a part. A class may be called ``train``, too."""
+    parts: dict[str, Tree] = defaultdict(lambda: defaultdict(list))
+    class_first = all(len(folder) > 1 and folder[-1].lower() in ROLES and not _role(folder[-2]) for folder in tree)
+    for folder, names in tree.items():
+        if class_first:
+            parts[folder[-1]][folder[:-1]] += names
+        elif places := [(name.lower() in ROLES, place) for place, name in enumerate(folder[:-1]) if _role(name)]:
+            _, place = max(places)
+            parts[folder[place]][folder[place + 1 :]] += names
+    return parts
+
+
+def _chosen(source: Path, folders: Iterable[str], role: str) -> str:
+    """The folder with the plainest name for a part, or nothing; DataError if there are several."""
+    fitting = sorted(folder for folder in folders if _role(folder) == role)
+    if role in fitting:
+        return role
+    plainest = [folder for folder in fitting if folder.lower() in ROLES] or fitting
+    if len(plainest) > 1:
+        raise DataError(f"{source}: each of {listed(plainest)} could be the part {role}; name one of them {role}")
+    return plainest[0] if plainest else ""
+
+
+def _part(source: Path, name: str, tree: Tree, class_folder: str | None) -> Part:
+    tree = {folder: names for folder, names in tree.items() if folder}
+    while len({folder[0] for folder in tree}) == 1 and any(folder[1:] for folder in tree):  # a wrapping folder
+        tree = {folder[1:]: names for folder, names in tree.items() if folder[1:]}
+    nested = {(folder[0], folder[-1]) for folder in tree if folder[1:]}
+    inner = sorted({last for _, last in nested})
+    if class_folder is None and 1 < len(inner) < len(nested) and all(folder[1:] for folder in tree):
+        outer = sorted({first for first, _ in nested})
+        raise DataError(
+            f"{source}: the classes could be the outer folders ({listed(outer, 3)}) or the inner ones "
+            f"({listed(inner, 3)}); set dataset.class_folder to outer or inner"
+        )
+    level = -1 if class_folder == "inner" else 0
+    return Part(name or ".", {image: folder[level] for folder, images in tree.items() for image in images})
+
+
+def _numeric(name: str) -> list[str | tuple[int, str]]:
+    """Return a sort key under which ``2.png`` comes before ``10.png``: text and numbers (length, digits) in turns."""
+    parts = enumerate(re.split("0*([0-9]+)", name))
+    return [(len(part), part) if place % 2 else part for place, part in parts]

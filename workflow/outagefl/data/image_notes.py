@@ -1,0 +1,52 @@
+"""Notes on a data set: phrases, joined by semicolons, that go with every result. Their wording tells their kind."""
+
+import re
+from collections.abc import Collection, Iterable
+
+SEPARATOR = "; "
+NAMED = 10  # names in a message; the others are counted
+
+OF_DUPLICATES = re.compile(
+    r"test images also among the training images|repeated within a part|under two or more labels"
+)
+OF_LOSSES = re.compile(r"(outside the class folders|leading nowhere|without permission|after the first) not read \(")
+OF_FORM = re.compile(
+    r" converted to | not read \(|turned upright|is constant in training"
+    r"|subfolders of their class|/ holds the \w+ part|dataset\.test_share"
+)
+
+
+def joined(notes: Iterable[str]) -> str:
+    """One note of several."""
+    return SEPARATOR.join(printable(note).replace(SEPARATOR, ", ") for note in notes)
+
+
+def phrases(note: str) -> list[str]:
+    """The notes that were ``joined``."""
+    return list(filter(None, note.split(SEPARATOR)))
+
+
+def marks_stand_in(phrase: str) -> bool:
+    """Whether a note makes the data a stand-in. Official data sets have duplicates, too, and need conversions."""
+    return not (OF_FORM.search(phrase) or OF_DUPLICATES.search(phrase))
+
+
+def counted(count: int, noun: str = "image") -> str:
+    """``1 image``, ``2 images``."""
+    return f"{count:,} {noun}{'' if count == 1 else 's'}"
+
+
+def listed(names: Collection[str], most: int = NAMED) -> str:
+    """The first names, and how many more there are."""
+    more = f" and {len(names) - most:,} more" if len(names) > most else ""
+    return printable(", ".join(list(names)[:most])) + more
+
+
+def not_read(names: Collection[str], noun: str, which: str) -> list[str]:
+    """The note on things that are left out, if there are any."""
+    return [f"{counted(len(names), noun)} {which} not read ({listed(sorted(names), 2)})"] if names else []
+
+
+def printable(name: str) -> str:
+    """A file's name, with escapes for bytes that are not UTF-8."""
+    return name.encode(errors="surrogateescape").decode(errors="backslashreplace")

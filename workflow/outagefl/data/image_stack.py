@@ -1,0 +1,144 @@
+"""Image files of any size, mode and depth as one array. No more is in memory than that array and one image."""
+
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+from math import prod
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from outagefl.data import image_limits, readers
+from outagefl.data.image_file import KINDS, MODES, ImageFile, opened, with_channels
+from outagefl.data.image_notes import counted, not_read
+from outagefl.data.pixel_depth import Scales
+from outagefl.data.shrinking import resizing_notes, shrunk
+from outagefl.errors import DataError
+
+Shape = tuple[int, int, int]  # height, width, channels
+
+
+def common_shape(source: Path, names: Sequence[str], image_size: int | None) -> tuple[Shape, list[str]]:
+    """The shape that all files are brought to, by their headers, and notes; DataError if there is none."""
+    sizes: Counter[tuple[int, int]] = Counter()
+    of_size: dict[tuple[int, int], str] = {}
+    of_channels: dict[int, str] = {}
+    pixels = 0
+    for name, file in _opened(source, names):
+        if not sizes:  # all will have this size, so the others need not be waited for
+            height, width = (image_size, image_size) if image_size else file.size
+            image_limits.check_trained(file.where, height, width)
+            _check_bytes(source, len(names), (height, width, file.channels))
+        sizes[file.size] += 1
+        of_size.setdefault(file.size, name)
+        of_channels.setdefault(file.channels, name)
+        pixels += prod(file.size)
+        if pixels > image_limits.DECODED_PIXELS:
+            limit = f"{image_limits.DECODED_PIXELS:,}"
+            raise DataError(f"{source}: too many pixels in all (limit: {limit}); save fewer or smaller images")
+    if len(of_channels) > 1 and of_channels.keys() != MODES.keys():
+        found = ", ".join(f"{name} has {count}" for count, name in sorted(of_channels.items()))
+        raise DataError(f"{source}: images differ in their channels ({found}); expected one number, or grey and colour")
+    if image_size:
+        return (image_size, image_size, max(of_channels)), resizing_notes(sizes, image_size, source)
+    (usual, count), *others = sizes.most_common()
+    if others:
+        odd = others[-1][0]
+        raise DataError(
+            f"{source}: images differ in size: {of_size[odd]} has {odd[1]}×{odd[0]} pixels, and {count:,} of "
+            f"{len(names):,} have {usual[1]}×{usual[0]}; set dataset.image_size to bring all to one size"
+        )
+    return (*usual, max(of_channels)), []
+
+
+def stacked(
+    source: Path, names: Sequence[str], shape: Shape, also: tuple[str, ...] | None = None
+) -> tuple[NDArray[np.uint8], list[str]]:
+    """The files ``names`` as (n, *shape), and notes of all conversions but resizing.
+
+    With ``also`` they are a published data set: they must have the shape, or its size and one of these Pillow modes.
+    Alpha is then dropped, as torchvision does.
+    """
+    _check_bytes(source, len(names), shape)
+    images = np.empty((len(names), *shape), dtype=np.uint8)
+    places = {name: place for place, name in enumerate(names)}
+    conversions = _Conversions(shape, published=also is not None)
+    deep = []
+    for name, file in _opened(source, names):
+        if also is not None:
+            file.require(shape, also)
+        if file.deep:  # its scale is known only after the last file
+            colours = file.pixels()[..., : file.channels]
+            conversions.scales.of(colours).include(colours, file.where)
+            deep.append(name)
+        else:
+            images[places[name]] = conversions.applied(name, file)
+    for name, file in _opened(source, deep) if deep else ():
+        images[places[name]] = conversions.applied(name, file)
+    return images, conversions.notes
+
+
+class _Conversions:
+    """Brings images to a shape, and counts what that took."""
+
+    def __init__(self, shape: Shape, published: bool) -> None:
+        self.shape = shape
+        self.published = published
+        self.scales = Scales()
+        self.jpeg = False
+        self.modes: Counter[str] = Counter()
+        self.steps: Counter[str] = Counter()
+        self.with_frames: list[str] = []
+
+    def applied(self, name: str, file: ImageFile) -> NDArray[np.uint8]:
+        """The pixels of a file in the shape."""
+        stored = file.pixels()
+        pixels = stored[..., : file.channels]
+        if file.deep:
+            pixels = self.scales.of(pixels).applied(pixels)
+        if file.alpha and not self.published and (opacity := _opacity(stored[..., -1:])).min() < 255:
+            pixels = (255 - ((255 - pixels) * opacity + 127) // 255).astype(np.uint8)
+            self.steps["converted to a white background"] += 1
+        if file.mode != MODES.get(self.shape[2], file.mode):
+            self.modes[KINDS.get(file.mode, file.mode)] += 1
+        if file.turned:
+            self.steps["turned upright by EXIF orientation"] += 1
+        if file.more_frames:
+            self.with_frames.append(name)
+        self.jpeg |= file.jpeg
+        if file.size != self.shape[:2]:
+            pixels = shrunk(pixels[np.newaxis], self.shape[0])[0]
+        return with_channels(pixels, self.shape[2])
+
+    @property
+    def notes(self) -> list[str]:
+        notes = ["images JPEG-recompressed"] if self.jpeg else []
+        if self.modes and self.published:
+            notes.append(f"{self.modes.total()} images converted to {self.shape[2]} channels")
+        else:
+            for mode, count in sorted(self.modes.items()):
+                notes.append(f"{counted(count)} converted to {KINDS[MODES[self.shape[2]]]} from {mode}")
+        notes += [f"{counted(count)} {step}" for step, count in sorted(self.steps.items())]
+        return [*notes, *self.scales.notes, *not_read(self.with_frames, "file", "with pages or frames after the first")]
+
+
+def _opacity(alpha: NDArray[Any]) -> NDArray[np.uint16]:
+    """Alpha of any type as 0..255, in a type that holds its product with a pixel."""
+    if alpha.dtype != np.uint8:
+        full = 1 if alpha.dtype.kind == "f" else np.iinfo(alpha.dtype).max
+        alpha = np.rint(alpha.clip(0, full) * (255 / full))
+    return alpha.astype(np.uint16)
+
+
+def _check_bytes(source: Path, count: int, shape: Shape) -> None:
+    image_limits.check_bytes(source, f"{counted(count)} of {shape[1]}×{shape[0]}", count * prod(shape))
+
+
+def _opened(source: Path, names: Collection[str]) -> Iterator[tuple[str, ImageFile]]:
+    waiting = set(names)
+    for name, content in readers.members(source, waiting.__contains__, image_limits.FILE_BYTES):
+        waiting.remove(name)
+        yield name, opened(content, f"{source}: {name}")
+    if waiting:
+        raise DataError(f"{source}: changed while it was read; {min(waiting)} is gone")

@@ -1,0 +1,62 @@
+"""What a prepared data set holds, and what looks wrong in it."""
+
+from collections.abc import Iterator
+from itertools import compress
+from pathlib import Path
+
+import numpy as np
+
+from outagefl.data import image_data
+from outagefl.data.duplicates import Duplicates
+from outagefl.data.image_notes import OF_DUPLICATES, OF_LOSSES, listed, phrases
+from outagefl.data.reading import Reading
+
+FEW = 5  # training images of a class
+FAINT = 0.25 / 255  # standard deviation of a channel
+LARGE = 512 * 512  # pixels of an image
+
+
+def summarise(folder: Path) -> Reading:
+    """Describe the data set that any release prepared in ``folder``; DataError if there is none."""
+    data = image_data.load(folder)
+    duplicates = Duplicates.of((data.x_train, data.y_train), (data.x_test, data.y_test))
+    stored = [phrase for phrase in phrases(data.note) if not OF_DUPLICATES.search(phrase)]
+    losses = list(filter(OF_LOSSES.search, stored))
+    notes = [*(phrase for phrase in stored if phrase not in losses), duplicates.repeated]
+    warnings = [duplicates.leaked, duplicates.conflicting, *losses, *_of_classes(data), *_of_pixels(data)]
+    return Reading(_summary(data), tuple(filter(None, notes)), tuple(filter(None, warnings)))
+
+
+def _summary(data: image_data.ImageData) -> str:
+    height, width, channels = data.x_train.shape[1:]
+    kind = {1: "grey", 3: "colour"}.get(channels, f"{channels} channels")
+    counts = np.bincount(data.y_train, minlength=len(data.classes))
+    each = f"{counts.min():,}" if counts.min() == counts.max() else f"{counts.min():,} to {counts.max():,}"
+    return (
+        f"{len(data.classes):,} classes ({listed(data.classes)}), {len(data.y_train):,} training images "
+        f"({each} per class) and {len(data.y_test):,} test images of {width}×{height}, {kind}"
+    )
+
+
+def _of_classes(data: image_data.ImageData) -> Iterator[str]:
+    train = np.bincount(data.y_train, minlength=len(data.classes))
+    test = np.bincount(data.y_test, minlength=len(data.classes))
+    faults = {
+        "no training images": train == 0,
+        f"fewer than {FEW} training images": (train > 0) & (train < FEW),
+        "no test images": (train > 0) & (test == 0),
+    }
+    for fault, concerned in faults.items():
+        if concerned.any():
+            yield f"classes with {fault}: {listed(list(compress(data.classes, concerned)))}"
+    if test.sum() > 2 * train.sum():
+        yield "more than twice as many test images as training images"
+
+
+def _of_pixels(data: image_data.ImageData) -> Iterator[str]:
+    height, width = data.x_train.shape[1:3]
+    if height * width > LARGE:
+        yield f"images of {width}×{height} make training slow (dataset.image_size shrinks them)"
+    for channel, std in enumerate(data.std, start=1):
+        if std < FAINT:
+            yield f"channel {channel} of {len(data.std)} is nearly constant, so normalisation magnifies its noise"
