@@ -13,6 +13,7 @@ import yaml
 from snakemake.iocontainers import ResourceList
 
 from outagefl.execution.plan import checkpoint_file
+from outagefl.execution.slurm import notice_lost_jobs
 from outagefl.execution.slurm.executor import CHECKS, Executor
 
 RUN = "runs/study/a"
@@ -246,3 +247,16 @@ def test_only_attempts_without_progress_count(slurm):
     assert counts({checkpoint: 'digest\n{"round": 5}\n'}, retries=0)
     assert not counts({Path("results", RUN, name): "" for name in ("metrics.parquet", "run.json")})
     assert counts({})
+
+
+@pytest.mark.parametrize("kind", [plugin.Executor, Executor])
+def test_the_patch_of_a1b42fe_still_ends_lost_jobs(slurm, monkeypatch, kind):
+    monkeypatch.setattr(plugin.Executor, "check_active_jobs", plugin.Executor.check_active_jobs)  # to be put back
+    notice_lost_jobs()
+    slurm.start(kind)
+    job = slurm.submit()
+    Path("output").touch()
+    assert slurm.check(CHECKS - 1) == 1
+    slurm.answer("squeue", "echo '7|COMPLETED'" if kind is Executor else "")
+    assert slurm.check() == 0
+    slurm.finished.assert_called_once_with(job)

@@ -88,6 +88,7 @@ MOVED = {
     **_moved("analysis.verdicts", "study.claim", "HEADLINE OTHER ERRATA EFFECT AT_LEAST AT_MOST ABOUT WINS"),
     **_moved("analysis.verdicts", "compat.claims", "P_VALUES SIZED Row"),
     "simulation.training.stacked.stretches": "simulation.training.backends.stacked.stretches",
+    **_moved("execution.slurm", "compat.slurm", "CHECKS notice_lost_jobs"),
     "analysis.verdicts.POWER": "analysis.judgement.POWER",
     "analysis.claims.NUMBERS": "analysis.verdicts.NUMBERS",
     "analysis.claims.PROTOCOLS": "analysis.claim_runs.PROTOCOLS",
