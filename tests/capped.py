@@ -1,7 +1,7 @@
 """Run code in a process of its own, under caps on memory and processor time.
 
-Oversized input must be refused before it is expanded. Where it is not, the process ends with a MemoryError or by SIGXCPU,
-and the machine stays usable. Processor time, unlike time on the clock, does not depend on what else runs.
+Oversized input must be refused before it is expanded. Where it is not, the process ends with a MemoryError or by
+SIGXCPU, and the machine stays usable. Processor time, unlike wall time, does not depend on what else runs.
 """
 
 import os

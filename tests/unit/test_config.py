@@ -114,7 +114,7 @@ def test_a_mistake_in_a_study_is_one_clear_line(overrides, parts):
         ({"device": "gpu"}, ["device", "'gpu'", "cuda"]),
         ({"describe": ["cifar11"]}, ["describe", "'cifar11'", "did you mean 'cifar10'"]),
         ({"describe": ["flash_matirx"]}, ["describe", "did you mean 'flash_matrix'"]),
-        ({"describe": "cifar10"}, ["describe", "list of kinds"]),
+        ({"describe": "cifar10, svhn"}, ["describe", "list of kinds"]),
         ({"local": {"cifar": "/nowhere"}}, ["local", "'cifar'", "did you mean 'cifar10'"]),
     ],
 )
@@ -134,7 +134,7 @@ def test_a_mistake_in_the_main_configuration_is_one_clear_line(changes, parts):
         (b"clients: 010\n", "010 is no plain number: .* in line 1, column 10"),
         (b"rounds: 1:30\n", "1:30 is no plain number"),
         (b"plugins: [2023_01]\n", "2023_01 is no plain number: .* put a name into quotes"),
-        ("a: é\n".encode("latin-1"), "incomplete UTF-8 octet sequence in position 3"),
+        (b"a: !!int x\n", "invalid literal"),
     ],
 )
 def test_bad_yaml_names_file_and_line(tmp_path, content, message):
@@ -160,7 +160,7 @@ def test_a_list_can_be_added_to():
 @pytest.mark.parametrize(
     ("added", "parts"),
     [
-        ({"methods+": "sfg"}, ["config: overrides: sfg.experiments.outages.methods+", "'sfg'", "no list"]),
+        ({"methods+": "a, b"}, ["config: overrides: sfg.experiments.outages.methods+", "'a, b'", "no list"]),
         (
             {"analysis": {"figures+": ["self_weight"]}},
             ["sfg.experiments.outages.analysis.figures+", "no list 'figures'"],
@@ -266,10 +266,10 @@ def test_other_text_stays_text(text):
     ("overrides", "parts"),
     [
         ({"sgf": {"seeds": 2}}, ["overrides", "unknown study 'sgf'", "did you mean 'sfg'"]),
-        ({"sfg": {"seeds": 3.0}}, ["seeds", "3.0"]),
-        ({"sfg": setting(rounds=6.0)}, ["rounds", "6.0", "whole number"]),
-        ({"sfg": setting(training={"steps": 2.0})}, ["training.steps", "2.0"]),
-        ({"sfg": setting(model={"kind": "cnn", "channels": [2.0], "hidden": []})}, ["channels", "2.0"]),
+        ({"sfg": {"seeds": 3.5}}, ["seeds", "3.5"]),
+        ({"sfg": setting(rounds=6.5)}, ["rounds", "6.5", "whole number"]),
+        ({"sfg": setting(training={"steps": 2.5})}, ["training.steps", "2.5"]),
+        ({"sfg": setting(model={"kind": "cnn", "channels": [2.5], "hidden": []})}, ["channels", "2.5"]),
         ({"sfg": setting(partition={"kind": "dirichlet", "alpha": float("inf"), "test_images": 5})}, ["alpha", "inf"]),
         ({"sfg": {"methods": {"sfg": {"rule": {"kind": "sfg", "gamma": float("nan")}}}}}, ["gamma", "nan"]),
         ({"sfg": only()}, ["experiments", "non-empty"]),
@@ -313,7 +313,7 @@ def test_a_bad_scale_file_is_one_clear_line(tmp_path, text, message):
         ({"figures": ["self_wait"]}, ["outages.analysis.figures", "'self_wait'", "did you mean 'self_weight'"]),
         ({"tables": ["acuracy_table"]}, ["outages.analysis.tables", "did you mean 'accuracy_table'"]),
         ({"figures": ["rounds_by_level"]}, ["outages.analysis.figures", "'rounds_by_level' needs the option 'level'"]),
-        ({"figures": "self_weight"}, ["analysis.figures", "list of names"]),
+        ({"figures": "self_weight, sensitivity"}, ["analysis.figures", "list of names"]),
         ({"aided": ["mifa", "sgf"]}, ["outages.analysis.aided", "'mifa'"]),
         ({"level": "availibility"}, ["outages.analysis.level", "did you mean 'availability'"]),
         ({"baseline": ["dfedavg", "metropoli"]}, ["outages.methods", "baseline 'metropoli'"]),

@@ -156,8 +156,8 @@ def test_a_check_takes_rules_and_components_of_its_study():
     }  # fmt: skip
     with pytest.raises(ConfigError, match=r"theory.toy.methods: unknown method 'sgf'.*'sfg'"):
         declare(methods=["sgf"])
-    with pytest.raises(ConfigError, match=r"theory.toy.methods: 'sfg' is not a list of methods"):
-        declare(methods="sfg")
+    with pytest.raises(ConfigError, match=r"theory.toy.methods: 'sfg, local' is not a list of methods"):
+        declare(methods="sfg, local")
     with pytest.raises(ConfigError, match=r"theory.toy: topology: unknown topology 'rin'.*'ring'"):
         declare(topology="rin")
     with pytest.raises(ConfigError, match=r"theory.toy: topology.degree: 0 .*a number above 0"):

@@ -22,6 +22,7 @@ from outagefl.execution.pipeline import Pipeline, sweep
 from outagefl.execution.project import RESULTS, SNAPSHOTS, Project
 from outagefl.execution.results_lock import lock_results
 from outagefl.study.config import read_yaml
+from outagefl.study.sizes import check_content
 
 
 @contextmanager
@@ -39,6 +40,7 @@ def project_of(workflow: Any, config: Mapping[str, Any]) -> Project:
     for file in map(Path, workflow.configfiles):
         if file.exists() and workflow.is_main_process and file.parent.parent != SNAPSHOTS.absolute():
             read_yaml(file, may_be_empty=True)
+    check_content(config, "config")
     if inherited := Project.inherited():
         if workflow.is_main_process:
             inherited.require_same(config)

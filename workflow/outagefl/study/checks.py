@@ -5,6 +5,7 @@ Every schema is made from the models in ``study.schema`` and ``study.spec``.
 
 import ast
 import math
+import re
 from collections.abc import Iterator, Mapping
 from functools import cache
 from itertools import pairwise
@@ -18,6 +19,7 @@ from jsonschema.exceptions import ValidationError
 from outagefl import components
 from outagefl.compat.settings import advice
 from outagefl.errors import ConfigError, MistakesError, require_known, unknown
+from outagefl.study import sizes
 from outagefl.study.declared import chosen, constant, is_directed, unmet_needs, value_at
 from outagefl.study.formats.study import COMPONENT
 from outagefl.study.keys import BadKeyError, FileSchema
@@ -149,7 +151,21 @@ def _explain(error: ValidationError, where: str) -> str:
         return f"{place}: {unknown('value', error.instance, schema.get('enum', [schema.get('const')]))}"
     expected = schema.get("description")
     problem = repr(error.instance) if error.validator in ("not", "anyOf") else error.message
-    return f"{place}: {problem}" + (f" (expected: {expected})" if expected else "")
+    return f"{place}: {problem}" + (f" (expected: {expected})" if expected else "") + _slip(error)
+
+
+def _slip(error: ValidationError) -> str:
+    """How to write a value whose type is wrong, where its spelling shows what was meant."""
+    if error.validator not in ("type", "anyOf"):
+        return ""
+    value = error.instance
+    if isinstance(value, str) and re.fullmatch(r"[-+−–]?\d[\d.,'\s]*%?", value):
+        return "; write a number like 0.05, -2 or 1000, and a list like [1, 2]"
+    if error.validator_value == "array" and isinstance(value, str | int | float):
+        return f"; a list stands in brackets: [{value}]"
+    if error.validator_value == "string" and isinstance(value, int | float):
+        return "; put text into quotes where YAML would read a number, true or false"
+    return ""
 
 
 def violations(content: Any, name: str, where: str, *, partial: bool = False) -> Iterator[tuple[list[Any], str]]:
@@ -207,6 +223,7 @@ def check_run(spec: Mapping[str, Any], where: str) -> None:
     except pydantic.ValidationError:
         check(spec, run.__name__, where)  # slower, and says it in words
         raise
+    sizes.check_run(spec, where)
     mistakes = [
         mistake for field, family, part in chosen(spec) for mistake in bad_options(family, part, f"{where}: {field}")
     ]

@@ -18,6 +18,7 @@ from outagefl.study.folders import Shelf
 from outagefl.study.resolve import COMPONENTS, chosen_option, component, in_full
 from outagefl.study.sequential import looks
 from outagefl.study.spec import RUNS
+from outagefl.study.spelling import as_list, conformed, conformed_options
 from outagefl.study.styles import styles_of
 
 UNITS = {"loss": "nats", "train_loss": "nats", "consensus_error": "square norm", "consensus_distance": "square norm"}
@@ -49,10 +50,10 @@ def declared_claims(config: Mapping[str, Any], folder: Path) -> dict[str, dict[s
 def registries(config: Mapping[str, Any], shelf: Shelf) -> Iterator[tuple[Path, dict[str, Any]]]:
     """The files with claims, each with its unchecked content as study → id → claim."""
     path = packaged.config_file(shelf.config, "claims.yaml")
-    yield path, read_yaml(path)
+    yield path, conformed(read_yaml(path, may_be_empty=True), "claims")
     for study in config["studies"]:
         if own := shelf.own(study, "claims.yaml"):
-            yield own, {study: read_yaml(own, may_be_empty=True)}
+            yield own, conformed({study: read_yaml(own, may_be_empty=True)}, "claims")
 
 
 def claim_modules(registry: Mapping[str, Any]) -> set[str]:
@@ -149,12 +150,14 @@ def declared_checks(config: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
         for name, options in settings.get("theory", {}).items():
             where = f"studies.{study}.theory.{name}"
             components.check("theory check", options, where)
-            full = in_full(options, settings["engine"], settings.get("named", {}), where)
+            full = in_full(
+                conformed_options("theory check", options), settings["engine"], settings.get("named", {}), where
+            )
             parts = {field: full[field] for field in COMPONENTS if field in full}
             check(parts, RUNS[settings["engine"]].__name__, where, partial=True)
             full = components.ordered("theory check", full)
             if "methods" in options:
-                full["methods"] = _rules(settings, options["methods"], f"{where}.methods")
+                full["methods"] = _rules(settings, as_list(options["methods"]), f"{where}.methods")
             declared[f"{study}/{name}"] = full
     return declared
 

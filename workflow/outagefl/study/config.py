@@ -17,77 +17,28 @@ on the state of the network.
 """
 
 import os
-import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
-import yaml
-
 from outagefl import packaged
 from outagefl.compat.settings import upgraded
 from outagefl.errors import ConfigError, require_known, unknown
+from outagefl.study import limits, sizes
 from outagefl.study.checks import check
 from outagefl.study.defaults import with_defaults, with_styles_apart
 from outagefl.study.folders import Shelf, by_names, is_study
+from outagefl.study.spelling import NO_LIST_OF_ONE, as_list, conformed, conformed_study
+from outagefl.study.yaml_text import parse, scalar
+from outagefl.study.yaml_text import read_yaml as read_yaml  # noqa: PLC0414 (other rooms take it from here)
 
 MORE = "+"  # ends a key whose list is added to another
 SCORED_ROUNDS = ("tail", "last_rounds")  # keys of an analysis that say the same in two ways
 
 
-class _Loader(yaml.CSafeLoader):  # written in C: ten times as fast as SafeLoader
-    """YAML in which keys are text and stand once. In plain YAML the last of two equal keys silently wins."""
-
-    def construct_mapping(self, node: yaml.MappingNode, deep: bool = False) -> dict[Any, Any]:
-        keys = [key for key, _ in node.value if key.tag != "tag:yaml.org,2002:merge"]
-        names = [key.value for key in keys]
-        for key in keys:
-            if key.tag != "tag:yaml.org,2002:str":
-                problem = f"the key {key.value!r} is no text to YAML: put it into quotes, or give it another name,"
-                raise yaml.constructor.ConstructorError(None, None, problem, key.start_mark)
-            if (first := keys[names.index(key.value)]) is not key:
-                problem = f"the key {key.value!r} stands twice,"
-                raise yaml.constructor.ConstructorError(problem, first.start_mark, "and", key.start_mark)
-        return super().construct_mapping(node, deep)
-
-    def construct_number(self, node: yaml.ScalarNode) -> int | float:
-        """A number as it is written; YAML would take 010 for 8, 1:30 for 90 and 2023_01 for 202301."""
-        if re.search(r"[:_]|^[-+]?0\w", node.value):
-            problem = f"{node.value} is no plain number: write one such as 10 or 0.5, or put a name into quotes,"
-            raise yaml.constructor.ConstructorError(None, None, problem, node.start_mark)
-        is_float = node.tag == "tag:yaml.org,2002:float"
-        return self.construct_yaml_float(node) if is_float else self.construct_yaml_int(node)
-
-
-for _kind in ("int", "float"):
-    _Loader.add_constructor(f"tag:yaml.org,2002:{_kind}", _Loader.construct_number)
-# YAML 1.1 takes 1e-3 for text.
-_Loader.add_implicit_resolver(
-    "tag:yaml.org,2002:float", re.compile(r"[-+]?\d+(\.\d*)?e[-+]?\d+$"), list("-+0123456789")
-)
-
-
-def read_yaml(path: Path, *, may_be_empty: bool = False) -> dict[str, Any]:
-    """Read one YAML mapping; ConfigError for a missing file, bad syntax or a document that is no mapping."""
-    try:
-        with path.open("rb") as stream:
-            content = yaml.load(stream, _Loader)
-    except FileNotFoundError:
-        valid = sorted(p.stem for p in path.parent.glob("*.yaml"))
-        raise ConfigError(f"{path}: no such file; {unknown('name', path.stem, valid)}") from None
-    except yaml.YAMLError as error:
-        problem = " ".join(str(error).split()).replace(f'in "{path}", ', "in ")
-        raise ConfigError(f"{path}: not valid YAML: {problem}") from None
-    if content is None and may_be_empty:
-        return {}
-    if not isinstance(content, dict):
-        raise ConfigError(f"{path}: expected a mapping of keys to values, found {type(content).__name__}")
-    return content
-
-
 def read_claims(path: Path) -> dict[str, dict[str, Any]]:
     """The registry of published claims; ConfigError naming the claim and key that cannot be used."""
-    claims = read_yaml(path)
+    claims: dict[str, dict[str, Any]] = conformed(read_yaml(path), "claims")
     check(claims, "claims", str(path))
     return claims
 
@@ -119,7 +70,8 @@ def merge(base: Mapping[str, Any], overlay: Mapping[str, Any], where: str = "con
 
 def _extended(base: Mapping[str, Any], overlay: Mapping[str, Any], key: str, place: str) -> list[Any]:
     """The list ``methods`` with what ``methods+`` adds to it; ConfigError where it cannot."""
-    name, value = key.removesuffix(MORE), overlay[key]
+    name = key.removesuffix(MORE)
+    value = overlay[key] if name in NO_LIST_OF_ONE else as_list(overlay[key])
     if name in overlay:
         raise ConfigError(f"{place}: {name!r} and {key!r} stand beside each other; expected one of them")
     if not isinstance(value, list):
@@ -153,10 +105,7 @@ def given(pairs: Iterable[str]) -> dict[str, Any]:
         key, equals, value = pair.partition("=")
         if not equals:
             raise ConfigError(f"--config: {pair!r} is no key=value")
-        try:
-            values[key] = yaml.load(value, _Loader)
-        except yaml.YAMLError as error:
-            raise ConfigError(f"--config: {key}: not valid YAML: {' '.join(str(error).split())}") from None
+        values[key] = parse(value, f"--config: {key}")
     return values
 
 
@@ -172,20 +121,16 @@ def typed(value: Any, where: str = "config") -> Any:
         return {key: typed(inner, f"{where}.{key}") for key, inner in value.items()}
     if isinstance(value, list):
         return [typed(inner, where) for inner in value]
-    if not isinstance(value, str):
-        return value
-    try:
-        read = yaml.load(value, _Loader)
-    except yaml.YAMLError:
-        return value
-    return read if read is None or isinstance(read, int | float) else value
+    return scalar(value) if isinstance(value, str) else value
 
 
 def completed(study: dict[str, Any], where: str) -> dict[str, Any]:
     """A study in today's names and with its defaults; ConfigError for keys or values that it cannot have."""
-    study = upgraded(study, where)
+    study = upgraded(conformed_study(study), where)
     check(study, "study", where)
-    return with_defaults(with_styles_apart(study))
+    study = with_defaults(with_styles_apart(study))
+    sizes.check_study(study, where)
+    return study
 
 
 def read_study(file: Path) -> dict[str, Any]:
@@ -202,11 +147,12 @@ def load(
     changed the settings. Files in ``folder`` take the place of the packaged ones. Raises ConfigError before
     anything is run when a key is unknown or a value cannot be used. ``complete`` gets a study after each layer.
     """
+    sizes.check_content(config, "config")
     config = dict(sorted(by_names(typed(config)).items()))  # the order of keys means nothing
     check(config, "config", "config")
     shelf = Shelf.of(config, folder)
     scale_file = shelf.scale(config["scale"])
-    scale = read_yaml(scale_file)
+    scale = conformed(read_yaml(scale_file), "scale")
     check(scale, "scale", str(scale_file))
     catalog = read_yaml(packaged.config_file(folder, "sources.yaml"))
     missing = _out_of_reach(config, scale.get("without", {}), catalog, scale_file)
@@ -229,6 +175,8 @@ def load(
                 study = complete(merge(study, overlays[name], f"{place}: {name}"), f"{place}: {name}")
         _locate_published(study, name, shelf)
         resolved["study_settings"][name] = study
+    runs = sum(map(sizes.count_runs, resolved["study_settings"].values()))
+    limits.RUNS.require(runs, "config: studies", " + ".join(config["studies"]))
     return resolved
 
 

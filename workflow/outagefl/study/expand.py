@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 from outagefl import components
 from outagefl.compat.imports import old_names
 from outagefl.errors import ConfigError, require_known, unknown
-from outagefl.study import tuning
+from outagefl.study import sizes, tuning
 from outagefl.study.config import load, merge, typed
 from outagefl.study.declared import unmet_needs
 from outagefl.study.formats.tune import Tune
@@ -22,6 +22,7 @@ from outagefl.study.resolve import (
     COMPONENTS,
     NESTED,
     assemble,
+    choice_of,
     component,
     dotted_keys,
     require_own_seeds,
@@ -52,13 +53,28 @@ def members(study: str, settings: Mapping[str, Any], experiment: str) -> Iterato
     One that a method or a preset overrides is refused, see ``study.overridden``. With ``tune`` there is one more
     factor, which tells tuned runs from untuned ones.
     """
+    seeds = seeds_of(settings["experiments"][experiment].get("seeds", settings["seeds"]))
+    for labels, specs in _cells(study, settings, experiment, len(seeds)):
+        for (method, spec), seed in product(specs.items(), seeds):
+            yield Member(dict(labels), method, seed, {**spec, "seed": seed})
+
+
+def check_members(study: str, settings: Mapping[str, Any], experiment: str) -> None:
+    """Raise what ``members`` would, in a time that does not grow with the seeds."""
+    for _ in _cells(study, settings, experiment, 1):
+        pass
+
+
+def _cells(
+    study: str, settings: Mapping[str, Any], experiment: str, seeds: int
+) -> Iterator[tuple[dict[str, str], dict[str, dict[str, Any]]]]:
+    """The labels of each combination of levels, and its methods' specs without a seed."""
     declared = settings["experiments"][experiment]
     where = f"studies.{study}.experiments.{experiment}"
     base = merge(settings["setting"], declared.get("setting", {}))
     factors, all_presets = declared.get("factors", {}), settings.get("presets", {})
     _check_names(settings, declared, {**base, **all_presets}, where)
     methods = merge(settings["methods"], declared.get("method_settings", {}))
-    seeds = seeds_of(declared.get("seeds", settings["seeds"]))
     fields = [key for key in factors if "." not in key]
     presets = {key: all_presets[key] for key in fields if key in all_presets}
     # Levels of presets that have changed no run so far. One that changes none is a mistake.
@@ -81,9 +97,11 @@ def members(study: str, settings: Mapping[str, Any], experiment: str) -> Iterato
         idle -= {(key, str(setting[key])) for key in presets if presets[key][str(setting[key])].keys() - unused}
         # Defaults are written out, so that a run's address depends on them.
         specs = {method: {**spec, "training": DEFAULTS | spec["training"]} for method, (spec, _) in resolved.items()}
+        runs = 0
         for tuned, variants in _variants(study, declared, cell, specs):
-            for (method, spec), seed in product(variants.items(), seeds):
-                yield Member(labels | tuned, method, seed, {**spec, "seed": seed})
+            runs += len(variants) * seeds + sizes.validation_runs(map(choice_of, variants.values()))
+            sizes.check_experiment(declared, runs, where)
+            yield labels | tuned, variants
     for key, level in sorted(idle):
         keys = ", ".join(presets[key][level])
         raise ConfigError(f"{where}.factors.{key}: {level!r} changes nothing here: no run has any of {keys}")

@@ -14,6 +14,7 @@ from typing import Any, Self
 from outagefl import packaged
 from outagefl.errors import ConfigError, unknown
 from outagefl.plugins import STUDY
+from outagefl.study.spelling import conformed
 
 FULL_SCALE = "paper"
 RESERVED = ("describe", "more_seeds")  # folders beside those of the studies in results/<scale>
@@ -37,6 +38,7 @@ def name_of(folder: str | Path) -> str:
 
 def by_names(config: Mapping[str, Any]) -> dict[str, Any]:
     """A main configuration with names in place of the paths among its ``studies``; the paths join its ``plugins``."""
+    config = conformed(config, "config")
     studies = config.get("studies")
     plugins = config.get("plugins", [])
     if not isinstance(studies, list) or not isinstance(plugins, list):  # its check tells that

@@ -20,6 +20,7 @@ from outagefl.study.config import completed, load, read_yaml
 from outagefl.study.folders import Shelf
 from outagefl.study.resolve import COMPONENTS, component, in_full
 from outagefl.study.spec import RUNS
+from outagefl.study.spelling import conformed_study
 
 # Where in a study a run was put together. A mistake in the setting is met again with every method and experiment.
 RUN = re.compile(r"^(studies\.[\w-]+)\.(?:setting|methods\.[\w-]+|presets\.\S+|experiments\.\w+, method \S+): ")
@@ -70,7 +71,7 @@ class Mistakes:
 
     def _salvaged(self, study: dict[str, Any], where: str) -> dict[str, Any]:
         """A study without the keys that are wrong; ConfigError if nothing usable is left."""
-        study = upgraded(study, where)
+        study = upgraded(conformed_study(study), where)
         found = list(violations(study, "study", where))
         for _, message in found:
             self._add(message)
@@ -100,7 +101,7 @@ class Mistakes:
             if known["methods"]:
                 with self.noted():
                     experiments = {**study["experiments"], experiment: known}
-                    list(expand.members(name, {**study, "experiments": experiments}, experiment))
+                    expand.check_members(name, {**study, "experiments": experiments}, experiment)
             with self.noted():
                 expand.analysis_of(name, study, experiment)
         for key, options in study.get("theory", {}).items():

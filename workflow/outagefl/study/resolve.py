@@ -15,11 +15,12 @@ from pydantic import ValidationError
 
 from outagefl import components
 from outagefl.errors import ConfigError, require_known
-from outagefl.study import traces
+from outagefl.study import limits, sizes, traces
 from outagefl.study.checks import check, check_run
 from outagefl.study.formats.study import COMPONENT
 from outagefl.study.formats.tune import TuningKeys
 from outagefl.study.spec import DEFAULTS, RUNS
+from outagefl.study.spelling import conformed, conformed_options
 
 # Fields of a spec that are components. The family is named like the field, but for rules: each engine has its own.
 COMPONENTS = ("dataset", "partition", "topology", "links", "speeds", "channel", "availability", "model", "rule")
@@ -77,7 +78,10 @@ def assemble(
 def check_spec(spec: Any, where: str) -> None:
     """Raise ConfigError for a value that cannot be used; each candidate of a choice is tried in its place."""
     if option := chosen_option(spec):
-        check(spec["rule"][option], "Choice", f"{where}: rule.{option}")
+        choice = spec["rule"][option]
+        check(choice, "Choice", f"{where}: rule.{option}")
+        sizes.check_seeds(choice["seeds"], f"{where}: rule.{option}.seeds")
+        limits.TRIALS.require(len(choice["candidates"]), f"{where}: rule.{option}.candidates")
     if isinstance(spec, dict) and (keys := {key: spec[key] for key in (TUNING, HOLDOUT) if key in spec}):
         try:
             TuningKeys.model_validate(keys)
@@ -139,8 +143,9 @@ def component(value: Any, family: str, named: Named, where: str) -> dict[str, An
         raise ConfigError(f"{where}: {value!r} (expected: {COMPONENT})")
     value = {**traces.DEFAULTS.get((family, str(value.get("kind"))), {}), **value}
     components.check(family, value, where, names)
+    value = conformed_options(family, value)
     choices = {
-        option: dict(sorted(part.items()))  # in one order, whichever they were written in
+        option: dict(sorted(conformed(part, "Choice").items()))  # in one order, whichever they were written in
         for option, part in value.items()
         if family.endswith(" rule") and isinstance(part, Mapping)
     }

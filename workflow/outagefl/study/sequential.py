@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, TypeVar
 
-from outagefl.study import tuning
+from outagefl.study import limits, tuning
 from outagefl.study.claim import Claim
 from outagefl.study.expand import Member
 from outagefl.study.resolve import seeds_of
@@ -88,6 +88,7 @@ def with_more_seeds(members: Sequence[Member], wanted: Iterable[Mapping[str, Any
     ``wanted``: of each claim the ``methods`` and ``levels`` (factor → levels) that it compares, and how many ``seeds``.
     """
     seeds = list(dict.fromkeys(member.seed for member in members))
+    more = []
     for member in members:
         if member.seed != seeds[0]:
             continue
@@ -97,7 +98,10 @@ def with_more_seeds(members: Sequence[Member], wanted: Iterable[Mapping[str, Any
             if member.method in claim["methods"]
             and all(member.factors.get(factor, levels[0]) in levels for factor, levels in claim["levels"].items())
         ]
-        for seed in seeds_of(seeds, max(counts, default=0))[len(seeds) :]:
+        more.append((member, max([len(seeds), *counts])))
+    limits.RUNS.require(sum(count for _, count in more), "looks", "an experiment at its next interim analysis")
+    for member, count in more:
+        for seed in seeds_of(seeds, count)[len(seeds) :]:
             yield replace(member, seed=seed, spec={**member.spec, "seed": seed})
 
 

@@ -6,14 +6,16 @@ best (``simulation.scores.best_trial``).
 
 import hashlib
 import math
-from collections import Counter
 from collections.abc import Mapping
 from functools import cache
 from itertools import product
 from typing import Any
 
+import numpy as np
+
 from outagefl import components
 from outagefl.errors import ConfigError, require_known
+from outagefl.study import limits
 from outagefl.study.formats.tune import Tune
 from outagefl.study.lookup import dotted
 from outagefl.study.resolve import TUNING, check_spec, chosen_option, dotted_keys, with_value
@@ -27,7 +29,6 @@ SHARED = (
     *("study", "engine", "seed", "clients", "rounds", "horizon", "evaluation"),
     *("dataset", "partition", "topology", "links", "speeds", "channel", "availability"),
 )
-LARGEST_GRID = 100_000  # points are listed before some are taken
 
 Spec = dict[str, Any]
 Space = dict[str, list[Any]]
@@ -112,12 +113,14 @@ def _budget(tune: Tune, spaces: Mapping[str, Space], where: str) -> int:
     sizes = {method: math.prod(map(len, space.values())) for method, space in spaces.items()}
     count = tune.trials or max(2, min(sizes.values()))
     for method, size in sizes.items():
-        if not count <= size <= LARGEST_GRID:
+        limits.GRID.require(size, f"{where}: the grid of {method}")
+        if size < count:
             raise ConfigError(
                 f"{where}: the grid of {method} has size {size}, and every method gets {count} trials (expected: "
-                f"{count} to {LARGEST_GRID:,} combinations of values in the keys that it has; give it more under "
+                f"{count} to {limits.GRID.most:,} combinations of values in the keys that it has; give it more under "
                 "method_spaces, or set other trials)"
             )
+    limits.TRIALS.require(count, f"{where}.trials", "without this key, the whole grid")
     return count
 
 
@@ -136,13 +139,14 @@ def _own_point(spec: Spec, space: Space) -> tuple[int, ...] | None:
 def spread(shape: tuple[int, ...], count: int, first: tuple[int, ...] | None = None) -> list[tuple[int, ...]]:
     """So many points of a grid, ``first`` among them, with each axis's values about equally often."""
     # A hash shuffles alike in every version of Python and NumPy, and the points are part of cache keys.
-    left = sorted(product(*map(range, shape)), key=lambda point: hashlib.sha256(repr(point).encode()).digest())
-    left.sort(key=lambda point: point != first)
-    uses: Counter[tuple[int, int]] = Counter()
+    points = sorted(product(*map(range, shape)), key=lambda point: hashlib.sha256(repr(point).encode()).digest())
+    points.sort(key=lambda point: point != first)
+    axes = np.array(points).T.copy()
+    uses = np.zeros(len(points))  # how often each point's values have been taken
     taken = []
     for _ in range(count):
-        rarest = min(left, key=lambda point: sum(uses[value] for value in enumerate(point)))
-        left.remove(rarest)
-        uses.update(enumerate(rarest))
-        taken.append(rarest)
+        rarest = int(uses.argmin())
+        uses += (axes == axes[:, [rarest]]).sum(axis=0)
+        uses[rarest] = np.inf
+        taken.append(points[rarest])
     return sorted(taken)

@@ -1,0 +1,52 @@
+"""How large a configuration may be. ``docs/limits.md`` lists these limits beside real use."""
+
+from dataclasses import dataclass
+from decimal import Decimal
+
+from outagefl.errors import ConfigError
+
+
+@dataclass(frozen=True)
+class Limit:
+    """The ``most`` that there may be of something."""
+
+    most: int
+    what: str
+
+    def require(self, count: float, where: str, reckoning: str = "") -> None:
+        """Raise ConfigError for a count past the limit; ``reckoning``: how the count comes about."""
+        if count > self.most:
+            found = f"{reckoning} = {_number(count)}" if reckoning else _number(count)
+            raise ConfigError(f"{where}: {found} is past the limit of {self.most:,} {self.what} (docs/limits.md)")
+
+
+def _number(count: float) -> str:
+    exact = Decimal(count)  # a product may be too large for a float
+    return f"{exact:,.0f}" if count < 10**21 else f"{exact:.1e}"
+
+
+BYTES = Limit(5_000_000, "bytes in a YAML file")
+CHARACTERS = Limit(5_000_000, "characters with aliases expanded")
+VALUES = Limit(100_000, "keys and values with aliases expanded")
+DEPTH = Limit(50, "levels of nesting")
+DIGITS = Limit(100, "digits in a number")
+
+SEEDS = Limit(1_000, "seeds")
+SEED = Limit(2**63 - 1, "for the value of a seed")
+LEVELS = Limit(200, "levels of a factor")
+METHODS = Limit(1_000, "methods in a study")
+GRID = Limit(100_000, "points in a search space")
+TRIALS = Limit(1_000, "trials or candidates of a method")
+RUNS = Limit(200_000, "runs")
+
+CLIENTS = Limit(100_000, "clients")
+NODES = Limit(10_000, "clients in a graph")  # engines hold matrices of clients × clients
+ROUNDS = Limit(1_000_000, "rounds")
+CLIENT_ROUNDS = Limit(100_000_000, "clients × rounds")
+EVENTS = Limit(200_000_000, "activations or evaluations of nodes")
+STEPS = Limit(100_000, "local steps at a time")
+BATCH = Limit(1_000_000, "images in a batch")
+TEST_IMAGES = Limit(10_000_000, "test images of all clients")
+LAYERS = Limit(100, "layers of a kind")
+WIDTH = Limit(100_000, "units or channels in a layer")
+REPETITIONS = Limit(1_000_000, "for a count in a theory check")
