@@ -1,5 +1,6 @@
 """Try a rule from Python, in one process and without Snakemake: ``outagefl.compare``."""
 
+import warnings
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import partial
@@ -23,6 +24,7 @@ from outagefl.execution.train_job import make_inputs, train_missing
 from outagefl.files import checksum
 from outagefl.study import expand, tuning
 from outagefl.study.config import load
+from outagefl.study.repeatable import function_notes, plugin_notes
 from outagefl.study.styles import styled, styles_of
 
 CONFIG = Path(__file__).parents[3] / "config"
@@ -66,7 +68,7 @@ def compare(
     setting: fields of a run that replace the study's, such as ``rounds=50``
 
     Raises ConfigError or DataError before anything is trained, for a name, value or trace that cannot be used. Raises
-    TrainingError when runs have failed, with the reason.
+    TrainingError when runs have failed, with the reason. Warns of a rule that reads the clock or draws without a seed.
     """
     name, declared = _study(study, {})
     local = {}
@@ -76,6 +78,10 @@ def compare(
         fleet = read_fleet(Path(trace))
         setting["availability"] = fleet.availability
         local[fleet.source] = str(trace)
+    for note in (*plugin_notes(), *(note for rule in rules for note in function_notes(rule))):
+        warnings.warn(note, stacklevel=2)
+    if isinstance(methods, str):
+        methods = [methods]
     own = {rule.__name__: {"rule": {"kind": rule.__name__}} for rule in rules}
     names = [*(METHODS.get(name, declared["methods"]) if methods is None else methods), *own]
     trial = {"title": "Trial", "methods": names, "seeds": seeds, "analysis": {"baseline": names[:1]}}
