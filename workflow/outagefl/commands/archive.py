@@ -15,8 +15,6 @@ from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
-import yaml
-
 from outagefl import packaged, plugins
 from outagefl.commands.shared import add_folder, given_settings, results_folder, show
 from outagefl.commands.verify import SHOWN, check, in_words, unfinished
@@ -27,6 +25,7 @@ from outagefl.execution.results_lock import lock_results
 from outagefl.files import replacing
 from outagefl.study.config import read_yaml
 from outagefl.study.folders import by_names, is_study
+from outagefl.study.yaml_text import dump
 
 PROJECT = (
     *("Snakefile", "Makefile", "README.md", "CHANGELOG.md", "CITATION.cff", "LICENSE", "pyproject.toml"),
@@ -142,7 +141,7 @@ def _project_files(project: Path, given: Mapping[str, Any]) -> dict[str, Path | 
         changed[MAIN] = layered(read_yaml(packaged.ROOT / MAIN), configurations[MAIN])
     for path, content in changed.items():
         portable = {**by_names(content), "local": {}, "plugins": list(places.values())}
-        files[path] = yaml.safe_dump(portable, sort_keys=False, allow_unicode=True).encode()
+        files[path] = dump(portable).encode()
     return files
 
 

@@ -11,6 +11,8 @@ from outagefl.study.config import merge, read_yaml
 from outagefl.study.declared import unmet_needs, value_at
 from outagefl.study.defaults import with_defaults
 from outagefl.study.resolve import assemble
+from outagefl.study.sizes import check_study
+from outagefl.study.spelling import conformed_study
 
 STUDY = "fleet"
 FEWEST_ROUNDS = 192  # a shorter trace is repeated
@@ -28,7 +30,7 @@ def fleet_study(
     study = merge(common, of_engine)
     study["setting"] |= {"availability": fleet.availability, "rounds": _rounds(fleet)}
     study["methods"] |= {kind: {"rule": {"kind": kind}} for kind in own_rules(engine)}
-    study = merge(study, changes, where)
+    study = conformed_study(merge(study, changes, where))
     _check(study, where)
     _fit(study, fleet)
     require_known("method", only, study["methods"], "--methods")
@@ -41,6 +43,7 @@ def fleet_study(
     study["analysis"]["left_out"] = left_out
     for experiment in study["experiments"].values():
         experiment.setdefault("methods", list(study["methods"]))
+    check_study(with_defaults(study), where)
     return study
 
 

@@ -224,10 +224,12 @@ def make_plan(
     for study, settings in config["study_settings"].items():
         expand.check_declarations(study, settings)
         for name, declared in settings["experiments"].items():
+            if declared.get("skip", False):
+                expand.check_members(study, settings, name)
+                expand.analysis_of(study, settings, name)
+                continue
             checked = list(expand.members(study, settings, name))
             analysis = expand.analysis_of(study, settings, name)
-            if declared.get("skip", False):
-                continue
             runs = [(plan.add_run(member.spec, member.method), member) for member in checked]
             claimed = sequential.with_more_seeds(checked, (wanted or {}).get(f"{study}/{name}", []))
             more = [(plan.add_run(member.spec, member.method), member) for member in claimed]

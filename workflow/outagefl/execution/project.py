@@ -25,7 +25,9 @@ from outagefl.study.config import MORE, differences, load, read_yaml, typed
 from outagefl.study.expand import idle_overrides
 from outagefl.study.folders import Shelf, by_names
 from outagefl.study.formats.main import Config
+from outagefl.study.repeatable import plugin_notes
 from outagefl.study.sequential import wanted_seeds
+from outagefl.study.spelling import NO_LIST_OF_ONE, as_list
 
 CONFIG = Path("config")
 RESULTS = Path("results")
@@ -49,10 +51,12 @@ def _over(base: Mapping[str, Any], layer: Mapping[str, Any]) -> dict[str, Any]:
     for key, value in layer.items():
         name = key.removesuffix(MORE) if isinstance(key, str) else key
         below = merged.get(name)
+        listed = below if name in NO_LIST_OF_ONE else as_list(below)
+        added = value if name in NO_LIST_OF_ONE else as_list(value)
         if isinstance(value, Mapping):
             merged[key] = _over(below if isinstance(below, Mapping) else {}, value)
-        elif name not in layer and isinstance(below, list) and isinstance(value, list):
-            merged[name] = [*below, *(each for each in value if each not in below)]
+        elif name not in layer and isinstance(listed, list) and isinstance(added, list):
+            merged[name] = [*listed, *(each for each in added if each not in listed)]
         else:
             merged[key] = value
     return merged
@@ -173,6 +177,7 @@ class Project:
         for key in idle_overrides(self.main, self.folder):
             yield f"overrides: {key}: changes nothing at scale {self.scale}"
         yield from self._kept_seeds()
+        yield from plugin_notes()
         if not plan.runs:
             yield f"no experiment runs at scale {self.scale}"
 
