@@ -52,6 +52,12 @@ def images(channels=3, classes=3, each=4):
     )
 
 
+@pytest.mark.parametrize("channels", [2, 13])
+def test_samples_of_any_channels_are_drawn_in_colour(channels):
+    [sheet] = datasets.sample_sheet(images(channels)).axes[0].images
+    assert sheet.get_array().shape == (15, 50, 3)
+
+
 def test_images_are_counted_by_class_and_in_all():
     table = datasets.class_counts(images())
     assert table.to_dict("list") == {

@@ -5,7 +5,7 @@ import pandas as pd
 from tests.workflow.test_traces import ONLINE, SLOTS, follow_own_trace, write_trace
 
 FILES = {
-    "dataset": {"classes.csv", "samples.pdf", "samples.png"},
+    "dataset": {"reading.csv", "classes.csv", "samples.pdf", "samples.png"},
     "partition": {"clients.csv", "clients.pdf", "clients.png"},
     "trace": {"statistics.csv", "overview.pdf", "overview.png"},
 }
@@ -38,6 +38,7 @@ def test_data_partitions_and_traces_in_use_are_described_without_training(projec
     page = (folder / "report.html").read_text()
     assert page.count('src="data:image/png;base64,') == 3  # of each kind one figure
     assert "Training images of every client (columns) by class (rows)" in page
+    assert "1,438 training images" in page
     assert "<td>share online</td>" in page
     assert project.planned("describe", config=local) == {}
 

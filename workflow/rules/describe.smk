@@ -5,6 +5,7 @@ rule describe_dataset:
     input:
         inputs=manifests("describe/{scale}/dataset/{name}"),
     output:
+        reading="results/{scale}/describe/dataset/{name}/reading.csv",
         classes="results/{scale}/describe/dataset/{name}/classes.csv",
         pdf="results/{scale}/describe/dataset/{name}/samples.pdf",
         png=report(

@@ -30,7 +30,7 @@ from outagefl.study.styles import Styles, styles_of
 RULES = {"index": "analysis", "config": "resolved_config", "describe_report": "descriptions"}
 FORMATS = {"table": ("csv", "tex", "html"), "figure": ("pdf", "png")}
 DESCRIBED = {  # kind of input → files of its description, by the names that scripts have for them
-    "dataset": {"classes": "classes.csv", "pdf": "samples.pdf", "png": "samples.png"},
+    "dataset": {"reading": "reading.csv", "classes": "classes.csv", "pdf": "samples.pdf", "png": "samples.png"},
     "partition": {"clients": "clients.csv", "pdf": "clients.pdf", "png": "clients.png"},
     "trace": {"statistics": "statistics.csv", "pdf": "overview.pdf", "png": "overview.png"},
 }

@@ -1,17 +1,29 @@
 """Describe a data set (images per class, a sheet of samples) and its partition (the clients' images by class)."""
 
+from pathlib import Path
+
 import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
+from numpy.typing import NDArray
 
 from outagefl.analysis import drawing
 from outagefl.data.image_data import ImageData
+from outagefl.data.image_summary import summarise
 from outagefl.randomness import generator
 from outagefl.simulation.scenario.partitions import Partition, label_counts
 
 SAMPLES = 10  # images of each class on the sheet
 CLASSES = 20  # classes on the sheet; of more, this many at equal distances are shown
+SIDE = 128  # pixels that suffice for a sample
 CLIENTS = 50  # clients shown; of more, the first
+
+
+def reading(folder: Path) -> pd.DataFrame:
+    """What a prepared data set holds: columns kind (read, warning or note) and text."""
+    told = summarise(folder)
+    kinds = {"read": (told.summary,), "warning": told.warnings, "note": told.notes}
+    return pd.DataFrame([{"kind": kind, "text": text} for kind, texts in kinds.items() for text in texts])
 
 
 def class_counts(data: ImageData) -> pd.DataFrame:
@@ -28,10 +40,11 @@ def sample_sheet(data: ImageData) -> Figure:
     for label in shown:
         images = np.flatnonzero(data.y_train == label)
         drawn = generator(0, "sample sheet", int(label)).permutation(images)[:SAMPLES]
-        blank = np.full((SAMPLES - len(drawn), *data.x_train.shape[1:]), 255, np.uint8)
-        rows.append(np.concatenate([*np.concatenate([data.x_train[drawn], blank])], axis=1))
+        samples = _drawable(data.x_train[drawn])
+        blank = np.full((SAMPLES - len(drawn), *samples.shape[1:]), 255, np.uint8)
+        rows.append(np.concatenate([*np.concatenate([samples, blank])], axis=1))
     sheet = np.concatenate(rows)
-    height = data.x_train.shape[1]
+    height = len(rows[0])
     figure = Figure(figsize=(6.4, 1 + 0.5 * len(shown)), layout="compressed")
     axes = figure.subplots()
     axes.imshow(sheet.squeeze(), cmap="gray", interpolation="nearest", aspect="equal")
@@ -39,6 +52,13 @@ def sample_sheet(data: ImageData) -> Figure:
     axes.set_xticks([])
     axes.grid(visible=False)
     return figure
+
+
+def _drawable(images: NDArray[np.uint8]) -> NDArray[np.uint8]:
+    """Large images thinned out; of several channels the first three, as red, green and blue."""
+    step = max(1, max(images.shape[1:3]) // SIDE)
+    shown = images[:, ::step, ::step, :3]
+    return np.concatenate([shown, 0 * shown[..., :1]], axis=3) if shown.shape[3] == 2 else shown
 
 
 def client_counts(partition: Partition, data: ImageData) -> pd.DataFrame:

@@ -23,6 +23,8 @@ def write_description(output: Mapping[str, str], inputs: Mapping[str, str], what
             data = image_data.load(Path(inputs["dataset"]))
             notes.append(data.note)
             if what == "dataset":
+                if "reading" in output:  # callers of earlier releases name no such file
+                    write_csv(datasets.reading(Path(inputs["dataset"])), output["reading"])
                 write_csv(datasets.class_counts(data), output["classes"])
                 figure = datasets.sample_sheet(data)
             else:
