@@ -20,6 +20,7 @@ nav:
       - From Python: docs/library.md
       - Add a paper: docs/add_a_paper.md
       - Rules, images and traces of your own: docs/your_own.md
+      - Images of your own: docs/own_images.md
       - Results: docs/results.md
       - Verdicts: docs/verdicts.md
       - Data: docs/data.md

@@ -125,7 +125,7 @@ femnist:
 
 own_images:
   title: Images of your own
-  local_only: "A folder or archive of {train,test}/<class>/<n>.png or .jpg: docs/your_own.md, \"Bring your own images\""
+  local_only: "A folder or archive of class folders, or an .npz file: docs/own_images.md"
   licence: yours
   citation: yours
 

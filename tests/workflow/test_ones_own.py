@@ -106,7 +106,7 @@ def test_the_images_of_the_docs_are_trained_on(project):
             for number in range(images):
                 pixels = noise.integers(0, 128, (8, 8, 3), dtype=np.uint8) + (100 if animal == "dog" else 0)
                 Image.fromarray(pixels.astype(np.uint8)).save(folder / f"{number:04}.png")
-    configure(project, printed("yaml", "docs/your_own.md", "Bring your own images"))
+    configure(project, printed("yaml", "docs/own_images.md", "Bring your own images"))
     project.change(two_runs)
     laptop = project.finish("-n", scale="laptop")
     assert "job=data/own_images-" in laptop

@@ -42,7 +42,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--format", metavar="KIND", help="the kind of trace, such as fedscale; default: by suffix and columns")
     add("--slot-minutes", type=_positive, metavar="M", help="the time that a round takes; default: 30")
     add("--gossip", action="store_true", help="rank the gossip rules in place of the server rules")
-    add("--images", type=Path, metavar="PATH", help="a folder or archive of {train,test}/<class>/; default: digits")
+    add("--images", type=Path, metavar="PATH", help="class folders, an archive of them, or an .npz; default: digits")
     add("--rule", type=Path, action="append", default=[], metavar="FILE", help="a rule of yours; may be repeated")
     add("--methods", metavar="A,B", default="", help="only these, beside those of --rule")
     add("--clients", type=_several, metavar="N", help="clients, each following a device; default: 50")
