@@ -37,6 +37,7 @@ KINDS = {  # Pillow's names in words
     "P": "palette",
 }
 PNG_MODES = {0: "L", 2: "RGB", 4: "LA", 6: "RGBA"}  # by colour type
+METADATA = {"exif", "Raw profile type exif", "xmp", "XML:com.adobe.xmp"}  # where Pillow looks for an orientation
 # EXIF orientation → whether to mirror left and right, and then how many quarter turns to the left
 TURNS = {2: (True, 0), 3: (False, 2), 4: (True, 2), 5: (True, 1), 6: (False, 3), 7: (True, 3), 8: (False, 1)}
 
@@ -130,8 +131,10 @@ def _of_eight_bits(image: Image.Image, header: Callable[..., ImageFile]) -> Imag
     mode = MODES[channels] + "A" * alpha
 
     def decode() -> NDArray[np.uint8]:
-        with warnings.catch_warnings(action="ignore", category=Image.DecompressionBombWarning):
-            return np.asarray(image if image.mode == mode else image.convert(mode))
+        if image.format == "TIFF":  # which warns of its size once more
+            with warnings.catch_warnings(action="ignore", category=Image.DecompressionBombWarning):
+                image.load()
+        return np.asarray(image if image.mode == mode else image.convert(mode))
 
     return header(image.mode, channels, decode, alpha=alpha)
 
@@ -159,10 +162,13 @@ def _by_pillow(content: bytes, where: str, formats: tuple[str, ...]) -> Any:
 
 def _orientation(image: Image.Image, content: bytes) -> int:
     """The EXIF orientation. Where metadata are broken, viewers show an image as it is stored."""
+    has_chunk = image.format == "PNG" and b"eXIf" in content
+    if not has_chunk and METADATA.isdisjoint(image.info):
+        return 1
     try:
         with warnings.catch_warnings(action="ignore"):
             # The method of PNG decodes the image to look for a chunk behind it.
-            exif = image.getexif() if b"eXIf" in content else Image.Image.getexif(image)
+            exif = image.getexif() if has_chunk else Image.Image.getexif(image)
             return int(exif.get(ExifTags.Base.Orientation, 1))
     except (SyntaxError, ValueError, TypeError, struct.error):
         return 1
