@@ -129,14 +129,14 @@ def _of_eight_bits(image: Image.Image, header: Callable[..., ImageFile]) -> Imag
     alpha = image.mode in ("LA", "PA", "RGBA") or (image.mode == "P" and "transparency" in image.info)
     channels = 1 if image.mode in ("1", "L", "LA") or _has_grey_palette(image) else 3
     mode = MODES[channels] + "A" * alpha
+    return header(image.mode, channels, partial(_in_mode, image, mode), alpha=alpha)
 
-    def decode() -> NDArray[np.uint8]:
-        if image.format == "TIFF":  # which warns of its size once more
-            with warnings.catch_warnings(action="ignore", category=Image.DecompressionBombWarning):
-                image.load()
-        return np.asarray(image if image.mode == mode else image.convert(mode))
 
-    return header(image.mode, channels, decode, alpha=alpha)
+def _in_mode(image: Image.Image, mode: str) -> NDArray[np.uint8]:
+    if image.format == "TIFF":  # which warns of its size once more
+        with warnings.catch_warnings(action="ignore", category=Image.DecompressionBombWarning):
+            image.load()
+    return np.asarray(image if image.mode == mode else image.convert(mode))
 
 
 def _has_grey_palette(image: Image.Image) -> bool:
