@@ -1,0 +1,112 @@
+"""Tables in text: their encoding, their separator and their rows.
+
+Python's ``csv`` splits the rows. Unlike pandas it tells a short row from one with empty cells, and knows its line.
+"""
+
+import codecs
+import csv
+import re
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
+from io import BytesIO, TextIOWrapper
+from itertools import chain, islice
+from pathlib import Path
+
+from charset_normalizer import from_bytes
+
+from outagefl.data.tables.grid import Grid, require_cells
+from outagefl.errors import DataError, InputError
+
+Score = Callable[[Sequence[str]], int]  # how many of the wanted columns a row names
+
+TOP = 100  # rows among which the header is
+SAMPLE = 1 << 20  # bytes
+SEPARATORS = "\t;,|"  # where two fit, the earlier wins: commas may be decimal ones
+MARKS = {
+    codecs.BOM_UTF32_LE: "utf-32",
+    codecs.BOM_UTF32_BE: "utf-32",
+    codecs.BOM_UTF16_LE: "utf-16",
+    codecs.BOM_UTF16_BE: "utf-16",
+}
+
+
+def in_utf8(source: Path, content: bytes, encoding: str | None, notes: list[str]) -> bytes:
+    """The text in UTF-8 without byte order marks. An encoding that had to be guessed is noted."""
+    try:
+        text = content.decode(encoding or _unicode_form(content))
+    except LookupError:
+        raise InputError(f"trace.encoding: {encoding!r} is not an encoding such as 'cp1252'") from None
+    except UnicodeDecodeError as error:
+        if encoding or error.encoding != "utf-8":
+            raise DataError(f"{source}: byte {error.start}: not {error.encoding}; set trace.encoding") from None
+        guess = _code_page(content, error.start)
+        notes.append(f"not UTF-8, so read as {guess} (trace.encoding)")
+        text = content.decode(guess, "backslashreplace")
+    if len(re.findall(r"[\x01-\x08\x0e-\x19]", text[:1000])) > 3:
+        raise DataError(f"{source}: holds no text; expected a table such as CSV, xlsx or Parquet")
+    return text.replace("\ufeff", "").replace("\0", "").removesuffix("\x1a").encode()
+
+
+def _unicode_form(content: bytes) -> str:
+    for mark, name in MARKS.items():
+        if content.startswith(mark):
+            return name
+    for name, high in (("utf-16-le", content[1:20:2]), ("utf-16-be", content[:20:2])):
+        if high.count(0) > 5:
+            return name
+    return "utf-8"
+
+
+def _code_page(content: bytes, fault: int) -> str:
+    """Western text has its accents one by one, and often too few for statistics. Other scripts come in runs."""
+    sample = content[content.rfind(b"\n", 0, fault) + 1 : fault + SAMPLE]
+    if not re.search(rb"[\x80-\xff]{3}|(?:[\x81-\x9f].){3}", sample):
+        return "cp1252"
+    pages = ["cp1250", "cp1251", "cp1252", "cp1253", "cp1255", "cp1256", "cp932", "cp949", "gb18030", "big5"]
+    best = from_bytes(sample.rpartition(b"\n")[0] or sample, cp_isolation=pages).best()
+    return best.encoding if best else "cp1252"
+
+
+def separator_of(content: bytes, score: Score) -> str:
+    """The separator that gives the best header, then the most rows of one length; a blank if none does."""
+    lines = [line.decode(errors="ignore") for line in islice(filter(None, content[:SAMPLE].splitlines()), TOP)]
+    if lines and (declared := re.fullmatch(r'"?sep=(.)"?', lines[0], re.IGNORECASE)):
+        return declared[1]
+    unquoted = [re.sub('"[^"]*"', "", line) for line in lines]
+    fits = dict.fromkeys(SEPARATORS, (0, 0))
+    for separator in SEPARATORS:
+        with suppress(csv.Error):  # a long line is one field under the wrong separator
+            rows = [row for line in lines for row in csv.reader([line], delimiter=separator) if len(row) > 1]
+            widths = Counter(line.count(separator) for line in unquoted if separator in line)
+            fits[separator] = (max(map(score, rows), default=0), max(widths.values(), default=0))
+    best = max(fits, key=fits.__getitem__)
+    return best if max(fits[best]) >= min(2, len(lines)) else " "
+
+
+def split(source: Path, content: bytes, separator: str) -> Grid:
+    """The cells of a text in UTF-8."""
+    lines = max(content.count(b"\n"), content.count(b"\r"))
+    require_cells(source, lines, lines + content.count(separator.encode()))
+    if separator == " ":
+        content = content.removeprefix(b"# ")  # before the header that numpy.savetxt writes
+    return Grid.of_rows(_rows(source, content, separator))
+
+
+def _rows(source: Path, content: bytes, separator: str) -> Iterator[tuple[int, list[str]]]:
+    lines = TextIOWrapper(BytesIO(content), encoding="utf-8", newline="")
+    # The added line is an empty row, unless an open quotation has swallowed it.
+    reader = csv.reader(chain(lines, ["\n"]), delimiter=separator, skipinitialspace=True)
+    row: list[str] = []
+    begins = 1
+    ended = 0
+    try:
+        for row in reader:
+            begins = ended + 1
+            ended = reader.line_num
+            if row:
+                yield begins, row
+    except csv.Error as error:
+        raise DataError(f"{source}: line {ended + 1}: {error}; is a quotation mark not closed?") from None
+    if row:
+        raise DataError(f"{source}: line {begins}: a quotation mark is never closed")

@@ -1,0 +1,137 @@
+"""A table in a file: its header, and its rows without titles, comments and totals."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from statistics import mode
+
+import numpy as np
+import pandas as pd
+import pyarrow.compute as pc
+
+from outagefl.data.tables import delimited, typed
+from outagefl.data.tables.cells import Cells, plain
+from outagefl.data.tables.delimited import TOP, Score
+from outagefl.data.tables.grid import Grid
+from outagefl.data.tables.unpacking import unpacked
+from outagefl.errors import DataError
+
+TOTAL = re.compile(r"(grand )?totals?:?|sum:?|summe|gesamt", re.IGNORECASE)
+RULE = re.compile(r"[-=:+ ]*")  # a line drawn under the header
+NUMBER = re.compile(r"[-+]?[\d.,]+(e[-+]?\d+)?|nan|true|false|", re.IGNORECASE)
+
+
+@dataclass(frozen=True)
+class Table:
+    """``names`` are empty where there is no header. ``decimal``: the mark that is usual in such a file, if one is.
+
+    Whoever reads on adds to ``notes`` what was converted or assumed, and to ``warnings`` what looks wrong.
+    """
+
+    source: Path
+    names: list[str]
+    rows: Grid
+    decimal: str | None
+    notes: list[str]
+    warnings: list[str]
+
+    def place(self, row: int) -> str:
+        """File and line of a row."""
+        return f"{self.source}: {self.rows.counts} {self.rows.number[row]}"
+
+    def label(self, column: int) -> str:
+        """The name of a column, or else its number."""
+        return self.names[column] or f"column {column + 1}"
+
+    def cells(self, *columns: int) -> Cells:
+        """The cells of some columns, row after row."""
+
+        def place(cell: int) -> str:
+            row, column = divmod(cell, len(columns))
+            return f"{self.place(row)}: {self.label(columns[column])}"
+
+        return Cells(pd.Series(pd.array(self.rows.block(columns), pd.StringDtype("pyarrow", np.nan))), place)
+
+    def require_width(self, last: int) -> None:
+        """Raise DataError for a row that ends before the ``last`` column to be read, or has more than the header."""
+        is_wrong = self.rows.width <= last
+        if (self.rows.width > len(self.names)).any():
+            is_wrong |= self.rows.filled(len(self.names)) > 0
+        if is_wrong.any():
+            row = int(is_wrong.argmax())
+            raise DataError(f"{self.place(row)}: {self.rows.width[row]} fields; expected {len(self.names)}, as above")
+
+
+def read_table(source: Path, score: Score, *, encoding: str | None = None, sheet: str | None = None) -> Table:
+    """Read a table of any format. ``score`` counts the wanted columns that a row names, which finds the header."""
+    notes: list[str] = []
+    separator = ","
+    content = unpacked(source)
+    grid = typed.of_binary(source, content, sheet, score, notes)
+    if grid is None:
+        content = delimited.in_utf8(source, content, encoding, notes)
+        grid = typed.of_json(source, content)
+    if grid is None:
+        separator = delimited.separator_of(content, score)
+        grid = delimited.split(source, content, separator)
+    del content
+    is_filled = grid.filled() > 0
+    if not is_filled.any():
+        raise DataError(f"{source}: is empty; expected a table")
+    names, rows = _header_and_rows(grid[is_filled], score, notes)
+    # A number in a workbook never ends in a decimal 0, so 14.400 was typed as text.
+    has_typed_points = grid.counts == "row" and np.any(pc.match_substring_regex(grid.cells, r"^\d+\.\d\d0$"))
+    decimal = "." if separator == "," and not has_typed_points else None
+    return Table(source, list(map(plain, names)), _data(rows, names, notes), decimal, notes, [])
+
+
+def _header_and_rows(grid: Grid, score: Score, notes: list[str]) -> tuple[list[str], Grid]:
+    if grid.has_names:
+        return grid.row(0), grid[1:]
+    top = [grid.row(row) for row in range(len(grid[:TOP]))]
+    filled = [sum(map(bool, row)) for row in top]
+    usual = mode([count for count in reversed(filled) if count > 1] or [1])
+
+    def fit(row: int) -> tuple[int, bool]:
+        is_full = filled[row] + (not top[row][0]) >= usual  # the corner of a matrix may be empty
+        named = score(top[row])
+        return (named if is_full or named > 1 else 0), is_full and not top[row][0].startswith("#")
+
+    header = max(range(len(top)), key=fit)
+    if _is_data(top[0]):
+        header = header if fit(header)[0] else 0
+    if header:
+        notes.append(f"what stands above {grid.counts} {grid.number[header]} is skipped")
+    if _is_data(top[header]):
+        return [""] * len(top[header]), grid[header:]
+    return top[header], grid[header + 1 :]
+
+
+def _is_data(row: Sequence[str]) -> bool:
+    """Whether a row holds only values. Numbers that all differ may also name the columns of a matrix."""
+    values = [cell for cell in row if cell]
+    are_names = len(set(values)) == len(values) and (len(values) > 2 or not row[0]) and "nan" not in values
+    return not are_names and all(map(NUMBER.fullmatch, row))
+
+
+def _data(rows: Grid, names: Sequence[str], notes: list[str]) -> Grid:
+    """The rows without comments, repeated headers and a last one of totals."""
+    if len(rows) and all(map(RULE.fullmatch, rows.row(0))):
+        rows = rows[1:]
+    column = next((place for place, name in enumerate(names) if name), 0)
+    leading = rows.block([column])
+    is_skipped = np.array(pc.match_substring_regex(rows.block([0]), r"^(#|//|```|\(\d+ rows)"))
+    if is_skipped.any():
+        is_skipped &= rows.filled() == 1  # a device may be called #1
+    for row in np.flatnonzero(pc.equal(leading, names[column])):
+        is_skipped[row] |= rows.row(int(row)) == names
+    if is_skipped.any():
+        notes.append(f"comments and repeated headers that are skipped: {is_skipped.sum():,}")
+        rows = rows[~is_skipped]
+    if len(rows) > 1:
+        column, label = next((place, cell) for place, cell in enumerate(rows.row(-1)) if cell)
+        if TOTAL.fullmatch(label) and np.count_nonzero(pc.equal(rows.block([column]), label)) == 1:
+            notes.append(f"{rows.counts} {rows.number[-1]}, {label!r}, is skipped as a row of totals")
+            rows = rows[:-1]
+    return rows

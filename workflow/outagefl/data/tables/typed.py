@@ -1,0 +1,149 @@
+"""Tables whose cells have types: workbooks, Parquet, Feather, JSON records and NumPy arrays. All become text."""
+
+import json
+import re
+from io import BytesIO
+from pathlib import Path
+from typing import Any
+from zipfile import ZipFile
+
+import numpy as np
+import pandas as pd
+import pyarrow as pa
+from pyarrow import feather, parquet
+
+from outagefl.data.tables.delimited import TOP, Score
+from outagefl.data.tables.grid import TEXT, Grid, require_cells
+from outagefl.data.tables.unpacking import OF_WORKBOOKS, ZIP
+from outagefl.errors import DataError, unknown
+
+OLD_EXCEL = b"\xd0\xcf\x11\xe0"
+
+
+def of_binary(source: Path, content: bytes, sheet: str | None, score: Score, notes: list[str]) -> Grid | None:
+    """The cells of a file in a binary format; None for text."""
+    if content.startswith(b"PAR1"):
+        file = parquet.ParquetFile(pa.BufferReader(content))
+        require_cells(source, file.metadata.num_rows, file.metadata.num_rows * file.metadata.num_columns)
+        return _of_arrow(file.read(use_threads=False))
+    if content.startswith(b"ARROW1"):
+        table = feather.read_table(pa.BufferReader(content), use_threads=False)
+        require_cells(source, table.num_rows, table.num_rows * table.num_columns)
+        return _of_arrow(table)
+    if content.startswith(b"\x93NUMPY"):
+        return _of_arrays(source, {"array": np.load(BytesIO(content))})
+    if content.startswith(ZIP):
+        with ZipFile(BytesIO(content)) as archive:
+            if OF_WORKBOOKS.isdisjoint(archive.namelist()):
+                return _of_arrays(source, _arrays(source, content, notes))
+            _require_extent(source, archive)
+    if content.startswith((ZIP, OLD_EXCEL)):
+        return _of_workbook(source, content, sheet, score, notes)
+    return None
+
+
+def of_json(source: Path, content: bytes) -> Grid | None:
+    """The cells of a list of records, or of a record a line; None for a text that is no JSON."""
+    if not re.match(rb'\s*(\[\s*)?\{\s*"', content):
+        return None
+    expected = "expected a list of JSON records, or a record a line"
+    if content.lstrip().startswith(b"{"):
+        content = b"[" + re.sub(rb"\}(\s*\n\s*)\{", rb"},\1{", content) + b"]"
+    try:
+        records = json.loads(content)
+    except json.JSONDecodeError as error:
+        raise DataError(f"{source}: line {error.lineno}: {error.msg}; {expected}") from None
+    if all(isinstance(value, dict | list) for value in records[0].values()):
+        raise DataError(f"{source}: JSON with nested values under {', '.join(records[0]):.100}; {expected}")
+    names = list({name: None for record in records for name in record})
+    require_cells(source, len(records), len(records) * len(names))
+    return Grid.of_columns(names, [_texts([record.get(name) for record in records]) for name in names])
+
+
+def _of_workbook(source: Path, content: bytes, sheet: str | None, score: Score, notes: list[str]) -> Grid:
+    """The sheet that is asked for, or the only one that holds such a table."""
+    grids = {}
+    with pd.ExcelFile(BytesIO(content), engine="calamine") as book:
+        if sheet is not None and sheet not in book.sheet_names:
+            raise DataError(f"{source}: trace.sheet: {unknown('sheet', sheet, book.sheet_names)}")
+        for name in book.sheet_names if sheet is None else [sheet]:
+            rows = pd.read_excel(book, name, header=None, dtype=object, na_filter=False).to_numpy()
+            if len(rows):
+                grids[str(name)] = Grid.of_rows(enumerate((list(map(str, row)) for row in rows), 1), "row")
+    if len(grids) < 2:
+        return next(iter(grids.values()), Grid.of_rows([]))
+    scores = {name: max(score(grid.row(row)) for row in range(len(grid[:TOP]))) for name, grid in grids.items()}
+    fitting = [name for name in scores if scores[name] >= min(2, max(scores.values()))]
+    if len(fitting) > 1:
+        raise DataError(f"{source}: has the sheets {', '.join(fitting)}; set trace.sheet to the one to read")
+    notes.append(f"of the sheets {', '.join(grids)}, only {fitting[0]} is read (trace.sheet)")
+    return grids[fitting[0]]
+
+
+def _require_extent(source: Path, workbook: ZipFile) -> None:
+    """One stray cell far from the others makes a sheet take memory for all cells between them."""
+    for name in workbook.namelist():
+        with workbook.open(name) as stream:
+            extent = re.search(rb'<dimension ref="\w+:([A-Z]+)(\d+)"', stream.read(4096))
+        if extent:
+            columns = sum((letter - ord("A") + 1) * 26**place for place, letter in enumerate(reversed(extent[1])))
+            require_cells(source, int(extent[2]), int(extent[2]) * columns)
+
+
+def _of_arrow(table: pa.Table) -> Grid:
+    """The index of a data frame comes first, as in a CSV file."""
+    index = (table.schema.pandas_metadata or {}).get("index_columns", [])
+    for level in index:
+        if isinstance(level, dict) and level["name"]:  # a range, which is not stored as a column
+            table = table.add_column(0, level["name"], [np.arange(level["start"], level["stop"], level["step"])])
+    order = sorted(range(table.num_columns), key=lambda column: table.field(column).name not in index)
+    table = table.select(order)
+    names = [re.sub(r"__index_level_\d+__", "", name) for name in table.column_names]
+    return Grid.of_columns(names, [_as_text(column.combine_chunks()) for column in table.columns])
+
+
+def _as_text(column: pa.Array) -> pa.Array:
+    if pa.types.is_floating(column.type):
+        column = column.cast(pa.float64())  # the shortest text of a float32 is another number
+    if pa.types.is_duration(column.type):
+        return pa.array(column.cast(TEXT).to_pandas() + column.type.unit, TEXT)
+    try:
+        return column.cast(TEXT)
+    except pa.ArrowException:  # lists, or bytes that are no text
+        return _texts(column.to_pylist())
+
+
+def _texts(values: list[Any]) -> pa.Array:
+    return pa.array(["" if value is None else str(value) for value in values], TEXT)
+
+
+def _arrays(source: Path, content: bytes, notes: list[str]) -> dict[str, Any]:
+    """The arrays of an ``.npz``. Those beside a complete set of intervals need not be columns."""
+    arrays = {}
+    with np.load(BytesIO(content)) as archive:
+        intervals = {"device", "start", "end"}
+        optional = set(archive) - intervals if intervals <= set(archive) else set()
+        for name in archive:
+            try:
+                arrays[name] = archive[name]
+            except ValueError as error:
+                if name not in optional:
+                    raise DataError(f"{source}: {name}: expected an array of text or numbers ({error})") from None
+    for name in sorted(optional):
+        if name not in arrays or arrays[name].shape != arrays["device"].shape:
+            arrays.pop(name, None)
+            notes.append(f"the array {name!r} is no column, and is not read")
+    return arrays
+
+
+def _of_arrays(source: Path, arrays: dict[str, Any]) -> Grid:
+    first = next(iter(arrays.values()))
+    require_cells(source, len(np.atleast_1d(first)), sum(array.size for array in arrays.values()))
+    if len(arrays) == 1 and first.ndim == 2:
+        return Grid.of_rows(enumerate(list(map(str, row.tolist())) for row in first), "row")
+    for name, array in arrays.items():
+        if array.shape != (first.size,):
+            expected = "one matrix, or one-dimensional arrays of one length"
+            raise DataError(f"{source}: {name} is {array.dtype} {array.shape}; expected {expected}")
+    columns = [array.astype(str) if array.dtype.kind in "SMm" else array for array in arrays.values()]
+    return Grid.of_columns(list(arrays), [_texts(column.tolist()) for column in columns])
