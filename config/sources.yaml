@@ -185,6 +185,6 @@ extrasensory:
 
 custom:
   title: A trace of your own
-  local_only: "Any CSV with the columns device, start and end (seconds online): docs/your_own.md, \"Bring your own trace\""
+  local_only: "A table of when devices were online: docs/own_traces.md"
   licence: yours
   citation: yours

@@ -227,11 +227,11 @@ def test_a_trace_as_npz_equals_the_same_as_csv(tmp_path):
     ("change", "message"),
     [
         ({"end": [1, 2]}, "of one length"),
-        ({"start": ["a", "b", "c"]}, "start is <U1"),
-        ({"start": [0, np.nan, 0]}, "entry 1: start: 'nan' is not a finite number"),
+        ({"start": ["a", "b", "c"]}, "entry 0: start: 'a' is not a finite number"),
+        ({"start": [0, np.nan, 0]}, "entry 1: start: 'nan' is not a time"),
         ({"start": [0, 0, 8000]}, "entry 2: start 8000, end 7200"),
         ({"device": ["a", " ", "b"]}, "entry 1: device: the name is missing"),
-        ({"device": [None] * 3}, "expected an archive with the arrays device, start, end"),
+        ({"device": [None] * 3}, "device: expected an array of text or numbers"),
     ],
 )
 def test_an_unfit_npz_is_refused(tmp_path, change, message):

@@ -66,11 +66,11 @@ def test_a_folder_in_the_place_of_a_trace_is_named(tmp_path, kind):
     "content",
     [
         gzip.compress(b"device,start,end\n" + b"a,0,1\n" * 99, mtime=0)[:-9],
-        b"device,start,end\n\xff,0,1\n",
+        "device,start,end\na,0,1\n".encode("utf-16")[:-1],
         b"PK\3\4",
         b"",
     ],
-    ids=["truncated", "not UTF-8", "archive", "empty"],
+    ids=["truncated", "half a letter", "archive", "empty"],
 )
 def test_a_damaged_table_is_named(tmp_path, content):
     source = tmp_path / "mine.csv"

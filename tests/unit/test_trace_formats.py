@@ -93,20 +93,16 @@ def test_tables_as_programs_write_them_are_read(tmp_path, text):
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        ("device,start\na,1\n", "line 1: no column 'end' in 'device,start'; expected device,start,end"),
-        ("a,0,5\n", "line 1: no column 'device'"),
-        ("device,start,end\na,0\n", "line 2: 2 fields; expected 3, as in line 1"),
-        ("device,start,end\n\na,0,5,7\n", "line 3: 4 fields; expected 3, as in line 1"),
-        ("device,start,end\na,,5\n", "line 2: start: '' is not a finite number"),
+        ("device,start\na,1\n", "no column 'end' in 'device,start'; expected device,start,end"),
+        ("a,0,5\nb,0,7\n", "no column 'device'"),
+        ("device,start,end\na,0\n", "line 2: 2 fields; expected 3, as above"),
+        ("device,start,end\n\na,0,5,7\n", "line 3: 4 fields; expected 3, as above"),
+        ("device,start,end\na,,5\n", "line 2: start: '' is not a time"),
         ("device,start,end\na,0,inf\n", "line 2: end: 'inf' is not a finite number"),
         ("device,start,end\n ,0,5\n", "line 2: device: the name is missing"),
-        ("device,start,end\na,5,4\n", "line 2: start 5, end 4; expected 0 <= start <= end <= 43200"),
-        ("device,start,end\na,-1,4\n", "line 2: start -1, end 4; expected 0 <="),
-        (
-            "device,start,end\na,1766448000,1766451600\n",
-            "line 2: start 1766448000, end 1766451600; .*from the",
-        ),
-        ("device,start,end\na,0,43201\n", r"line 2: start 0, end 43201; expected .* <= 43200 \(trace.days: 0.5\)"),
+        ("device,start,end\na,5,4\n", "line 2: start 5, end 4; expected an end that is not before the start"),
+        ("device,start,end\na,-1,4\n", "line 2: start -1, end 4; expected times from 0 on"),
+        ("device,start,end\na,0,43201\n", r"line 2: start 0, end 43201; expected a time within 12 hours"),
         ("device,start,end\n", "holds no device or no slot"),
     ],
 )
@@ -375,7 +371,8 @@ def test_records_at_one_time_and_after_the_last_slot_are_counted(tmp_path):
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        ("", "line 1: no column 'user'"),
+        ("", "is empty"),
+        ("timestamp,charging,wifi\n5,1,1\n", "no column 'user'"),
         (HEADER + minutes("a", 0, 3) + "a,later,1,1,1\n", "line 5: timestamp: 'later' is not a finite number"),
         (HEADER + "a,5,2,1,1\n", "line 2: charging: '2' is not 1, 0 or empty"),
         (HEADER + minutes("a", 0, 1) + minutes(" ", 0, 1), "line 3: user: the name is missing"),

@@ -25,6 +25,8 @@ UNKNOWN, OFFLINE, ONLINE = -1, 0, 1
 
 DAY = 86_400  # seconds
 MOST_SLOTS = 10_000_000  # ten years by the minute are 5,270,400
+MOST_STATES = 1_000_000_000  # devices × slots, a byte each; FedScale by half-hours has 31 million
+REMARKS = ("notes", "warnings")
 
 Seconds = NDArray[np.float64]  # from the start of the trace
 States = NDArray[np.int8]
@@ -42,6 +44,8 @@ class Trace:
     slot_minutes: float
     start: str | None  # local time of the first slot: ISO date and time, or time of day; None where it is not known
     counts: Mapping[str, int]  # of peculiarities in its source, e.g. malformed lines
+    notes: tuple[str, ...] = ()  # what its reader converted or assumed
+    warnings: tuple[str, ...] = ()  # what looked wrong to it
 
 
 def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> None:
@@ -57,6 +61,8 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
     log.info("%s: %d slots, %d devices", source, *trace.state.shape)
     for what, count in trace.counts.items():
         log.info("%s: %d %s", source, count, what)
+    for remark in (*trace.notes, *trace.warnings):
+        log.info("%s: %s", source, remark)
     save(target, trace)
 
 
@@ -68,6 +74,7 @@ def save(path: Path | str, trace: Trace) -> None:
         slot_minutes=np.array(float(trace.slot_minutes)),
         start=np.array(trace.start or ""),
         counts=np.array(json.dumps(dict(trace.counts))),
+        **{name: np.array(getattr(trace, name)) for name in REMARKS if getattr(trace, name)},
     )
 
 
@@ -76,7 +83,9 @@ def load(path: Path | str) -> Trace:
     state, slot_minutes, start, counts = storage.read(path, "state", "slot_minutes", "start", "counts")
     if state.dtype != np.int8 or state.ndim != 2 or not state.size or state.min() < UNKNOWN or state.max() > ONLINE:
         raise DataError(f"{path}: a trace holds 8-bit states -1, 0 or 1 of slots by devices")
-    return Trace(state, float(slot_minutes), str(start) or None, json.loads(str(counts)))
+    with faults_named(path), np.load(path) as archive:
+        remarks = {name: tuple(archive[name].tolist()) for name in REMARKS if name in archive}
+    return Trace(state, float(slot_minutes), str(start) or None, json.loads(str(counts)), **remarks)
 
 
 # --- Slots, for the readers of traces ---
@@ -94,6 +103,15 @@ def first_instants(slots: float, slot_minutes: float) -> Seconds:
     return np.arange(int(slots), dtype=np.float64) * (slot_minutes * 60)
 
 
+def require_room(slots: int, devices: int, slot_minutes: float, days: float | None = None) -> None:
+    """Raise InputError for a trace of more than MOST_STATES, before it is made."""
+    if slots * devices > MOST_STATES:
+        options = (f"trace.days: {days:g} with " if days else "") + f"trace.slot_minutes: {slot_minutes:g}"
+        raise InputError(
+            f"{options} makes {slots:,} slots of {devices:,} devices; expected at most {MOST_STATES:,} devices × slots"
+        )
+
+
 def latest_states(times: Seconds, states: States, at: Seconds, longest: float = inf) -> States:
     """Return the states ``at`` some instants, when a state recorded at one of ``times`` holds until the next.
 
@@ -107,7 +125,7 @@ def latest_states(times: Seconds, states: States, at: Seconds, longest: float = 
     return latest
 
 
-# --- Tables of devices: CSV files, plain or gzip-compressed ---
+# --- Plain CSV files row by row, for the readers of plug-ins. Ours use ``data.tables`` ---
 
 
 def rows(source: Path, columns: Sequence[str]) -> Iterator[tuple[str, dict[str, str]]]:

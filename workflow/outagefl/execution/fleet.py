@@ -1,6 +1,9 @@
 """A trace that is given by its file alone: its format, and which of its slots runs should follow."""
 
 import math
+import re
+from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -8,14 +11,14 @@ from typing import Any
 import numpy as np
 
 from outagefl import components
-from outagefl.data.trace import DAY, ONLINE, rows
-from outagefl.data.traces import custom, extrasensory
+from outagefl.data.tables.table import read_table
+from outagefl.data.trace import DAY, ONLINE, Trace
+from outagefl.data.traces import extrasensory, flash_matrix
 from outagefl.errors import ConfigError, DataError, faults_named
+from outagefl.study.checks import check
 from outagefl.study.resolve import component
 
-SUFFIXES = {".npy": "flash_matrix", ".json": "flash_events", ".npz": "custom"}
 SKIPPED_DAYS = {"flash_matrix": 1, "flash_events": 1}  # most states of FLASH's first day are unknown
-MOST_DAYS = 366  # later times are rather Unix times or milliseconds
 
 
 @dataclass(frozen=True)
@@ -38,36 +41,51 @@ class Fleet:
         return str(self.availability["trace"]["kind"])
 
 
-def read_fleet(file: Path, kind: str | None = None, slot_minutes: float | None = None) -> Fleet:
-    """Read a trace, by default of the kind that its suffix or columns tell; DataError for one that cannot be used."""
+def read_trace(file: Path, options: Mapping[str, Any]) -> tuple[dict[str, Any], Trace]:
+    """The settings in full, and the trace. By default the file tells its ``kind``, and a table its ``days``."""
     if not file.is_file():
         raise ConfigError(f"{file}: no such file; expected a trace, such as a CSV file of device, start and end")
     with faults_named(file):
-        settings: dict[str, Any] = {"kind": kind or _kind_of(file)}
-        if slot_minutes is not None:
-            settings["slot_minutes"] = slot_minutes
-        if settings["kind"] == "custom":
-            last = max((end for _, _, end in custom.read_intervals(file, MOST_DAYS)), default=0)
-            settings["days"] = max(1, math.ceil(last / DAY))
-        settings = component(settings, "trace", {}, str(file))
-        read, options = components.load("trace", settings)
-        trace = read(file, **options)
+        kind = options.get("kind") or _kind_of(file, options)
+        settings = component({**options, "kind": kind}, "trace", {}, str(file))
+        check(settings, "Trace", f"{file}: trace")
+        read, full = components.load("trace", settings)
+        if kind != "custom" or "days" in options:
+            return settings, read(file, **full)
+        trace = read(file, **full | {"days": None})
+    return settings | {"days": math.ceil(len(trace.state) * trace.slot_minutes * 60 / DAY - 1e-9)}, trace
+
+
+def read_fleet(
+    file: Path, kind: str | None = None, slot_minutes: float | None = None, options: Mapping[str, Any] | None = None
+) -> Fleet:
+    """Read a trace for runs to follow; DataError for one that cannot be used."""
+    flags = {key: value for key, value in {"kind": kind, "slot_minutes": slot_minutes}.items() if value is not None}
+    settings, trace = read_trace(file, {**(options or {}), **flags})
     day = max(1, round(DAY / 60 / trace.slot_minutes))
     start = SKIPPED_DAYS.get(settings["kind"], 0) * day
     online = trace.state[start:] == ONLINE
     if not online.any():
-        raise DataError(f"{file}: no device is online at the start of any slot of {trace.slot_minutes:g} minutes")
+        nobody = f"{file}: no device is online at the start of any slot of {trace.slot_minutes:g} minutes"
+        raise DataError("; ".join([nobody, *trace.warnings]))
     slots = int(np.flatnonzero(online.any(axis=1))[-1]) + 1
     followed = online[:slots, online.any(axis=0)]
     availability = {"kind": "trace", "trace": settings, "start_slot": start}
     return Fleet(availability, slots, day, followed.shape[1], float(followed.mean()))
 
 
-def _kind_of(file: Path) -> str:
-    if file.suffix in SUFFIXES:
-        return SUFFIXES[file.suffix]
-    try:
-        next(rows(file, extrasensory.COLUMNS), None)
-    except DataError:
-        return "custom"
-    return "extrasensory"
+def _kind_of(file: Path, options: Mapping[str, Any]) -> str:
+    kind = _published_format(file)
+    return "custom" if options.keys() - components.signatures("trace")[kind].keys() - {"slot_minutes"} else kind
+
+
+def _published_format(file: Path) -> str:
+    if file.suffix.lower() == ".npy":
+        return "flash_matrix" if len(np.load(file, mmap_mode="r")) == flash_matrix.SLOTS else "custom"
+    with file.open("rb") as stream:
+        if re.match(rb'\s*\{.*"messages"', stream.read(4096), re.DOTALL):
+            return "flash_events"
+    with suppress(DataError):
+        if extrasensory.named_columns(read_table(file, extrasensory.named_columns).names) == len(extrasensory.COLUMNS):
+            return "extrasensory"
+    return "custom"

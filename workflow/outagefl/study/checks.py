@@ -49,13 +49,15 @@ _Validator = validators.extend(  # type: ignore[no-untyped-call]
 def allowed(schema: Mapping[str, Any]) -> str:
     """The values that a field may have, in words: ``a whole number, 1 or more``."""
     if "anyOf" in schema:
-        return ", or ".join(map(allowed, schema["anyOf"]))
+        return ", or ".join(allowed(each) or "text" for each in schema["anyOf"])
     if "enum" in schema or "const" in schema:
         *others, last = schema.get("enum", [schema.get("const")])
         return f"{', '.join(map(str, others))} or {last}" if others else str(last)
     if schema.get("type") == "array":
         least = f"{schema['minItems']} or more " if "minItems" in schema else ""
         entries = allowed(schema.get("items", {})).removeprefix("a ").replace("number", "numbers", 1)
+        if not entries or entries.startswith("text"):
+            entries = "values" if entries else "names"
         return f"a list of {least}{'different ' if schema.get('uniqueItems') else ''}{entries}"
     if schema.get("type") not in ("integer", "number"):
         return {"boolean": "true or false", "null": "null", "string": ""}.get(str(schema.get("type")), COMPONENT)

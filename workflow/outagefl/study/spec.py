@@ -18,6 +18,7 @@ Rounds = Annotated[float, Field(ge=1, le=10_000)]  # a mean may lie between whol
 Probability = Annotated[float, Field(ge=0, le=1)]
 PositiveShare = Annotated[float, Field(gt=0, le=1)]
 BelowOne = Annotated[float, Field(ge=0, lt=1)]
+TimeUnit = Literal["nanoseconds", "microseconds", "milliseconds", "seconds", "minutes", "hours", "days", "slots"]
 
 # Strict: to YAML and Python ``true`` and 2.0 could pass for whole numbers.
 _STRICT = ConfigDict(strict=True, allow_inf_nan=False)
@@ -190,7 +191,43 @@ class Trace(TypedDict, total=False):
     longest_gap_minutes: Positive
     """minutes after which a record no longer tells the state"""
     time_zone: str
-    """where the phones were, such as America/Los_Angeles"""
+    """where the devices were, such as America/Los_Angeles; the zone of dates that name none"""
+    layout: Literal["intervals", "events", "times_by_devices", "devices_by_times"]
+    """the layout of a table whose columns do not tell it"""
+    device_column: str
+    """the column with the names of devices"""
+    start_column: str
+    """the column with the starts of intervals"""
+    end_column: str
+    """the column with the ends of intervals"""
+    duration_column: str
+    """the column with the lengths of intervals"""
+    time_column: str
+    """the column with the times of events, or of the rows of a matrix"""
+    state_column: str
+    """the column that says whether a device is online"""
+    ignore_columns: list[str]
+    """columns that have no bearing on who is online"""
+    online: list[str | int | bool]
+    """values that mean online, beside the usual ones"""
+    offline: list[str | int | bool]
+    """values that mean offline, beside the usual ones"""
+    intervals: Literal["online", "offline"]
+    """what a device is during its intervals; between them it is the other"""
+    unit: TimeUnit
+    """the unit of times that are numbers"""
+    duration_unit: TimeUnit
+    """the unit of durations that are numbers"""
+    decimal: Literal[".", ","]
+    """the decimal mark"""
+    date_format: str
+    """the form of dates as for strptime, such as '%d/%m/%Y'"""
+    crop: bool
+    """whether rows may reach outside the days that are read"""
+    encoding: str
+    """the encoding of a text file, such as cp1251"""
+    sheet: str | int
+    """the name of the sheet in a workbook"""
 
 
 @options

@@ -10,7 +10,7 @@ from pathlib import Path
 import numpy as np
 
 from outagefl.data.readers import unpickle
-from outagefl.data.trace import Trace, first_instants
+from outagefl.data.trace import Trace, first_instants, require_room
 
 
 def read(source: Path, *, slot_minutes: float) -> Trace:
@@ -22,6 +22,7 @@ def read(source: Path, *, slot_minutes: float) -> Trace:
     clients = unpickle(source.read_bytes())
     longest = max(client["finish_time"] for client in clients.values())
     at = first_instants(np.ceil(longest / (slot_minutes * 60)), slot_minutes)
+    require_room(len(at), len(clients), slot_minutes)
     state = np.empty((len(at), len(clients)), dtype=np.int8)
     counts: Counter[str] = Counter()
     for column, client in enumerate(clients.values()):

@@ -15,7 +15,17 @@ from pathlib import Path
 
 import numpy as np
 
-from outagefl.data.trace import OFFLINE, ONLINE, UNKNOWN, Seconds, States, Trace, latest_states, whole_slots
+from outagefl.data.trace import (
+    OFFLINE,
+    ONLINE,
+    UNKNOWN,
+    Seconds,
+    States,
+    Trace,
+    latest_states,
+    require_room,
+    whole_slots,
+)
 from outagefl.errors import DataError
 
 STAMP = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d")
@@ -42,6 +52,7 @@ def read(
     """
     at, begin = whole_slots(slot_minutes, days), datetime.fromisoformat(start)
     devices, counts = json.loads(source.read_bytes()), Counter(dict.fromkeys(COUNTED, 0))
+    require_room(len(at), len(devices), slot_minutes, days)
     state = np.empty((len(at), len(devices)), dtype=np.int8)
     for column, (device, record) in enumerate(devices.items()):
         events = _events(record["messages"], f"{source}: device {device}", begin, clock_tolerance_seconds, counts)

@@ -1,0 +1,284 @@
+"""Tables of devices as people save them: what is read, what is said about it, and what is refused."""
+
+import gzip
+
+import numpy as np
+import pandas as pd
+import pytest
+from hypothesis import Phase, given, settings
+from hypothesis import strategies as st
+from hypothesis.extra.numpy import arrays
+
+from outagefl.data import trace as traces
+from outagefl.data.tables import grid, unpacking
+from outagefl.data.trace_summary import summarise
+from outagefl.errors import DataError, OutageflError
+from outagefl.packaged import ROOT
+from tests import capped
+from tests.unit.trace_files import FORMATS, LAYOUTS, TIMES, written, zipped
+
+PLAIN = "device,start,end\na,0,7200\nb,3600,14400\n"
+STATES = ["1100", "0111"]
+
+
+@pytest.fixture(scope="module")
+def read(tmp_path_factory):
+    """Prepare a trace of four hours as the workflow does, from a file whose name tells nothing."""
+    folder = tmp_path_factory.mktemp("tables")
+
+    def prepared(content, **options):
+        (folder / "mine").write_bytes(content.encode() if isinstance(content, str) else content)
+        spec = {"trace": {"kind": "custom", "slot_minutes": 60, "days": 4 / 24, **options}}
+        traces.create(spec, {"source": folder / "mine"}, folder / "trace.npz")
+        return traces.load(folder / "trace.npz")
+
+    return prepared
+
+
+def drawn(trace):
+    return ["".join("01?"[state] for state in device) for device in trace.state.T]
+
+
+MATRICES = arrays(bool, st.tuples(st.integers(5, 12), st.integers(1, 4)), fill=st.nothing())
+
+
+@pytest.mark.parametrize("layout", LAYOUTS)
+@settings(max_examples=3, derandomize=True, deadline=None, phases=[Phase.generate])  # shrinking takes minutes
+@given(online=MATRICES, times=st.permutations([*TIMES, "seconds"]))
+def test_a_trace_is_the_same_in_every_form(read, layout, online, times):
+    for time, saved in zip(times, FORMATS, strict=True):
+        unit, write, options = TIMES[time]
+        trace = read(FORMATS[saved](layout(online, unit, write)), slot_minutes=30, days=len(online) / 48, **options)
+        assert trace.state.tolist() == online.tolist(), (time, saved)
+
+
+def workbook(**sheets):
+    def write(stream):
+        with pd.ExcelWriter(stream) as book:
+            for name, rows in sheets.items():
+                pd.DataFrame(rows).to_excel(book, sheet_name=name, header=False, index=False)
+
+    return written(write)
+
+
+ROWS = [["device", "start", "end"], ["a", 0, 7200], ["b", 3600, 14400]]
+HOURS = pd.DataFrame({"device": ["a", "b"], "start": [0, 1], "end": [2, 4]}).set_index("device") * pd.Timedelta("1h")
+# Each has the STATES, and a note with these words.
+CONVERTED = {
+    "header in capitals": (PLAIN.upper(), ""),
+    "line of blanks": (PLAIN.replace("\nb", "\n   \nb"), ""),
+    "declared separator": ("sep=:\n" + PLAIN.replace(",", ":"), "above line 2"),
+    "title with commas": ("Fleet, March, by device\nDate:,2024-03-01\n" + PLAIN, "above line 3"),
+    "Markdown": ("| device | start | end |\n|---|--:|--:|\n| a | 0 | 7200 |\n| b | 3600 | 14400 |\n", ""),
+    "savetxt": ("# device start end\n1  0.0e+00  7.2e+03\n2  3.6e+03  1.44e+04\n", ""),
+    "two files in one": (PLAIN.replace("\nb", "\n# more\ndevice,start,end\nb"), "are skipped: 2"),
+    "totals": (PLAIN + "Total,3600,21600\n", "row of totals"),
+    "row of units": ("device,start,end\n,[min],[min]\na,0,120\nb,60,240\n", "read as minutes"),
+    "column of units": ("device,start,end,unit\na,0,2,h\nb,1,4,h\n", "read as hours"),
+    "decimal commas": ("device;start;end\na;0;7.199,5\nb;3599,5;14 400\n", "decimal mark ','"),
+    "thousands": ('device,start,end\na,0,"7,200"\nb,"3,600","14,400"\n', "decimal mark '.'"),
+    "Cyrillic": (PLAIN.replace("\na", "\nПланшет").replace("\nb", "\nТелефон").encode("cp1251"), "not UTF-8"),
+    "no-break space": ("device,start,end\na 1,0,3600\na\xa01,3600,7200\nb,3600,14400\n", "are one device"),
+    "decomposed accent": ("device,start,end\na\u00e9,0,3600\nae\u0301,3600,7200\nb,3600,14400\n", "are one device"),
+    "open end": (PLAIN.replace("14400", ""), "last to the end of the trace: 1 of 2"),
+    "states by values": (
+        "device,start,end,kind\na,0,7200,online\na,7200,14400,offline\nb,3600,14400,online\n",
+        "'kind': 2 online, 1 offline",
+    ),
+    "epoch": (
+        "id,login,logout\na,1709251200,1709258400\nb,1709254800,1709265600\n",
+        "seconds since 1970, counted from the first, 2024-03-01 00:00:00 UTC",
+    ),
+    "over midnight": ("device,date,start,end\na,2024-03-01,23:00,01:00\nb,2024-03-02,0:00,3:00\n", "next day: 1"),
+    "days apart": (
+        "user,start_date,start_time,duration\na,1.3.2024,23:00,2h\nb,2.3.2024,00:00,PT3H\n",
+        "2024-03-01 23:00",
+    ),
+    "column of zones": (
+        "device,start,duration,tz\na,2024-03-01 09:00,2:00,Asia/Tokyo\nb,2024-03-01 02:00,3:00,Europe/Paris\n",
+        "2024-03-01 00:00:00 UTC",
+    ),
+    "typed zones": (written((HOURS + pd.Timestamp("2024-03-01 09:00", tz="Asia/Tokyo")).to_parquet), "00:00:00 UTC"),
+    "typed lengths": (written(HOURS.to_parquet), "count from"),
+    "event log": ("device,time,state\na,0,on\na,7200,off\nb,3600,on\n", "stay online from their last row"),
+    "participants": ("round,client\n1,a\n2,a\n2,b\n3,b\n4,b\n", "counted from 1"),
+    "matrix": ("round,laptop,phone\n0,1,0\n1,1,1\n2,0,1\n3,0,1\n", "rows are read as times"),
+    "matrix without times": ("a,b\n1,0\n1,1\n0,1\n0,1\n", "rows are read as times"),
+    "matrix of pandas": (",a,b\n0,1,0\n1,1,1\n2,0,1\n3,0,1\n", "rows are read as times"),
+    "matrix transposed": (",0,1,2,3\na,1,1,0,0\nb,0,1,1,1\n", "rows are read as devices"),
+    "intervals of pandas": (",device,start,end\n0,a,0,7200\n1,b,3600,14400\n", ""),
+    "second sheet": (workbook(About=[["Our fleet"]], Log=ROWS), "only Log is read"),
+}
+
+
+@pytest.mark.parametrize(("content", "note"), CONVERTED.values(), ids=CONVERTED)
+def test_what_is_converted_is_noted(read, content, note):
+    trace = read(content)
+    assert drawn(trace) == STATES
+    assert note in "; ".join(trace.notes)
+    assert bool(note) == bool(trace.notes)
+    assert not [warning for warning in trace.warnings if "the rows cover" not in warning]
+
+
+# Each is refused with these words, and has the STATES with these options.
+AMBIGUOUS = {
+    "names": (
+        "Flotte\nGerät;Von;Bis\na;0;7200\nb;3600;14400\n",
+        "no column 'device' in 'Gerät,Von,Bis'",
+        {"device_column": "gerät", "start_column": "Von", "end_column": "column 3"},
+    ),
+    "two devices": (
+        "client,node,start,end\na,x,0,7200\nb,x,3600,14400\n",
+        "'client' and 'node' may both be the device",
+        {"ignore_columns": ["node"]},
+    ),
+    "states": (
+        "device,start,end,state\na,0,7200,online\na,7200,9000,idle\nb,3600,14400,charging\n",
+        "line 3: state: 'idle' is neither",
+        {"online": ["charging"], "offline": ["idle"]},
+    ),
+    "signal": (
+        "device,time,screen\na,0,off\na,7200,on\nb,3600,off\n",
+        "other columns: 'screen'",
+        {"state_column": "screen", "online": [False], "offline": [True]},
+    ),
+    "outages": ("device,outage_start,outage_end\na,7200,\nb,0,3600\n", "rows are outages", {"intervals": "offline"}),
+    "pings": ("device,time\na,0\nb,3600\nb,7000\n", "sign of life", {"longest_gap_minutes": 70}),
+    "points": ("device;start;end\na;0;7.200\nb;3.600;14.400\n", "line 2: end: '7.200' may have", {"decimal": ","}),
+    "points in a workbook": (
+        workbook(Log=[ROWS[0], ["a", 0, "7.200"], ["b", "3.600", "14.400"]]),
+        "row 2: end: '7.200' may have",
+        {"decimal": ","},
+    ),
+    "day or month": (
+        "device,start,duration\na,01/02/2024 23:00,7200\nb,02/02/2024,10800\n",
+        "the day or the month first",
+        {"date_format": "%d/%m/%Y"},
+    ),
+    "some zones": (
+        "device,start,duration\na,2024-03-01T00:00Z,7200\nb,2024-03-01T02:00,10800\n",
+        "line 3: .* has no zone",
+        {"time_zone": "Europe/Berlin"},
+    ),
+    "durations": (
+        "device,start,duration\na,1709251200000,7200\nb,1709254800000,10800\n",
+        "may be in seconds or, like the starts, in milliseconds",
+        {"duration_unit": "seconds"},
+    ),
+    "milliseconds": (PLAIN.replace("00", "00000"), "Read as seconds", {"unit": "milliseconds"}),
+    "too long": (PLAIN.replace("14400", "200000"), "line 3: .* need trace.days: 3", {"crop": True}),
+    "bare matrix": ("1,0\n1,1\n0,1\n0,1\n", "times or devices", {"layout": "times_by_devices"}),
+    "array": (written(np.save, arr=[[1, 1, 0, 0], [0, 1, 1, 1]]), "times or devices", {"layout": "devices_by_times"}),
+    "sheets": (workbook(**{"2023": ROWS[:2], "2024": ROWS}), "has the sheets 2023, 2024", {"sheet": 2024}),
+}
+
+
+@pytest.mark.parametrize(("content", "message", "options"), AMBIGUOUS.values(), ids=AMBIGUOUS)
+def test_an_ambiguous_table_names_the_option_that_settles_it(read, content, message, options):
+    with pytest.raises(DataError, match=f"mine: .*{message}") as refused:
+        read(content)
+    assert f"trace.{next(iter(options))}" in str(refused.value)
+    assert drawn(read(content, **options)) == STATES
+
+
+@pytest.mark.parametrize(
+    ("content", "options", "states"),
+    [
+        ("device,time,state\na,3600,off\na,7200,\na,10800,on\n", {}, ["?0?1"]),
+        ("device,time,online\na,0,1\na,3600,1\na,7200,1\n", {}, ["1110"]),
+        ("device,time,online\na,0,1\na,10800,1\n", {"longest_gap_minutes": 90}, ["11?1"]),
+        ("hour,a\n0,1\n1,1\n3,0\n", {"longest_gap_minutes": 60}, ["11?0"]),
+        ("round,a,b\n0,1,\n1,NaN,1\n", {}, ["1?00", "?100"]),
+        ("device,start,end\na,0,3600\nb,,\n", {}, ["1000", "0000"]),
+        ("device,start,end\na,2024-02-01,2024-03-01 02:00\n", {"start": "2024-03-01"}, ["1100"]),
+        ("device,time,state\na,1709251200,on\n", {"start": "2024-03-01", "time_zone": "Europe/Rome"}, ["0111"]),
+    ],
+)
+def test_the_states_before_between_and_after_rows(read, content, options, states):
+    assert drawn(read(content, **options)) == states
+
+
+@pytest.mark.parametrize(
+    ("content", "warning"),
+    [
+        ("device,start,end\na,0,240\nb,1700,2880\n", "the rows cover 48 minutes of 2 days; times are read as seconds"),
+        ("device,start,end,wifi\na,0,172800,0\n", "not read: 'wifi' (0)"),
+        ("device,start,end,state\na,0,172800,Texas\n", "not read: 'state' (Texas)"),
+        ("device,start,end,state\na,0,172800,\n", "not read: 'state' (empty)"),
+        ("round,a,Remarks\n0,1,checked\n", "not read: 'Remarks' (checked)"),
+        ("device,start,end,state\na,0,172800,up\na,0,3600,down\n", "both online and offline, taken as offline: 1"),
+        ("device,start,end,state\na,0,3600,down\n", "set trace.intervals: offline"),
+        ("device,time,state\na,0,on\na,0,off\n", "two states, of which the later row holds: 1, first in line 3"),
+        ("round,a\n0,1\n1,1\n2,1\n40,0\n", "gaps of up to 38 hours"),
+        ("device,start,duration\na,100,30\nb,170000,45\n", "100 % of the times online lie between"),
+        ("device,start,end\nPixel,0,9000\npixel,0,9000\n", "differ only in case"),
+        ("device,start,end\na,0,172800\n", "always online"),
+        ("device,start,end\na,0,172800\nb,0,0\nc,0,0\n", "2 of 3 devices are never online"),
+    ],
+)
+def test_what_looks_wrong_is_warned_of(read, content, warning):
+    assert warning in "\n".join(summarise(read(content, days=2)).warnings)
+
+
+def test_a_plain_table_gets_a_summary_and_nothing_else(read):
+    assert summarise(read(PLAIN)).lines("my.csv") == [
+        "note: my.csv: 2 devices over 4 hours (4 slots of 1 hour), online 62.5 % of the time"
+    ]
+
+
+@pytest.mark.parametrize(
+    ("content", "options", "message"),
+    [
+        ("Title\n\n" + PLAIN + '"c\nd",0,5\ne,soon,5\n', {}, "line 8: start: 'soon' is not a finite number"),
+        ('device,start,end,note\na,0,5,"6 inch\nb,0,5,\n', {}, "line 2: a quotation mark is never closed"),
+        (PLAIN + "b,0,\n", {}, "line 4: end: '' is no end, but the device has a later row"),
+        ("device;start;end\na;0,5;1.5\n", {}, "does not have the decimal mark"),
+        ("device,start_s,end_ms\na,0,5\n", {}, "the start is in seconds, the end in milliseconds"),
+        (PLAIN.replace("00", "00000000").replace("7200", "720"), {}, "line 2: start: '0' does not fit the other"),
+        ("device,start,end\na,2024-02-28,2024-02-30\n", {}, "end: '2024-02-30' is not a date"),
+        ("device,time,state\na,2024-10-27 02:30,on\n", {"time_zone": "Europe/Berlin"}, "occurs twice or never"),
+        ("device,time,state\na,2024-10-27 02:30 IST,on\n", {}, "ambiguous zone 'IST'"),
+        ("round,a,a\n0,1,0\n", {}, "column 3: 'a' occurs twice"),
+        ("round,a\n0,1\n0,0\n", {}, "line 3: round: '0' occurs twice"),
+        ("round,a,b\n0,1,0\n1,0.5,1\n", {}, "line 3: a: '0.5' is neither"),
+        ("a,0,5\nb,0,7\n", {"device_column": "a", "start_column": "0", "end_column": "5"}, "expected a header"),
+        (PLAIN, {"device_column": "devise"}, "trace.device_column: unknown column 'devise'; did you mean 'device'"),
+        (PLAIN, {"encoding": "klingon"}, "trace.encoding: 'klingon'"),
+        (PLAIN, {"start": "2024-03-01"}, "has no dates"),
+        (zipped({"a.csv": PLAIN, "b.csv": PLAIN}), {}, r"2 files \(a.csv, b.csv\); expected one table"),
+        (bytes(range(256)), {}, "holds no text"),
+        (" \n", {}, "is empty"),
+    ],
+    ids=lambda value: value[:30] if isinstance(value, str) else "",
+)
+def test_what_cannot_be_read_is_named(read, content, options, message):
+    with pytest.raises(OutageflError, match=message):
+        read(content, **options)
+
+
+def test_oversized_tables_are_refused_under_caps_on_memory_and_time(tmp_path):
+    (tmp_path / "long").write_text("device,start,end\n" + "".join(f"{n},0,9467280000\n" for n in range(1000)))
+    (tmp_path / "bytes").write_bytes(gzip.compress(bytes(1 << 24)) * 600)
+    (tmp_path / "rows").write_bytes(gzip.compress(b"\n" * 1_000_000) * 51)
+    with pd.ExcelWriter(tmp_path / "cells.xlsx") as book:
+        pd.DataFrame(ROWS).to_excel(book)
+        book.sheets["Sheet1"]["XFD1048576"] = "stray"
+    code = """
+from pathlib import Path
+from outagefl.data.traces.custom import read
+from outagefl.errors import OutageflError
+for name in sys.argv[1:]:
+    try:
+        read(Path(name), slot_minutes=30, days=109575)
+    except OutageflError as error:
+        print(error)
+"""
+    done = capped.python(code, "long", "bytes", "rows", "cells.xlsx", cwd=tmp_path)
+    assert done.returncode == 0, done.stderr
+    lines = done.stdout.splitlines()
+    assert lines[0].startswith("trace.days: 109575 with trace.slot_minutes: 30 makes 5,259,600 slots of 1,000 devices")
+    limits = (traces.MOST_STATES, unpacking.MOST_BYTES, grid.MOST_ROWS, grid.MOST_CELLS)
+    documented = (ROOT / "docs/limits.md").read_text().split("## Traces")[1].split("##")[0]
+    for line, limit in zip(lines, limits, strict=True):
+        assert f" {limit:,}" in line.partition("expected")[2]
+        assert f"| {limit:,} |" in documented

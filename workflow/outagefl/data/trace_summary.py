@@ -1,0 +1,39 @@
+"""What a prepared trace holds, and what looks wrong in it."""
+
+import numpy as np
+
+from outagefl.data.reading import Reading, span_in_words
+from outagefl.data.trace import ONLINE, UNKNOWN, Trace
+
+
+def summarise(trace: Trace) -> Reading:
+    """Devices, time span and share online, with what the reader of its source had to say."""
+    slots, devices = trace.state.shape
+    online = np.count_nonzero(trace.state == ONLINE) / trace.state.size
+    unknown = np.count_nonzero(trace.state == UNKNOWN) / trace.state.size
+    never = np.count_nonzero(trace.state.max(axis=0) != ONLINE)
+    slot = 60 * trace.slot_minutes
+    since = f" from {trace.start.replace('T', ' ')}" if trace.start else ""
+    summary = f"{devices:,} {'device' if devices == 1 else 'devices'} over {span_in_words(slots * slot)}{since} "
+    summary += f"({slots:,} slots of {span_in_words(slot)}), online {100 * online:.3g} % of the time"
+    if unknown:
+        summary += f", unknown {100 * unknown:.3g} %"
+    if never:
+        summary += f"; never online: {never:,}"
+
+    warnings = list(trace.warnings)
+    busy = np.flatnonzero(trace.state.max(axis=1) == ONLINE)
+    if not online:
+        warnings.append("no device is online at the start of any slot")
+    elif online == 1:
+        warnings.append("all devices are always online, so there is no outage to study")
+    elif not warnings and busy[-1] + 1 < slots / 4:
+        warnings.append(
+            f"no device is online after the first {span_in_words((busy[-1] + 1) * slot)} of "
+            f"{span_in_words(slots * slot)}; check the unit of times, and trace.days"
+        )
+    elif never > devices / 2:
+        warnings.append(f"{never:,} of {devices:,} devices are never online")
+    if unknown > 0.5:
+        warnings.append("most states are unknown; availability.unknown says what they count as")
+    return Reading(summary, trace.notes, tuple(warnings))

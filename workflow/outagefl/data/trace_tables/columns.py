@@ -1,0 +1,154 @@
+"""Which column of a table holds what."""
+
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+
+import numpy as np
+
+from outagefl.data.tables.cells import plain
+from outagefl.data.tables.table import Table
+from outagefl.data.trace import OFFLINE, ONLINE
+from outagefl.data.trace_tables import states
+from outagefl.data.trace_tables.names import FILLERS, UNITS, is_index, role_of, words
+from outagefl.data.trace_tables.options import Options
+from outagefl.errors import DataError, unknown
+
+OF_HEADERS = {"device", "start", "end", "duration", "time", "date"}  # the names of other roles also occur as values
+MOST_NAMED = 8  # unread columns in a warning
+
+
+def header_score(row: Sequence[str], options: Options) -> int:
+    """How many roles the cells of a row name."""
+    cells = set(row)
+    score = len({found[0] for found in map(role_of, cells) if found} & OF_HEADERS)
+    if options.columns:
+        score += len(set(map(_key, cells)) & set(map(_key, options.columns.values())))
+    return score
+
+
+def with_units(table: Table) -> Table:
+    """The table with a row of units under the header made part of the names."""
+    row = table.rows.row(0) if len(table.rows) > 1 else []
+    told = {word for cell in row for word in words(cell)}
+    if not told or not told <= {*UNITS, *FILLERS} or not any(map(words, row[1:])):
+        return table
+    units = dict(enumerate(" ".join(words(cell)) for cell in row))
+    names = [f"{name} ({units[column]})" if units.get(column) else name for column, name in enumerate(table.names)]
+    return replace(table, names=names, rows=table.rows[1:])
+
+
+class Columns:
+    """The columns of a table by role. It keeps count of those that were taken, so that none is ignored in silence."""
+
+    def __init__(self, table: Table, options: Options) -> None:
+        self.table = table
+        self.options = options
+        ignored = {column for name in options.ignore_columns for column in self._named("ignore_columns", name)}
+        self.left = {
+            column
+            for column, name in enumerate(table.names)
+            if column not in ignored and (name or not table.cells(column).missing().all())
+        }
+        given = {role: self._named(f"{role}_column", name) for role, name in options.columns.items()}
+        ranked: dict[str, dict[int, list[int]]] = defaultdict(lambda: defaultdict(list))
+        for column in sorted(self.left.difference(*given.values())):
+            if found := role_of(table.names[column]):
+                ranked[found[0]][found[1]].append(column)
+        self.candidates = {role: ranks[min(ranks)] for role, ranks in ranked.items()} | given
+        self._state_like = [columns for _, columns in sorted(ranked["state"].items())]
+        if "duration" in given and "end" not in given:
+            self.candidates.pop("end", None)
+        for role in ("start", "end"):
+            self._split_day(role)
+        if "date" in self and "time" not in self and "start" not in self:
+            self.candidates["time"] = self.candidates.pop("date")
+
+    def __contains__(self, role: str) -> bool:
+        return role in self.candidates
+
+    def take(self, role: str) -> int:
+        """The column of a role; DataError unless there is just one."""
+        if role not in self:
+            found = f"in {','.join(self.table.names)[:200]!r}" if any(self.table.names) else "and no header"
+            raise DataError(
+                f"{self.table.source}: no column {role!r} {found}; expected device,start,end or device,start,duration "
+                f"or device,time,state or a matrix. trace.{role}_column gives a column of another name"
+            )
+        column, *others = self.candidates[role]
+        if others:
+            both = f"{self.table.label(column)!r} and {self.table.label(others[0])!r}"
+            raise DataError(
+                f"{self.table.source}: the columns {both} may both be the {role}; rename one, or list it in "
+                "trace.ignore_columns"
+            )
+        name = self.table.names[column]
+        if role in ("start", "end", "duration", "time") and name[:1].isdigit() and name != str(column):
+            raise DataError(f"{self.table.source}: the first row has the value {name!r}; expected a header above it")
+        self.table.require_width(column)
+        self.left.discard(column)
+        return column
+
+    def of_matrix(self) -> list[int]:
+        """The columns that are left, but for remarks and totals."""
+        return sorted(self.left.difference(self.candidates.get("remark", [])))
+
+    def has_states(self) -> bool:
+        """Look for the column of states by its values, too: a ``state`` may be Texas, and a ``type`` offline."""
+        if "state" in self.options.columns:
+            return True
+        unnamed = [column for column in sorted(self.left) if states.speaks_of_availability(self.table.cells(column))]
+        for columns in [*self._state_like[:1], unnamed, *self._state_like[1:]]:
+            if fitting := list(filter(self.holds_states, columns)):
+                self.candidates["state"] = fitting
+                return True
+        return bool(self.options.online or self.options.offline)
+
+    def holds_states(self, column: int) -> bool:
+        """Whether some value of a column means online or offline."""
+        return bool(np.isin(states.looked_up(self.table.cells(column), self.options), (ONLINE, OFFLINE)).any())
+
+    def warn_of_the_rest(self) -> None:
+        """Name the columns that hold something and were not taken, each with some of its values."""
+        told = []
+        for column in sorted(self.left):
+            cells = self.table.cells(column)
+            values = cells[~cells.missing()].text.unique()
+            if is_index(self.table.names[column]) and len(values) == len(cells.text) and cells.match(r"\d+").all():
+                continue  # the numbers of rows
+            if len(values) or column in self.candidates.get("state", []):
+                shown = ", ".join(plain(value)[:20] for value in values[:3]) + (", …" if len(values) > 3 else "")
+                told.append(f"{self.table.label(column)!r} ({shown or 'empty'})")
+        if told:
+            self.table.warnings.append(
+                f"columns that are not read: {some(told)}. If one says whether a device is online, set "
+                "trace.state_column; else list them in trace.ignore_columns"
+            )
+
+    def _named(self, option: str, name: str) -> list[int]:
+        labels = [self.table.label(column) for column in range(len(self.table.names))]
+        for spelt in (str, _key, lambda label: _key(label.partition("(")[0])):
+            if found := [column for column, label in enumerate(labels) if spelt(label) in (name, _key(name))]:
+                return found
+        if (number := name.removeprefix("column ")).isdecimal() and 1 <= int(number) <= len(labels):
+            return [int(number) - 1]
+        missing = unknown("column", name, labels, list_valid=len(labels) < 30)
+        raise DataError(f"{self.table.source}: trace.{option}: {missing}")
+
+    def _split_day(self, role: str) -> None:
+        """``start_date`` beside ``start_time`` is no rival."""
+        columns = self.candidates.get(role, [])
+        days = [column for column in columns if "date" in words(self.table.names[column])]
+        if len(columns) == 2 and len(days) == 1:
+            self.candidates[f"{role} date"] = days
+            columns.remove(days[0])
+
+
+def some(texts: Collection[str]) -> str:
+    """The first texts, and how many more there are."""
+    more = len(texts) - MOST_NAMED
+    return ", ".join(list(texts)[:MOST_NAMED]) + (f" and {more:,} more" if more > 0 else "")
+
+
+def _key(name: str) -> str:
+    return plain(name).casefold()

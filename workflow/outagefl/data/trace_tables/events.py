@@ -1,0 +1,114 @@
+"""A row for each change or sample of a state: device, time and state. Without states, each is a sign of life."""
+
+from dataclasses import replace
+
+import numpy as np
+
+from outagefl.data.reading import span_in_words
+from outagefl.data.tables.grid import Mask
+from outagefl.data.tables.table import Table
+from outagefl.data.trace import ONLINE, UNKNOWN, Seconds, States
+from outagefl.data.trace_tables import times
+from outagefl.data.trace_tables.columns import Columns, some
+from outagefl.data.trace_tables.devices import devices
+from outagefl.data.trace_tables.options import Options
+from outagefl.data.trace_tables.spans import Spans
+from outagefl.data.trace_tables.states import states
+from outagefl.errors import DataError
+
+LONG_GAP = 10  # usual steps between samples
+
+
+def read(columns: Columns) -> Spans:
+    """A state holds until the device's next row. Before a first row that says online it is offline, else unknown."""
+    table = columns.table
+    options = columns.options
+    device = devices(table.cells(columns.take("device")), table)
+    told = times.of_columns(columns, "time")
+    cells = table.cells(columns.take("time"))
+    cells.refuse(np.isnan(told.seconds), "is not a time")
+    told = from_slot_zero(told, table, options)
+    state, longest = _states(columns, told)
+
+    start = told.seconds[:, 0]
+    is_newest_first = start[0] > start[-1] and (np.diff(start) <= 0).all()
+    row = np.arange(len(start))
+    order = np.lexsort((-row if is_newest_first else row, start, device))
+    device = device[order]
+    start = start[order]
+    state = state[order]
+    follows = device[1:] == device[:-1]
+    steps = np.diff(start)
+    if (is_tied := follows & (steps == 0) & (state[1:] != state[:-1])).any():
+        table.warnings.append(
+            f"times at which a device has two states, of which the later row holds: {is_tied.sum():,}, "
+            f"first in {table.rows.counts} {table.rows.number[order[1:][is_tied].min()]}"
+        )
+    end = np.append(np.where(follows, start[1:], np.inf), np.inf)
+    advances = follows & (steps > 0)
+    is_sampled = _are_samples(steps[advances], (state[1:] == state[:-1])[advances])
+    if is_sampled and not longest:
+        end = np.where(np.isinf(end), start + usual_step(steps[advances], table, options), end)
+    held = np.minimum(end, start + longest) if longest else end
+    if still := np.count_nonzero(np.isinf(held) & (state == ONLINE)):
+        table.notes.append(f"devices that stay online from their last row to the end of the trace: {still:,}")
+
+    is_first = np.append(True, ~follows) & (state != ONLINE)
+    is_gap = (held < end) & np.isfinite(end) & ("state" in columns)
+    return Spans(
+        np.concatenate([device, device[is_first], device[is_gap]]),
+        np.concatenate([start, np.zeros(is_first.sum()), held[is_gap]]),
+        np.concatenate([held, start[is_first], end[is_gap]]),
+        np.concatenate([state, np.full(is_first.sum() + is_gap.sum(), UNKNOWN, dtype=np.int8)]),
+        told,
+        lambda row: f"{cells.place(row)} {cells.text.iloc[row]}",
+        {"events": len(start)},
+    )
+
+
+def from_slot_zero(told: times.Times, table: Table, options: Options) -> times.Times:
+    """Rounds that are counted from 1 begin with the first slot, too."""
+    slot = 60 * options.slot_minutes
+    if told.unit != "slots" or told.seconds.min() != slot:
+        return told
+    table.notes.append("slots are counted from 1")
+    return replace(told, seconds=(np.round(told.seconds / slot, times.DIGITS) - 1) * slot)
+
+
+def usual_step(steps: Seconds, table: Table, options: Options) -> float:
+    """The time from one sample to the next, for which the last one holds."""
+    if not len(steps):
+        return 60 * options.slot_minutes
+    step = float(np.quantile(steps, 0.5, method="lower"))
+    table.notes.append(f"states are sampled every {span_in_words(step)}, and devices are offline after their last")
+    if steps.max() > LONG_GAP * step and not options.longest_gap_minutes:
+        table.warnings.append(
+            f"states hold across gaps of up to {span_in_words(steps.max())}; trace.longest_gap_minutes ends them sooner"
+        )
+    return step
+
+
+def _are_samples(steps: Seconds, repeats: Mask) -> bool:
+    """A log of changes rarely repeats a state. Samples do, and come at a steady pace."""
+    if np.count_nonzero(repeats) < 2:
+        return False
+    return bool(repeats.mean() > 0.5 or np.isclose(steps, np.median(steps), rtol=0.1).mean() > 0.9)
+
+
+def _states(columns: Columns, told: times.Times) -> tuple[States, float]:
+    """The state of each row, and the seconds for which it holds at most; 0 for no limit."""
+    table = columns.table
+    options = columns.options
+    longest = 60 * (options.longest_gap_minutes or 0)
+    if columns.has_states() or "state" in columns:
+        column = columns.take("state")
+        return states(table.cells(column), options, table.names[column]), longest
+    if not longest and (told.unit != "slots" or columns.left):
+        others = some([repr(table.label(column)) for column in sorted(columns.left)]) or "none"
+        raise DataError(
+            f"{table.source}: no column of states, ends or durations (other columns: {others}); set "
+            "trace.state_column or, if each row is a sign of life, trace.longest_gap_minutes"
+        )
+    longest = longest or 60 * options.slot_minutes
+    table.notes.append(f"a device is online for {span_in_words(longest)} after each of its rows")
+    return np.full(len(table.rows), ONLINE, dtype=np.int8), longest

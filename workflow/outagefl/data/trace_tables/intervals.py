@@ -1,0 +1,86 @@
+"""A row for each interval: device, start, an end or a duration, and perhaps a state."""
+
+from dataclasses import replace
+
+import numpy as np
+
+from outagefl.data.tables.grid import Indices
+from outagefl.data.tables.table import Table
+from outagefl.data.trace import OFFLINE, ONLINE, UNKNOWN, Seconds, States
+from outagefl.data.trace_tables import times
+from outagefl.data.trace_tables.columns import Columns
+from outagefl.data.trace_tables.devices import devices
+from outagefl.data.trace_tables.spans import Spans
+from outagefl.data.trace_tables.states import is_of_outages, states
+from outagefl.errors import DataError
+
+
+def read(columns: Columns) -> Spans:
+    """A row without an end lasts to the end of the trace. One without any time only names its device."""
+    table = columns.table
+    of_devices = columns.take("device")
+    opening = "time" if "time" in columns and "start" not in columns else "start"
+    closing = "duration" if "duration" in columns and "end" not in columns else "end"
+    taken = [columns.take(opening), columns.take(closing)]
+    device = devices(table.cells(of_devices), table)
+
+    def quote(row: int) -> str:
+        cells = table.rows.row(row)
+        return f"{table.place(row)}: " + ", ".join(f"{table.label(column)} {cells[column]}" for column in taken)
+
+    if closing == "end":
+        told = times.of_columns(columns, opening, closing)
+    else:
+        told = times.of_columns(columns, opening)
+        ends = np.round(told.seconds[:, 0] + times.durations(columns, told), times.DIGITS)
+        told = replace(told, seconds=np.column_stack([np.round(told.seconds, times.DIGITS), ends]))
+    start, end = told.seconds.T.copy()
+    counts = {"intervals": len(start)}
+    if (is_blank := np.isnan(start)).any():
+        table.cells(taken[0]).refuse(is_blank & ~table.cells(taken[1]).missing(), "is not a time")
+        table.notes.append(f"rows without any time, which only name a device: {is_blank.sum():,}")
+        start[is_blank] = end[is_blank] = 0
+    if (is_backward := end < start).any():
+        raise DataError(f"{quote(int(is_backward.argmax()))}; expected an end that is not before the start")
+    if np.isnan(end).any():
+        counts["intervals without an end"] = _leave_open(table, taken[1], device, start, end)
+    state = _states(columns, taken)
+    otherwise = ONLINE if columns.options.intervals == "offline" else OFFLINE
+    return Spans(device, start, end, state, told, quote, counts, otherwise)
+
+
+def _leave_open(table: Table, column: int, device: Indices, start: Seconds, end: Seconds) -> int:
+    is_open = np.isnan(end)
+    latest = np.full(device.max() + 1, -np.inf)
+    np.maximum.at(latest, device, start)
+    reason = "is no end, but the device has a later row; only its last interval may be open"
+    table.cells(column).refuse(is_open & (start < latest[device]), reason)
+    end[is_open] = np.inf
+    told = table.warnings if is_open.all() else table.notes
+    told.append(f"intervals without an end, which last to the end of the trace: {is_open.sum():,} of {len(end):,}")
+    return int(is_open.sum())
+
+
+def _states(columns: Columns, taken: list[int]) -> States:
+    table = columns.table
+    meaning = columns.options.intervals
+    if columns.has_states():
+        column = columns.take("state")
+        state = states(table.cells(column), columns.options, table.names[column])
+        online, offline, unknown = (np.count_nonzero(state == value) for value in (ONLINE, OFFLINE, UNKNOWN))
+        table.notes.append(
+            f"rows by the column {table.label(column)!r}: {online:,} online, {offline:,} offline, {unknown:,} unknown"
+        )
+        if not online and not meaning:
+            table.warnings.append(
+                "no row is online; if devices are online between the rows, set trace.intervals: offline"
+            )
+        return state
+    telling = taken[:1] if "end" in columns else taken  # an interval online may well end at offline_at
+    for name in (table.names[column] for column in telling):
+        if is_of_outages(name) and not meaning:
+            raise DataError(
+                f"{table.source}: the column {name!r} suggests that rows are outages; set trace.intervals to offline "
+                "if so, else to online"
+            )
+    return np.full(len(table.rows), OFFLINE if meaning == "offline" else ONLINE, dtype=np.int8)

@@ -1,0 +1,87 @@
+"""Tell the layout of a table, and read it by that."""
+
+import re
+from dataclasses import replace
+
+import numpy as np
+
+from outagefl.data.tables.cells import Cells
+from outagefl.data.tables.delimited import TOP
+from outagefl.data.trace_tables import events, intervals, matrices, times
+from outagefl.data.trace_tables.columns import Columns
+from outagefl.data.trace_tables.names import is_index, role_of
+from outagefl.data.trace_tables.spans import Spans
+from outagefl.data.trace_tables.states import NO_STATE, looked_up
+from outagefl.errors import DataError
+
+READERS = {
+    "intervals": intervals.read,
+    "events": events.read,
+    "times_by_devices": matrices.times_by_devices,
+    "devices_by_times": matrices.devices_by_times,
+}
+LABELS = {"times_by_devices": "time", "devices_by_times": "device"}  # what the first column of a matrix holds
+
+
+def read_spans(columns: Columns) -> Spans:
+    """Read a table in the layout that is given, or else that its columns have."""
+    layout = columns.options.layout or _layout(columns)
+    if layout in LABELS and LABELS[layout] not in columns and _has_labels(columns):
+        columns.candidates[LABELS[layout]] = [min(columns.left)]
+    spans = READERS[layout](columns)
+    columns.warn_of_the_rest()
+    return spans
+
+
+def _layout(columns: Columns) -> str:
+    if any(role in columns for role in ("start", "end", "duration")):
+        return "intervals"
+    of_times = {column for role in ("time", "date", "zone") for column in columns.candidates.get(role, [])}
+    if of_times:
+        others = [column for column in columns.of_matrix() if column not in of_times]
+        # One of the devices of a matrix may be called phone.
+        is_matrix = "device" not in columns or (len(others) > 1 and _share_of_states(columns, others) == 1)
+        is_matrix &= "state" not in columns and _share_of_states(columns, others) > 0.5
+        return "times_by_devices" if is_matrix else "events"
+    has_labels = _has_labels(columns)
+    others = columns.of_matrix()[has_labels:]
+    if "state" in columns or _share_of_states(columns, others) <= 0.5:
+        return "events" if "state" in columns else "intervals"  # which names the column that is missing
+    across = _kind(matrices.header(columns.table, others))
+    down = _kind(columns.table.cells(min(columns.left))) if has_labels else None
+    if has_labels and columns.candidates.get("device") == [min(columns.left)]:
+        return "devices_by_times"
+    if across == down:
+        raise DataError(
+            f"{columns.table.source}: a matrix whose rows may be times or devices; set trace.layout to "
+            "times_by_devices or devices_by_times"
+        )
+    return "times_by_devices" if down == "time" or across == "device" else "devices_by_times"
+
+
+def _has_labels(columns: Columns) -> bool:
+    """Whether the first column of a matrix names its rows."""
+    if not columns.left:
+        return False
+    first = min(columns.left)
+    names = columns.table.names
+    if any(names) and (is_index(names[first]) or columns.candidates.get("device") == [first]):
+        return columns.table.cells(first).text.is_unique or _share_of_states(columns, [first]) < 1
+    return _share_of_states(columns, [first]) < 1 and columns.table.cells(first).text.is_unique
+
+
+def _share_of_states(columns: Columns, chosen: list[int]) -> float:
+    top = replace(columns.table, rows=columns.table.rows[:TOP])
+    return float(np.mean(looked_up(top.cells(*chosen), columns.options) != NO_STATE)) if chosen else 0
+
+
+def _kind(labels: Cells) -> str | None:
+    """Whether labels are times or devices; None for numbers, which may be either."""
+    if labels.match(r"[VX]?[\d.,]+").all():  # R numbers its columns V1, V2, …
+        return None
+    prefix = re.match(matrices.PREFIX, labels.text.iloc[0])
+    if prefix:
+        role = role_of(prefix[0])
+        return "time" if role and role[0] == "time" else "device"
+    is_time = labels.match(r"\d{1,4}[-/.]\d\d?[-/.]\d{1,4}([ T].*)?|" + times.FORMS["elapsed"]).all()
+    return "time" if is_time else "device"

@@ -1,0 +1,112 @@
+"""Spans of time in which a device has a state. Every layout of a table comes down to them, and they to slots."""
+
+import math
+from collections.abc import Callable
+from dataclasses import dataclass
+
+import numpy as np
+
+from outagefl.data.reading import span_in_words
+from outagefl.data.tables.grid import Indices, Mask
+from outagefl.data.tables.table import Table
+from outagefl.data.trace import DAY, OFFLINE, ONLINE, UNKNOWN, Seconds, States, Trace, require_room, whole_slots
+from outagefl.data.trace_tables.options import Options
+from outagefl.data.trace_tables.times import Times
+from outagefl.errors import DataError
+
+MOST_DAYS = 366  # where the file alone says how long the trace is: later times are rather in another unit
+
+
+@dataclass(frozen=True)
+class Spans:
+    """From ``start`` to before ``end``, which may be infinite; at other times a device is ``otherwise``.
+
+    ``times``: those that the file names, a row of them for each of its rows, which ``quote`` finds for a message.
+    """
+
+    device: Indices
+    start: Seconds
+    end: Seconds
+    state: States
+    times: Times
+    quote: Callable[[int], str]
+    counts: dict[str, int]
+    otherwise: int = OFFLINE
+
+
+def in_slots(spans: Spans, table: Table, options: Options) -> Trace:
+    """The trace. Without ``days`` it has as many whole days as the rows need."""
+    _require_window(spans, table, options)
+    last = np.max(spans.end, where=np.isfinite(spans.end), initial=np.nanmax(spans.times.seconds))
+    days = options.days or min(max(1, math.ceil(last / DAY)), MOST_DAYS)
+    at = whole_slots(options.slot_minutes, days)
+    shape = len(at), int(spans.device.max()) + 1
+    require_room(*shape, options.slot_minutes, days)
+    first = np.searchsorted(at, spans.start)
+    after = np.searchsorted(at, spans.end)
+    state = np.full(shape, spans.otherwise, dtype=np.int8)
+    for value in (UNKNOWN, ONLINE, OFFLINE):
+        chosen = (spans.state == value) & (first < after)
+        if not chosen.any():
+            continue
+        covered = _covered(spans.device[chosen], first[chosen], after[chosen], shape)
+        if value == OFFLINE == spans.otherwise and (both := np.count_nonzero(state[covered] == ONLINE)):
+            table.warnings.append(
+                f"slots in which rows call a device both online and offline, taken as offline: {both}"
+            )
+        np.copyto(state, value, where=covered)
+    _warn_of_extent(spans, table, last, days)
+    is_online = (spans.state == ONLINE) & (spans.start < spans.end) & (spans.end > 0) & (spans.start < days * DAY)
+    if is_online.any() and (unseen := np.mean(first[is_online] == after[is_online])) > 0.75:
+        table.warnings.append(
+            f"{100 * unseen:.0f} % of the times online lie between the starts of two slots, and count nowhere; "
+            f"check their unit, or lower trace.slot_minutes from {options.slot_minutes:g}"
+        )
+    notes = tuple(dict.fromkeys(table.notes))
+    return Trace(state, options.slot_minutes, spans.times.start, spans.counts, notes, tuple(table.warnings))
+
+
+def _require_window(spans: Spans, table: Table, options: Options) -> None:
+    seconds = spans.times.seconds
+    days = options.days or MOST_DAYS
+    is_outside = ((seconds < 0) | (seconds > days * DAY)).any(axis=1)
+    if not is_outside.any():
+        return
+    if options.crop or options.start:
+        table.notes.append(f"rows that are cut, since they reach outside the days that are read: {is_outside.sum():,}")
+        return
+    row = int(is_outside.argmax())
+    if seconds[row, 0] < 0:
+        raise DataError(f"{spans.quote(row)}; expected times from 0 on, or trace.crop: true to leave out earlier ones")
+    as_read = f"From {spans.times.start}" if spans.times.start else f"Read as {spans.times.unit} (trace.unit),"
+    raise DataError(
+        f"{spans.quote(row)}; expected a time within {span_in_words(days * DAY)}. "
+        f"{as_read if spans.times.start or spans.times.unit else 'In all'} the rows need trace.days: "
+        f"{math.ceil(np.nanmax(seconds) / DAY):g}; trace.crop: true leaves out the rest"
+    )
+
+
+def _warn_of_extent(spans: Spans, table: Table, last: float, days: float) -> None:
+    """Where the rows say nothing of half the trace, or of a whole day."""
+    length = days * DAY
+    begin, end = np.clip([np.nanmin(spans.times.seconds), last], 0, length)
+    if end - begin >= length / 2 and max(begin, length - end) < DAY:
+        return
+    advice = "check trace.days"
+    if spans.times.unit and not spans.times.start:
+        advice = f"times are read as {spans.times.unit}, so check trace.unit and trace.days"
+    table.warnings.append(f"the rows cover {span_in_words(end - begin)} of {span_in_words(length)}; {advice}")
+
+
+def _covered(device: Indices, first: Indices, after: Indices, shape: tuple[int, int]) -> Mask:
+    """The union of ranges of slots, (slots, devices). Ranges that meet are joined, so a byte can count them."""
+    slots, devices = shape
+    begins = np.sort(device * (slots + 1) + first)
+    ends = np.sort(device * (slots + 1) + after)
+    is_gap = begins[1:] > ends[:-1]
+    steps = np.zeros((devices, slots + 1), dtype=np.int8)
+    flat = steps.reshape(-1)
+    flat[begins[np.append(True, is_gap)]] = 1
+    flat[ends[np.append(is_gap, True)]] = -1
+    np.cumsum(flat, dtype=np.int8, out=flat)
+    return steps[:, :-1].T.view(np.bool_)

@@ -1,0 +1,210 @@
+"""Times and durations of any form, as seconds from the start of the trace."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime
+
+import numpy as np
+import pandas as pd
+
+from outagefl.data.tables import dates
+from outagefl.data.tables.cells import Cells, Floats, numbers
+from outagefl.data.tables.table import Table
+from outagefl.data.trace import DAY
+from outagefl.data.trace_tables.columns import Columns
+from outagefl.data.trace_tables.names import UNITS, unit_in, words
+from outagefl.data.trace_tables.options import Options
+from outagefl.errors import DataError, InputError
+
+SECONDS = {"seconds": 1, "milliseconds": 1e-3, "microseconds": 1e-6, "nanoseconds": 1e-9}
+EPOCH_UNITS = tuple(SECONDS)
+SECONDS |= {"minutes": 60, "hours": 3600, "days": DAY}
+EPOCH_YEARS = (631_152_000, 4_102_444_800)  # 1990 to 2100, which is narrow enough to tell the unit
+SPREADSHEET_1970 = 25_569  # in days
+DIGITS = 6  # of converted seconds: a rounding error must not move a time across the start of a slot
+FORMS = {
+    "number": r"[-+]?(\d*|\d{1,3}([ .,'’_]\d{3})+)([.,]\d*)?([eE][-+]?\d+)?",
+    "clock": dates.CLOCK,
+    "elapsed": r"(\d+ days?,? )?\d+:\d\d(:[\d.]+)?|P[\dT][\dDTHMS.]+|([\d.]+ ?(" + "|".join(UNITS) + "|m) ?)+",
+    "date": r".*(\d[-/.年] ?\w+[-/.月] ?\d|[A-Za-z].*\d{4}|\d:\d\d).*",
+}
+
+
+@dataclass(frozen=True)
+class Times:
+    """``seconds``: NaN for empty cells. ``unit``: of numbers. ``start``: as in ``Trace``."""
+
+    seconds: Floats
+    unit: str | None = None
+    start: str | None = None
+
+
+def form_of(cells: Cells) -> str:
+    """The form that most cells have, so that a stray one is blamed and not the others."""
+    sample = Cells(cells.text.iloc[:: len(cells.text) // 1000 | 1], cells.place)
+    sample = sample[~sample.missing()].in_plain_letters()
+    return max(FORMS, key=lambda form: sample.match(FORMS[form]).sum())
+
+
+def of_columns(columns: Columns, *roles: str) -> Times:
+    """The times of some roles, (rows, roles), with what other columns say of their day, zone and unit."""
+    table = columns.table
+    options = columns.options
+    taken = [columns.take(role) for role in roles]
+    cells = table.cells(*taken)
+    form = form_of(cells)
+    days = [f"{role} date" if f"{role} date" in columns else "date" for role in roles]
+    has_days = form == "clock" and all(day in columns for day in days)
+    later = _overnight(cells, table) if has_days and days == ["date", "date"] else 0
+    if has_days:
+        day = table.cells(*map(columns.take, days))
+        joined = day.text.str.removesuffix(" 00:00:00") + " " + cells.text  # a workbook's dates have a time
+        cells = replace(cells, text=joined.mask(cells.missing(), ""))
+    if has_days or form == "date":
+        cells = _with_zones(cells, columns, taken)
+    units = [options.unit or unit_in(table.names[column]) for column in taken]
+    if form == "number" and not any(units):
+        units = [unit_of_column(columns)]
+    if form == "number" and len(set(units) - {None}) > 1:
+        raise DataError(f"{table.source}: the start is in {units[0]}, the end in {units[1]}; expected one unit")
+    times = of_cells(cells, table, options, units[0] or units[-1], later)
+    return replace(times, seconds=times.seconds.reshape(-1, len(roles)))
+
+
+def _overnight(cells: Cells, table: Table) -> Floats:
+    """Of the starts and ends that are given: a day for an end whose time of day is before its start, else 0."""
+    is_given = ~cells.missing()
+    clock = np.full(len(is_given), np.nan)
+    clock[is_given] = dates.clock_times(cells[is_given].in_plain_letters())
+    later = np.zeros(len(clock))
+    later[1::2] = DAY * (clock[1::2] < clock[::2])
+    if later.any():
+        table.notes.append(f"rows whose end is taken to be on the next day: {np.count_nonzero(later):,}")
+    return later[is_given]
+
+
+def unit_of_column(columns: Columns) -> str | None:
+    """The unit that a column of units names in every row."""
+    if "unit" not in columns:
+        return None
+    cells = columns.table.cells(columns.candidates["unit"][0])
+    units = cells.text.str.lower().map(UNITS)
+    if units.isna().any():
+        return None
+    columns.take("unit")
+    cells.refuse(units != units.iloc[0], f"differs from {units.iloc[0]} above; expected one unit")
+    return str(units.iloc[0])
+
+
+def _with_zones(cells: Cells, columns: Columns, taken: Sequence[int]) -> Cells:
+    if all("utc" in words(columns.table.names[column]) for column in taken):
+        zoned = cells.text + "Z"
+    elif "zone" in columns:
+        zoned = cells.text + " " + columns.table.cells(*[columns.take("zone")] * len(taken)).text
+    else:
+        return cells
+    return replace(cells, text=cells.text.mask(cells.match(f"[^:]*{dates.CLOCK}"), zoned))
+
+
+def of_cells(cells: Cells, table: Table, options: Options, unit: str | None, later: Floats | int = 0) -> Times:
+    """Numbers and elapsed times count from 0. Dates and epoch times count from the first, or from ``start``."""
+    is_given = ~cells.missing()
+    if not is_given.any():
+        cells.refuse(~is_given, "is not a time")
+    cells = cells[is_given]
+    form = "date" if options.date_format else form_of(cells)
+    zone = dates.zone_named(options.time_zone) if options.time_zone else None
+    if form == "date":
+        since_1970, has_zone = dates.dates(cells, options.date_format, zone, later)
+        what = "dates" if has_zone else "dates without a zone (trace.time_zone)"
+        times = _from_first(since_1970, what, table, options, has_zone=has_zone)
+    elif form == "number":
+        times = _of_numbers(cells, table, options, unit)
+    else:
+        table.notes.append(f"times such as {cells.text.iloc[-1]!r} count from 00:00 of the first day")
+        times = Times(dates.clock_times(cells.in_plain_letters()) if form == "clock" else _elapsed(cells))
+    if options.start and not times.start:
+        raise InputError(f"trace.start: {options.start!r}, but {table.source} has no dates; expected no start")
+    seconds = np.full(len(is_given), np.nan)
+    seconds[is_given] = times.seconds
+    return replace(times, seconds=seconds)
+
+
+def durations(columns: Columns, starts: Times) -> Floats:
+    """The durations in seconds; NaN for empty cells."""
+    table = columns.table
+    options = columns.options
+    column = columns.take("duration")
+    cells = table.cells(column)
+    is_given = ~cells.missing()
+    seconds = np.full(len(is_given), np.nan)
+    cells = cells[is_given]
+    if form_of(cells) != "number":
+        if cells.match(r"\d+:\d\d").any():
+            table.notes.append("durations with one colon are read as hours and minutes")
+        seconds[is_given] = _elapsed(cells)
+        return seconds
+    unit = options.duration_unit or unit_in(table.names[column]) or unit_of_column(columns) or options.unit
+    if not unit and starts.start and starts.unit not in (None, "seconds"):
+        raise DataError(
+            f"{table.source}: {table.label(column)}: may be in seconds or, like the starts, in {starts.unit}; "
+            "set trace.duration_unit"
+        )
+    unit = unit or starts.unit or "seconds"
+    table.notes.append(f"durations are read as {unit} (trace.duration_unit)")
+    if not starts.start and starts.unit == "seconds" != unit:
+        table.notes.append("starts are read as seconds (trace.unit)")
+    seconds[is_given] = numbers(cells, options.decimal, table.decimal, table.notes) * _length(unit, options)
+    return seconds
+
+
+def _length(unit: str, options: Options) -> float:
+    return 60 * options.slot_minutes if unit == "slots" else SECONDS[unit]
+
+
+def _of_numbers(cells: Cells, table: Table, options: Options, unit: str | None) -> Times:
+    values = numbers(cells, options.decimal, table.decimal, table.notes)
+    middle = np.median(values)
+    # Seconds would not all lie within a few minutes, ten hours after the start.
+    may_be_days = np.ptp(values) < 366 and (values % 1).any()
+    possible = (*EPOCH_UNITS, "days") if may_be_days else EPOCH_UNITS
+    for each in [unit] if unit else possible:
+        zero = SPREADSHEET_1970 if each == "days" else 0
+        length = _length(each, options)
+        is_epoch = EPOCH_YEARS[0] < (middle - zero) * length < EPOCH_YEARS[1]
+        if is_epoch and values.max() * length > (options.days or 0) * DAY:
+            since_1970 = np.round((values - zero) * length, 0 if zero else DIGITS)
+            what = "days as spreadsheets count them" if zero else f"{each} since 1970"
+            is_stray = (since_1970 < EPOCH_YEARS[0]) | (since_1970 > EPOCH_YEARS[1])
+            cells.refuse(is_stray, f"does not fit the other times, which seem to be {what}; else set trace.unit")
+            return replace(_from_first(since_1970, what, table, options, has_zone=not zero), unit=each)
+    if unit is None or unit == "seconds":
+        return Times(values, "seconds")
+    table.notes.append(f"times are read as {unit} (trace.unit)")
+    seconds = values * _length(unit, options)
+    return Times(seconds if unit == "slots" else np.round(seconds, DIGITS), unit)
+
+
+def _from_first(since_1970: Floats, what: str, table: Table, options: Options, *, has_zone: bool) -> Times:
+    zone = dates.zone_named(options.time_zone) if options.time_zone and has_zone else UTC
+    first = datetime.fromtimestamp(since_1970.min(), zone)
+    if options.start:
+        try:
+            first = datetime.fromisoformat(options.start).replace(tzinfo=zone)
+        except ValueError:
+            raise InputError(f"trace.start: {options.start!r} is not a date such as '2024-03-01 00:00'") from None
+    shown = f"{first:%Y-%m-%d %H:%M:%S}" + (f" {zone}" if has_zone else "")
+    table.notes.append(f"times are {what}, counted from {'trace.start' if options.start else 'the first'}, {shown}")
+    return Times(np.round(since_1970 - first.timestamp(), DIGITS), start=f"{first:%Y-%m-%dT%H:%M}")
+
+
+def _elapsed(cells: Cells) -> Floats:
+    cells = cells.in_plain_letters()
+    reason = "is not a length of time such as 01:30:00 or 90 min"
+    cells.refuse(~cells.match(FORMS["elapsed"] + "|0"), reason)  # pandas takes a bare number for nanoseconds
+    codes, found = pd.factorize(cells.text)
+    text = pd.Series(found).str.replace(r"^([^:]*:\d\d)$", r"\1:00", regex=True)
+    text = text.str.replace(r"(min|sec|hr)s\b", r"\1", regex=True).str.replace(r"(\d ?)d\b", r"\1D", regex=True)
+    seconds = pd.to_timedelta(text, errors="coerce").dt.total_seconds().to_numpy(np.float64)[codes]
+    cells.refuse(np.isnan(seconds), reason)
+    return np.asarray(seconds, dtype=np.float64)
