@@ -18,6 +18,7 @@ from outagefl.compat.imports import old_names
 from outagefl.data.catalog import Source
 from outagefl.errors import ConfigError, unknown
 from outagefl.execution.fingerprint import closure
+from outagefl.execution.misread import MARK, was_misread
 from outagefl.execution.revisions import revision
 from outagefl.study import expand, sequential
 from outagefl.study.declared import constant
@@ -52,6 +53,7 @@ MADE_FROM = dict.fromkeys([*INPUTS, *(name for kind in INPUTS.values() for name 
 CHOICE_MODULES = ["outagefl.simulation.scores"]  # the modules that make a choice
 HOLDOUT_MODULE = "outagefl.data.holdout"  # makes the data set of tuning trials from a prepared one
 FORMAT = 1  # part of every address, so it never changes; records have a format of their own
+LONGEST_SLUG = 200  # bytes: options may be any text, and the name of a file has 255 at most
 CHECKPOINTS = ".checkpoints"  # below the results folder; no output of any job
 
 
@@ -186,6 +188,8 @@ class Plan:
 
         Up to a1b42fe such a copy had a path of its own. It keeps that where stored runs were made from it.
         """
+        if was_misread(source, planned.what, planned.spec[planned.what]):
+            return _input_path(planned, source.identity + MARK)
         own = _input_path(planned, source.identity)
         if own in self.inputs or not source.is_official_copy:
             return own
@@ -303,6 +307,7 @@ def _input_path(planned: Input, source_identity: str) -> str:
     if HOLDOUT in spec:
         options += [HOLDOUT, spec[HOLDOUT]]
     slug = _slug(settings, *options, *([f"s{spec['seed']}"] if "seed" in spec else []))
+    slug = slug.encode()[:LONGEST_SLUG].decode(errors="ignore")
     return f"inputs/{planned.what}/{slug}-{address}{INPUTS[planned.what].suffix}"
 
 

@@ -7,6 +7,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from outagefl.execution.misread import was_misread
 from outagefl.execution.plan import Plan, Run, input_modules, is_finished, run_revision, with_needs
 from outagefl.execution.revisions import CORRECTION, corrections, own_code, revision
 from outagefl.execution.steps import differing, listed
@@ -52,6 +53,8 @@ def _input_changes(record: Mapping[str, Any], run: Run, plan: Plan) -> Iterator[
         yield f"other inputs: {', '.join(changed)}"
     behind = [each for path in changed.values() if path in plan.inputs for each in with_needs(plan, path)]
     for planned in (plan.inputs[path] for path in behind if path not in record["inputs"].values()):
+        if planned.source and was_misread(plan.sources[planned.source], planned.what, planned.spec[planned.what]):
+            yield f"earlier releases misread {plan.sources[planned.source].local}"
         modules = input_modules(planned)
         yield from (_correction(name) for name in revision(modules, planned.spec) if name.startswith(CORRECTION))
         yield from (f"own code: {name}" for name in own_code(modules))
