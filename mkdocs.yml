@@ -21,6 +21,7 @@ nav:
       - Add a paper: docs/add_a_paper.md
       - Rules, images and traces of your own: docs/your_own.md
       - Images of your own: docs/own_images.md
+      - Your own trace: docs/own_traces.md
       - Results: docs/results.md
       - Verdicts: docs/verdicts.md
       - Data: docs/data.md

@@ -76,7 +76,7 @@ def test_a_trace_of_ones_own_is_compared_like_any_outage(own, tmp_path):
 def test_what_the_docs_say_of_a_trace_of_ones_own_leads_from_the_table_to_the_report(project, tmp_path):
     section = (REPOSITORY / "docs" / "your_own.md").read_text().split("## Bring your own trace\n")[1].split("\n## ")[0]
     table, settings = (dedent(block) for block in re.findall(r"(?:^ {4}.*\n)+", section, re.MULTILINE))
-    (tmp_path / "my_trace.csv").write_text(table)
+    (tmp_path / "my_trace.csv").write_text(table.replace("\n", ",wifi\n"))
     settings = settings.replace("/data/my_trace.csv", str(tmp_path / "my_trace.csv"))
     config = project.root / "config" / "config.yaml"
     config.write_text(re.sub(r"^(local|overrides): .*\n", "", config.read_text(), flags=re.MULTILINE) + settings)
@@ -84,8 +84,11 @@ def test_what_the_docs_say_of_a_trace_of_ones_own_leads_from_the_table_to_the_re
     project.change(lambda study: study["setting"].update(clients=8, rounds=9))
     project.change(lambda study: study.update(analysis={"figures": ["self_weight", "effective_lag"]}))
     only = "studies=[sfg]"
-    project.finish("--cores", "2", config=only)
-    assert "custom" in (project.root / "results" / "tiny" / "report.html").read_text()
+    output = project.finish("--cores", "2", config=only)
+    page = (project.root / "results" / "tiny" / "report.html").read_text()
+    for said in ("2 devices over 2 days (288 slots of 10 minutes), online 7.29 %", "columns that are not read"):
+        assert output.index(f"my_trace.csv: {said}") < output.index("rule train:")
+        assert f"custom: {said}" in page
     folder = project.root / "results" / "tiny" / "sfg" / "outages"
     assert {path.stem for path in (folder / "figures").glob("*.png")} >= {"self_weight", "effective_lag"}
     index = pd.read_csv(folder / "runs.csv")
@@ -102,7 +105,7 @@ def test_what_the_docs_say_of_a_trace_of_ones_own_leads_from_the_table_to_the_re
     [
         (
             "device,start,end\na,0,3600\na,7200,3600\n",
-            "line 3: start 7200, end 3600; expected 0 <= start <= end <= 21600",
+            "line 3: start 7200, end 3600; expected an end that is not before the start",
         ),
         ("device,start,end\na,0,3600\n", "1 of 1 devices are left for 5 clients"),
     ],
@@ -111,7 +114,7 @@ def test_a_broken_trace_is_one_clear_line(own, tmp_path, text, message):
     (tmp_path / "mine.csv").write_text(text)
     own.change(lambda study: study["experiments"]["outages"]["factors"].update(availability=["my_neighbours"]))
     output = own.fail("--cores", "2", COMPARISON, config=f"local={{custom: {tmp_path}/mine.csv}}")
-    lines = [line for line in output.splitlines() if line.startswith("outagefl: ")]
+    lines = [line for line in output.splitlines() if re.match("outagefl: (?!note: |warning: )", line)]
     causes = {line.rpartition(".log: ")[2].removeprefix("outagefl: ") for line in lines}  # it is repeated at the end
     assert len(causes) == 1, output[-3000:]
     assert message in lines[0]

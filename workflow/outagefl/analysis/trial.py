@@ -53,6 +53,7 @@ def compare(
     seeds: int = 5,
     study: Path | str = "sfg",
     trace: Path | str | None = None,
+    trace_options: Mapping[str, Any] | None = None,
     tune: Mapping[str, Any] | None = None,
     **setting: Any,
 ) -> Trial:
@@ -64,6 +65,7 @@ def compare(
     seeds: the number of runs of each rule and method
     study: ``sfg`` (gossip), ``fedswe`` (server), ``dflaa`` (asynchronous), or the path of a study's folder
     trace: a file that availability follows, a slot a round, as ``outagefl rank`` takes it
+    trace_options: what that file does not tell, such as ``{"unit": "minutes"}``
     tune: a search space for equal tuning, as an experiment has it
     setting: fields of a run that replace the study's, such as ``rounds=50``
 
@@ -75,7 +77,7 @@ def compare(
     if trace is not None:
         if declared["engine"] == "events" or "availability" in setting:
             raise ConfigError(f"trace: {trace} (expected: a gossip or server study, and no availability beside it)")
-        fleet = read_fleet(Path(trace))
+        fleet = read_fleet(Path(trace), options=trace_options)
         setting["availability"] = fleet.availability
         local[fleet.source] = str(trace)
     for note in (*plugin_notes(), *(note for rule in rules for note in function_notes(rule))):

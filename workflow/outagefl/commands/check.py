@@ -1,4 +1,4 @@
-"""Name the mistakes in studies, their claims and their components, all at once.
+"""Name the mistakes in studies, their claims and their components, all at once, and say what local data hold.
 
 Nothing is trained, downloaded or written. A study's folder is checked at full size and at each of its own scales,
 unless --scale is given: outagefl check path/to/study
@@ -12,15 +12,27 @@ from typing import Any
 from outagefl import packaged, plugins
 from outagefl.analysis.outputs import result_steps
 from outagefl.analysis.styles import counted
-from outagefl.commands.shared import CONFIG, add_config, given_settings, show
+from outagefl.commands import own_files
+from outagefl.commands.shared import CONFIG, RESULTS, add_config, given_settings, show
+from outagefl.data.trace_summary import summarise
 from outagefl.errors import ConfigError
+from outagefl.execution import readings
+from outagefl.execution.fleet import read_trace
+from outagefl.execution.plan import Plan
 from outagefl.execution.project import Project, main_settings
 from outagefl.study.checks import check
 from outagefl.study.config import typed
 from outagefl.study.folders import FULL_SCALE, Shelf
 from outagefl.study.mistakes import Mistakes
 
-add_arguments = add_config
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Declare what the command takes."""
+    add = parser.add_argument
+    add("--trace", type=Path, metavar="FILE", help="read this trace in place of checking studies")
+    add("--images", type=Path, metavar="PATH", help="read these images in place of checking studies")
+    own_files.add_options(parser)
+    add_config(parser)
 
 
 def execute(arguments: argparse.Namespace) -> int:
@@ -28,12 +40,26 @@ def execute(arguments: argparse.Namespace) -> int:
     mistakes = Mistakes()
     lines = []
     with mistakes.noted():
-        lines = list(_checked(given_settings(arguments), mistakes))
+        lines = list(_files(arguments)) or list(_checked(given_settings(arguments), mistakes))
     if mistakes.messages:
         show("\n".join([*mistakes.messages, counted(str(len(mistakes.messages)), "mistakes") + "."]))
         return 1
-    show("\n".join([*lines, "No mistakes."]))
+    warnings = sum(line.lstrip().startswith("warning: ") for line in lines)
+    show("\n".join([*lines, f"No mistakes, but {counted(str(warnings), 'warnings')}." if warnings else "No mistakes."]))
     return 0
+
+
+def _files(arguments: argparse.Namespace) -> Iterator[str]:
+    """What the files hold that are given without a study."""
+    options = own_files.trace_options(arguments)
+    settings = own_files.dataset(arguments)
+    if arguments.trace:
+        _, trace = read_trace(arguments.trace, options)
+        yield from summarise(trace).lines(arguments.trace.name)
+    if arguments.images:
+        if not arguments.images.exists():
+            raise ConfigError(f"{arguments.images}: no such file or folder; expected images")
+        yield from readings.fresh("dataset", settings, arguments.images).lines(arguments.images.name)
 
 
 def _checked(given: Mapping[str, Any], mistakes: Mistakes) -> Iterator[str]:
@@ -55,13 +81,17 @@ def _checked(given: Mapping[str, Any], mistakes: Mistakes) -> Iterator[str]:
             own = {scale for scale in shelf.scales if shelf.own(study, f"scales/{scale}.yaml")}
             for scale in sorted({*own, FULL_SCALE} - {main["scale"]}):
                 by_scale.setdefault(scale, []).append(study)
+    read: set[str] = set()
     for scale, studies in by_scale.items():
         at_scale = {**main, "scale": scale, "studies": studies}
         for study in studies:
             mistakes.look_at(study, at_scale, shelf)
         if not mistakes.messages:
             with mistakes.noted():
-                yield from _planned(Project.resolve(at_scale))
+                project = Project.resolve(at_scale)
+                plan = project.plan()
+                yield from _planned(project, plan)
+                yield from _local_data(plan, read, mistakes)
 
 
 def _misnamed(folder: Path) -> Iterator[tuple[Path, Path]]:
@@ -71,12 +101,24 @@ def _misnamed(folder: Path) -> Iterator[tuple[Path, Path]]:
     yield from ((file, meant) for file, meant in sorted(near.items()) if not meant.exists())
 
 
-def _planned(project: Project) -> Iterator[str]:
+def _planned(project: Project, plan: Plan) -> Iterator[str]:
     """Plan as the workflow does, and say what came of it."""
-    plan = project.plan()
     for step in result_steps(project.settings, plan, project.folder).values():
         for key in step.input.keys() & {"published", "curves"}:
             if not packaged.find(str(step.input[key])).is_file():
                 raise ConfigError(f"{step.wildcards['experiment']}: analysis.{key}: {step.input[key]}: no such file")
     yield f"{', '.join(project.config.studies)} at scale {project.scale}: {counted(f'{len(plan.runs):,}', 'runs')}"
     yield from (f"  note: {note}" for note in project.notes(plan))
+
+
+def _local_data(plan: Plan, read: set[str], mistakes: Mistakes) -> Iterator[str]:
+    """What the local sources hold, unless they were ``read`` for another scale."""
+    for path in [path for path in readings.local_inputs(plan) if path not in read]:
+        read.add(path)
+        planned = plan.inputs[path]
+        (source,) = plan.sources[str(planned.source)].paths
+        with mistakes.noted():
+            reading = readings.recorded(path, RESULTS) or readings.fresh(
+                planned.what, planned.spec[planned.what], source
+            )
+            yield from (f"  {line}" for line in reading.lines(readings.name_of(plan, path)))

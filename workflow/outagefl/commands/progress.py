@@ -48,7 +48,7 @@ class Progress:
         if event := events.parse(line):
             self.update(event)
             return True
-        is_note = line.startswith("outagefl: note: ")
+        is_note = line.startswith(("outagefl: note: ", "outagefl: warning: "))
         goes_on = self._is_error and not line.startswith("===")  # which ends the log of a failed job
         self._is_error = not is_note and (goes_on or line.startswith("outagefl: "))
         if is_note or self._is_error:

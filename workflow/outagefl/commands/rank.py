@@ -19,10 +19,12 @@ from outagefl.analysis import ranking
 from outagefl.analysis.answers import WIDTH
 from outagefl.analysis.outputs import ran
 from outagefl.analysis.tables.ranking import for_readers
+from outagefl.commands import own_files
 from outagefl.commands.estimate import count_cores
 from outagefl.commands.launch import Launch, default_options
 from outagefl.commands.shared import RESULTS, add_cores, show
 from outagefl.errors import ConfigError
+from outagefl.execution import readings
 from outagefl.execution.fleet import read_fleet
 from outagefl.execution.fleet_study import STUDY, fleet_study, own_rules
 from outagefl.execution.plan import short_hash
@@ -38,11 +40,12 @@ SCALE = {"runs_per_job": 48, "studies": {}}
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare what the command takes."""
     add = parser.add_argument
-    add("--trace", type=Path, required=True, metavar="FILE", help="such as a CSV file of device,start,end in seconds")
-    add("--format", metavar="KIND", help="the kind of trace, such as fedscale; default: by suffix and columns")
+    add("--trace", type=Path, required=True, metavar="FILE", help="a table of intervals, events or states")
+    add("--format", metavar="KIND", help="the kind of trace, such as fedscale; default: by its content")
     add("--slot-minutes", type=_positive, metavar="M", help="the time that a round takes; default: 30")
     add("--gossip", action="store_true", help="rank the gossip rules in place of the server rules")
     add("--images", type=Path, metavar="PATH", help="class folders, an archive of them, or an .npz; default: digits")
+    own_files.add_options(parser)
     add("--rule", type=Path, action="append", default=[], metavar="FILE", help="a rule of yours; may be repeated")
     add("--methods", metavar="A,B", default="", help="only these, beside those of --rule")
     add("--clients", type=_several, metavar="N", help="clients, each following a device; default: 50")
@@ -86,6 +89,8 @@ def execute(arguments: argparse.Namespace) -> int:
             show(f"\n{experiment.title} ({ran(experiment)})\n\n{for_readers(tidy).to_string()}\n")
             show("\n".join(textwrap.fill(line, WIDTH) for line in ranking.in_words(tidy)))
     show(f"\n{project.results / 'report.html'}: the ranking, learning curves and tuning on one page")
+    for warning in readings.warnings(plan, RESULTS):
+        show(warning)
     return 0
 
 
@@ -96,7 +101,8 @@ def project_of(arguments: argparse.Namespace) -> Project:
     check(main, "config", "config")
     plugins.use(main["plugins"])
     folders = [_use_rule(file, engine) for file in dict.fromkeys(arguments.rule)]
-    fleet = read_fleet(arguments.trace, arguments.format, arguments.slot_minutes)
+    options = own_files.trace_options(arguments)
+    fleet = read_fleet(arguments.trace, arguments.format, arguments.slot_minutes, options)
     facts = f"{fleet.devices:,} devices, online in {100 * fleet.online:.1f} % of {fleet.slots:,} slots"
     title = f"{engine.capitalize()} rules under {arguments.trace.name}: {facts}"
     only = arguments.methods.replace(",", " ").split()
@@ -124,7 +130,7 @@ def _changes(arguments: argparse.Namespace) -> dict[str, Any]:
     flags = [
         (arguments.clients, {"setting": {"clients": arguments.clients}}),
         (arguments.rounds, {"setting": {"rounds": arguments.rounds}}),
-        (arguments.images, {"setting": {"dataset": "own_images"}}),
+        (arguments.images, {"setting": {"dataset": own_files.dataset(arguments)}}),
         (arguments.seeds, {"seeds": arguments.seeds}),
         (arguments.target, {"analysis": {"target": arguments.target}}),
     ]

@@ -24,6 +24,7 @@ from outagefl.commands.estimate import duration
 from outagefl.commands.launch import add_launch, pending, prepare
 from outagefl.commands.results import show_results
 from outagefl.commands.shared import RESULTS, show
+from outagefl.execution import readings
 from outagefl.execution.fingerprint import used
 from outagefl.execution.plan import Plan, is_finished, make_plan
 from outagefl.execution.records import require_readable
@@ -92,6 +93,8 @@ def execute(arguments: argparse.Namespace) -> int:
         plan = following
     if not status:
         show_results(project.results)
+        for warning in readings.warnings(plan, RESULTS):
+            show(warning)
     return status
 
 

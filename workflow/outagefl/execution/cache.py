@@ -8,6 +8,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
+from outagefl.data import reading
 from outagefl.data.catalog import confirm
 from outagefl.errors import OutageflError
 from outagefl.execution.gpu import one_gpu
@@ -16,6 +17,7 @@ from outagefl.execution.interrupts import listen
 from outagefl.execution.job_log import Terminated, in_words, logged
 from outagefl.execution.jobs import CacheJob
 from outagefl.execution.plan import Run, make_input
+from outagefl.execution.readings import of_prepared
 from outagefl.execution.steps import Step, recording
 from outagefl.files import appeared, checksum, write_json
 
@@ -88,7 +90,7 @@ def train(
 def _make_input(step: Step) -> None:
     if Path(step.output["file"]).exists() and step.record_file.exists():  # by an earlier attempt
         return
-    with recording(step):
+    with recording(step) as record:
         for path, expected in step.params["checksums"].items():  # a file put there by hand was never checked
             confirm(Path(path), expected)
         needs = {
@@ -96,3 +98,5 @@ def _make_input(step: Step) -> None:
             for name, files in step.input.items()
         }
         make_input(step.params["what"], step.params["spec"], needs, Path(step.output["file"]))
+        if "source" in needs:
+            record[reading.KEY] = vars(of_prepared(step.params["what"], Path(step.output["file"])))

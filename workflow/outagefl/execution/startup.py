@@ -14,6 +14,7 @@ from snakemake.settings.enums import RerunTrigger
 
 from outagefl.errors import ConfigError, OutageflError, unknown
 from outagefl.execution import events, patches, superseded
+from outagefl.execution.announcer import Announcer
 from outagefl.execution.gpu import commit_to_gpus
 from outagefl.execution.job_log import in_words, repeat_failures
 from outagefl.execution.jobs import manifest
@@ -107,6 +108,9 @@ def _prepare_jobs(workflow: Any, project: Project, pipeline: Pipeline) -> None:
     os.environ.update(OUTAGEFL_LATENCY_WAIT=str(workflow.execution_settings.latency_wait))
     if kept := keep_replaced(RESULTS, project.scale, pipeline.plan, list(pipeline.steps.values())):
         _note(kept)
+    announcer = Announcer(pipeline, RESULTS)
+    announcer.start()
+    logger.addHandler(announcer)
     project.share()
     # Absolute, since Snakemake leaves --directory before it ends.
     atexit.register(sweep, pipeline.plan.runs, RESULTS.absolute())

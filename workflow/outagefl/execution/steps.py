@@ -83,20 +83,24 @@ def recorded(snakemake: Any) -> Iterator[Step]:
 
 
 @contextmanager
-def recording(step: Step) -> Iterator[None]:
-    """Record how the body makes the files of a step; DataError for missing inputs and for code other than planned."""
+def recording(step: Step) -> Iterator[dict[str, Any]]:
+    """Record how the body makes the files of a step, with what it adds to the mapping that it gets.
+
+    Raises DataError for missing inputs and for code other than planned.
+    """
     started = time.time()
     log.info("makes %s", step.name)
     for path in step.inputs:
         if not appeared(Path(path)):
             raise DataError(f"{path}: missing; start Snakemake again to make it")
     planned_digests(step.params["code"])
+    added: dict[str, Any] = {}
     with styled(step.params.get("styles", {})):
-        yield
-    write_record(step, started)
+        yield added
+    write_record(step, started, **added)
 
 
-def write_record(step: Step, started: float) -> None:
+def write_record(step: Step, started: float, **added: Any) -> None:
     """Record how the files of a step were made; DataError when the code has changed since the step was planned."""
     content = {
         "script": step.script,
@@ -105,6 +109,7 @@ def write_record(step: Step, started: float) -> None:
         "made": {path: checksum(Path(path)) for path in step.output.values()},
         "from": {name: checksum(Path(path)) for name, path in _recorded_names(step).items()},
         "code": planned_digests(step.params["code"]),
+        **added,
         **environment(started),
     }
     write_json(step.record_file, sealed(content))

@@ -35,6 +35,7 @@ from outagefl.execution.plan import (
     run_path,
     run_revision,
 )
+from outagefl.execution.readings import of_prepared
 from outagefl.execution.records import allocation, checksum, environment, sealed
 from outagefl.files import locked, replacing, write_json
 from outagefl.simulation.engines.common import Checkpoint
@@ -60,6 +61,8 @@ def make_inputs(plan: Plan, root: Path, device: str, sources: Mapping[str, Path]
         source = {"source": sources[planned.what]} if planned.what in sources else {}
         needs = {name: root / need for name, need in planned.needs.items()}
         make_input(planned.what, planned.spec, source | needs, root / path)
+        if source and planned.source:
+            print(*of_prepared(planned.what, root / path).lines(source["source"].name), sep="\n", file=sys.stderr)
     for path, choice in plan.choices.items():
         train_missing({run: plan.runs[run] for run in choice.runs}, root, device, backend=backend)
         write_choice(choice.settings, choice.runs, root, root / path)

@@ -16,6 +16,7 @@ from outagefl.analysis.claims_figure import STYLES
 from outagefl.analysis.claims_table import page_rows, read_claims
 from outagefl.analysis.recorded.quote import recorded_beside
 from outagefl.analysis.report import TEMPLATES, sections
+from outagefl.analysis.report.sources import what_was_read
 from outagefl.analysis.runs import read_index
 from outagefl.analysis.styles import counted, label
 from outagefl.analysis.verdicts import MEANINGS, NOT_RUN
@@ -91,10 +92,12 @@ def _overview(tree: Records, configuration: Mapping[str, Any], studies: Sequence
     figure = sections.item(tree, f"{folder}/claims.png", "picture", "claims_figure", "The papers' headline claims")
     places = {group.anchor for group in groups} | {each.anchor for each in items}
     answered = list(papers(evaluated))
+    ran = facts({path: record for path, record in sorted(behind.items()) if record}, compared, configuration)
+    read, warnings = what_was_read(tree, behind, configuration.get("local", {}))
     return {
         "headings": headings(answered),
         "papers": answered,
-        "notices": notices(evaluated),
+        "notices": [*warnings, *notices(evaluated)],
         "fidelities": fidelity.MEANINGS,
         "studies": list(evaluated["study"].unique()),
         "meanings": MEANINGS,
@@ -103,7 +106,7 @@ def _overview(tree: Records, configuration: Mapping[str, Any], studies: Sequence
         "recorded": list(recorded_beside(evaluated).values()),
         "repeating": REPEATING,
         "recorded_headings": headings([]),
-        "facts": facts({path: record for path, record in sorted(behind.items()) if record}, compared, configuration),
+        "facts": ran | {"What was read": read} if read else ran,
         "caption": sections.caption("claims"),
         "rows": page_rows(evaluated[~is_slip], places),
         "errata": page_rows(evaluated[is_slip], places),

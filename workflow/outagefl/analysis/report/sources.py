@@ -1,0 +1,39 @@
+"""What was read from the sources behind a report."""
+
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
+
+from outagefl.data.reading import Reading
+from outagefl.errors import DataError
+from outagefl.execution.readings import of_prepared
+from outagefl.execution.records import Record, Records
+
+PREPARED = ("results/inputs/dataset/", "results/inputs/trace/")
+
+
+def what_was_read(
+    tree: Records, records: Mapping[str, Record | None], local: Collection[str]
+) -> tuple[list[str], list[str]]:
+    """A line for each source, and one for each warning about the ``local`` ones."""
+    lines = []
+    warnings = []
+    for what, name, reading in _readings(tree, records, local):
+        notes = reading.notes if what == "trace" else ()  # runs carry those of their data set
+        lines.append(f"{name}: {'; '.join([reading.summary, *notes])}")
+        warnings += [f"Check the source {name}: {warning}." for warning in reading.warnings if name in local]
+    return list(dict.fromkeys(lines)), list(dict.fromkeys(warnings))
+
+
+def _readings(
+    tree: Records, records: Mapping[str, Record | None], local: Collection[str]
+) -> Iterator[tuple[str, str, Reading]]:
+    for path, record in sorted(records.items()):
+        if not record or not path.startswith(PREPARED) or any(each.startswith(PREPARED) for each in record.inputs):
+            continue
+        what = path.split("/")[2]
+        name = path.split("/")[3].partition("-")[0]
+        if reading := Reading.of(record.content):
+            yield what, name, reading
+        elif name in local:  # prepared by an earlier release, and perhaps not kept
+            with suppress(DataError):
+                yield what, name, of_prepared(what, tree.at(path))

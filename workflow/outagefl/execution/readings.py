@@ -1,0 +1,64 @@
+"""What was read from the sources of a plan. It is kept in the record of each data set and trace."""
+
+import logging
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
+
+from outagefl.data.reading import Reading
+from outagefl.errors import DataError
+from outagefl.execution import records
+from outagefl.execution.plan import INPUTS, Plan, make_input
+
+
+def of_prepared(what: str, path: Path) -> Reading:
+    """The summary of a prepared ``dataset`` or ``trace``."""
+    from outagefl.data import image_summary, trace, trace_summary  # noqa: PLC0415 (planning does without NumPy)
+
+    return trace_summary.summarise(trace.load(path)) if what == "trace" else image_summary.summarise(path)
+
+
+def recorded(path: str, root: Path) -> Reading | None:
+    """What the record of an input says was read. Those of earlier releases do not say."""
+    with suppress(records.UnsoundError):
+        return Reading.of(records.read(root / f"provenance/input/{path.removeprefix('inputs/')}.json").content)
+    return None
+
+
+def stored(plan: Plan, path: str, root: Path) -> Reading | None:
+    """What an input below ``root`` holds; None if it was not made yet."""
+    with suppress(DataError):  # the job that reads a damaged one names it
+        return recorded(path, root) or of_prepared(plan.inputs[path].what, root / path)
+    return None
+
+
+def fresh(what: str, settings: Mapping[str, Any], source: Path) -> Reading:
+    """Read the source of a ``dataset`` or ``trace`` as its job would, and keep nothing."""
+    with TemporaryDirectory() as folder:
+        target = Path(folder, what + INPUTS[what].suffix)
+        logging.disable(logging.INFO)  # what a job's log would say is in the summary
+        try:
+            make_input(what, {what: settings}, {"source": source}, target)
+        finally:
+            logging.disable(logging.NOTSET)
+        return of_prepared(what, target)
+
+
+def local_inputs(plan: Plan) -> Iterator[str]:
+    """The data sets and traces that come from the user's own paths."""
+    return (path for path, planned in plan.inputs.items() if planned.source and plan.sources[planned.source].local)
+
+
+def warnings(plan: Plan, root: Path) -> Iterator[str]:
+    """A line for all that looks wrong in the local sources, to be repeated below the results."""
+    for path in local_inputs(plan):
+        if reading := stored(plan, path, root):
+            yield from reading.warning_lines(name_of(plan, path))
+
+
+def name_of(plan: Plan, path: str) -> str:
+    """How messages call the source of an input: by the user's name for its file, if it has one."""
+    source = plan.sources[str(plan.inputs[path].source)]
+    return (source.local.name if source.local else "") or source.name
