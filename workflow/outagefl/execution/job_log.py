@@ -1,6 +1,7 @@
 """The log of a job: all its output, and at the end any error in one line that a user can act on."""
 
 import errno
+import io
 import logging
 import os
 import re
@@ -40,6 +41,9 @@ def logged(log_file: str) -> Iterator[None]:
     with open(log_file, "w", encoding="utf-8") as stream:
         for descriptor in (1, 2):
             os.dup2(stream.fileno(), descriptor)
+    for output in (sys.stdout, sys.stderr):
+        if isinstance(output, io.TextIOWrapper):  # a log is UTF-8 in every locale
+            output.reconfigure(encoding="utf-8", errors="backslashreplace")
     logging.basicConfig(format="%(asctime)s %(message)s", datefmt="%H:%M:%S", stream=sys.stderr)
     logging.getLogger("outagefl").setLevel(logging.INFO)
     signal.signal(signal.SIGTERM, _terminate)
