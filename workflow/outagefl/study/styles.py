@@ -37,6 +37,9 @@ def styles_of(studies: Iterable[Mapping[str, Any]]) -> Styles:
     for study in studies:
         words = set(re.findall(r"\w+", json.dumps(study, default=str)))
         styles = {name: style for name, style in packaged_styles().items() if name in words} | styles
+        for name in study.get("methods") or {}:
+            if packaged_styles().get(name, {}).keys() == {"label"}:  # a packaged level happens to have its name
+                styles[name] = {"label": name.replace("_", " ")}
         for name, style in study.get("styles", {}).items():
             styles[name] = {**styles.get(name, {}), **style}
     return styles
