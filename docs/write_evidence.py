@@ -102,6 +102,11 @@ def _score(runs: pd.DataFrame) -> str:
     return f"{text}; {runs['diverged'].sum()} diverged" if runs["diverged"].any() else text
 
 
+def _cell(text: str) -> str:
+    """Text that ends neither its cell nor its row, and opens no tag or formula."""
+    return re.sub(r"<(?=[A-Za-z/!])|[|$]", lambda found: f"&#{ord(found[0])};", text.replace("\n", " "))
+
+
 def _table(place: re.Match[str]) -> str:
     kinds: dict[str, Callable[..., Rows]] = {
         "headlines": headlines,
@@ -113,7 +118,7 @@ def _table(place: re.Match[str]) -> str:
     heading, *rows = kinds[kind](*arguments)
     if {len(row) for row in rows} != {len(heading)}:
         raise ValueError(f"table: {place[2]}: expected rows of {len(heading)} cells, found {rows[:1]}")
-    lines = "".join(f"| {' | '.join(cells)} |\n" for cells in (heading, ["---"] * len(heading), *rows))
+    lines = "".join(f"| {' | '.join(map(_cell, cells))} |\n" for cells in (heading, ["---"] * len(heading), *rows))
     return f"{place[1]}\n{lines}\n{place[3]}"
 
 
