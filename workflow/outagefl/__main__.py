@@ -30,6 +30,7 @@ from outagefl.commands import (
 )
 from outagefl.commands.shared import enter, with_study_flags
 from outagefl.errors import OutageflError
+from outagefl.terminal import allow_any_file_name, print_any_text
 
 COMMANDS = (
     reproduce,
@@ -98,6 +99,8 @@ def command_line() -> argparse.ArgumentParser:
 
 def main() -> int:
     """Parse the command line and execute the command; a user's mistake ends in one line and exit status 1."""
+    allow_any_file_name()
+    print_any_text()
     parser = command_line()
     logging.basicConfig(level=logging.INFO, format="%(message)s", stream=sys.stderr)
     logging.getLogger("fontTools").setLevel(logging.WARNING)  # it tells of every glyph in a PDF
