@@ -2,8 +2,6 @@
 
 import io
 import json
-import shutil
-import subprocess
 from html.parser import HTMLParser
 
 import numpy as np
@@ -15,6 +13,7 @@ from outagefl.analysis.layout import signed, stars
 from outagefl.analysis.runs import data_note, read_index, scores
 from outagefl.analysis.writers import write_csv, write_html, write_latex
 from outagefl.errors import DataError
+from tests.latex import compile_tables
 from tests.unit.synthetic_runs import write_runs
 
 GAINS = {"dfedavg": 0.0, "sfg": 0.04, "aoi_received": 0.0}
@@ -135,18 +134,10 @@ AWKWARD = pd.DataFrame(
 )
 
 
-@pytest.mark.skipif(shutil.which("pdflatex") is None, reason="needs pdflatex")
 def test_latex_compiles(table, tmp_path):
     write_latex(comparison_table(table), tmp_path / "study.tex", "Accuracy & gains (50 % of seeds_1).", "study")
     write_latex(AWKWARD, tmp_path / "awkward.tex", r"All of & % $ # _ { } ~ ^ \ < >", "awkward")
-    (tmp_path / "main.tex").write_text(
-        r"\documentclass{article}\usepackage{booktabs,graphicx}\begin{document}"
-        r"\input{study}\input{awkward}See \ref{tab:study}.\end{document}"
-    )
-    command = ["pdflatex", "-interaction=nonstopmode", "-halt-on-error", "main.tex"]
-    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stdout[-2000:]
-    assert "Overfull" not in done.stdout
+    assert "Overfull" not in compile_tables([tmp_path / "study.tex", tmp_path / "awkward.tex"], tmp_path)
 
 
 def test_latex_escapes_and_uses_booktabs(tmp_path):

@@ -62,7 +62,8 @@ def test_the_rule_of_the_readme_gets_its_runs_tests_rows_and_lines(finished):
 
 
 def test_a_rule_that_fails_stops_no_other_method_and_is_named_at_the_end(project):
-    """Beside it is a method whose training diverges, which is a result."""
+    """Beside it is a method whose training diverges, which is a result, and whose name looks like markup."""
+    wild = "=[wild] $5 (10%) of $50 {λ}"
     add_rule(project)
     rule = project.root / "my_rules" / "simulation" / "rules" / "gossip" / "half_life.py"
     works = rule.read_text().replace("*, rounds", "rounds")  # an option needs no star before it
@@ -71,8 +72,8 @@ def test_a_rule_that_fails_stops_no_other_method_and_is_named_at_the_end(project
     def beside_others(study):
         training = study["setting"]["training"] | {"learning_rate": 1.0e30}
         study["seeds"] = 1
-        study["methods"] = {"wild": {"rule": {"kind": "sfg", "gamma": 0.5}, "training": training}}
-        study["experiments"]["outages"]["methods"] = ["half_life", "wild", "dfedavg", "sfg"]
+        study["methods"] = {wild: {"rule": {"kind": "sfg", "gamma": 0.5}, "training": training}}
+        study["experiments"]["outages"]["methods"] = ["half_life", wild, "dfedavg", "sfg"]
 
     project.change(beside_others)
     outages = "results/tiny/sfg/outages"
@@ -88,8 +89,9 @@ def test_a_rule_that_fails_stops_no_other_method_and_is_named_at_the_end(project
     project.finish(*targets)
     assert all(path.stat().st_mtime_ns == time for path, time in kept.items())
     scores = pd.read_csv(project.root / outages / "comparisons.csv")
-    assert {"half_life", "wild"} <= set(scores["method"])
-    assert "which count as guessing from then on: wild (1)." in (project.root / outages / "comparison.html").read_text()
+    assert {"half_life", f"'{wild}"} <= set(scores["method"])
+    page = (project.root / outages / "comparison.html").read_text()
+    assert f"which count as guessing from then on: {wild} (1)." in page
 
 
 def test_a_folder_that_is_not_there_is_named(project):

@@ -171,8 +171,9 @@ def short(value: float) -> str:
 
 
 def capitalised(text: str) -> str:
-    """The text as the start of a sentence. A Greek letter is a symbol, and keeps its case."""
-    return text[:1].upper() + text[1:] if text[:1].isascii() else text
+    """The text as the start of a sentence. A Greek letter keeps its case, as does a name such as pFedMe."""
+    is_word = text[:1].isascii() and text.partition(" ")[0].islower()
+    return text[:1].upper() + text[1:] if is_word else text
 
 
 def conditions(result: ClaimResult) -> str:

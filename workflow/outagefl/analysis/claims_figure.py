@@ -1,9 +1,9 @@
 """Figure: the headline claims of all papers in words, what is published beside ours, marked by verdict."""
 
 import math
-import textwrap
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import accumulate
 from typing import Any
 
 import numpy as np
@@ -14,6 +14,7 @@ from matplotlib.lines import Line2D
 
 from outagefl.analysis import drawing, verdicts
 from outagefl.analysis.answers import basis, headline_claims, judges, measured, notices, unit, word
+from outagefl.analysis.text.lettering import line_count, literal
 from outagefl.analysis.verdicts import ClaimResult
 from outagefl.study.claim import EFFECT, RATIO, WINS
 
@@ -30,7 +31,9 @@ STYLES: dict[str, dict[str, Any]] = {  # Okabe and Ito's colours; the shapes say
 }
 PUBLISHED: dict[str, Any] = {"color": "#111111", "marker": "D", "markersize": 7, "markerfacecolor": "none"}
 WIDTH, ROW, PANEL = 5.0, 0.8, 0.9  # inches: narrow, to be read on a phone; height of a claim and of its panel's axis
-TITLE = 56  # characters of a title in a line
+TITLE = 53  # characters of a title in a line
+HEADLINE = 56  # of a headline
+LINE = 0.22  # the height of a line of text, as a share of ROW
 SENTENCE = 62  # and of smaller text
 
 
@@ -50,14 +53,15 @@ def draw(evaluated: pd.DataFrame) -> Figure:
         figure.text(0.5, 0.5, "No headline claim was run.", ha="center")
         return figure
     if notice := " ".join(notices(verdicts.to_table(claims))):
-        figure.suptitle(textwrap.fill(notice, SENTENCE), x=0.01, ha="left", fontsize=9.8)
-    heights = [len(rows) + 0.15 for rows in panels.values()]  # as many units as each y axis has
+        figure.suptitle(literal(notice, SENTENCE), x=0.01, ha="left", fontsize=9.8)
+    heights = [_places(rows)[-1] + 1.15 for rows in panels.values()]  # as many units as each y axis has
+    drawing.grow(figure, height=ROW * sum(map(_more_room, claims)))
     grid = figure.subplots(len(panels), 1, squeeze=False, height_ratios=heights)[:, 0]
     titled = set()
     for axes, ((paper, _), rows) in zip(grid, panels.items(), strict=True):
         if paper not in titled:
             titled.add(paper)
-            _draw_title(axes, paper, basis([claim for claim in claims if claim.paper == paper]))
+            _draw_title(figure, axes, paper, basis([claim for claim in claims if claim.paper == paper]))
         _draw_panel(axes, rows)
     handles = []
     if not all(math.isnan(claim.published) for claim in claims):
@@ -68,10 +72,27 @@ def draw(evaluated: pd.DataFrame) -> Figure:
     return figure
 
 
-def _draw_title(axes: Axes, paper: str, ran: str) -> None:
-    lines = textwrap.wrap(ran, SENTENCE)
-    axes.set_title(textwrap.fill(paper, TITLE), loc="left", y=1, pad=4 + 12 * len(lines), fontsize=10, weight="bold")
-    axes.text(0, 1, "\n".join(lines), transform=axes.transAxes, va="bottom", fontsize=9.4, style="italic")
+def _draw_title(figure: Figure, axes: Axes, paper: str, ran: str) -> None:
+    title = literal(paper, TITLE)
+    facts = literal(ran, SENTENCE)
+    lines = len(facts.splitlines())
+    axes.set_title(title, loc="left", y=1, pad=4 + 12 * lines, fontsize=10, weight="bold")
+    axes.text(0, 1, facts, transform=axes.transAxes, va="bottom", fontsize=9.4, style="italic")
+    drawing.grow(figure, height=drawing.LINE * (line_count(title) + lines - 3))
+
+
+def _texts(row: ClaimResult) -> tuple[str, str]:
+    """A claim's headline, and its verdict with the numbers."""
+    return literal(row.headline, HEADLINE), literal(f"{word(row)}{measured(row, interval=False)}", SENTENCE)
+
+
+def _more_room(row: ClaimResult) -> float:
+    """What a claim's texts need beyond the three lines of a row."""
+    return LINE * max(0, sum(map(line_count, _texts(row))) - 3)
+
+
+def _places(rows: Sequence[ClaimResult]) -> list[float]:
+    return [place + more for place, more in enumerate(accumulate(map(_more_room, rows)))]
 
 
 def _draw_panel(axes: Axes, rows: Sequence[ClaimResult]) -> None:
@@ -83,16 +104,17 @@ def _draw_panel(axes: Axes, rows: Sequence[ClaimResult]) -> None:
     if rows[0].unit == RATIO and right > 2 * left:  # else there would be no ticks
         axes.set_xscale("log")
         drawing.plain_numbers(axes.xaxis)
-    axes.set_ylim(len(rows) - 0.7, -0.85)
+    places = _places(rows)
+    axes.set_ylim(places[-1] + 0.3, -0.85)
     axes.set_yticks([])
     axes.grid(visible=False)
     axes.spines[["left", "right", "top"]].set_visible(False)
-    for y, row in enumerate(rows):
+    for y, row in zip(places, rows, strict=True):
         style = STYLES[row.verdict]
         text: dict[str, Any] = {"transform": axes.get_yaxis_transform(), "va": "bottom"}
-        lines = textwrap.wrap(f"{word(row)}{measured(row, interval=False)}", SENTENCE, max_lines=2)
-        axes.text(0, y - 0.16 - 0.22 * len(lines), row.headline, fontsize=10.8, **text)
-        axes.text(0, y - 0.14, "\n".join(lines), fontsize=9.8, color="#444444", **text)
+        headline, sentence = _texts(row)
+        axes.text(0, y - 0.16 - LINE * line_count(sentence), headline, fontsize=10.8, **text)
+        axes.text(0, y - 0.14, sentence, fontsize=9.8, color="#444444", **text)
         for value in null:
             axes.plot([value, value], [y - 0.12, y + 0.12], color="#555555", linewidth=1.2, linestyle=":")
         ends = np.clip([row.low, row.high], left, right)

@@ -11,6 +11,7 @@ from outagefl.analysis.claims import Experiment, evaluate
 from outagefl.analysis.claims_figure import draw
 from outagefl.analysis.drawing import save, theme
 from outagefl.analysis.runs import read_index
+from outagefl.analysis.theory.result import read_findings
 from outagefl.analysis.writers import write_csv, write_html, write_long_latex
 
 
@@ -33,7 +34,7 @@ def write_claims(
         for study, of_study in params["checks"].items()
         for name, options in of_study.items()
     }
-    found = [pd.read_csv(path) for path in findings]
+    found = [read_findings(path) for path in findings]
     theory = pd.concat(found) if found else None
     evaluated = evaluate(params["claims"], experiments, theory, params["scale"], params["titles"], checks)
     write_csv(evaluated, output["csv"])

@@ -37,7 +37,7 @@ def read_claims(path: Path) -> pd.DataFrame:
     """The verdicts that any release wrote; ConfigError where there are none, DataError for a file that has none."""
     if not path.is_file():
         raise ConfigError(f"{path}: no such file; `outagefl reproduce --scale {path.parent.name}` writes it")
-    table = read_table(path, "a table of claims", REQUIRED)
+    table = read_table(path, "a table of claims", REQUIRED, texts=verdicts.TEXTS)
     if "fidelity" not in table:
         table["fidelity"] = [NOT_RECORDED if seeds else "" for seeds in table["n"]]
     return table.reindex(columns=COLUMNS)

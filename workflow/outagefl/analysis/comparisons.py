@@ -11,7 +11,7 @@ import pandas as pd
 
 from outagefl.analysis import effects
 from outagefl.analysis.layout import signed, spread, stars, wide
-from outagefl.analysis.styles import label
+from outagefl.analysis.styles import labels
 from outagefl.analysis.writers import DASH
 from outagefl.study import tuning
 
@@ -117,7 +117,8 @@ def comparison_table(comparisons: pd.DataFrame) -> pd.DataFrame:
     first = comparisons[comparisons["baseline"] == baselines[0]]
     halves = np.maximum(first["mean_high"] - first["mean"], first["mean"] - first["mean_low"])
     scores = [spread(mean, half, digits=2) for mean, half in zip(first["mean"], halves, strict=True)]
-    headings = {name: f"Δ to {label(name)}" if len(baselines) > 1 else "Δ (points)" for name in baselines}
+    printed = labels(baselines)
+    headings = {name: f"Δ to {printed[name]}" if len(baselines) > 1 else "Δ (points)" for name in baselines}
     gains = [
         DASH if pd.isna(gain) else signed(gain) + stars(p)
         for gain, p in zip(comparisons["difference"], comparisons["p_t_holm"], strict=True)

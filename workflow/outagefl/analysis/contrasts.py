@@ -18,7 +18,7 @@ import pandas as pd
 from outagefl.analysis import effects
 from outagefl.analysis.effects import Contrast
 from outagefl.analysis.measures import TooLittleError
-from outagefl.analysis.styles import label
+from outagefl.analysis.styles import labels
 
 Contrasts: TypeAlias = dict[str, Contrast]  # by name
 Names: TypeAlias = str | Sequence[str]
@@ -48,8 +48,9 @@ def ordering(values: pd.DataFrame, *, order: Sequence[Names]) -> Contrasts:
 
     Within a group there is no order.
     """
+    printed = labels(name for group in order for name in _listed(group))
     return {
-        f"{label(one)} against {label(other)}": effects.gain(values, one, other)
+        f"{printed[one]} against {printed[other]}": effects.gain(values, one, other)
         for ahead, behind in pairwise(map(_listed, order))
         for one, other in product(ahead, behind)
     }
@@ -131,9 +132,10 @@ def _listed(names: Names) -> list[str]:
 def _curves(values: pd.DataFrame, method: Names, baseline: str | None) -> Contrasts:
     """The values of each method or, with a ``baseline``, its gains over that, by name."""
     names = _listed(method)
+    printed = labels(names if baseline is None else {*names, baseline})
     if baseline is None:
-        return {label(name): effects.of_method(values, name) for name in names}
-    return {f"{label(name)} against {label(baseline)}": effects.gain(values, name, baseline) for name in names}
+        return {printed[name]: effects.of_method(values, name) for name in names}
+    return {f"{printed[name]} against {printed[baseline]}": effects.gain(values, name, baseline) for name in names}
 
 
 def _levels(contrast: Contrast, factor: str) -> list[str]:

@@ -1,9 +1,12 @@
-"""The frame that all figures share: theme, titled panels, legend, and files in two formats."""
+"""The frame that all figures share: theme, titled panels, legend, and files in two formats.
+
+These functions take plain text. What a figure gives to Matplotlib itself passes ``literal``, unless it is a formula.
+"""
 
 import math
-import textwrap
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from itertools import pairwise
 from pathlib import Path
 from typing import Any, Literal
 
@@ -20,13 +23,21 @@ from matplotlib.lines import Line2D
 from matplotlib.ticker import FuncFormatter, LogLocator, NullLocator
 from numpy.typing import ArrayLike
 from PIL import Image
+from PIL.PngImagePlugin import PngInfo
 
-from outagefl.analysis.styles import label, look
+from outagefl.analysis.styles import labels, look
+from outagefl.analysis.text.lettering import FAMILY, choose_fonts, ems, line_count, literal, without_font_warnings
+from outagefl.analysis.text.missing_fonts import KEY, font_note
 from outagefl.files import replacing
 
 PIXELS_PER_INCH = 160
 WIDTH = 8.0  # inches, of a figure with several columns: 1280 pixels
 SINGLE = 6.4  # inches, of a figure with one column
+LINE = 0.17  # inches from one line of text to the next
+NAME = 32  # characters in a line of a name, in a legend or beside an axis
+UNBROKEN = 48  # a legend whose names are no longer has a line for each
+NAMES_ROOM = 1.3  # inches that a figure has for names beside an axis, before it grows
+LEGEND_ROOM = 0.7  # and for its legend
 PERCENT = FuncFormatter(lambda share, _: f"{100 * share:.3g} %")  # of an axis with shares
 SEED = Line2D([], [], linestyle="", marker="o", markersize=3.5, alpha=0.5, color="#777777", label="a seed")
 
@@ -34,14 +45,14 @@ SEED = Line2D([], [], linestyle="", marker="o", markersize=3.5, alpha=0.5, color
 @contextmanager
 def theme() -> Iterator[None]:
     """The drawing parameters, in force inside the ``with`` block only."""
-    ours: dict[Any, Any] = {"font.family": "DejaVu Sans", "pdf.fonttype": 42, "grid.color": "#e4e4e4"}
+    ours: dict[Any, Any] = {"font.family": FAMILY, "pdf.fonttype": 42, "grid.color": "#e4e4e4"}
     ours |= dict.fromkeys(("font.size", "axes.titlesize", "axes.labelsize", "legend.title_fontsize"), 10)
     ours |= dict.fromkeys(("xtick.labelsize", "ytick.labelsize", "legend.fontsize"), 9.4)
     ours |= dict.fromkeys(("xtick.major.size", "ytick.major.size"), 3)  # hidden, but labels keep this distance
     ours |= {"legend.frameon": False, "patch.force_edgecolor": False}  # white edges would hide narrow bars
     ours["lines.markeredgewidth"] = 1  # or crosses and hollow marks would not be seen
     # Matplotlib's copy of seaborn's theme: importing seaborn takes longer than drawing a figure that does without.
-    with mpl.style.context(["seaborn-v0_8-whitegrid", "seaborn-v0_8-notebook", ours]):
+    with mpl.style.context(["seaborn-v0_8-whitegrid", "seaborn-v0_8-notebook", ours]), without_font_warnings():
         yield
 
 
@@ -62,18 +73,47 @@ def panels(
     columns = min(columns or (2 if len(titles) == 4 else 3), len(titles))
     rows = math.ceil(len(titles) / columns)
     figure = Figure(figsize=(WIDTH if columns > 1 else SINGLE, height * rows + 1.1), layout="constrained")
+    titles = [literal(title, min(64, 84 // columns)) for title in titles]
+    xlabel = literal(xlabel, min(64, 78 // columns))
+    ylabel = along(ylabel, height)
+    grow(figure, height=LINE * rows * (line_count(*titles) - 2))
+    grow(figure, width=LINE * (line_count(ylabel) - 1), height=LINE * (line_count(xlabel) - 2))
     grid = figure.subplots(rows, columns, sharex=sharex, sharey=sharey, squeeze=False).flatten()
     for place, axes in enumerate(grid):
         if place >= len(titles):
             axes.remove()
             continue
-        axes.set_title(textwrap.fill(titles[place], 84 // columns, break_on_hyphens=False))
+        axes.set_title(titles[place])
         axes.tick_params(labelbottom=True)
         if place + columns >= len(titles):
-            axes.set_xlabel(textwrap.fill(xlabel, 78 // columns, break_on_hyphens=False))
+            axes.set_xlabel(xlabel)
         if place % columns == 0:
             axes.set_ylabel(ylabel)
     return figure, list(grid[: len(titles)])
+
+
+def grow(figure: Figure, *, width: float = 0, height: float = 0) -> None:
+    """Add so many inches for text, so that the axes keep their room; a figure never shrinks."""
+    figure.set_size_inches(figure.get_figwidth() + max(0, width), figure.get_figheight() + max(0, height))
+
+
+def along(text: str, inches: float) -> str:
+    """``literal`` text for the label of an axis of this length."""
+    return literal(text, int(13 * inches))
+
+
+def name_rows(
+    figure: Figure, all_axes: Sequence[Axes], places: ArrayLike, names: Iterable[str], pitch: float, size: float = 9.4
+) -> None:
+    """Name rows that are ``pitch`` inches apart, in ``size`` points; the figure grows by what long names need."""
+    texts = [literal(name, NAME) for name in names]
+    for axes in all_axes:
+        axes.set_yticks(places, texts, fontsize=size)
+    em = size / 72
+    needed = max((line_count(one) + line_count(other) for one, other in pairwise(texts)), default=0) / 2 * 1.3 * em
+    stacked = len({axes.get_position(original=True).y0 for axes in all_axes})
+    widest = max(map(ems, texts), default=0) * em
+    grow(figure, width=widest - NAMES_ROOM, height=stacked * len(texts) * (needed - pitch))
 
 
 def lanes(seeds: ArrayLike) -> np.ndarray:
@@ -112,14 +152,23 @@ def level_styles(names: Sequence[str]) -> dict[str, dict[str, Any]]:
 
 def lines(methods: Sequence[str], style_of: Callable[[str], Mapping[str, Any]] = look) -> list[Artist]:
     """The entries that name methods in a legend."""
-    return [Line2D([], [], linewidth=2, label=label(method), **style_of(method)) for method in methods]
+    return [Line2D([], [], linewidth=2, label=text, **style_of(method)) for method, text in labels(methods).items()]
 
 
 def legend(figure: Figure, entries: Sequence[Artist]) -> None:
     """Explain lines and marks below the panels, as many in a row as there is room for."""
+    names = [str(entry.get_label()) for entry in entries]
+    is_long = line_count(*(literal(name, UNBROKEN) for name in names)) > 1
+    width = NAME if is_long else UNBROKEN
+    texts = [literal(name, width) for name in names]
+    blank = [" "] * len(entries)  # Matplotlib before 3.10 drops an entry whose name begins with an underscore
     for columns in range(min(len(entries), 5), 0, -1):
-        rows = figure.legend(handles=entries, loc="outside lower center", ncols=columns, frameon=False, handlelength=3)
-        if columns == 1 or rows.get_window_extent().width < figure.bbox.width:
+        rows = figure.legend(entries, blank, loc="outside lower center", ncols=columns, frameon=False, handlelength=3)
+        for shown, text in zip(rows.get_texts(), texts, strict=True):
+            shown.set_text(text)
+        box = rows.get_window_extent()
+        if columns == 1 or box.width < figure.bbox.width:
+            grow(figure, height=box.height / figure.dpi - LEGEND_ROOM)
             return
         rows.remove()
 
@@ -130,13 +179,26 @@ def save(figure: Figure, pdf: Path | str, png: Path | str, note: str = "") -> No
     The same figure gives the same bytes: there are no dates in the files.
     """
     if note:
-        lines = textwrap.fill(f"Data: {note}", int(14 * figure.get_figwidth()))
-        figure.suptitle(lines, x=0.01, ha="left", fontsize=8, color="#555555")
+        _add_note(figure, f"Data: {note}")
+    about = PngInfo()
     with theme(), replacing(pdf) as new:  # canvases draw once each, while Figure.savefig would draw everything twice
+        families, missing = choose_fonts(figure)
+        if families:
+            mpl.rcParams["pdf.fonttype"] = 3  # type 42 is for TrueType outlines, which Noto CJK, for one, has not
+        if missing:
+            _add_note(figure, font_note(missing))
+            about.add_text(KEY, missing)
         FigureCanvasPdf(figure).print_pdf(new, metadata={"CreationDate": None})  # type: ignore[no-untyped-call]
         figure.set_layout_engine("none")  # the other file has the same layout
         figure.set_dpi(PIXELS_PER_INCH)
         pixels, size = FigureCanvasAgg(figure).print_to_buffer()  # type: ignore[no-untyped-call]
     image = Image.frombytes("RGBA", size, pixels).convert("RGB")
     with replacing(png) as new:  # with few colours a quarter as large, and the eye sees no difference
-        image.quantize(method=Image.Quantize.FASTOCTREE).save(new, "png", optimize=True)
+        image.quantize(method=Image.Quantize.FASTOCTREE).save(new, "png", optimize=True, pnginfo=about)
+
+
+def _add_note(figure: Figure, note: str) -> None:
+    text = literal(note, int(14 * figure.get_figwidth()))
+    before = figure.get_suptitle()
+    figure.suptitle(f"{before}\n{text}".lstrip(), x=0.01, ha="left", fontsize=8, color="#555555")
+    grow(figure, height=0.8 * LINE * (line_count(text) - 1))

@@ -6,7 +6,7 @@ import numpy as np
 import pandas as pd
 
 from outagefl.analysis.runs import factors, level_names, setting
-from outagefl.analysis.styles import label
+from outagefl.analysis.styles import labels
 from outagefl.analysis.writers import BOLD, DASH, NO_BREAK, UNDERLINE
 
 STARS = ((0.001, "***"), (0.01, "**"), (0.05, "*"))
@@ -49,7 +49,7 @@ def wide(cells: pd.DataFrame, rows: Sequence[str], columns: Sequence[str], value
 
     Methods get their printed names.
     """
-    named = cells.assign(method=cells["method"].map(label))
+    named = cells.assign(method=cells["method"].map(labels(cells["method"])))
     table = named.pivot_table(value, list(rows), list(columns), aggfunc="first", sort=False).fillna(DASH)
     table.index.names, table.columns.names = [None] * len(rows), [None] * len(columns)
     return table

@@ -83,8 +83,7 @@ def _memory(folder: Path, metric: str) -> float:
 
 def read_ranking(file: Path) -> pd.DataFrame:
     """The CSV file of the table ``ranking``."""
-    options = {"dtype": dict.fromkeys(TEXTS, str), "keep_default_na": False, "na_values": [""]}
-    return runs.read_table(file, "a ranking", TEXTS, **options).fillna(dict.fromkeys(TEXTS, ""))
+    return runs.read_table(file, "a ranking", TEXTS, texts=TEXTS).fillna(dict.fromkeys(TEXTS, ""))
 
 
 def in_words(tidy: pd.DataFrame) -> list[str]:

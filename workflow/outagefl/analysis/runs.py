@@ -17,7 +17,8 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from outagefl.analysis.styles import SEPARATOR, label, symbol
+from outagefl.analysis.styles import SEPARATOR, label, labels, symbol
+from outagefl.analysis.text.cells import unguarded
 from outagefl.errors import DataError
 from outagefl.execution.records import check_format
 from outagefl.files import checksum
@@ -43,13 +44,20 @@ def read_index(path: Path | str) -> pd.DataFrame:
         raise DataError(f"{path}: not an index of runs ({error})") from None
 
 
-def read_table(path: Path | str, what: str, columns: Collection[str], **options: Any) -> pd.DataFrame:
+def read_table(
+    path: Path | str, what: str, columns: Collection[str], *, texts: Iterable[str] = (), **options: Any
+) -> pd.DataFrame:
     """Read a CSV file that should be ``what``; ``options``: of ``pandas.read_csv``.
 
-    Raises DataError for a file that is missing or no table, or lacks one of the columns.
+    Text comes back as it was given to ``write_csv``: only an empty cell is missing, not ``NA`` or ``None``, and in the
+    columns ``texts`` ``007`` is no number. Raises DataError for a file that is missing or no table, or lacks one of
+    the columns.
     """
+    options.setdefault("dtype", dict.fromkeys(texts, str))
+    if "keep_default_na" not in options:
+        options = {"keep_default_na": False, "na_values": [""], **options}
     try:
-        table: pd.DataFrame = pd.read_csv(path, **options)
+        table = unguarded(pd.read_csv(path, **options))
     except FileNotFoundError:
         raise DataError(f"{path}: no such file; expected {what}") from None
     except (OSError, ValueError) as error:
@@ -68,7 +76,7 @@ def level_names(index: pd.DataFrame, columns: Sequence[str]) -> pd.Series:
     """Name each row by its levels of some factors, numbers with the factor's symbol: ``sine · γ = 0.3``."""
     names = {column: index[column].astype(str) for column in columns}
     for column, levels in names.items():
-        names[column] = levels.map(label)
+        names[column] = levels.map(labels(levels.unique()))
         if pd.to_numeric(levels, errors="coerce").notna().all():
             names[column] = f"{symbol(column)} = " + levels
     return pd.Series(map(SEPARATOR.join, zip(*names.values(), strict=True)), index.index, dtype=str)

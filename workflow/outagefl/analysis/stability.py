@@ -48,7 +48,7 @@ def by_length(
 def read_stability(folder: Path) -> pd.DataFrame:
     """The table of a scale's results. Releases that wrote none give the effects at full length, from their claims."""
     if (folder / "stability.csv").is_file():
-        table = read_table(folder / "stability.csv", "a table of effects by length", COLUMNS)
+        table = read_table(folder / "stability.csv", "a table of effects by length", COLUMNS, texts=verdicts.TEXTS)
     else:
         table = _measured_headlines(read_claims(folder / "claims.csv")).assign(percent=100)[COLUMNS]
     texts = ["protocol", "hyperparameters", "fidelity", "ran", "data", "comparison"]

@@ -15,6 +15,7 @@ from outagefl.study.claim import PROTOCOLS, RATIO
 from outagefl.study.tuning import TUNED
 
 COLOURS = ("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#777777", "#e69f00", "#56b4e9")  # Okabe and Ito's
+HEIGHT = 2.3  # inches, of a panel
 MARKERS = "os^Dv"
 NO_EFFECT = {"points": 0, RATIO: 1}
 
@@ -36,11 +37,11 @@ def draw(table: pd.DataFrame) -> Figure:
     looks = dict(zip(table["line"].unique(), zip(cycle(COLOURS), cycle(MARKERS)), strict=False))
     claims = [rows for _, rows in table.groupby(["study", "id"], sort=False)]
     titles = ["{study}, {id}: {headline}".format_map(rows.iloc[0]) for rows in claims]
-    figure, panels = drawing.panels(titles, "% of the run's length", "", height=2.3, sharey=False)
+    figure, panels = drawing.panels(titles, "% of the run's length", "", height=HEIGHT, sharey=False)
     entries: dict[str, Line2D] = {}
     for axes, of_claim in zip(panels, claims, strict=True):
         unit = of_claim["unit"].iloc[0]
-        axes.set(xlim=(0, 105), ylabel=unit)
+        axes.set(xlim=(0, 105), ylabel=drawing.along(str(unit), HEIGHT))
         if unit in NO_EFFECT:
             axes.axhline(NO_EFFECT[unit], color="#555555", linewidth=1, linestyle=":")
         for name, rows in of_claim.groupby("line", sort=False):

@@ -3,7 +3,9 @@
 Labels, colours and dashes come from the studies, see ``study.styles``.
 """
 
+import re
 import zlib
+from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -47,16 +49,19 @@ METHODS: dict[str, tuple[str, str, Dash]] = {  # of the packaged studies; a prog
 def label(name: str) -> str:
     """The printed name of a method or of a factor's level, such as a data set, a graph or a kind of outages.
 
-    Without a label it keeps its own spelling, but for the parts that are labelled levels or data sets.
+    Without a label it keeps its own spelling, but for data sets, and for spaces in place of underscores between words.
     """
     if name in METHODS:
         return str(style_of(name).get("label", METHODS[name][0]))
-    return str(style_of(name).get("label") or " ".join(map(_word, name.split("_"))))
+    words = re.split(r"(?<=[^\W_])_(?=[^\W_])", name)
+    return str(style_of(name).get("label") or " ".join(WORDS.get(word, word) for word in words))
 
 
-def _word(part: str) -> str:
-    style = style_of(part)
-    return str(style["label"]) if style.keys() == {"label"} else WORDS.get(part, part)
+def labels(names: Iterable[str]) -> dict[str, str]:
+    """Name → label. Names that would be printed alike, and so share a row or a panel, are added in brackets."""
+    printed = {name: label(name) for name in names}
+    counts = Counter(printed.values())
+    return {name: text if counts[text] == 1 or text == name else f"{text} ({name})" for name, text in printed.items()}
 
 
 def look(method: str) -> dict[str, Any]:

@@ -98,6 +98,7 @@ class ClaimResult:
 
 COLUMNS = [each.name for each in fields(ClaimResult)]
 NUMBERS = [each.name for each in fields(ClaimResult) if each.type is float]
+TEXTS = [each.name for each in fields(ClaimResult) if each.type is str]
 
 
 def to_table(results: Iterable[ClaimResult]) -> pd.DataFrame:

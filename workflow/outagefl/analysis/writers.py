@@ -1,30 +1,23 @@
 """Write a frame for machines (CSV), papers (LaTeX) and readers (HTML); a file appears complete or not at all."""
 
 import html
+import re
+import textwrap
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
 import pandas as pd
 
+from outagefl.analysis.text.cells import guarded
+from outagefl.analysis.text.latex import LATEX, latex  # noqa: F401 (LATEX was released under this module)
 from outagefl.files import replacing
 
 DASH = "–"  # in place of a value that there is not
 NEVER = "—"  # in place of the round at which something happens that never does
 NO_BREAK = "\u00a0"  # a space at which no line ends
 
-SYMBOLS = "±†·×≥≤≈→∞αβγδηρστΔΣ"
-NAMES = "pm dagger cdot times geq leq approx to infty alpha beta gamma delta eta rho sigma tau Delta Sigma"
-LATEX = str.maketrans(
-    {
-        **{character: f"\\{character}" for character in "&%$#_{}"},
-        **{symbol: f"$\\{name}$" for symbol, name in zip(SYMBOLS, NAMES.split(), strict=True)},
-        **{"<": "$<$", ">": "$>$", "−": "$-$", "²": "$^2$", "ᵀ": "$^T$"},
-        **{"\\": r"\textbackslash{}", "~": r"\textasciitilde{}", "^": r"\textasciicircum{}", "…": r"\ldots{}"},
-        **{DASH: "--", NEVER: "---", NO_BREAK: "~"},
-        "\u0302": r"\textasciicircum{}",  # the hat of an estimate: it cannot stand over what is before it
-    }
-)
+LONG = 48  # characters of a cell or heading in one line
 # Shrinks a table that is wider than the line, and leaves others alone.
 FIT = r"\resizebox{\ifdim\width>\linewidth\linewidth\else\width\fi}{!}{%"
 
@@ -39,6 +32,7 @@ th, td { padding: 0.35em 0.7em; text-align: left; vertical-align: top }
 thead th { border-bottom: 1px solid #999 }
 tbody th, td { border-bottom: 1px solid #ddd; font-variant-numeric: tabular-nums }
 tbody th { position: sticky; left: 0; background: white; white-space: nowrap }
+th .long { display: inline-block; width: min(24em, 45vw); white-space: normal; overflow-wrap: anywhere }
 </style>
 </head>
 <body>
@@ -73,9 +67,13 @@ class Table:
 
 
 def write_csv(frame: pd.DataFrame, path: Path | str) -> None:
-    """Write a tidy frame: no row numbers, floats at full precision, missing values empty."""
+    """Write a tidy frame: no row numbers, floats at full precision, missing values empty, no text a formula."""
+    cells = guarded(frame)
+    text = cells.to_csv(index=False)
+    if "\r" in text:  # before Python 3.13 such a cell is quoted only where lines end with one
+        text = cells.to_csv(index=False, lineterminator="\r\n")
     with replacing(path) as new:
-        frame.to_csv(new, index=False)
+        new.write_text(text, encoding="utf-8")
 
 
 def write_latex(
@@ -86,7 +84,7 @@ def write_latex(
     Every cell, heading and the caption is plain text: characters special to LaTeX are escaped here. ``marks`` as in
     ``Table``. Blocks of rows, where the frame has any, are told apart by lines.
     """
-    text = _marked(_escaped(frame, _latex), marks, LATEX_MARKS)
+    text = _marked(_escaped(frame, _latex_lines), marks, LATEX_MARKS)
     table = text.style.to_latex(
         hrules=True,
         column_format="l" * frame.index.nlevels + "r" * frame.shape[1],
@@ -94,8 +92,8 @@ def write_latex(
         multirow_align="naive",
         clines="skip-last;data" if frame.index.nlevels > 1 else None,
         position_float="centering",
-        caption=_latex(caption),
-        label=f"tab:{name}",
+        caption=latex(caption),
+        label=_latex_label(name),
     )
     table = table.replace(r"\begin{tabular}", f"{FIT}\n\\begin{{tabular}}").replace(r"\end{tabular}", "\\end{tabular}}")
     with replacing(path) as new:
@@ -108,12 +106,12 @@ def write_long_latex(frame: pd.DataFrame, path: Path | str, caption: str, name: 
     ``widths``: of the rows' names and of each column, as shares of the line.
     """
     columns = [rf">{{\raggedright\arraybackslash}}p{{\dimexpr{width}\linewidth-2\tabcolsep}}" for width in widths]
-    table = _escaped(frame, _latex).style.to_latex(
+    table = _escaped(frame, latex).style.to_latex(
         environment="longtable",
         hrules=True,
         column_format="".join(columns),
-        caption=_latex(caption),
-        label=f"tab:{name}",
+        caption=latex(caption),
+        label=_latex_label(name),
     )
     small = "{\\scriptsize\\setlength{\\tabcolsep}{2pt}\n" + table + "}\n"
     with replacing(path) as new:
@@ -129,13 +127,25 @@ def write_html(frame: pd.DataFrame, path: Path | str, caption: str, marks: pd.Da
 
 def html_table(frame: pd.DataFrame, marks: pd.DataFrame | None = None, *, names: bool = True) -> str:
     """A frame of text as an HTML table, with or without the ``names`` of its rows; all text is escaped here."""
-    text = _marked(_escaped(frame, html.escape), marks, HTML_MARKS)
+    text = _marked(_escaped(frame, _html), marks, HTML_MARKS)
     table = text.to_html(escape=False, index=names).replace(' style="text-align: right;"', "")
     return "<table>" + table.partition(">")[2]
 
 
-def _latex(text: object) -> str:
-    return str(text).translate(LATEX)
+def _html(text: str) -> str:
+    escaped = html.escape(re.sub(r"[\t\n\r]", " ", text))  # pandas would print them as \t, \n and \r
+    return f'<span class="long">{escaped}</span>' if len(text) > LONG else escaped
+
+
+def _latex_lines(text: str) -> str:
+    """A long name in several lines, or the whole table would be shrunk to fit it."""
+    if len(text) <= LONG:
+        return latex(text)
+    return r"\shortstack[l]{" + r"\\".join(rf"\strut {latex(line)}" for line in textwrap.wrap(text, LONG)) + "}"
+
+
+def _latex_label(name: str) -> str:
+    return "tab:" + re.sub(r"[\\{}%#~$&^]", "-", name)
 
 
 def _marked(text: pd.DataFrame, marks: pd.DataFrame | None, around: Mapping[str, tuple[str, str]]) -> pd.DataFrame:
@@ -150,4 +160,7 @@ def _escaped(frame: pd.DataFrame, escape: Callable[[str], str]) -> pd.DataFrame:
     def one(value: object) -> str:
         return escape(str(value))
 
-    return frame.map(one).rename(index=one, columns=one)
+    escaped = frame.map(one).rename(index=one, columns=one)
+    for axis in escaped.axes:
+        axis.names = [None if name is None else one(name) for name in axis.names]
+    return escaped

@@ -7,6 +7,7 @@ from pathlib import Path
 from outagefl.analysis.answers import WIDTH, in_words, papers
 from outagefl.analysis.claims_table import read_claims
 from outagefl.analysis.recorded.quote import recorded_beside
+from outagefl.analysis.text.missing_fonts import note_on_figures
 from outagefl.commands.shared import add_folder, given_settings, results_folder, show
 from outagefl.execution.project import main_settings
 from outagefl.execution.steps import changes, listed
@@ -52,5 +53,7 @@ def show_results(results: Path) -> None:
             show(f"{study}: `outagefl claims` lists its claims. One with `headline` and `role: lead` would stand here.")
     elif not files:
         show(f"{results}: no results yet; `outagefl reproduce` makes them")
+    if note := note_on_figures(results):
+        show(note)
     for name in files:
         show(f"{results / name}: {FILES[name]}")

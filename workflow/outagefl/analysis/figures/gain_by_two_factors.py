@@ -16,6 +16,7 @@ from outagefl.analysis.effects import POINTS, over_seeds, pair
 from outagefl.analysis.layout import signed
 from outagefl.analysis.runs import factors, scores, setting
 from outagefl.analysis.styles import SEPARATOR, symbol
+from outagefl.analysis.text.lettering import line_count
 
 STRIP = 0.44  # how far the strip of seeds reaches to either side of the middle of a cell, whose width is 1
 
@@ -35,7 +36,8 @@ def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: floa
     widest = max((own["value"].abs().max() for own in pairs.values()), default=1.0) or 1.0
     reach = max((table["mean"].abs().max() for table in tables.values()), default=1.0) or 1.0
     names = [symbol(factor) for factor in levels]
-    figure, panels = drawing.panels(list(tables), names[1], names[0], height=0.6 * len(rows) + 0.6)
+    height = 0.6 * len(rows) + 0.6
+    figure, panels = drawing.panels(list(tables), names[1], names[0], height=height)
     for axes, table, own in zip(panels, tables.values(), pairs.values(), strict=True):
         table["half"] = table["high"] - table["mean"]
         mean, half = (table[part].unstack().loc[rows, columns].to_numpy() for part in ("mean", "half"))
@@ -46,7 +48,9 @@ def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: floa
         axes.set_xticks(np.arange(len(columns)) + 0.5, columns)
         axes.set_yticks(np.arange(len(rows)) + 0.5, rows, rotation=0)
     if panels:
-        figure.colorbar(panels[0].collections[0], ax=panels, label=f"gain over {styles.label(baseline[0])} (points)")
+        gain = drawing.along(f"gain over {styles.label(baseline[0])} (points)", height)
+        drawing.grow(figure, width=drawing.LINE * (line_count(gain) - 1))
+        figure.colorbar(panels[0].collections[0], ax=panels, label=gain)
         scale = f"{signed(-widest)} to {signed(widest)} points, with a tick at 0"
         strip = Line2D([], [], color="#777777", linewidth=0.6, marker="|", label=scale)
         drawing.legend(figure, [drawing.SEED, strip])
@@ -58,8 +62,9 @@ def _by_title(pairs: pd.DataFrame) -> dict[str, pd.DataFrame]:
     gains = pairs.groupby(["setting", "method", "seed"], sort=False)["value"]
     varies = gains.transform("nunique") > 1
     panels = {}
+    printed = styles.labels(pairs["method"])
     for (where, method), part in (pairs[varies] if varies.any() else pairs).groupby(["setting", "method"], sort=False):
-        panels[SEPARATOR.join(filter(None, [str(where), styles.label(str(method))]))] = part
+        panels[SEPARATOR.join(filter(None, [str(where), printed[str(method)]]))] = part
     return panels
 
 

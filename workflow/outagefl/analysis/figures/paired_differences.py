@@ -14,6 +14,9 @@ from outagefl.analysis.effects import POINTS, over_seeds, pair
 from outagefl.analysis.runs import scores
 from outagefl.analysis.writers import NO_BREAK
 
+ROW = 0.26  # inches for a method
+UNBROKEN = 24  # characters of a name that fits into one line below any panel
+
 
 def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: float) -> Figure:
     """Draw the gains in final accuracy over the baseline, in points, a panel per setting; of several over the first.
@@ -24,16 +27,17 @@ def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: floa
     pairs = pair(runs, baseline[0])
     table = over_seeds(pairs, possible=POINTS)
     methods, settings = (list(dict.fromkeys(names)) for names in (pairs["method"], runs["setting"]))
-    xlabel = f"difference to {styles.label(baseline[0]).replace(' ', NO_BREAK)} (points)"
-    figure, panels = drawing.panels(settings, xlabel, "", height=0.8 + 0.26 * len(methods))
+    name = styles.label(baseline[0])
+    xlabel = f"difference to {name.replace(' ', NO_BREAK) if len(name) <= UNBROKEN else name} (points)"
+    figure, panels = drawing.panels(settings, xlabel, "", height=0.8 + ROW * len(methods))
     for axes, where in zip(panels, settings, strict=True):
         axes.axvline(0, color="#222222", linewidth=1)
         if methods:
             _panel(axes, pairs[pairs["setting"] == where], methods)
-        axes.set_yticks(range(len(methods)), map(styles.label, methods))
         if not methods:
             axes.text(0.5, 0.5, "no method beside the baseline", ha="center", transform=axes.transAxes)
         axes.set_ylim(max(len(methods), 1) - 0.5, -0.5)
+    drawing.name_rows(figure, panels, range(len(methods)), styles.labels(methods).values(), ROW)
     entries = [drawing.SEED]
     entries.append(Line2D([], [], linestyle="", marker="|", markersize=11, color="#777777", label="mean"))
     if table["low"].notna().any():

@@ -10,6 +10,7 @@ from matplotlib.lines import Line2D
 from outagefl.analysis.drawing import legend, lines, panels
 from outagefl.analysis.searches import Search, distinct, key_name, searches, value_name
 from outagefl.analysis.styles import SEPARATOR, look
+from outagefl.analysis.text.lettering import literal
 
 
 def draw(index: pd.DataFrame, root: Path) -> Figure:
@@ -36,4 +37,5 @@ def _profiles(axes: Axes, key: str, group: list[Search]) -> None:
         profile = search.profile(key)
         axes.plot([values.index(value) for value in search.tried(key)], profile, **style)
         axes.plot(values.index(search.chosen[key]), max(profile), marker="o", color=style["color"])
-    axes.set_xticks(range(len(values)), map(value_name, values))
+    width = max(12, 40 // len(values))  # no number is broken
+    axes.set_xticks(range(len(values)), [literal(value_name(value), width) for value in values])

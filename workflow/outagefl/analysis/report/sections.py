@@ -22,7 +22,7 @@ from outagefl.analysis.report import TEMPLATES
 from outagefl.analysis.runs import read_index, read_table
 from outagefl.analysis.styles import label, symbol
 from outagefl.analysis.tables.audit import SWITCH
-from outagefl.analysis.theory.result import COLUMNS, findings_table
+from outagefl.analysis.theory.result import findings_table, read_findings
 from outagefl.analysis.writers import DASH, html_table
 from outagefl.errors import DataError
 from outagefl.execution.fingerprint import SCRIPT
@@ -33,7 +33,6 @@ AUDIT = "Audit of the released code"
 OPTIONS = ("options", "analysis", "settings")  # parameters of workflow rules that a reader may want to know
 INDEX = "/runs.csv"
 DIGITS = 12  # of checksums that are shown
-NUMBERS = ("expected", "computed", "low", "high")  # columns of findings
 PNG, PNG_END = b"\x89PNG\r\n\x1a\n", b"IEND\xaeB`\x82"
 SHARPNESS = PIXELS_PER_INCH / 100  # how much smaller figures are shown, so that their letters fit the text
 
@@ -61,8 +60,7 @@ def read_html(path: Path) -> Markup:
 def read_csv(path: Path) -> Markup:
     """The values in a CSV file as a table, to five digits; DataError for a file that is none."""
     # The first column has names, which may look like numbers or like missing values.
-    options = {"converters": {0: str}, "keep_default_na": False, "na_values": [""]}
-    table = read_table(path, "a CSV file with a table", (), **options)
+    table = read_table(path, "a CSV file with a table", (), converters={0: str})
     return Markup(html_table(table.map(_short), names=False))
 
 
@@ -241,9 +239,7 @@ def _experiment(tree: Records, folder: str, name: str, shown: Mapping[str, Seque
 
 def _theory(tree: Records, folder: str, study: str, checks: Iterable[str]) -> Group:
     """The theory of a study: its findings and the figure of each check."""
-    empty = {name: [""] for name in NUMBERS}  # else "None" and the like would be missing words
-    path = tree.at(f"{folder}/findings.csv")
-    findings = read_table(path, "a table of findings", COLUMNS, keep_default_na=False, na_values=empty)
+    findings = read_findings(tree.at(f"{folder}/findings.csv"))
     table = Markup(html_table(findings_table(findings[findings["study"] == study])))
     items = [item(tree, f"{folder}/findings.csv", f"{study}/theory/findings", table=table)]
     items += [item(tree, f"{folder}/{study}/theory/{check}.png", f"{study}/theory/{check}") for check in checks]

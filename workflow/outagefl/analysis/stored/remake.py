@@ -12,6 +12,7 @@ from outagefl.analysis.outputs import Results
 from outagefl.analysis.report.page import trained_by, write_results
 from outagefl.analysis.stored.experiments import Stored
 from outagefl.analysis.stored.registry import claims_of, full_studies, without_plugins
+from outagefl.analysis.theory.result import read_findings
 from outagefl.analysis.write.comparisons import write_comparisons
 from outagefl.analysis.write.configuration import write_configuration
 from outagefl.analysis.write.figure import write_figure
@@ -98,4 +99,4 @@ def _theory(results: Results) -> pd.DataFrame | None:
     (step,) = _steps(results, "findings")
     with recording(step):
         write_findings(step.output, step.input["findings"], step.params["scale"])
-    return pd.read_csv(step.output["csv"])
+    return read_findings(step.output["csv"])

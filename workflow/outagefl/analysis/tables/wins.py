@@ -8,7 +8,7 @@ import pandas as pd
 from outagefl.analysis.comparisons import ALL, comparisons
 from outagefl.analysis.layout import signed
 from outagefl.analysis.runs import last_rounds, scores
-from outagefl.analysis.styles import label
+from outagefl.analysis.styles import label, labels
 from outagefl.analysis.writers import DASH, NO_BREAK, Table, p_value
 
 
@@ -34,9 +34,9 @@ def _shown(tidy: pd.DataFrame) -> pd.DataFrame:
             "decision": tidy["decision"],
         }
     )
-    rows = [tidy["setting"], tidy["method"].map(label)]
+    rows = [tidy["setting"], tidy["method"].map(labels(tidy["method"]))]
     if tidy["baseline"].nunique() > 1:
-        rows.insert(0, "against " + tidy["baseline"].map(label))
+        rows.insert(0, "against " + tidy["baseline"].map(labels(tidy["baseline"])))
     shown.index = pd.MultiIndex.from_arrays(rows, names=[None] * len(rows))
     return shown
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass
+from pathlib import Path
 from typing import Annotated, Any, TypeVar
 
 import numpy as np
@@ -11,6 +12,7 @@ from pydantic import AfterValidator, ConfigDict, Field, ValidationError, validat
 
 from outagefl import components
 from outagefl.analysis.effects import LEVEL, t_half_width
+from outagefl.analysis.runs import read_table
 from outagefl.analysis.writers import DASH, NO_BREAK
 from outagefl.errors import InputError
 
@@ -19,6 +21,7 @@ Number = TypeVar("Number", int, float)
 ROUNDING = 1e-9  # relative
 POINT = 1e-6  # how far off an interval may be: without losses or outages it is a point, and models are in float32
 COLUMNS = ["study", "check", "statement", "source", "expected", "computed", "low", "high", "holds", "note"]
+TEXTS = ("study", "check", "statement", "source", "holds", "note")
 
 
 def _ascending(values: list[Number]) -> list[Number]:
@@ -111,6 +114,11 @@ def tabulate(findings: Iterable[Finding], study: str, check: str) -> pd.DataFram
     table = pd.DataFrame([asdict(finding) for finding in findings])
     holds = np.where(table["holds"], "yes", "no")
     return table.assign(study=study, check=check, holds=holds)[COLUMNS]
+
+
+def read_findings(path: Path | str) -> pd.DataFrame:
+    """The findings in a CSV file, as ``tabulate`` had them; DataError for a file that has none."""
+    return read_table(path, "a table of findings", COLUMNS, texts=TEXTS).fillna(dict.fromkeys(TEXTS, ""))
 
 
 def findings_table(findings: pd.DataFrame) -> pd.DataFrame:

@@ -6,6 +6,7 @@ from typing import Any
 
 import pandas as pd
 
+from outagefl.analysis.runs import read_index
 from outagefl.analysis.writers import write_csv
 from outagefl.files import checksum
 
@@ -22,7 +23,7 @@ def write_index(target: Path | str, rows: Iterable[Mapping[str, Any]], root: Pat
 
 def merge_indexes(target: Path | str, indexes: Iterable[Path | str]) -> None:
     """Write one index of all experiments; a factor that an experiment does not have stays empty."""
-    tables = [pd.read_csv(path, dtype=str, keep_default_na=False) for path in indexes]
+    tables = [read_index(path) for path in indexes]
     merged = pd.concat(tables, ignore_index=True)
     factors = [column for column in merged if column not in FIRST + LAST]
     write_csv(merged[[*FIRST, *factors, *LAST]], target)
