@@ -45,10 +45,13 @@ def sample_sheet(data: ImageData) -> Figure:
         rows.append(np.concatenate([*np.concatenate([samples, blank])], axis=1))
     sheet = np.concatenate(rows)
     height = len(rows[0])
-    figure = Figure(figsize=(6.4, 1 + 0.5 * len(shown)), layout="compressed")
+    inches = 1 + 0.5 * len(shown)
+    figure = Figure(figsize=(6.4, inches), layout="compressed")
     axes = figure.subplots()
     axes.imshow(sheet.squeeze(), cmap="gray", interpolation="nearest", aspect="equal")
-    axes.set_yticks(np.arange(len(shown)) * height + height / 2, [data.classes[label] for label in shown])
+    middles = np.arange(len(shown)) * height + height / 2
+    drawing.name_rows(figure, [axes], middles, [data.classes[label] for label in shown], pitch=0.5)
+    drawing.grow(figure, width=(figure.get_figheight() - inches) * SAMPLES / len(shown))  # images keep their shape
     axes.set_xticks([])
     axes.grid(visible=False)
     return figure
@@ -82,7 +85,7 @@ def classes_by_client(partition: Partition, data: ImageData) -> Figure:
     figure = Figure(figsize=(drawing.WIDTH, 1.3 + 0.17 * len(data.classes)), layout="constrained")
     axes = figure.subplots()
     figure.colorbar(axes.imshow(counts.T, cmap="Blues", aspect="auto"), label="images")
-    axes.set_yticks(range(len(data.classes)), data.classes, fontsize=7)
+    drawing.name_rows(figure, [axes], range(len(data.classes)), data.classes, pitch=0.17, size=7)
     more = f" (the first {CLIENTS} of {len(partition.train)})" if len(partition.train) > CLIENTS else ""
     axes.set_xlabel(f"client{more}")
     axes.grid(visible=False)
