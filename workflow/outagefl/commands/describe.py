@@ -5,6 +5,7 @@ Nothing is trained. The key `describe` adds others: --config 'describe=[cifar100
 
 import argparse
 
+from outagefl.analysis.text.missing_fonts import note_on_figures
 from outagefl.commands.launch import add_launch, prepare
 from outagefl.commands.results import DESCRIPTIONS, FILES
 from outagefl.commands.shared import show
@@ -18,5 +19,7 @@ def execute(arguments: argparse.Namespace) -> int:
     page = launch.project.results / DESCRIPTIONS
     status = launch.run(launch.project.plan(), str(page))
     if not status and page.is_file():
+        if note := note_on_figures(page.parent):
+            show(note)
         show(f"{page}: {FILES[DESCRIPTIONS]}")
     return status
