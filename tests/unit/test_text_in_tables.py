@@ -134,6 +134,12 @@ def test_a_command_in_an_ascii_locale_transliterates_titles_and_file_names(tmp_p
         assert part in said
 
 
+def test_a_stream_that_was_redirected_to_a_pipe_prints_any_text(tmp_path):
+    redirect = "import os, sys; sys.stdout = open('file', 'w'); os.dup2(1, sys.stdout.fileno())"
+    program = f"{redirect}; from outagefl.terminal import print_any_text; print_any_text(); print('Zo\\xeb')"
+    assert in_ascii_locale(tmp_path, "-c", program) == "Zoe\n"
+
+
 def test_a_job_in_an_ascii_locale_logs_any_text(tmp_path):
     job = "from outagefl.execution.job_log import logged\nwith logged('log'): print('Zo\\xeb')"
     in_ascii_locale(tmp_path, "-c", job)

@@ -4,6 +4,7 @@ import codecs
 import io
 import os
 import sys
+from contextlib import suppress
 from pathlib import Path
 
 from anyascii import anyascii
@@ -15,8 +16,9 @@ def print_any_text() -> None:
     """From now on transliterate what the encoding of stdout or stderr lacks: ``Zoe +- 2`` for ``Zoë ± 2``."""
     codecs.register_error(TRANSLITERATE, _transliterate)
     for stream in (sys.stdout, sys.stderr):
-        if isinstance(stream, io.TextIOWrapper):
-            stream.reconfigure(errors=TRANSLITERATE)
+        if isinstance(stream, io.TextIOWrapper) and codecs.lookup(stream.encoding).name != "utf-8":
+            with suppress(OSError):  # it seeks last of all, in vain where a file was redirected to a pipe
+                stream.reconfigure(errors=TRANSLITERATE)
 
 
 def _transliterate(error: UnicodeError) -> tuple[str, int]:
