@@ -108,3 +108,17 @@ def test_only_what_follows_a_trace_depends_on_the_code_of_traces():
         "outagefl.data.trace",
         "outagefl.simulation.scenario.availability.trace",
     ]
+
+
+def test_a_remembered_digest_serves_only_the_same_content(tmp_path, monkeypatch):
+    path = tmp_path / "m.py"
+    edited = SOURCE.replace("3", "4")
+    expected = {text: digest(path, text) for text in (SOURCE, edited)}
+    monkeypatch.setattr(fingerprint, "SCRIPTS", tmp_path)
+    monkeypatch.setattr(sys, "dont_write_bytecode", False)
+    assert {text: digest(path, text) for text in expected} == expected
+    [memo] = tmp_path.glob("__pycache__/*")
+    memo.write_bytes(memo.read_bytes()[:-9])
+    assert digest(path, edited) == expected[edited]
+    monkeypatch.delattr(fingerprint, "parsed")
+    assert digest(path, edited) == expected[edited]

@@ -10,17 +10,22 @@ nothing is executed. The caller adds components that are loaded by name (``compo
 
 import ast
 import hashlib
+import json
+import sys
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from functools import cache
-from importlib.util import resolve_name
+from importlib.util import cache_from_source, resolve_name
 from pathlib import Path
 from typing import Any
 
 from outagefl.compat.imports import reached
 from outagefl.errors import ConfigError, DataError
+from outagefl.files import write_json
 from outagefl.plugins import PACKAGE, check_names, folders, parsed, places
 
 SCRIPTS = PACKAGE.parent / "scripts"
+OWN_SOURCE = Path(__file__).read_bytes()  # a remembered digest holds only for this way of computing it
 SCRIPT = "script:"  # before the names of scripts
 # Helpers that move bytes, find functions and word errors. No number depends on them, so their edits make
 # nothing anew. The declarations of a run's fields neither: what they say of a run, defaults included, is in its spec.
@@ -69,9 +74,29 @@ def _file_of(module: str, roots: tuple[Path, ...]) -> Path | None:
 @cache
 def _read(path: Path) -> tuple[str, frozenset[str]]:
     """Digest of one file and the names it imports, at whatever depth in the code; relative ones begin with dots."""
+    if PACKAGE in path.parents or SCRIPTS in path.parents:
+        return _remembered(path)
     tree = parsed(path)
-    if PACKAGE not in path.parents and SCRIPTS not in path.parents:
-        check_names(path, tree)
+    check_names(path, tree)
+    return _examined(tree)
+
+
+def _remembered(path: Path) -> tuple[str, frozenset[str]]:
+    """``_examined`` of a file, kept beside its byte code. Parsing the library would take a fifth of a short job."""
+    memo = Path(cache_from_source(str(path))).with_suffix(".digest")
+    source = path.read_bytes()
+    key = hashlib.sha256(OWN_SOURCE + source).hexdigest()
+    with suppress(OSError, ValueError, LookupError, TypeError):
+        digest, names = json.loads(memo.read_bytes())[key]
+        return digest, frozenset(names)
+    digest, names = _examined(parsed(path))
+    if not sys.dont_write_bytecode and path.read_bytes() == source:
+        with suppress(OSError):  # an installation may be read-only
+            write_json(memo, {key: [digest, sorted(names)]})
+    return digest, names
+
+
+def _examined(tree: ast.Module) -> tuple[str, frozenset[str]]:
     names = set()
     for node in ast.walk(tree):
         if isinstance(node, ast.Import):
