@@ -83,6 +83,9 @@ rule choice:
         "../scripts/choice.py"
 
 
+ENTRIES = one_of(path.removeprefix("results/") for path in PIPELINE.jobs.maker)
+
+
 # Lets an entry of the cache be a target. It is named as a log, which Snakemake does not delete.
 rule cached:
     input:
@@ -90,4 +93,5 @@ rule cached:
     log:
         "results/{entry}",
     wildcard_constraints:
-        entry=one_of(path.removeprefix("results/") for path in PIPELINE.jobs.maker),
+        # Without the lookahead every job's manifest would be compared with every entry.
+        entry=rf"(?!\.)(?:{ENTRIES})",
