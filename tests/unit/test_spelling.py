@@ -104,6 +104,7 @@ def test_a_key_may_replace_one_that_is_merged_in():
     ("plain", "spelt", "cause"),
     [
         ("  ", "\t", "line 4 is indented with a tab"),
+        ("title: Z", "```yaml\ntitle: Z", "line 1 is a code fence"),
         ("0.005", "0,005", "write a number like 0.05"),
         ("100", "1,000", "write a number like 0.05"),
         ("0.3", "0,3", "line 7 has a comma within a number"),

@@ -72,7 +72,9 @@ def assemble(
             spec["training"].setdefault(option, default)
     layers = [*(presets[field][name] for field, name in chosen.items()), changes]
     unused = {key for layer in layers for key, value in layer.items() if not _assign(spec, key, value)}
-    return in_full(spec, engine, named, where), unused
+    touched = {key.partition(".")[0] for layer in layers for key in layer}
+    changed = {field: value for field, value in spec.items() if field in touched}
+    return spec | in_full(changed, engine, named, where), unused
 
 
 def check_spec(spec: Any, where: str) -> None:

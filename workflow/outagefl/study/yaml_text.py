@@ -5,8 +5,9 @@ import logging
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
+from copy import deepcopy
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, lru_cache
 from itertools import accumulate
 from pathlib import Path
 from typing import Any
@@ -25,6 +26,7 @@ ODD_SPACE = re.compile("[\u00a0\u2002-\u200a\u202f\u3000]")  # as in text from w
 # What a line that is no YAML may hold → the cause. The parser only says what it expected instead.
 CAUSES = {
     r"^ *\t": "is indented with a tab: use spaces",
+    r"^ *```": "is a code fence of Markdown: remove it",
     ODD_SPACE.pattern: "has a no-break or other special space: use plain ones",
     r"\{.*: *\d+,\d": "has a comma within a number: write it like 0.5 or 1000",
     r'"[^"]*\\': "has a backslash in double quotes: use single ones",
@@ -95,18 +97,16 @@ def read_yaml(path: Path, *, may_be_empty: bool = False) -> dict[str, Any]:
     if content is None and may_be_empty:
         return {}
     if not isinstance(content, dict):
+        found = "nothing" if content is None else type(content).__name__
         hint = "; a space must follow each colon" if isinstance(content, str) and ":" in content else ""
-        raise ConfigError(f"{path}: expected a mapping of keys to values, found {type(content).__name__}{hint}")
+        raise ConfigError(f"{path}: expected a mapping of keys to values, found {found}{hint}")
     return content
 
 
 def parse(text: str, where: str) -> Any:
     """The content of YAML text; ConfigError, which begins with ``where``, for bad syntax or too much content."""
     try:
-        text = _with_plain_spaces(text)
-        for _ in _measured(text):
-            pass
-        return yaml.load(text, _Loader)
+        return deepcopy(_content(text))
     except ConfigError as error:
         raise ConfigError(f"{where}: {error}") from None
     except (yaml.YAMLError, ValueError, LookupError) as error:  # the latter for a value that does not suit its !!tag
@@ -115,6 +115,14 @@ def parse(text: str, where: str) -> Any:
             limits.DEPTH.require(max(depths), where)
         problem = " ".join(str(error).split()).replace('in "<unicode string>", ', "in ")
         raise ConfigError(f"{where}: not valid YAML: {problem}{_cause(text, error)}") from None
+
+
+@lru_cache(256)  # a command reads the same files for each scale and override
+def _content(text: str) -> Any:
+    text = _with_plain_spaces(text)
+    for _ in _measured(text):
+        pass
+    return yaml.load(text, _Loader)
 
 
 def scalar(text: str) -> Any:
