@@ -1,14 +1,19 @@
 """Fixtures for all tests."""
 
+import compileall
+import gc
 import os
 import re
 import signal
 import sys
 from collections.abc import Iterator
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 from hypothesis import settings
+
+from outagefl.execution import fingerprint
 
 REPOSITORY = Path(__file__).parent.parent
 
@@ -30,6 +35,21 @@ signal.signal(signal.SIGINT, signal.default_int_handler)
 
 settings.register_profile("repeatable", derandomize=True, deadline=None, max_examples=50)
 settings.load_profile("repeatable")
+
+
+def pytest_sessionstart() -> None:
+    """Make the library's byte code and digests once. Every workspace copies them, and its jobs write none."""
+    if "PYTEST_XDIST_WORKER" in os.environ:
+        return
+    compileall.compile_dir(fingerprint.PACKAGE, quiet=2)
+    with patch.object(sys, "dont_write_bytecode", False):
+        for file in (*fingerprint.PACKAGE.rglob("*.py"), *fingerprint.SCRIPTS.glob("*.py")):
+            fingerprint._remembered(file)
+
+
+def pytest_collection_finish() -> None:
+    """All libraries are imported by now. Python would look for garbage among them again and again."""
+    gc.freeze()
 
 
 @pytest.fixture(scope="session")

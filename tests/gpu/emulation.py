@@ -2,7 +2,7 @@
 
 import threading
 from collections.abc import Callable
-from functools import cache
+from functools import cache, lru_cache
 from typing import Any
 
 import torch
@@ -10,6 +10,7 @@ from torch import Tensor
 from torch.utils._python_dispatch import TorchDispatchMode
 
 CPU = torch.device("cpu")
+SEVERAL = (tuple, list)
 aten = torch.ops.aten
 
 
@@ -33,6 +34,21 @@ def _is_made_of_others(func: Any) -> bool:
     return bool(torch._C._dispatch_has_kernel_for_dispatch_key(func.name(), "CompositeImplicitAutograd"))
 
 
+@lru_cache(1 << 14)
+def _at(address: int, dtype: torch.dtype, shape: torch.Size, strides: tuple[int, ...], _inference: bool) -> Tensor:
+    """A CPU tensor in this memory. Addresses recur, and making one takes longer than most operations."""
+    if not shape.numel():
+        return torch.empty_strided(shape, strides, dtype=dtype)
+    numbers = 1 + sum((size - 1) * stride for size, stride in zip(shape, strides, strict=True))
+    memory = torch._C._construct_storage_from_data_pointer(address, CPU, numbers * dtype.itemsize)
+    return torch.empty(0, dtype=dtype).set_(memory, 0, shape, strides)
+
+
+@cache
+def _writes_no_number(func: Any) -> bool:
+    return bool(func.is_view or torch.Tag.inplace_view in func.tags or func.__name__.startswith("set_"))
+
+
 class Emulation(TorchDispatchMode):
     """Runs every operation twice: as it is, so that torch's code for CUDA checks it, and on CPU tensors that share the
     memory of those on the GPU. Random numbers are those of a CPU with the same seed. Holds for new threads as well.
@@ -41,6 +57,11 @@ class Emulation(TorchDispatchMode):
     def __init__(self) -> None:
         super().__init__()
         self._draws, self._run = torch.Generator(), threading.Thread.run
+
+    @classmethod
+    def _should_skip_dynamo(cls) -> bool:
+        """Nothing is compiled, so no operation needs the guard against that."""
+        return False
 
     def __enter__(self) -> Any:
         def run(thread: threading.Thread) -> None:
@@ -59,8 +80,7 @@ class Emulation(TorchDispatchMode):
         if generator and generator.device.type == "cuda" and not generator.get_offset():
             self._draws.manual_seed(generator.initial_seed())
         results = func(*args, **kwargs)
-        is_same_memory = func.is_view or func.__name__.startswith("set_")
-        if is_same_memory or not _is_on_gpu([args, [*kwargs.values()], results]):
+        if _writes_no_number(func) or not (_is_on_gpu(results) or _is_on_gpu([*args, *kwargs.values()])):
             return results
         compute: Callable[..., Any] = INSTEAD.get(func, func)
         expected = compute(*self._on_cpu(args), **{name: self._on_cpu(value) for name, value in kwargs.items()})
@@ -68,32 +88,28 @@ class Emulation(TorchDispatchMode):
 
     def _filled(self, result: Any, expected: Any) -> Any:
         """What an operation gave, with the numbers that are expected; these decide how large some results are."""
-        if isinstance(result, tuple | list):
+        if isinstance(result, SEVERAL):
             return type(result)(map(self._filled, result, expected))
         if not _is_on_gpu(result):
             return expected
         if result.shape != expected.shape:
             result = torch.empty_like(expected, device=result.device)
-        if (here := self._on_cpu(result)).data_ptr() != expected.data_ptr():
-            here.copy_(expected)
+        if result.data_ptr() != expected.data_ptr():
+            self._on_cpu(result).copy_(expected)
         return result
 
     def _on_cpu(self, value: Any) -> Any:
         """A device, generator or tensor of the CPU in place of each of the GPU."""
-        if isinstance(value, tuple | list):
+        if getattr(value, "is_cuda", False):
+            return _at(value.data_ptr(), value.dtype, value.shape, value.stride(), torch.is_inference_mode_enabled())
+        if isinstance(value, SEVERAL):
             return type(value)(map(self._on_cpu, value))
         if isinstance(value, torch.device):
             return CPU
         if isinstance(value, torch.Generator) and value.device.type == "cuda":
             return self._draws
-        if not _is_on_gpu(value):
-            return value
-        storage = value.untyped_storage()
-        if not storage.nbytes():
-            return torch.empty_like(value, device=CPU)
-        memory = torch._C._construct_storage_from_data_pointer(storage.data_ptr(), CPU, storage.nbytes())
-        return torch.empty(0, dtype=value.dtype).set_(memory, value.storage_offset(), value.shape, value.stride())
+        return value
 
 
 def _is_on_gpu(value: Any) -> bool:
-    return any(map(_is_on_gpu, value)) if isinstance(value, tuple | list) else getattr(value, "is_cuda", False)
+    return any(map(_is_on_gpu, value)) if isinstance(value, SEVERAL) else getattr(value, "is_cuda", False)

@@ -47,7 +47,7 @@ def test_quick_gives_the_answers_of_a_cpu(
     )
     for name, value in {**fake_gpu, "PYTHONPATH": str(HERE.parents[1])}.items():
         monkeypatch.setenv(name, value)
-    python = warm.start(fake_gpu)
+    python = warm.start(fake_gpu, "torch._inductor.config")  # which deterministic algorithms import
     monkeypatch.setattr(warm, "python", lambda: python)
     project.finish("--cores", "2", "results/quick/claims.csv", scale="quick", config="device=cuda")
     monkeypatch.undo()

@@ -13,14 +13,14 @@ from outagefl.errors import ConfigError, DataError, OutageflError
 from outagefl.execution.jobs import require_sources
 from outagefl.execution.plan import make_plan, to_describe
 from outagefl.study.checks import check, check_run
-from outagefl.study.config import given, load, merge, typed
+from outagefl.study.config import given, load, merge, read_yaml, typed
 from outagefl.study.expand import shown_options
 
 CONFIG = Path(__file__).parents[2] / "config"
 
 
 def main_config(**changes):
-    return {**yaml.safe_load((CONFIG / "config.yaml").read_text()), **changes}
+    return {**read_yaml(CONFIG / "config.yaml"), **changes}
 
 
 def plan_of(config):
@@ -40,7 +40,7 @@ def plan_at(scale):
 
 def only(**experiments):
     """The SFG study with these of its experiments, changed like this, and no others."""
-    declared = yaml.safe_load((CONFIG / "studies" / "sfg.yaml").read_text())["experiments"]
+    declared = read_yaml(CONFIG / "studies" / "sfg.yaml")["experiments"]
     wanted = {name: {"skip": False, **changes} for name, changes in experiments.items()}
     return {"experiments": dict.fromkeys(declared) | wanted}
 

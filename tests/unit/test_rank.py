@@ -4,7 +4,6 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 from pathlib import Path
 
 import numpy as np
@@ -19,6 +18,7 @@ from outagefl.commands.rank import project_of
 from outagefl.errors import OutageflError
 from outagefl.execution.fleet import read_fleet
 from outagefl.packaged import ROOT
+from tests.workflow import warm
 
 
 @pytest.fixture(autouse=True)
@@ -126,7 +126,7 @@ def test_the_words_name_ties_and_every_caveat():
 
 def outagefl(line):
     environment = {**os.environ, "PYTHONPATH": str(ROOT / "workflow")}
-    command = [sys.executable, "-m", "outagefl", *line.split()]
+    command = [warm.python(), "-m", "outagefl", *line.split()]
     done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout

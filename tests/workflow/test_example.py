@@ -3,12 +3,13 @@
 import os
 import shutil
 import subprocess
-import sys
 import zipfile
 from pathlib import Path
 
 import pandas as pd
 import pytest
+
+from tests.workflow import warm
 
 REPOSITORY = Path(__file__).parents[2]
 MEASURE = """from outagefl.analysis import runs
@@ -40,7 +41,7 @@ def test_a_folder_gets_its_report_and_its_archive(tmp_path):
     rule.write_text(rule.read_text(encoding="utf-8").replace("    stale = memory", sees_sizes), encoding="utf-8")
     environment = {**os.environ, "PYTHONPATH": str(REPOSITORY / "workflow")}
     for name in ("reproduce", "archive"):
-        command = [sys.executable, "-m", "outagefl", name, str(folder)]
+        command = [warm.python(), "-m", "outagefl", name, str(folder)]
         done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stdout + done.stderr
 

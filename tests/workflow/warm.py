@@ -6,7 +6,7 @@ call ``sys.executable`` instead.
 
 import atexit
 import gc
-import json
+import marshal
 import os
 import runpy
 import select
@@ -17,6 +17,7 @@ import socket
 import subprocess
 import sys
 import tempfile
+import weakref
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import cache
@@ -29,14 +30,23 @@ SLOW_TO_IMPORT = (
     *("torch", "pandas", "pyarrow.parquet", "scipy.stats", "sklearn.datasets", "networkx", "matplotlib.pyplot"),
     *("snakemake.cli", "snakemake.report", "smart_open", "nbformat", "jsonschema", "pydantic", "jinja2"),
     *("statsmodels.stats.weightstats", "statsmodels.stats.proportion", "statsmodels.stats.multitest", "seaborn"),
+    *("matplotlib.backends.backend_pdf", "matplotlib.backends.backend_agg", "pandas.io.formats.style"),
+    *(
+        "pyarrow.dataset",
+        "pyarrow.acero",
+        "pyarrow.pandas_compat",
+        "llvmlite.binding",
+    ),
 )
 FORKS = get_context("fork")
 # Hands its arguments, folder, environment and streams to the process that forks, and ends as the fork does.
-CLIENT = """#!/usr/bin/env -S python3 -IS
-import json, os, socket, sys
-server = socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET)
+# It imports only what is written in C: json and socket would take longer than the rest of its life.
+CLIENT = """#!/usr/bin/env -S {python} -IS
+import _socket, _struct, marshal, os, sys
+server = _socket.socket(_socket.AF_UNIX, _socket.SOCK_SEQPACKET)
 server.connect({address!r})
-socket.send_fds(server, [json.dumps([sys.argv[1:], os.getcwd(), dict(os.environ)]).encode()], [0, 1, 2])
+streams = (_socket.SOL_SOCKET, _socket.SCM_RIGHTS, _struct.pack("3i", 0, 1, 2))
+server.sendmsg([marshal.dumps([sys.argv[1:], os.getcwd(), dict(os.environ)])], [streams])
 sys.exit(int(server.recv(9)))
 """
 
@@ -47,14 +57,14 @@ def python() -> str:
     return start(os.environ)
 
 
-def start(environment: Mapping[str, str]) -> str:
-    """Such a program of its own. Libraries that are loaded when a process starts come from ``environment``."""
+def start(environment: Mapping[str, str], *modules: str) -> str:
+    """Such a program of its own, with more ``modules``. Preloaded libraries come from ``environment``."""
     folder = Path(tempfile.mkdtemp(prefix="python-"))
     if not hasattr(os, "pidfd_open"):
         return plain(folder)
     environment = {**environment, "PYTHONDONTWRITEBYTECODE": "1"}
     pipe = subprocess.PIPE
-    server = subprocess.Popen([sys.executable, __file__, folder], stdin=pipe, stdout=pipe, env=environment)
+    server = subprocess.Popen([sys.executable, __file__, folder, *modules], stdin=pipe, stdout=pipe, env=environment)
     atexit.register(server.communicate)  # closes the pipe; so does the end of this process, however it comes
     assert server.stdout.readline() == b"ready\n"
     return str(folder / "python")
@@ -69,13 +79,20 @@ def plain(folder: Path) -> str:
     return str(program)
 
 
-def serve(folder: Path) -> None:
+def serve(folder: Path, modules: list[str]) -> None:
     """Fork for every call until standard input ends."""
-    for name in SLOW_TO_IMPORT:
+    for name in (*SLOW_TO_IMPORT, *modules):
         import_module(name)
+    import_module("pydantic").create_model("First", field=int)  # the first model searches all packages for plug-ins
+    import_module("PIL.Image").preinit()
+    # PyTorch would unregister its operators at the end of every fork.
+    for finalizer in weakref.finalize._registry:
+        finalizer.atexit = False
     gc.freeze()  # else every fork looks for garbage in all that was imported
     program = folder / "python"
-    program.write_text(CLIENT.format(address=str(folder / "socket")))
+    program.write_text(
+        CLIENT.format(python=shlex.quote(os.path.realpath(sys.executable)), address=str(folder / "socket"))
+    )
     program.chmod(0o755)
     sys.executable = str(program)  # Snakemake starts its jobs with it
     calls: dict[int, tuple[BaseProcess, socket.socket]] = {}  # by the file that is ready when the process has ended
@@ -94,7 +111,7 @@ def serve(folder: Path) -> None:
             if server in ready:
                 connection, _ = server.accept()
                 call, streams, *_ = socket.recv_fds(connection, 1 << 20, 3)
-                process = FORKS.Process(target=run, args=(*json.loads(call), streams))
+                process = FORKS.Process(target=run, args=(*marshal.loads(call), streams))
                 process.start()
                 for stream in streams:
                     os.close(stream)
@@ -129,4 +146,4 @@ def run(arguments: list[str], folder: str, environment: dict[str, str], streams:
 
 
 if __name__ == "__main__":
-    serve(Path(sys.argv[1]))
+    serve(Path(sys.argv[1]), sys.argv[2:])

@@ -11,6 +11,7 @@ import pytest
 import yaml
 
 from outagefl.execution import events
+from outagefl.study.config import read_yaml
 from tests.workflow.conftest import REPOSITORY, Project, made_once
 
 # Two seconds of training in all, with a trace of one's own, a choice on a validation seed and a theory check.
@@ -102,7 +103,7 @@ def settings() -> dict:
     """The tiny scale, without the experiments and theory checks that it does not have."""
     content = yaml.safe_load(SETTINGS)
     for study, own in content["studies"].items():
-        declared = yaml.safe_load((REPOSITORY / "config" / "studies" / f"{study}.yaml").read_text())
+        declared = read_yaml(REPOSITORY / "config" / "studies" / f"{study}.yaml")
         for key in ("experiments", "theory"):
             own[key] = dict.fromkeys(declared[key]) | own.get(key, {})
     return content
