@@ -73,8 +73,9 @@ def test_a_closure_follows_imports_and_parents_but_not_other_components():
 
 def test_package_files_import_nothing_of_the_package():
     """An ``__init__`` that does would tie every run to all the modules of its folder."""
+    helpers = {"outagefl.compat.imports.OldModules", "outagefl.compat.imports.old_names"}  # in no digest
     for path in fingerprint.PACKAGE.rglob("__init__.py"):
-        names = fingerprint._read(path)[1] - {"outagefl.compat.imports.OldModules"}  # a helper, in no digest
+        names = fingerprint._read(path)[1] - helpers
         assert not any(name.startswith((".", "outagefl")) for name in names), path
 
 
