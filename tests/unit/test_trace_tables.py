@@ -52,6 +52,11 @@ def test_a_trace_is_the_same_in_every_form(read, layout, online, times):
         assert trace.state.tolist() == online.tolist(), (time, saved)
 
 
+def test_a_fleet_of_hundreds_is_read_like_a_small_one(read):
+    online = np.random.default_rng(0).random((4, 300)) < 0.5
+    assert np.array_equal(read(written(np.save, arr=online), layout="times_by_devices").state, online)
+
+
 def workbook(**sheets):
     def write(stream):
         with pd.ExcelWriter(stream) as book:

@@ -5,23 +5,38 @@ from __future__ import annotations
 import re
 from contextlib import suppress
 from datetime import UTC, timedelta, timezone, tzinfo
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 import numpy as np
 import pandas as pd
 import pyarrow as pa
 import pyarrow.compute as pc
+from numpy.typing import NDArray
 
 from outagefl.data.tables.cells import Cells, Floats
 from outagefl.errors import InputError
 
-CLOCK = r"(?P<h>\d{1,2}):(?P<m>[0-5]\d)(?::(?P<s>[0-6]\d(?:[.,]\d+)?))? ?(?:(?P<half>[AaPp])\.?[Mm]\.?(?: |$))?"
-PARTS = rf"^(?P<day>[^:]*?)(?:[Tt ,_]+{CLOCK} *(?P<zone>.*))?$"
+HOUR = r"(?P<h>\d{1,2}):"
+REST = r"(?P<m>[0-5]\d)(?::(?P<s>[0-6]\d(?:[.,]\d+)?))? ?(?:(?P<half>[AaPp])\.?[Mm]\.?(?: |$))?"
+CLOCK = HOUR + REST
 OFFSET = re.compile(r"(?:UTC|GMT)? ?([-+])([01]?\d):?([0-5]\d)?(?: ?[\[(].*| [A-Z]+)?")
 # Hours east of Greenwich. CST, IST and the like have several meanings, and need a time zone beside them.
 ABBREVIATIONS = {"Z": 0, "UTC": 0, "GMT": 0, "CET": 1, "CEST": 2, "EET": 2, "EEST": 3, "JST": 9, "KST": 9}
 ABBREVIATIONS |= {"EST": -5, "EDT": -4, "MST": -7, "MDT": -6, "PST": -8, "PDT": -7}
 NO_DATE = "is not a date such as 2024-03-01 08:30; trace.date_format reads other forms"
+
+
+class Part(NamedTuple):
+    """A part of many dates, such as their day: its different ``texts``, and which of them each date has."""
+
+    codes: NDArray[np.int32]
+    texts: pd.Series[str]
+
+    def numbers(self) -> Floats:
+        """The value in each date, 0 where it has none."""
+        digits = "0" + self.texts.str.replace(",", ".", regex=False)
+        return np.asarray(pa.array(digits).cast(pa.float64()))[self.codes]
 
 
 def zone_named(name: str) -> ZoneInfo:
@@ -52,7 +67,7 @@ def dates(cells: Cells, form: str | None, zone: tzinfo | None, later: Floats | i
 
 def clock_times(cells: Cells) -> Floats:
     """Times of day such as 8:30 PM, in seconds from midnight."""
-    return _of_clock(cells, _parts(cells, f"^{CLOCK}$", "is not a time of day such as 08:30"))
+    return _of_clock(cells, _parts(cells, HOUR, REST, "is not a time of day such as 08:30"))
 
 
 def _iso(cells: Cells, zone: str | None) -> Floats:
@@ -61,27 +76,39 @@ def _iso(cells: Cells, zone: str | None) -> Floats:
     return np.asarray(np.asarray(pa.array(cells.text).cast(kind).cast(pa.int64())) // 1000 / 1e6)
 
 
-def _parts(cells: Cells, pattern: str, reason: str) -> pd.DataFrame:
-    found = pc.extract_regex(pa.array(cells.text), pattern)
-    cells.refuse(np.asarray(found.is_null()), reason)
-    return pd.DataFrame(pa.Table.from_struct_array(found).to_pandas(use_threads=False))
+def _parts(cells: Cells, head: str, tail: str, reason: str) -> dict[str, Part]:
+    """The groups of two patterns, which match up to the first colon and after it.
+
+    Millions of dates have only thousands of different halves, and only those are matched.
+    """
+    halves = pc.split_pattern(pa.array(cells.text.str.replace(":", ":\n", n=1, regex=False) + "\n"), "\n")
+    parts = {}
+    for place, pattern in enumerate((head, tail)):
+        codes, texts = pd.factorize(pd.arrays.ArrowStringArray(pc.list_element(halves, place)))
+        found = pc.extract_regex(pa.array(texts), f"^{pattern}$")
+        cells.refuse(np.asarray(found.is_null())[codes], reason)
+        for name, column in pa.Table.from_struct_array(found).to_pandas(use_threads=False).items():
+            inner, values = pd.factorize(column)
+            parts[name] = Part(inner.astype(np.int32)[codes], pd.Series(values))
+    return parts
 
 
-def _of_clock(cells: Cells, parts: pd.DataFrame) -> Floats:
-    digits = ("0" + parts[name].str.replace(",", ".", regex=False) for name in "hms")
-    hours, minutes, seconds = (np.asarray(pa.array(each).cast(pa.float64())) for each in digits)
-    half = parts["half"].str.lower()
-    cells.refuse((half != "") & (hours > 12), "is not a time of day")
-    hours = np.where(half == "", hours, hours % 12 + 12 * (half == "p"))
+def _of_clock(cells: Cells, parts: dict[str, Part]) -> Floats:
+    hours, minutes, seconds = (parts[name].numbers() for name in "hms")
+    codes, halves = parts["half"]
+    has_half = (halves != "").to_numpy()[codes]
+    is_late = (halves.str.lower() == "p").to_numpy()[codes]
+    cells.refuse(has_half & (hours > 12), "is not a time of day")
+    hours = np.where(has_half, hours % 12 + 12 * is_late, hours)
     return np.asarray(3600 * hours + 60 * minutes + seconds)
 
 
 def _by_parts(cells: Cells, form: str | None, zone: tzinfo | None, later: Floats | int) -> tuple[Floats, bool]:
-    parts = _parts(cells, PARTS, NO_DATE)
+    parts = _parts(cells, f"(?P<day>[^:]*?)(?:[Tt ,_]+{HOUR})?", f"(?:{REST} *(?P<zone>.*))?", NO_DATE)
     of_day = _of_clock(cells, parts)
     cells.refuse(of_day > 86_400, NO_DATE)
     seconds = _days(cells, parts["day"], form) + of_day + later
-    codes, names = pd.factorize(parts["zone"])
+    codes, names = parts["zone"]
     if list(names) == [""] and not zone:
         return seconds, False
     for code, name in enumerate(names):
@@ -95,19 +122,18 @@ def _by_parts(cells: Cells, form: str | None, zone: tzinfo | None, later: Floats
     return seconds, True
 
 
-def _days(cells: Cells, text: pd.Series[str], form: str | None) -> Floats:
+def _days(cells: Cells, part: Part, form: str | None) -> Floats:
     """Midnights. Day and month are read in the one order that fits all cells; with full stops the day is first."""
-    codes, found = pd.factorize(text)
-    days = pd.Series(found)
+    codes, days = part
     if form:
         forms = [form]
     elif days.str.contains("[A-Za-z]{3}").all() and days.str.contains(r"\d{4}|^\d\d?-\w+-\d\d$").all():
         forms = ["mixed"]
     else:
         forms = ["%Y/%m/%d", "%d/%m/%Y", "%d/%m/%y"]
-        if "." not in found[0]:
+        if "." not in days[0]:
             forms += ["%m/%d/%Y", "%m/%d/%y"]
-        if "-" in found[0]:
+        if "-" in days[0]:
             forms.append("%y/%m/%d")
         days = days.str.replace("[-.年月] ?", "/", regex=True).str.rstrip("/日")
     readings = sorted((_seconds(days, each) for each in forms), key=lambda seconds: np.isnan(seconds).sum())

@@ -1,6 +1,7 @@
 """Tables in text: their encoding, their separator and their rows.
 
-Python's ``csv`` splits the rows. Unlike pandas it tells a short row from one with empty cells, and knows its line.
+Arrow splits the rows, or Python's ``csv`` where there are quotes. ``pandas.read_csv`` would neither tell a short row
+from one with empty cells, nor know its line.
 """
 
 import codecs
@@ -90,6 +91,8 @@ def split(source: Path, content: bytes, separator: str) -> Grid:
     require_cells(source, lines, lines + content.count(separator.encode()))
     if separator == " ":
         content = content.removeprefix(b"# ")  # before the header that numpy.savetxt writes
+    elif b'"' not in content:
+        return Grid.of_unquoted(content, separator)
     return Grid.of_rows(_rows(source, content, separator))
 
 

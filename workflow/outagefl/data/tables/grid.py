@@ -56,6 +56,14 @@ class Grid:
         return cls(cells, width.cumsum() - width, width, np.asarray(numbers), counts)
 
     @classmethod
+    def of_unquoted(cls, content: bytes, separator: str) -> Self:
+        """From text in which every line is a row, and every separator ends a cell."""
+        text = pa.array([content.replace(b"\r\n", b"\n").replace(b"\r", b"\n")], TEXT)
+        rows = pc.split_pattern(pc.split_pattern(text, "\n").flatten(), separator)
+        edges = np.asarray(rows.offsets, dtype=np.int64)
+        return cls(pc.utf8_trim_whitespace(rows.flatten()), edges[:-1], np.diff(edges), np.arange(1, len(edges)))
+
+    @classmethod
     def of_columns(cls, names: Sequence[str], columns: Sequence[pa.Array]) -> Self:
         """From named columns of text. Their entries count from 0."""
         parts = [part for name, column in zip(names, columns, strict=True) for part in (pa.array([name], TEXT), column)]

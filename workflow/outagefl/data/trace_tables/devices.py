@@ -1,5 +1,7 @@
 """Devices from their names."""
 
+from __future__ import annotations
+
 import numpy as np
 import pandas as pd
 
@@ -11,25 +13,21 @@ from outagefl.data.tables.table import Table
 def devices(cells: Cells, table: Table) -> Indices:
     """The device of each cell, numbered in the order of names. Names that look alike are one device."""
     cells.require_names()
-    codes, found = pd.factorize(cells.text)
-    names: list[str] = found.tolist()
-    numbers: dict[str, int] = {}
-    number_of = {}
-    spellings: dict[str, str] = {}
-    merged = []
-    similar = []
-    for name in sorted(names):
-        look = plain(name)
-        other = spellings.setdefault(look.casefold(), name)
-        if look in numbers:
-            merged.append((other, name))
-        elif other != name:
-            similar.append((other, name))
-        number_of[name] = numbers.setdefault(look, len(numbers))
-    if merged:
-        table.notes.append("names that look alike are one device, such as {!a} and {!a}".format(*merged[0]))
-    if similar:
-        table.warnings.append(
-            "names that differ only in case are two devices, such as {!r} and {!r}".format(*similar[0])
-        )
-    return np.array([number_of[name] for name in names], dtype=np.int64)[codes]
+    codes, found = pd.factorize(cells.text, sort=True)
+    names = pd.Series(found)
+    is_odd = ~names.str.fullmatch("[!-~]+( [!-~]+)*")
+    looks = names.mask(is_odd, names[is_odd].map(plain)) if is_odd.any() else names
+    number, _ = pd.factorize(looks)
+    if pair := _two_alike(names, number):
+        table.notes.append(f"names that look alike are one device, such as {pair[0]!a} and {pair[1]!a}")
+        looks = looks.drop_duplicates()
+    lower = looks.str.lower()
+    if not lower.equals(looks) and (pair := _two_alike(looks, pd.factorize(lower)[0])):
+        table.warnings.append(f"names that differ only in case are two devices, such as {pair[0]!r} and {pair[1]!r}")
+    return np.asarray(number[codes], dtype=np.int64)
+
+
+def _two_alike(names: pd.Series[str], codes: Indices) -> list[str]:
+    """Two names with the same code, or none."""
+    repeated = np.flatnonzero(np.bincount(codes) > 1)
+    return names[codes == repeated[0]].tolist()[:2] if len(repeated) else []

@@ -14,6 +14,7 @@ from outagefl.data.trace_tables.options import Options
 from outagefl.data.trace_tables.times import Times
 from outagefl.errors import DataError
 
+WIDE = 200  # devices from which adding rows beats cumsum, which walks down each column
 MOST_DAYS = 366  # where the file alone says how long the trace is: later times are rather in another unit
 
 
@@ -104,9 +105,12 @@ def _covered(device: Indices, first: Indices, after: Indices, shape: tuple[int, 
     begins = np.sort(device * (slots + 1) + first)
     ends = np.sort(device * (slots + 1) + after)
     is_gap = begins[1:] > ends[:-1]
-    steps = np.zeros((devices, slots + 1), dtype=np.int8)
-    flat = steps.reshape(-1)
-    flat[begins[np.append(True, is_gap)]] = 1
-    flat[ends[np.append(is_gap, True)]] = -1
-    np.cumsum(flat, dtype=np.int8, out=flat)
-    return steps[:, :-1].T.view(np.bool_)
+    steps = np.zeros((slots + 1, devices), dtype=np.int8)
+    steps.T[np.divmod(begins[np.append(True, is_gap)], slots + 1)] = 1
+    steps.T[np.divmod(ends[np.append(is_gap, True)], slots + 1)] = -1
+    if devices < WIDE:
+        np.cumsum(steps, axis=0, dtype=np.int8, out=steps)
+    else:
+        for slot in range(1, slots):
+            steps[slot] += steps[slot - 1]
+    return steps[:-1].view(np.bool_)
