@@ -84,7 +84,7 @@ def _parts(cells: Cells, head: str, tail: str, reason: str) -> dict[str, Part]:
     halves = pc.split_pattern(pa.array(cells.text.str.replace(":", ":\n", n=1, regex=False) + "\n"), "\n")
     parts = {}
     for place, pattern in enumerate((head, tail)):
-        codes, texts = pd.factorize(pd.arrays.ArrowStringArray(pc.list_element(halves, place)))
+        codes, texts = pd.factorize(pc.list_element(halves, place).to_pandas())
         found = pc.extract_regex(pa.array(texts), f"^{pattern}$")
         cells.refuse(np.asarray(found.is_null())[codes], reason)
         for name, column in pa.Table.from_struct_array(found).to_pandas(use_threads=False).items():
