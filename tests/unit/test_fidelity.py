@@ -123,3 +123,17 @@ def test_the_records_of_runs_decide_what_a_claim_may_say(tmp_path, change, lead,
     assert found.loc["Full", "verdict"] == ("not run at this scale" if level == "reduced" else verdict)
     elsewhere = table({"Full": gain(where=levels, scale="paper")}, runs, scale="workstation")
     assert elsewhere.loc["Full", "verdict"] == (verdict if level == "as published" else "not run at this scale")
+
+
+@pytest.mark.parametrize(
+    ("option", "level"),
+    [
+        ({"unit": "minutes", "device_column": "who"}, "as published"),
+        ({"online": ["busy"]}, "demonstration"),
+        ({"slot_minutes": 5}, "demonstration"),
+    ],
+)
+def test_saying_how_a_file_is_written_is_no_difference_unless_the_study_says_otherwise(option, level):
+    trace = {"kind": "custom", "online": ["idle"]}
+    study = {"theory": {"check": {"availability": {"trace": trace}}}}
+    assert of_check({"availability": {"trace": trace | option}}, "check", study).level == level

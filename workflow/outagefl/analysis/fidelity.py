@@ -4,6 +4,7 @@ The study's own file is the reference. Whatever a scale or an override changes i
 listed here can differ in a run that judges the paper, so a new field counts as part of the scenario.
 """
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
@@ -36,6 +37,11 @@ COVERAGE = "of the claim's"  # in the difference that says how many of its setti
 OWN_SETTINGS = "the source gives no settings, so the full ones are our own"
 
 ROUNDING = ("training.precision",)
+# Options that say how a file is written. The study's file may leave them to whoever gives the file.
+OF_FILES = re.compile(
+    r".*\.trace\.(\w+_columns?|layout|online|offline|intervals|\w*unit|decimal|date_format|time_zone|encoding|sheet)"
+    r"|dataset\.(class_folder|channel_axis)"
+)
 REDUCTIONS = (
     *("dataset", "model", "partition.test_images"),
     *("training.batch_size", "training.augmentation", "training.flip"),
@@ -171,6 +177,8 @@ def _name(key: str) -> str:
 
 def _differences(ours: Any, full: Any, key: str = "") -> Iterator[Difference]:
     """Where two settings differ. Networks, and components of different kinds, are compared as a whole."""
+    if isinstance(ours, Mapping) and isinstance(full, Mapping):
+        ours = {name: each for name, each in ours.items() if name in full or not OF_FILES.fullmatch(f"{key}.{name}")}
     if ours == full:
         return
     are_alike = isinstance(ours, Mapping) and isinstance(full, Mapping) and ours.get("kind") == full.get("kind")
