@@ -88,7 +88,7 @@ CONVERTED = {
     "open end": (PLAIN.replace("14400", ""), "last to the end of the trace: 1 of 2"),
     "states by values": (
         "device,start,end,kind\na,0,7200,online\na,7200,14400,offline\nb,3600,14400,online\n",
-        "'kind': 2 online, 1 offline",
+        "'kind': 2 online ('online'), 1 offline ('offline')",
     ),
     "epoch": (
         "id,login,logout\na,1709251200,1709258400\nb,1709254800,1709265600\n",
@@ -112,6 +112,22 @@ CONVERTED = {
     "matrix of pandas": (",a,b\n0,1,0\n1,1,1\n2,0,1\n3,0,1\n", "rows are read as times"),
     "matrix transposed": (",0,1,2,3\na,1,1,0,0\nb,0,1,1,1\n", "rows are read as devices"),
     "intervals of pandas": (",device,start,end\n0,a,0,7200\n1,b,3600,14400\n", ""),
+    "pasted into one column": ("".join(f'"{line}"\n' for line in PLAIN.split()), ""),
+    "R": ('"device" "start" "end"\n"1" "a" 0 7200\n"2" "b" 3600 14400\n', ""),
+    "printed": ("device start duration\n  a 2024-03-01 00:00 2h\n  b 2024-03-01 01:00 3h\n", "dates"),
+    "footer": (PLAIN + "\n2 rows selected.\nExported: today\n", "are skipped: 2"),
+    "JSON by columns": (pd.DataFrame(ROWS[1:], columns=ROWS[0]).to_json(), ""),
+    "archive with metadata": (zipped({"a.csv": PLAIN, "dataset-metadata.json": "{}"}), ""),
+    "merged cells": (
+        written(pd.DataFrame([["a", 9, 9], *ROWS[1:]], columns=ROWS[0]).set_index(["device", "start"]).to_excel),
+        "",
+    ),
+    "numbers as names": ("device,start,end\n1,0,3600\n1.0,3600,7200\n2,3600,14400\n", "are one device"),
+    "rounded days": ("device,start_day,end_day\na,0,0.083333\nb,0.041667,0.166667\n", "read as days"),
+    "compact dates": ("device,start,end\na,20240314000000,20240314020000\nb,20240314010000,ongoing\n", "2024-03-14"),
+    "end of time": ("device,start,end\na,2024-03-14,2024-03-14 02:00\nb,2024-03-14 01:00,9999-12-31\n", "1 of 2"),
+    "Spanish": ("id,start,length (mm:ss)\na,14/3/2024 12:00 p. m.,120:00\nb,14/3/2024 1:00 p. m.,180:00\n", "mm:ss"),
+    "matrix of outages": ("a_offline,b_offline\n0,1\n0,0\n1,0\n1,0\n", "1 means offline"),
     "second sheet": (workbook(About=[["Our fleet"]], Log=ROWS), "only Log is read"),
 }
 
@@ -148,6 +164,17 @@ AMBIGUOUS = {
         {"state_column": "screen", "online": [False], "offline": [True]},
     ),
     "outages": ("device,outage_start,outage_end\na,7200,\nb,0,3600\n", "rows are outages", {"intervals": "offline"}),
+    "outages by their ends": (
+        "host,offline_at,online_at\na,7200,14400\nb,0,3600\n",
+        "not before the start",
+        {"intervals": "offline"},
+    ),
+    "negation": ("id,time,not_up\na,0,0\na,7200,1\nb,3600,0\n", "'not_up'", {"state_column": "not_up"}),
+    "abbreviation": (
+        "device,start,duration\na,2024-03-01 05:30 IST,2h\nb,2024-03-01 01:00 UTC,3h\n",
+        "ambiguous zone 'IST'",
+        {"time_zone": "Asia/Kolkata"},
+    ),
     "pings": ("device,time\na,0\nb,3600\nb,7000\n", "sign of life", {"longest_gap_minutes": 70}),
     "points": ("device;start;end\na;0;7.200\nb;3.600;14.400\n", "line 2: end: '7.200' may have", {"decimal": ","}),
     "points in a workbook": (
@@ -192,6 +219,7 @@ def test_an_ambiguous_table_names_the_option_that_settles_it(read, content, mess
         ("device,time,state\na,3600,off\na,7200,\na,10800,on\n", {}, ["?0?1"]),
         ("device,time,online\na,0,1\na,3600,1\na,7200,1\n", {}, ["1110"]),
         ("device,time,online\na,0,1\na,10800,1\n", {"longest_gap_minutes": 90}, ["11?1"]),
+        ("id,_start,_stop,_time,up\na,0,9,0,1\na,0,9,3600,0\n", {"time_column": "_time"}, ["1000"]),
         ("hour,a\n0,1\n1,1\n3,0\n", {"longest_gap_minutes": 60}, ["11?0"]),
         ("round,a,b\n0,1,\n1,NaN,1\n", {}, ["1?00", "?100"]),
         ("device,start,end\na,0,3600\nb,,\n", {}, ["1000", "0000"]),
@@ -216,10 +244,15 @@ def test_the_states_before_between_and_after_rows(read, content, options, states
         ("device,time,state\na,0,on\na,0,off\n", "two states, of which the later row holds: 1, first in line 3"),
         ("round,a\n0,1\n1,1\n2,1\n40,0\n", "gaps of up to 38 hours"),
         ("device,start,duration\na,100,30\nb,170000,45\n", "100 % of the times online lie between"),
+        ("Outage report\n" + PLAIN, "'Outage report' suggests outages"),
+        (workbook(Downtime=ROWS), "'Downtime' suggests outages"),
+        (PLAIN + "#a,0,5\n", "'#a' is read as a device"),
+        ("device,start,duration\na,0,240\n", "every duration is shorter than a slot"),
         ("device,start,end\nPixel,0,9000\npixel,0,9000\n", "differ only in case"),
         ("device,start,end\na,0,172800\n", "always online"),
         ("device,start,end\na,0,172800\nb,0,0\nc,0,0\n", "2 of 3 devices are never online"),
     ],
+    ids=lambda value: value[-30:] if isinstance(value, str) else "",
 )
 def test_what_looks_wrong_is_warned_of(read, content, warning):
     assert warning in "\n".join(summarise(read(content, days=2)).warnings)
@@ -242,7 +275,10 @@ def test_a_plain_table_gets_a_summary_and_nothing_else(read):
         (PLAIN.replace("00", "00000000").replace("7200", "720"), {}, "line 2: start: '0' does not fit the other"),
         ("device,start,end\na,2024-02-28,2024-02-30\n", {}, "end: '2024-02-30' is not a date"),
         ("device,time,state\na,2024-10-27 02:30,on\n", {"time_zone": "Europe/Berlin"}, "occurs twice or never"),
-        ("device,time,state\na,2024-10-27 02:30 IST,on\n", {}, "ambiguous zone 'IST'"),
+        ("device,time,state\na,2024-10-27 02:30 CST,on\n", {"time_zone": "Asia/Kolkata"}, "ambiguous zone 'CST'"),
+        ('round,client\n0,"[0, 1]"\n', {}, "line 2: client: .* seems to be a list"),
+        ("<html><table>", {}, "holds HTML"),
+        ("id,start,end,x\na,0,5,1\n", {"layout": "intervals", "time_column": "x"}, "'x' has no use"),
         ("round,a,a\n0,1,0\n", {}, "column 3: 'a' occurs twice"),
         ("round,a\n0,1\n0,0\n", {}, "line 3: round: '0' occurs twice"),
         ("round,a,b\n0,1,0\n1,0.5,1\n", {}, "line 3: a: '0.5' is neither"),

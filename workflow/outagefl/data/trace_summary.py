@@ -30,7 +30,7 @@ def summarise(trace: Trace) -> Reading:
     elif not warnings and busy[-1] + 1 < slots / 4:
         warnings.append(
             f"no device is online after the first {span_in_words((busy[-1] + 1) * slot)} of "
-            f"{span_in_words(slots * slot)}; check the unit of times, and trace.days"
+            f"{span_in_words(slots * slot)}; if that is wrong, check the unit of times and trace.days"
         )
     elif never > devices / 2:
         warnings.append(f"{never:,} of {devices:,} devices are never online")

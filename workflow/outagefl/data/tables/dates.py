@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from contextlib import suppress
-from datetime import UTC, timedelta, timezone, tzinfo
+from datetime import UTC, datetime, timedelta, timezone, tzinfo
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
@@ -18,12 +18,18 @@ from outagefl.data.tables.cells import Cells, Floats
 from outagefl.errors import InputError
 
 HOUR = r"(?P<h>\d{1,2}):"
-REST = r"(?P<m>[0-5]\d)(?::(?P<s>[0-6]\d(?:[.,]\d+)?))? ?(?:(?P<half>[AaPp])\.?[Mm]\.?(?: |$))?"
+REST = r"(?P<m>[0-5]\d)(?::(?P<s>[0-6]\d(?:[.,]\d+)?))? ?(?:(?P<half>[AaPp])\.? ?[Mm]\.?(?: |$))?"
 CLOCK = HOUR + REST
 OFFSET = re.compile(r"(?:UTC|GMT)? ?([-+])([01]?\d):?([0-5]\d)?(?: ?[\[(].*| [A-Z]+)?")
 # Hours east of Greenwich. CST, IST and the like have several meanings, and need a time zone beside them.
 ABBREVIATIONS = {"Z": 0, "UTC": 0, "GMT": 0, "CET": 1, "CEST": 2, "EET": 2, "EEST": 3, "JST": 9, "KST": 9}
 ABBREVIATIONS |= {"EST": -5, "EDT": -4, "MST": -7, "MDT": -6, "PST": -8, "PDT": -7}
+COMPACT = r"(19|20)\d\d(0[1-9]|1[0-2])[0-3]\dT?[0-2]\d([0-5]\d){1,2}Z?"  # too long for seconds, and no epoch time
+# Those whose clock has no colons, or does not come last.
+OTHER_FORMS = (
+    *("%Y%m%d%H%M", "%Y%m%d%H%M%S", "%Y%m%dT%H%M", "%Y%m%dT%H%M%S", "%Y%m%dT%H%M%S%z", "%Y:%m:%d %H:%M:%S"),
+    *("%d.%m.%Y %H.%M", "%d.%m.%Y %H.%M.%S", "%d/%b/%Y:%H:%M:%S %z", "%d%b%Y:%H:%M:%S", "%a %b %d %H:%M:%S %Y"),
+)
 NO_DATE = "is not a date such as 2024-03-01 08:30; trace.date_format reads other forms"
 
 
@@ -53,6 +59,7 @@ def dates(cells: Cells, form: str | None, zone: tzinfo | None, later: Floats | i
     ``form``: as for ``strptime``, of whole cells or of their days. ``zone``: of times that name none.
     ``later``: seconds that are added on the local clock.
     """
+    form = form or _other_form(cells.text.iloc[0])
     if form and re.search("%[HIXc]", form):
         seconds = _seconds(cells.text, form) + later
         cells.refuse(np.isnan(seconds), f"does not have the form {form!r} (trace.date_format)")
@@ -68,6 +75,14 @@ def dates(cells: Cells, form: str | None, zone: tzinfo | None, later: Floats | i
 def clock_times(cells: Cells) -> Floats:
     """Times of day such as 8:30 PM, in seconds from midnight."""
     return _of_clock(cells, _parts(cells, HOUR, REST, "is not a time of day such as 08:30"))
+
+
+def _other_form(text: str) -> str | None:
+    for form in OTHER_FORMS:
+        with suppress(ValueError):
+            datetime.strptime(text, form)
+            return form
+    return None
 
 
 def _iso(cells: Cells, zone: str | None) -> Floats:
@@ -104,7 +119,7 @@ def _of_clock(cells: Cells, parts: dict[str, Part]) -> Floats:
 
 
 def _by_parts(cells: Cells, form: str | None, zone: tzinfo | None, later: Floats | int) -> tuple[Floats, bool]:
-    parts = _parts(cells, f"(?P<day>[^:]*?)(?:[Tt ,_]+{HOUR})?", f"(?:{REST} *(?P<zone>.*))?", NO_DATE)
+    parts = _parts(cells, f"(?P<day>[^:]*?)(?:[Tt ,_@]+{HOUR})?", f"(?:{REST} *(?P<zone>.*))?", NO_DATE)
     of_day = _of_clock(cells, parts)
     cells.refuse(of_day > 86_400, NO_DATE)
     seconds = _days(cells, parts["day"], form) + of_day + later
@@ -115,8 +130,11 @@ def _by_parts(cells: Cells, form: str | None, zone: tzinfo | None, later: Floats
         has_it = codes == code
         own = _zone_of(name, zone)
         if own is None:
+            advice = "set trace.time_zone, such as Europe/Berlin"
+            if name and zone:
+                advice = f"expected AM, PM, an offset such as +01:00, or an abbreviation of {zone}"
             fault = f"has the unknown or ambiguous zone {name!r}" if name else "has no zone, unlike other times"
-            cells.refuse(has_it, f"{fault}; set trace.time_zone, such as Europe/Berlin, or trace.date_format")
+            cells.refuse(has_it, f"{fault}; {advice}")
         else:
             seconds[has_it] = _in_zone(cells[has_it], seconds[has_it], own)
     return seconds, True
@@ -163,7 +181,7 @@ def _zone_of(name: str, otherwise: tzinfo | None) -> tzinfo | None:
     if offset := OFFSET.fullmatch(name):
         east = timedelta(hours=int(offset[2]), minutes=int(offset[3] or 0))
         return timezone(east if offset[1] == "+" else -east)
-    if re.fullmatch("[A-Z]{0,5}", name):
+    if not name or (otherwise and name in (otherwise.tzname(datetime(2024, month, 15)) for month in (1, 7))):
         return otherwise
     with suppress(InputError):
         return zone_named(name.strip("[]"))

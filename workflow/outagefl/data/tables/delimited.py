@@ -46,6 +46,8 @@ def in_utf8(source: Path, content: bytes, encoding: str | None, notes: list[str]
         text = content.decode(guess, "backslashreplace")
     if len(re.findall(r"[\x01-\x08\x0e-\x19]", text[:1000])) > 3:
         raise DataError(f"{source}: holds no text; expected a table such as CSV, xlsx or Parquet")
+    if re.match(r"\W*<(!doctype|html|table|\?xml)", text[:1000], re.IGNORECASE):
+        raise DataError(f"{source}: holds HTML or XML; expected a table, so save it as CSV or xlsx")
     return text.replace("\ufeff", "").replace("\0", "").removesuffix("\x1a").encode()
 
 
@@ -91,6 +93,8 @@ def split(source: Path, content: bytes, separator: str) -> Grid:
     require_cells(source, lines, lines + content.count(separator.encode()))
     if separator == " ":
         content = content.removeprefix(b"# ")  # before the header that numpy.savetxt writes
+        if not re.match(rb"(?i).*date\b", content):  # else day and time have a column each
+            content = re.sub(rb"(?<=\d{4}-\d\d-\d\d) (?=\d\d:)", b"T", content)
     elif b'"' not in content:
         return Grid.of_unquoted(content, separator)
     return Grid.of_rows(_rows(source, content, separator))

@@ -36,6 +36,7 @@ class Grid:
     number: Indices
     counts: str = "line"
     has_names: bool = False
+    title: str = ""  # of its sheet
 
     @classmethod
     def of_rows(cls, rows: Iterable[tuple[int, list[str]]], counts: str = "line") -> Self:

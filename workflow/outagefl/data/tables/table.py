@@ -17,7 +17,10 @@ from outagefl.data.tables.grid import Grid
 from outagefl.data.tables.unpacking import unpacked
 from outagefl.errors import DataError
 
-TOTAL = re.compile(r"(grand )?totals?:?|sum:?|summe|gesamt", re.IGNORECASE)
+TOTAL = re.compile(
+    r"(grand )?totals?:?|sum:?|summe|gesamt(ergebnis|summe)?|total g[eé]n[eé]ral|итого|总计|合計", re.IGNORECASE
+)
+COMMENT = r"^(#|//|```|[-=+ ]{3,}$)"
 RULE = re.compile(r"[-=:+ ]*")  # a line drawn under the header
 NUMBER = re.compile(r"[-+]?[\d.,]+(e[-+]?\d+)?|nan|true|false|", re.IGNORECASE)
 
@@ -33,6 +36,7 @@ class Table:
     names: list[str]
     rows: Grid
     decimal: str | None
+    titles: list[str]  # of the file, of the sheet, and above the header
     notes: list[str]
     warnings: list[str]
 
@@ -71,19 +75,35 @@ def read_table(source: Path, score: Score, *, encoding: str | None = None, sheet
     grid = typed.of_binary(source, content, sheet, score, notes)
     if grid is None:
         content = delimited.in_utf8(source, content, encoding, notes)
-        grid = typed.of_json(source, content)
+        grid = typed.of_json(source, content, score)
     if grid is None:
         separator = delimited.separator_of(content, score)
         grid = delimited.split(source, content, separator)
+        if len(grid) > 1 and grid.width.max() == 1 and re.search("[,;\t]", grid.row(0)[0]):  # pasted into one column
+            content = "\n".join(grid.cells.to_pylist()).encode()
+            separator = delimited.separator_of(content, score)
+            grid = delimited.split(source, content, separator)
     del content
     is_filled = grid.filled() > 0
     if not is_filled.any():
         raise DataError(f"{source}: is empty; expected a table")
-    names, rows = _header_and_rows(grid[is_filled], score, notes)
+    grid = grid[is_filled]
+    names, rows = _header_and_rows(grid, score, notes)
+    above = [cell for row in range(len(grid) - len(rows) - 1) for cell in grid.row(row)]
+    if separator == " " and _has_row_numbers(rows, len(names)):
+        names = ["", *names]
     # A number in a workbook never ends in a decimal 0, so 14.400 was typed as text.
     has_typed_points = grid.counts == "row" and np.any(pc.match_substring_regex(grid.cells, r"^\d+\.\d\d0$"))
     decimal = "." if separator == "," and not has_typed_points else None
-    return Table(source, list(map(plain, names)), _data(rows, names, notes), decimal, notes, [])
+    return Table(
+        source,
+        list(map(plain, names)),
+        _data(rows, names, notes),
+        decimal,
+        [source.name, grid.title, *above],
+        notes,
+        [],
+    )
 
 
 def _header_and_rows(grid: Grid, score: Score, notes: list[str]) -> tuple[list[str], Grid]:
@@ -104,8 +124,16 @@ def _header_and_rows(grid: Grid, score: Score, notes: list[str]) -> tuple[list[s
     if header:
         notes.append(f"what stands above {grid.counts} {grid.number[header]} is skipped")
     if _is_data(top[header]):
+        notes.append(f"{grid.counts} {grid.number[header]} is read as values, not as a header")
         return [""] * len(top[header]), grid[header:]
     return top[header], grid[header + 1 :]
+
+
+def _has_row_numbers(rows: Grid, named: int) -> bool:
+    """R and pandas print them without a cell in the header."""
+    if not len(rows) or (rows.filled() != named + 1).any():
+        return False
+    return all(rows.row(row)[0] in (str(row), str(row + 1)) for row in range(len(rows[:TOP])))
 
 
 def _is_data(row: Sequence[str]) -> bool:
@@ -121,13 +149,18 @@ def _data(rows: Grid, names: Sequence[str], notes: list[str]) -> Grid:
         rows = rows[1:]
     column = next((place for place, name in enumerate(names) if name), 0)
     leading = rows.block([column])
-    is_skipped = np.array(pc.match_substring_regex(rows.block([0]), r"^(#|//|```|\(\d+ rows)"))
+    is_skipped = np.array(pc.match_substring_regex(rows.block([0]), COMMENT))
+    for row in range(len(rows) - 1, 0, -1):  # a footer is a phrase on its own
+        phrase, *others = rows.row(row)
+        if any(others) or not re.search(r" \S+ |: | rows?\b", phrase):
+            break
+        is_skipped[row] = True
     if is_skipped.any():
         is_skipped &= rows.filled() == 1  # a device may be called #1
-    for row in np.flatnonzero(pc.equal(leading, names[column])):
-        is_skipped[row] |= rows.row(int(row)) == names
+    for row in map(int, np.flatnonzero(pc.equal(leading, names[column]))):
+        is_skipped[row] |= rows.row(row) == names
     if is_skipped.any():
-        notes.append(f"comments and repeated headers that are skipped: {is_skipped.sum():,}")
+        notes.append(f"comments, footers and repeated headers that are skipped: {is_skipped.sum():,}")
         rows = rows[~is_skipped]
     if len(rows) > 1:
         column, label = next((place, cell) for place, cell in enumerate(rows.row(-1)) if cell)

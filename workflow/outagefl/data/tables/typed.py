@@ -2,6 +2,7 @@
 
 import json
 import re
+from dataclasses import replace
 from io import BytesIO
 from pathlib import Path
 from typing import Any
@@ -10,6 +11,7 @@ from zipfile import ZipFile
 import numpy as np
 import pandas as pd
 import pyarrow as pa
+from numpy.typing import NDArray
 from pyarrow import feather, parquet
 
 from outagefl.data.tables.delimited import TOP, Score
@@ -42,7 +44,7 @@ def of_binary(source: Path, content: bytes, sheet: str | None, score: Score, not
     return None
 
 
-def of_json(source: Path, content: bytes) -> Grid | None:
+def of_json(source: Path, content: bytes, score: Score) -> Grid | None:
     """The cells of a list of records, or of a record a line; None for a text that is no JSON."""
     if not re.match(rb'\s*(\[\s*)?\{\s*"', content):
         return None
@@ -54,7 +56,9 @@ def of_json(source: Path, content: bytes) -> Grid | None:
     except json.JSONDecodeError as error:
         raise DataError(f"{source}: line {error.lineno}: {error.msg}; {expected}") from None
     if all(isinstance(value, dict | list) for value in records[0].values()):
-        raise DataError(f"{source}: JSON with nested values under {', '.join(records[0]):.100}; {expected}")
+        if len(records) > 1 or score(list(records[0])) < 2:
+            raise DataError(f"{source}: JSON with nested values under {', '.join(records[0]):.100}; {expected}")
+        records = pd.DataFrame(records[0], dtype=object).to_dict("records")  # by columns, as pandas writes it
     names = list({name: None for record in records for name in record})
     require_cells(source, len(records), len(records) * len(names))
     return Grid.of_columns(names, [_texts([record.get(name) for record in records]) for name in names])
@@ -67,9 +71,11 @@ def _of_workbook(source: Path, content: bytes, sheet: str | None, score: Score, 
         if sheet is not None and sheet not in book.sheet_names:
             raise DataError(f"{source}: trace.sheet: {unknown('sheet', sheet, book.sheet_names)}")
         for name in book.sheet_names if sheet is None else [sheet]:
-            rows = pd.read_excel(book, name, header=None, dtype=object, na_filter=False).to_numpy()
+            rows = pd.read_excel(book, name, header=None, dtype=object, na_filter=False).to_numpy(copy=True)
             if len(rows):
-                grids[str(name)] = Grid.of_rows(enumerate((list(map(str, row)) for row in rows), 1), "row")
+                _fill_merged(rows, book.book, str(name))
+                grid = Grid.of_rows(enumerate((list(map(str, row)) for row in rows), 1), "row")
+                grids[str(name)] = replace(grid, title=str(name))
     if len(grids) < 2:
         return next(iter(grids.values()), Grid.of_rows([]))
     scores = {name: max(score(grid.row(row)) for row in range(len(grid[:TOP]))) for name, grid in grids.items()}
@@ -78,6 +84,13 @@ def _of_workbook(source: Path, content: bytes, sheet: str | None, score: Score, 
         raise DataError(f"{source}: has the sheets {', '.join(fitting)}; set trace.sheet to the one to read")
     notes.append(f"of the sheets {', '.join(grids)}, only {fitting[0]} is read (trace.sheet)")
     return grids[fitting[0]]
+
+
+def _fill_merged(rows: NDArray[Any], book: Any, sheet: str) -> None:
+    """A cell that is merged over several rows holds for each."""
+    for (top, left), (bottom, _) in book.get_sheet_by_name(sheet).merged_cell_ranges or ():
+        if top < rows.shape[0] and left < rows.shape[1]:
+            rows[top : bottom + 1, left] = rows[top, left]
 
 
 def _require_extent(source: Path, workbook: ZipFile) -> None:

@@ -82,4 +82,4 @@ def _the_table(source: Path, names: Sequence[str]) -> str:
 
 
 def _is_no_table(name: str) -> bool:
-    return name.lower().startswith(NO_TABLES)
+    return name.lower().startswith(NO_TABLES) or name.lower().endswith(("metadata.json", ".pdf"))

@@ -70,10 +70,13 @@ class Columns:
     def take(self, role: str) -> int:
         """The column of a role; DataError unless there is just one."""
         if role not in self:
+            advice = f"trace.{role}_column gives a column of another name"
+            if not any(self.table.names) or any(name[:1].isdigit() for name in self.table.names):
+                advice = "If the first row holds values, add a header above it"
             found = f"in {','.join(self.table.names)[:200]!r}" if any(self.table.names) else "and no header"
             raise DataError(
                 f"{self.table.source}: no column {role!r} {found}; expected device,start,end or device,start,duration "
-                f"or device,time,state or a matrix. trace.{role}_column gives a column of another name"
+                f"or device,time,state or a matrix. {advice}"
             )
         column, *others = self.candidates[role]
         if others:
@@ -120,9 +123,10 @@ class Columns:
                 shown = ", ".join(plain(value)[:20] for value in values[:3]) + (", …" if len(values) > 3 else "")
                 told.append(f"{self.table.label(column)!r} ({shown or 'empty'})")
         if told:
+            events = ", and trace.time_column if rows are events" if "time" in self and "start" in self else ""
             self.table.warnings.append(
                 f"columns that are not read: {some(told)}. If one says whether a device is online, set "
-                "trace.state_column; else list them in trace.ignore_columns"
+                f"trace.state_column{events}; else list them in trace.ignore_columns"
             )
 
     def _named(self, option: str, name: str) -> list[int]:

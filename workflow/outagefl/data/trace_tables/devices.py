@@ -17,10 +17,15 @@ def devices(cells: Cells, table: Table) -> Indices:
     names = pd.Series(found)
     is_odd = ~names.str.fullmatch("[!-~]+( [!-~]+)*")
     looks = names.mask(is_odd, names[is_odd].map(plain)) if is_odd.any() else names
+    if looks.str.endswith(".0").any():  # numbers that have been floats in a part of the file
+        looks = looks.str.replace(r"^(\d+)\.0$", r"\1", regex=True)
     number, _ = pd.factorize(looks)
     if pair := _two_alike(names, number):
         table.notes.append(f"names that look alike are one device, such as {pair[0]!a} and {pair[1]!a}")
         looks = looks.drop_duplicates()
+    commented = looks[looks.str.startswith("#")]
+    if 0 < len(commented) < len(looks):
+        table.warnings.append(f"{commented.iloc[0]!r} is read as a device; delete its rows if they are comments")
     lower = looks.str.lower()
     if not lower.equals(looks) and (pair := _two_alike(looks, pd.factorize(lower)[0])):
         table.warnings.append(f"names that differ only in case are two devices, such as {pair[0]!r} and {pair[1]!r}")

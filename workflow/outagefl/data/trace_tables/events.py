@@ -13,9 +13,10 @@ from outagefl.data.trace_tables.columns import Columns, some
 from outagefl.data.trace_tables.devices import devices
 from outagefl.data.trace_tables.options import Options
 from outagefl.data.trace_tables.spans import Spans
-from outagefl.data.trace_tables.states import states
+from outagefl.data.trace_tables.states import of_column
 from outagefl.errors import DataError
 
+SEVERAL = r"\[.*\]|.*[,;|].*|\d+( \d+)+"
 LONG_GAP = 10  # usual steps between samples
 
 
@@ -101,14 +102,15 @@ def _states(columns: Columns, told: times.Times) -> tuple[States, float]:
     options = columns.options
     longest = 60 * (options.longest_gap_minutes or 0)
     if columns.has_states() or "state" in columns:
-        column = columns.take("state")
-        return states(table.cells(column), options, table.names[column]), longest
+        return of_column(table, columns.take("state"), options), longest
     if not longest and (told.unit != "slots" or columns.left):
         others = some([repr(table.label(column)) for column in sorted(columns.left)]) or "none"
         raise DataError(
             f"{table.source}: no column of states, ends or durations (other columns: {others}); set "
             "trace.state_column or, if each row is a sign of life, trace.longest_gap_minutes"
         )
+    names = table.cells(columns.take("device"))
+    names.refuse(names.match(SEVERAL), "seems to be a list; expected a row for each device")
     longest = longest or 60 * options.slot_minutes
     table.notes.append(f"a device is online for {span_in_words(longest)} after each of its rows")
     return np.full(len(table.rows), ONLINE, dtype=np.int8), longest

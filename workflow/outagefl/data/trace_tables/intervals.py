@@ -6,12 +6,12 @@ import numpy as np
 
 from outagefl.data.tables.grid import Indices
 from outagefl.data.tables.table import Table
-from outagefl.data.trace import OFFLINE, ONLINE, UNKNOWN, Seconds, States
+from outagefl.data.trace import OFFLINE, ONLINE, Seconds, States
 from outagefl.data.trace_tables import times
 from outagefl.data.trace_tables.columns import Columns
 from outagefl.data.trace_tables.devices import devices
 from outagefl.data.trace_tables.spans import Spans
-from outagefl.data.trace_tables.states import is_of_outages, states
+from outagefl.data.trace_tables.states import is_of_outages, of_column
 from outagefl.errors import DataError
 
 
@@ -22,6 +22,10 @@ def read(columns: Columns) -> Spans:
     opening = "time" if "time" in columns and "start" not in columns else "start"
     closing = "duration" if "duration" in columns and "end" not in columns else "end"
     taken = [columns.take(opening), columns.take(closing)]
+    ends_offline = closing == "end" and [is_of_outages(table.names[column]) for column in taken] == [False, True]
+    if ends_offline and columns.options.intervals == "offline":  # an outage begins at offline_at
+        columns.candidates |= {opening: taken[1:], closing: taken[:1]}
+        taken.reverse()
     device = devices(table.cells(of_devices), table)
 
     def quote(row: int) -> str:
@@ -41,7 +45,8 @@ def read(columns: Columns) -> Spans:
         table.notes.append(f"rows without any time, which only name a device: {is_blank.sum():,}")
         start[is_blank] = end[is_blank] = 0
     if (is_backward := end < start).any():
-        raise DataError(f"{quote(int(is_backward.argmax()))}; expected an end that is not before the start")
+        advice = ", or trace.intervals: offline for outages" if ends_offline else ""
+        raise DataError(f"{quote(int(is_backward.argmax()))}; expected an end that is not before the start{advice}")
     if np.isnan(end).any():
         counts["intervals without an end"] = _leave_open(table, taken[1], device, start, end)
     state = _states(columns, taken)
@@ -65,13 +70,8 @@ def _states(columns: Columns, taken: list[int]) -> States:
     table = columns.table
     meaning = columns.options.intervals
     if columns.has_states():
-        column = columns.take("state")
-        state = states(table.cells(column), columns.options, table.names[column])
-        online, offline, unknown = (np.count_nonzero(state == value) for value in (ONLINE, OFFLINE, UNKNOWN))
-        table.notes.append(
-            f"rows by the column {table.label(column)!r}: {online:,} online, {offline:,} offline, {unknown:,} unknown"
-        )
-        if not online and not meaning:
+        state = of_column(table, columns.take("state"), columns.options)
+        if ONLINE not in state and not meaning:
             table.warnings.append(
                 "no row is online; if devices are online between the rows, set trace.intervals: offline"
             )
@@ -83,4 +83,9 @@ def _states(columns: Columns, taken: list[int]) -> States:
                 f"{table.source}: the column {name!r} suggests that rows are outages; set trace.intervals to offline "
                 "if so, else to online"
             )
+    if not meaning and (title := next(filter(is_of_outages, table.titles), None)):
+        table.warnings.append(
+            f"rows are read as times online, though {title[:80]!r} suggests outages; set trace.intervals to offline "
+            "or online"
+        )
     return np.full(len(table.rows), OFFLINE if meaning == "offline" else ONLINE, dtype=np.int8)

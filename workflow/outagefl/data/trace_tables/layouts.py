@@ -29,11 +29,19 @@ def read_spans(columns: Columns) -> Spans:
     if layout in LABELS and LABELS[layout] not in columns and _has_labels(columns):
         columns.candidates[LABELS[layout]] = [min(columns.left)]
     spans = READERS[layout](columns)
+    for role, name in columns.options.columns.items():
+        if columns.left.intersection(columns.candidates.get(role, [])):
+            raise DataError(
+                f"{columns.table.source}: trace.{role}_column: {name!r} has no use in the layout {layout}; "
+                "set trace.layout, or remove the option"
+            )
     columns.warn_of_the_rest()
     return spans
 
 
 def _layout(columns: Columns) -> str:
+    if "time" in columns.options.columns and "start" in columns:
+        return "events"
     if any(role in columns for role in ("start", "end", "duration")):
         return "intervals"
     of_times = {column for role in ("time", "date", "zone") for column in columns.candidates.get(role, [])}

@@ -11,12 +11,12 @@ from outagefl.data.tables.grid import Indices
 from outagefl.data.tables.table import Table
 from outagefl.data.trace import UNKNOWN, States
 from outagefl.data.trace_tables import times
-from outagefl.data.trace_tables.columns import Columns
+from outagefl.data.trace_tables.columns import Columns, some
 from outagefl.data.trace_tables.devices import devices
 from outagefl.data.trace_tables.events import from_slot_zero, usual_step
 from outagefl.data.trace_tables.names import is_index, unit_in
 from outagefl.data.trace_tables.spans import Spans
-from outagefl.data.trace_tables.states import states
+from outagefl.data.trace_tables.states import is_of_outages, states
 from outagefl.errors import DataError
 
 PREFIX = r"^[A-Za-z_ ]+(?=\d+$)"  # of slot_0, t1, Round 2
@@ -34,7 +34,9 @@ def times_by_devices(columns: Columns) -> Spans:
         told = _of_labels(cells, columns)
     taken, state = _matrix(columns)
     device = _each_once(header(table, taken), table) if any(table.names) else np.arange(len(taken))
-    table.notes.append("rows are read as times, columns as devices (trace.layout)")
+    table.notes.append(
+        f"rows are read as times, columns as devices (trace.layout): {some(list(map(table.label, taken)))}"
+    )
     return _spans(state.T, device, told, cells, columns)
 
 
@@ -63,7 +65,11 @@ def _matrix(columns: Columns) -> tuple[list[int], States]:
         raise DataError(f"{table.source}: no column of states in {','.join(table.names)[:200]!r}")
     columns.left.difference_update(taken)
     table.require_width(taken[-1])
-    return taken, states(table.cells(*taken), columns.options).reshape(-1, len(taken))
+    names = [table.names[column] for column in taken]
+    question = names[0] if all(map(is_of_outages, names)) else ""
+    if question:
+        table.notes.append(f"in columns such as {question!r}, 1 means offline (trace.online, trace.offline)")
+    return taken, states(table.cells(*taken), columns.options, question).reshape(-1, len(taken))
 
 
 def _each_once(cells: Cells, table: Table) -> Indices:

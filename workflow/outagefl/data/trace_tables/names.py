@@ -21,13 +21,13 @@ _ID = "( ?(id|name|no|number|idx|index|uuid|key|hash))?"
 _TIME = "time ?stamp|date ?time|time|ts|t"
 _WHEN = f"( ?({_TIME}|at|date))"
 _OF = f"((session|interval|window|period|online|available|availability|avail|active|connection|{_TIME}|date) ?)?"
-OUTAGE = "outage|offline|down|downtime|unavailable|inactive|disconnected|failure"
+OUTAGE = "outages?|offline|down|downtimes?|unavailable|unreachable|inactive|disconnected|failures?|failed|incidents?"
 # Role → patterns of names without their units. A column of an earlier pattern wins over one of a later.
 PATTERNS = {
     "device": [
         f"(device|dev){_ID}",
         f"(client|node|phone|host|machine|worker|peer|sensor|vehicle){_ID}|imei|mac( address)?|serial( number)?|cid",
-        f"(user|participant|subject){_ID}|uid|uuid|guid",
+        f"(user|participant|subject){_ID}|uid|uuid|guid|(instance|entity){_ID}",
         "name",
         "id",
     ],
@@ -42,7 +42,11 @@ PATTERNS = {
         f"({OUTAGE}) ?(end|stop|to|until){_WHEN}?",
     ],
     "duration": [f"{_OF}(duration|dur|length)|uptime", f"({OUTAGE}) ?(duration|length)|downtime"],
-    "time": ["(event |log )?(time ?stamp|date ?time|time)|(created|recorded|logged|seen) at|when", "ts", "t"],
+    "time": [
+        "(event |log )?(time ?stamp|date ?time|time)|(created|recorded|logged|seen) at|when|last changed",
+        "ts",
+        "t",
+    ],
     "state": [
         "(is ?)?(online|offline|available|unavailable|availability)",
         "(device |online |connection |availability |new )?(state|status)",
@@ -50,11 +54,11 @@ PATTERNS = {
     ],
     "date": ["date"],
     "zone": ["time ?zone|tz"],
-    "remark": ["(remark|comment|note|total)s?|description|sum"],
+    "remark": ["(remark|comment|note|total)s?|description|sum|(is )?(weekend|weekday|holiday)"],
     "unit": ["(time )?units?"],
 }
 RANKED = [(role, rank, re.compile(each)) for role, patterns in PATTERNS.items() for rank, each in enumerate(patterns)]
-FILLERS = {"in", "utc", "gmt", "local", "unix", "epoch", "iso"}
+FILLERS = {"in", "utc", "gmt", "local", "unix", "epoch", "iso", "hh", "mm", "ss"}
 
 
 def words(name: str) -> list[str]:

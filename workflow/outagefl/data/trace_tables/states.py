@@ -7,6 +7,7 @@ import numpy as np
 import pandas as pd
 
 from outagefl.data.tables.cells import MISSING, Cells, plain
+from outagefl.data.tables.table import Table
 from outagefl.data.trace import OFFLINE, ONLINE, UNKNOWN, States
 from outagefl.data.trace_tables.names import OUTAGE, words
 from outagefl.data.trace_tables.options import Options, Value
@@ -36,6 +37,19 @@ def states(cells: Cells, options: Options, column: str = "") -> States:
     return found
 
 
+def of_column(table: Table, column: int, options: Options) -> States:
+    """The states in a column, with a note of which values were taken for which."""
+    cells = table.cells(column)
+    found = states(cells, options, table.names[column])
+    told = [
+        f"{len(text):,} {name} ({', '.join(map(repr, text.unique()[:4]))})"
+        for name, state in {"online": ONLINE, "offline": OFFLINE, "unknown": UNKNOWN}.items()
+        if len(text := cells.text[found == state])
+    ]
+    table.notes.append(f"rows by the column {table.label(column)!r}: {', '.join(told)}")
+    return found
+
+
 def looked_up(cells: Cells, options: Options, column: str = "") -> States:
     """As ``states``, with NO_STATE in place of the error."""
     meanings = _meanings(TRUTH)
@@ -60,6 +74,8 @@ def speaks_of_availability(cells: Cells) -> bool:
 def is_of_outages(column: str) -> bool:
     """Whether the name of a column says that it is about being offline."""
     told = words(column)
+    if "not" in told:
+        return not is_of_outages(" ".join(word for word in told if word != "not"))
     return any(re.fullmatch(OUTAGE, word) for word in told) and not {"online", "up"}.intersection(told)
 
 

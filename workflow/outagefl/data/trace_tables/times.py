@@ -1,5 +1,6 @@
 """Times and durations of any form, as seconds from the start of the trace."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
@@ -22,6 +23,7 @@ SECONDS |= {"minutes": 60, "hours": 3600, "days": DAY}
 EPOCH_YEARS = (631_152_000, 4_102_444_800)  # 1990 to 2100, which is narrow enough to tell the unit
 SPREADSHEET_1970 = 25_569  # in days
 DIGITS = 6  # of converted seconds: a rounding error must not move a time across the start of a slot
+OPEN = ("infinity", "ongoing", "open", "now", "present", "still online")
 FORMS = {
     "number": r"[-+]?(\d*|\d{1,3}([ .,'’_]\d{3})+)([.,]\d*)?([eE][-+]?\d+)?",
     "clock": dates.CLOCK,
@@ -43,6 +45,8 @@ def form_of(cells: Cells) -> str:
     """The form that most cells have, so that a stray one is blamed and not the others."""
     sample = Cells(cells.text.iloc[:: len(cells.text) // 1000 | 1], cells.place)
     sample = sample[~sample.missing()].in_plain_letters()
+    if len(sample.text) and sample.match(dates.COMPACT).all():
+        return "date"
     return max(FORMS, key=lambda form: sample.match(FORMS[form]).sum())
 
 
@@ -52,6 +56,8 @@ def of_columns(columns: Columns, *roles: str) -> Times:
     options = columns.options
     taken = [columns.take(role) for role in roles]
     cells = table.cells(*taken)
+    if "end" in roles:
+        cells = _without_open_ends(cells)
     form = form_of(cells)
     days = [f"{role} date" if f"{role} date" in columns else "date" for role in roles]
     has_days = form == "clock" and all(day in columns for day in days)
@@ -69,6 +75,14 @@ def of_columns(columns: Columns, *roles: str) -> Times:
         raise DataError(f"{table.source}: the start is in {units[0]}, the end in {units[1]}; expected one unit")
     times = of_cells(cells, table, options, units[0] or units[-1], later)
     return replace(times, seconds=times.seconds.reshape(-1, len(roles)))
+
+
+def _without_open_ends(cells: Cells) -> Cells:
+    """Starts and ends, with the ends emptied that say that there is none yet."""
+    is_open = cells.text.isin([spelt(word) for word in OPEN for spelt in (str.lower, str.upper, str.title)])
+    is_open |= cells.text.str.startswith(("9999-12-31", "0000-00-00"))
+    is_open &= cells.text.index % 2 == 1
+    return replace(cells, text=cells.text.mask(is_open, "")) if is_open.any() else cells
 
 
 def _overnight(cells: Cells, table: Table) -> Floats:
@@ -140,9 +154,11 @@ def durations(columns: Columns, starts: Times) -> Floats:
     seconds = np.full(len(is_given), np.nan)
     cells = cells[is_given]
     if form_of(cells) != "number":
-        if cells.match(r"\d+:\d\d").any():
-            table.notes.append("durations with one colon are read as hours and minutes")
-        seconds[is_given] = _elapsed(cells)
+        is_short = cells.match(r"\d+:\d\d")
+        in_minutes = bool(re.search(r"(?<![:m])m+:s", table.names[column].lower()))
+        if is_short.any():
+            table.notes.append(f"durations with one colon are read as {'mm:ss' if in_minutes else 'hh:mm'}")
+        seconds[is_given] = _elapsed(cells) / np.where(is_short & in_minutes, 60, 1)
         return seconds
     unit = options.duration_unit or unit_in(table.names[column]) or unit_of_column(columns) or options.unit
     if not unit and starts.start and starts.unit not in (None, "seconds"):
@@ -150,16 +166,25 @@ def durations(columns: Columns, starts: Times) -> Floats:
             f"{table.source}: {table.label(column)}: may be in seconds or, like the starts, in {starts.unit}; "
             "set trace.duration_unit"
         )
+    is_assumed = not unit
     unit = unit or starts.unit or "seconds"
     table.notes.append(f"durations are read as {unit} (trace.duration_unit)")
     if not starts.start and starts.unit == "seconds" != unit:
         table.notes.append("starts are read as seconds (trace.unit)")
-    seconds[is_given] = numbers(cells, options.decimal, table.decimal, table.notes) * _length(unit, options)
+    seconds[is_given] = _converted(numbers(cells, options.decimal, table.decimal, table.notes), unit, options)
+    if is_assumed and is_given.any() and np.nanmax(seconds) < 60 * options.slot_minutes:
+        table.warnings.append(f"read as {unit}, every duration is shorter than a slot; set trace.duration_unit")
     return seconds
 
 
 def _length(unit: str, options: Options) -> float:
     return 60 * options.slot_minutes if unit == "slots" else SECONDS[unit]
+
+
+def _converted(values: Floats, unit: str, options: Options) -> Floats:
+    """In seconds. Hours and days are saved with few decimals, and 0.166667 days mean four hours."""
+    seconds = values * _length(unit, options)
+    return seconds if unit == "slots" else np.round(seconds, 1 if unit in ("hours", "days") else DIGITS)
 
 
 def _of_numbers(cells: Cells, table: Table, options: Options, unit: str | None) -> Times:
@@ -181,8 +206,7 @@ def _of_numbers(cells: Cells, table: Table, options: Options, unit: str | None) 
     if unit is None or unit == "seconds":
         return Times(values, "seconds")
     table.notes.append(f"times are read as {unit} (trace.unit)")
-    seconds = values * _length(unit, options)
-    return Times(seconds if unit == "slots" else np.round(seconds, DIGITS), unit)
+    return Times(_converted(values, unit, options), unit)
 
 
 def _from_first(since_1970: Floats, what: str, table: Table, options: Options, *, has_zone: bool) -> Times:
