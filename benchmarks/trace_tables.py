@@ -14,6 +14,7 @@ from pathlib import Path
 
 import numpy as np
 import pandas as pd
+
 from images import GROWTH, NOISE, RSS_UNIT, alone
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "workflow"))

@@ -18,6 +18,7 @@ from outagefl.data.traces import custom
 from outagefl.execution import readings
 from outagefl.execution.fleet import read_fleet
 from outagefl.execution.plan import Plan
+from outagefl.execution.superseded import misreading
 from outagefl.packaged import ROOT
 
 PLAIN = "device,start,end\nphone-1,0,14400\nphone-1,86400,93600\nphone-2,3600,7200\n"
@@ -128,7 +129,8 @@ RELEASED = [
 
 @pytest.mark.parametrize(("text", "key", "was_right"), RELEASED)
 def test_only_traces_that_were_misread_get_new_keys(text, key, was_right):
-    _, path = planned("trace", SETTINGS, saved(text))
+    plan, path = planned("trace", SETTINGS, saved(text))
+    assert misreading(plan.inputs[path], plan) == ("" if was_right else "earlier releases misread my.csv")
     assert (path == f"inputs/trace/custom-30-2-{key}.npz") == was_right
 
 

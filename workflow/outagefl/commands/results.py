@@ -7,9 +7,11 @@ from pathlib import Path
 from outagefl.analysis.answers import WIDTH, in_words, papers
 from outagefl.analysis.claims_table import read_claims
 from outagefl.analysis.recorded.quote import recorded_beside
+from outagefl.analysis.report.sources import what_was_read
 from outagefl.analysis.text.missing_fonts import note_on_figures
 from outagefl.commands.shared import add_folder, given_settings, results_folder, show
 from outagefl.execution.project import main_settings
+from outagefl.execution.records import Records
 from outagefl.execution.steps import changes, listed
 from outagefl.study.config import read_yaml, typed
 
@@ -25,7 +27,13 @@ add_arguments = add_folder
 
 def execute(arguments: argparse.Namespace) -> int:
     """Print the answers of the results that were named."""
-    show_results(stored_folder(arguments))
+    folder = stored_folder(arguments)
+    show_results(folder)
+    if (folder / "config.yaml").is_file() and (local := read_yaml(folder / "config.yaml").get("local")):
+        tree = Records(folder.absolute().parent)
+        _, warnings = what_was_read(tree, tree.behind(tree.made(folder.absolute().name), strict=False), local)
+        for warning in warnings:
+            show(warning)
     return 0
 
 

@@ -17,7 +17,7 @@ from outagefl.execution.plan import Plan, Run
 from outagefl.execution.project import Project
 from outagefl.execution.records import UnsoundError, read
 from outagefl.execution.steps import Step, changes, differing, listed
-from outagefl.execution.superseded import code_changes
+from outagefl.execution.superseded import code_changes, misreading
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -39,7 +39,7 @@ def execute(arguments: argparse.Namespace) -> int:
     order = {name: place for place, name in enumerate(steps)}
     for job in sorted(jobs, key=lambda job: (order.get(job.name, -1), job.name)):
         for path in job.missing:
-            why = why_run(path, plan.runs[path], RESULTS) if path in plan.runs else "there is none yet"
+            why = why_run(path, plan.runs[path], RESULTS) if path in plan.runs else _why_input(path, plan)
             reasons.setdefault(f"{job.name.partition('/')[0]}: {why}", []).append(path)
         if step := steps.get(job.name):
             reasons.setdefault(f"{RULES.get(step.script, step.script)}: {_why_step(step, job)}", []).append(
@@ -54,6 +54,11 @@ def execute(arguments: argparse.Namespace) -> int:
         target = arguments.target or "everything"
         show(f"Nothing would be run: {target} is there, made with this configuration, code and data.")
     return 0
+
+
+def _why_input(path: str, plan: Plan) -> str:
+    misread = misreading(plan.inputs[path], plan) if path in plan.inputs else ""
+    return f"there is none yet, and {misread}" if misread else "there is none yet"
 
 
 def _why_step(step: Step, job: Event) -> str:

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from outagefl.execution.misread import was_misread
-from outagefl.execution.plan import Plan, Run, input_modules, is_finished, run_revision, with_needs
+from outagefl.execution.plan import Input, Plan, Run, input_modules, is_finished, run_revision, with_needs
 from outagefl.execution.revisions import CORRECTION, corrections, own_code, revision
 from outagefl.execution.steps import differing, listed
 from outagefl.study.expand import canonical
@@ -47,14 +47,22 @@ def code_changes(record: Mapping[str, Any], run: Run) -> Iterator[str]:
         yield f"other code{since}: {listed(edited, 8)}"
 
 
+def misreading(planned: Input, plan: Plan) -> str:
+    """That earlier releases misread the source of an input; empty if they did not."""
+    source = plan.sources.get(planned.source or "")
+    if source and was_misread(source, planned.what, planned.spec[planned.what]):
+        return f"earlier releases misread {source.local}"
+    return ""
+
+
 def _input_changes(record: Mapping[str, Any], run: Run, plan: Plan) -> Iterator[str]:
     changed = {what: path for what, path in run.inputs.items() if record["inputs"].get(what) != path}
     if changed:
         yield f"other inputs: {', '.join(changed)}"
     behind = [each for path in changed.values() if path in plan.inputs for each in with_needs(plan, path)]
     for planned in (plan.inputs[path] for path in behind if path not in record["inputs"].values()):
-        if planned.source and was_misread(plan.sources[planned.source], planned.what, planned.spec[planned.what]):
-            yield f"earlier releases misread {plan.sources[planned.source].local}"
+        if misread := misreading(planned, plan):
+            yield misread
         modules = input_modules(planned)
         yield from (_correction(name) for name in revision(modules, planned.spec) if name.startswith(CORRECTION))
         yield from (f"own code: {name}" for name in own_code(modules))
