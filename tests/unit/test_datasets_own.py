@@ -13,6 +13,7 @@ import pytest
 from numpy.testing import assert_array_equal
 
 from outagefl.data import catalog
+from outagefl.data.image_summary import summarise
 from tests.unit.archives import FORMATS, encode, filled, noise, pack, prepared, refused
 
 
@@ -97,6 +98,12 @@ DRAWN = "20 % of each class drawn as the test part (dataset.test_share)"
         ("train/* test/* train/cat/more", (15, 10), "5 images in subfolders of their class"),
         ("train/* test/* train/.ipynb_checkpoints __MACOSX/train/cat", (10, 10), "10 images in hidden folders"),
         ("train/*", (8, 2), DRAWN),
+        ("train_* test_*", (10, 10), "train*/ holds the training part; test*/ holds the test part"),
+        ("a/*-train a/*-val a/samples", (10, 10), "*val/ used as the test part"),
+        ("train/* test/Cat test/DOG", (10, 10), "letter case and Unicode form of train/ (Cat, DOG)"),
+        ("train/*/images val/images test/images", (8, 2), "10 images outside"),
+        ("*/images */masks", (8, 2), "10 files named like masks not read (cat/masks/0.png"),
+        ("images/train/* images/test/* GT/train/*", (10, 10), "10 files named like masks"),
         ("*", (8, 2), DRAWN),
         ("pets/images/* pets", (8, 2), "5 images outside"),
         ("cat/tom cat/felix dog/rex", (12, 3), "15 images in subfolders"),
@@ -118,6 +125,10 @@ def test_a_class_may_be_called_train(tmp_path, layout):
     ("layout", "message"),
     [
         ("train test", "its images are in no class folders"),
+        ("a/* a/a/*", "occur again .*a/cat, a/dog.* dataset.class_folder to inner"),
+        ("train/images train/masks test/images test/masks", "segmentation masks .* but no classes"),
+        ("train_images train_masks test_images", "segmentation masks .* but no classes"),
+        ("train_data test_data", "the one class data"),
         (".", "its images are in no class folders"),
         ("train/* test_a/* test_b/*", "each of test_a, test_b could be the part test"),
         ("train/* unseen/*", "images beside train/ .*unseen/cat.* dataset.test_share"),
@@ -231,3 +242,34 @@ def test_the_checksum_of_a_folder_changes_only_where_links_add_files(tmp_path, m
     linked = checksum()
     (tmp_path / "b/1.png").write_bytes(b"22")
     assert len({plain, linked, checksum()}) == 3
+
+
+@pytest.mark.parametrize(
+    ("layout", "options", "classes"),
+    [
+        ("trainA trainB testA testB", {}, "A B"),
+        ("road test_track train_track", {}, "road test_track train_track"),
+        ("train/caf\xe9 train/x test/cafe\u0301 test/x", {}, "caf\xe9 x"),
+        ("image label text", {}, "image label text"),
+        ("images masks", {"masks": "keep"}, "images masks"),
+        ("* copy/*", {"class_folder": "inner"}, "cat dog"),
+    ],
+)
+def test_names_of_classes(tmp_path, layout, options, classes):
+    assert read(tmp_path, filled(*layout.split()), **options).classes == tuple(classes.split())
+
+
+@pytest.mark.parametrize(("options", "count"), [({}, 11), ({"masks": "drop"}, 11), ({"masks": "keep"}, 14)])
+def test_masks_beside_their_images(tmp_path, options, count):
+    stems = ("0_mask", "0_mask_1", "seg-1", "in_a_mask")
+    more = {f"train/cat/{stem}.png": encode(noise(8, 8, seed=99)) for stem in stems}
+    assert len(read(tmp_path, filled("train/*", "test/*") | more, **options).y_train) == count
+    assert any("dataset.masks" in warning for warning in summarise(tmp_path / "p").warnings) == (not options)
+
+
+@pytest.mark.parametrize("end", ["", ".001"])
+def test_images_without_a_suffix(tmp_path, end):
+    members = {name.replace(".png", end): content for name, content in filled("train/*", "test/*").items()}
+    data = read(tmp_path, members | {"train/cat/notes": b"BMI of the cats"})
+    assert len(data.y_train) == 10
+    assert data.note == "1 file other than images not read (train/cat/notes)"

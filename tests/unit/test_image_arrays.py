@@ -90,3 +90,16 @@ def test_what_is_unfit_or_ambiguous_is_named(tmp_path, changes, message):
 
 def test_digits_from_one_to_ten_are_not_shifted(tmp_path):
     refused("svhn", file(tmp_path, y=Y + 1), "10 could stand for the digit 0")
+
+
+def test_test_images_without_labels_are_left_out(tmp_path):
+    data = prepared("own_images", npz_at(tmp_path / "a.npz", x_train=X, y_train=Y % 2, x_test=X), tmp_path / "p")
+    assert len(data.y_test) == 4
+    assert "1 array without labels not read (x_test)" in data.note
+
+
+def test_a_window_of_values(tmp_path):
+    source = file(tmp_path, X.astype(int) + 30000)
+    assert_array_equal(prepared("own_images", source, tmp_path / "p", pixel_min=30000, pixel_max=30255).x_train, X[:10])
+    refused("own_images", source, "pixel_max: not set", pixel_min=5)
+    refused("own_images", source, "pixel_max: 5 .*more than dataset.pixel_min, 5", pixel_min=5, pixel_max=5)

@@ -8,6 +8,7 @@ import tifffile
 from numpy.testing import assert_array_equal
 from PIL import Image, ImageOps
 
+from outagefl.data.image_summary import summarise
 from tests.unit.archives import encode, in_every_folder, noise, oriented, pack, png16, prepared, refused
 
 GREY = noise(6, 9)
@@ -140,3 +141,53 @@ def test_mixed_sizes_are_averaged_by_area(read, size):
     means = large.repeat(4, 0).repeat(4, 1).reshape(4, size[0], 4, size[1]).mean(axis=(1, 3))
     assert_array_equal(data.x_train.squeeze(), [small.repeat(2, 0).repeat(2, 1), means.round()])
     assert "resized to 4×4; 1 image enlarged; 3 images squeezed to a square" in data.note
+
+
+def warned(tmp_path, words):
+    return any(words in warning for warning in summarise(tmp_path / "p").warnings)
+
+
+@pytest.mark.parametrize("flavour", ["imagej", "ome"])
+@pytest.mark.parametrize(("depths", "channels"), [(1, 2), (1, 3), (1, 5), (4, 2)])
+def test_channels_on_pages(read, tmp_path, flavour, depths, channels):
+    stack = noise(depths, channels, 6, 9)
+    data = read(tiff(stack * np.uint16(16), metadata={"axes": "ZCYX"}, **{flavour: True}))
+    assert_array_equal(data.x_train[0], np.dstack(stack[0]))
+    assert warned(tmp_path, "after the first") == (depths > 1)
+
+
+def test_a_stack_without_named_axes(read, tmp_path):
+    bands = noise(8, 9, 5)
+    assert_array_equal(read(tiff(bands), channel_axis="first").x_train[0], np.dstack(bands))
+    assert_array_equal(read(tiff(bands), channel_axis="last").x_train[0], bands)
+    refused("own_images", pack(tmp_path / "b", "zip", in_every_folder(tiff(bands))), "set dataset.channel_axis")
+
+
+@pytest.mark.parametrize("factor", [np.uint8(1), np.uint16(16), np.float32(1)])
+@pytest.mark.parametrize("choice", [None, "white", "drop", "keep"])
+def test_a_fourth_band(read, tmp_path, factor, choice):
+    bands = noise(6, 9, 4)
+    data = read(tiff(bands * factor, "rgb"), **({"alpha_channel": choice} if choice else {}))
+    on_white = np.rint(255 - (255 - bands[..., :3]) * (bands[..., 3:] / 255))
+    assert_array_equal(data.x_train[0], {"keep": bands, "drop": bands[..., :3]}.get(choice, on_white))
+    assert warned(tmp_path, "4 images washed out") == (choice is None)
+
+
+@pytest.mark.parametrize("ink", [0, 255])
+def test_a_cut_out_is_washed_out_only_if_it_is_white(read, tmp_path, ink):
+    read(encode(np.dstack([np.full_like(COLOUR, ink), (GREY > 200) * np.uint8(255)])))
+    assert warned(tmp_path, "washed out") == (ink == 255)
+
+
+def test_a_hot_pixel_is_warned_of_and_can_be_clipped(read, tmp_path):
+    pixels = noise(12, 12)
+    hot = pixels * np.uint16(2)
+    hot[0, 0] = 65535
+    read(png16(hot))
+    assert warned(tmp_path, "dataset.pixel_max")
+    assert_array_equal(read(png16(hot), pixel_max=510).x_train[0].ravel(), [255, *pixels.ravel()[1:]])
+    assert not warned(tmp_path, "dataset.pixel_max")
+
+
+def test_photos_are_not_called_recompressed(read):
+    assert "JPEG" not in read(encode(COLOUR, "JPEG"), "jpg").note

@@ -18,10 +18,16 @@ RIGHT = {
     "upright": in_every_folder(oriented(Image.fromarray(COLOUR), "JPEG", 1)),
     "all 16 bits": in_every_folder(png16(COLOUR * 257.0)) | {"train/cat/0.png": png16(COLOUR)},
     "some blue": in_every_folder(encode(NO_BLUE)) | {"train/dog/1.png": encode(COLOUR)},
+    "a class of masks": filled("train/mask", "train/no_mask", "test/mask", "test/no_mask"),
+    "classes by letter case": filled("train/a", "train/A", "test/a", "test/A"),
+    "classes named like parts": filled("train/train_*", "train/test_*", "test/train_*", "test/test_*"),
+    "a wrapper named like masks": filled("face_masks/train/*", "face_masks/test/*", "images"),
     "damaged": in_every_folder(b"no image"),
 }
 WRONG = {
     "turned": PLAIN | {"test/dog/9.jpg": oriented(Image.fromarray(noise(8, 8)), "JPEG", 6)},
+    "mask files": PLAIN | {"train/cat/0_mask.png": encode(noise(8, 8))},
+    "mask folders": filled("train/images", "train/masks", "test/images", "test/masks"),
     "12 bits": in_every_folder(png16(COLOUR * 16.0)),
     "hidden class": PLAIN | filled("train/.ipynb_checkpoints", "test/.ipynb_checkpoints"),
     "no blue in training": in_every_folder(encode(NO_BLUE)) | {"test/dog/1.png": encode(COLOUR)},

@@ -1,4 +1,4 @@
-"""Local images that the readers up to 9e5f0fe accepted, but got wrong. Runs that were trained on them are stale."""
+"""Local images that releases up to a1b42fe accepted, but got wrong. Runs that were trained on them are stale."""
 
 import zipfile
 from collections.abc import Collection, Iterable
@@ -11,7 +11,8 @@ from numpy.typing import NDArray
 
 from outagefl import components
 from outagefl.data import image_arrays, image_file, image_limits, readers
-from outagefl.data.image_layout import layout_of
+from outagefl.data.image_layout import is_picture, layout_of
+from outagefl.data.image_masks import masks_among
 from outagefl.data.image_sources import PARTS, Published, is_image
 from outagefl.errors import OutageflError, faults_named
 
@@ -30,7 +31,8 @@ def misread(kind: str, source: Path) -> bool:
                 return False
             names = readers.names(source)
             if any(map(is_image, names)):
-                return _misread_folders(source, names)
+                masks = set() if published else masks_among(list(filter(is_picture, names)))
+                return any(map(is_image, masks)) or _misread_folders(source, names)
             return published is not None and "x_train.npy" in names and _misread_arrays(source, published)
     except (OutageflError, OSError, MemoryError):
         return False

@@ -14,7 +14,7 @@ from outagefl.data import array_labels, image_limits, storage
 from outagefl.data.image_data import Split
 from outagefl.data.image_layout import ROLES
 from outagefl.data.image_notes import listed, not_read
-from outagefl.data.pixel_depth import Scales
+from outagefl.data.pixel_depth import Scales, Window
 from outagefl.data.shrinking import BLOCK
 from outagefl.errors import DataError
 
@@ -69,13 +69,16 @@ def read_arrays(
     classes: Sequence[str] | None = None,
     shape: tuple[int, int, int] | None = None,
     channel_axis: str | None = None,
+    window: Window | None = None,
 ) -> Arrays:
     """Read and convert the arrays among the files ``names``; ``classes`` and ``shape`` of an image, if they are known.
 
     Raises DataError naming ``source``, the array and what is unfit or ambiguous.
     """
     keys = keys_of(names)
-    pairs, notes = _pairs(source, keys)
+    unlabelled = [] if classes else _unlabelled(keys)  # a published data set needs its own test part
+    pairs, notes = _pairs(source, keys, unlabelled)
+    notes += not_read(unlabelled, "array", "without labels")
     used = [key for pair in pairs for key in pair]
     arrays = dict(zip(used, read_limited(source, *used), strict=True))
     for (x, y), part in zip(pairs, ("training", "test"), strict=False):
@@ -96,13 +99,18 @@ def read_arrays(
     if others and others[0] != first:
         raise DataError(f"{source}: test images of shape {others[0]}, expected {first}")
     with image_limits.within_memory(source, SAVE_LESS):
-        pixels = _eight_bits(source, images, notes)
-    notes += of_labels + not_read(set(keys).difference(used, CLASS_NAMES), "array", "beside the parts")
+        pixels = _eight_bits(source, images, window, notes)
+    notes += of_labels + not_read(set(keys).difference(used, unlabelled, CLASS_NAMES), "array", "beside the parts")
     parts = {key: (x, y) for (_, key), x, y in zip(pairs, pixels, labels, strict=True)}
     return Arrays(parts, classes, list(dict.fromkeys(notes)))
 
 
-def _pairs(source: Path, keys: Sequence[str]) -> tuple[list[tuple[str, str]], list[str]]:
+def _unlabelled(keys: Sequence[str]) -> list[str]:
+    """The test and validation images that have no labels."""
+    return [key for role in ("test", "val") if not _fitting(keys, "y", role) for key in _fitting(keys, "x", role)]
+
+
+def _pairs(source: Path, keys: Sequence[str], unlabelled: Collection[str]) -> tuple[list[tuple[str, str]], list[str]]:
     """The names of images and labels, of the training part and of any test part, and notes."""
     train = _pair(source, keys, "train") or _pair(source, keys, "")
     if train is None:
@@ -110,6 +118,7 @@ def _pairs(source: Path, keys: Sequence[str]) -> tuple[list[tuple[str, str]], li
             f"{source}: holds the arrays {listed(keys)}; expected x_train and y_train, "
             "train_images and train_labels, or images and labels"
         )
+    keys = [key for key in keys if key not in unlabelled]
     if test := _pair(source, keys, "test"):
         return [train, test], []
     if validation := _pair(source, keys, "val"):
@@ -175,9 +184,11 @@ def _channels_last(
     return moved
 
 
-def _eight_bits(source: Path, arrays: dict[str, NDArray[Any]], notes: list[str]) -> list[NDArray[np.uint8]]:
+def _eight_bits(
+    source: Path, arrays: dict[str, NDArray[Any]], window: Window | None, notes: list[str]
+) -> list[NDArray[np.uint8]]:
     """The arrays as uint8 in C order; conversions are added to ``notes``."""
-    scales = Scales()
+    scales = Scales(window)
     deep = {key: images for key, images in arrays.items() if images.dtype != np.uint8}
     for key, images in deep.items():
         scales.of(images).include(images, f"{source}: {key}")

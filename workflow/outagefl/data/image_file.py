@@ -8,7 +8,7 @@ import re
 import struct
 import warnings
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import PurePosixPath
 from typing import Any
@@ -17,7 +17,7 @@ import imagecodecs
 import numpy as np
 from numpy.typing import NDArray
 from PIL import ExifTags, Image, UnidentifiedImageError
-from tifffile import PHOTOMETRIC, TiffFile, TiffPage
+from tifffile import PHOTOMETRIC, TiffFile, TiffPage, TiffPageSeries
 
 from outagefl.data.image_limits import FILE_BYTES, FILE_PIXELS, GIB
 from outagefl.errors import DataError, faults_named
@@ -26,6 +26,9 @@ FORMATS = ("PNG", "JPEG", "BMP", "GIF", "WEBP", "PPM")  # Pillow's names; TIFF i
 TIFF_HEADS = (b"II*\0", b"MM\0*", b"II+\0", b"MM\0+")
 READ = (".png", ".jpg", ".jpeg", ".jpe", ".jfif", ".tif", ".tiff", ".bmp", ".gif", ".webp", ".ppm", ".pgm", ".pbm")
 REFUSED = (".heic", ".heif", ".avif", ".jxl", ".jp2", ".dcm", ".nii", ".nii.gz", ".exr", ".tga")
+SIGNATURE = re.compile(  # of FORMATS, and of HEIC, AVIF and DICOM
+    rb"\x89PNG|\xff\xd8\xff|BM.{4}\0{4}|GIF8[79]a|RIFF.{4}WEBP|P[56]\s+[#\d]|.{4}ftyp(heic|avif)|.{128}DICM", re.DOTALL
+)
 
 MODES = {1: "L", 3: "RGB"}  # channels → Pillow's name
 KINDS = {  # Pillow's names in words
@@ -77,6 +80,12 @@ class ImageFile:
         mirrored, turns = TURNS[self.orientation]
         return np.rot90(pixels[:, ::-1] if mirrored else pixels, turns)
 
+    def with_alpha_as_data(self) -> "ImageFile":
+        """The same file, with any alpha as one more channel."""
+        if not self.alpha:
+            return self
+        return replace(self, alpha=False, channels=self.channels + 1, mode=_mode(self.channels + 1))
+
     def require(self, shape: tuple[int, int, int], also: tuple[str, ...]) -> None:
         """Raise DataError unless it has this shape, or this size and one of the modes ``also``."""
         height, width, channels = shape
@@ -85,10 +94,18 @@ class ImageFile:
             raise DataError(f"{self.where}: {found}; expected {KINDS[MODES[channels]]}, {width} × {height} pixels")
 
 
-def opened(content: bytes, where: str) -> ImageFile:
-    """Read a header; DataError, naming ``where`` the file comes from, if it is unknown, damaged or past a limit."""
+def has_signature(content: bytes) -> bool:
+    """Whether a file begins like an image."""
+    return content.startswith(TIFF_HEADS) or bool(SIGNATURE.match(content))
+
+
+def opened(content: bytes, where: str, channel_axis: str | None = None) -> ImageFile:
+    """Read a header; DataError, naming ``where`` the file comes from, if it is unknown, damaged or past a limit.
+
+    ``channel_axis``: whether a TIFF stack without named axes has channels ``first`` or ``last``.
+    """
     with faults_named(where):
-        return _tiff(content, where) if content.startswith(TIFF_HEADS) else _common(content, where)
+        return _tiff(content, where, channel_axis) if content.startswith(TIFF_HEADS) else _common(content, where)
 
 
 def with_channels(pixels: NDArray[np.uint8], channels: int) -> NDArray[np.uint8]:
@@ -174,12 +191,15 @@ def _orientation(image: Image.Image, content: bytes) -> int:
         return 1
 
 
-def _tiff(content: bytes, where: str) -> ImageFile:
-    file = TiffFile(io.BytesIO(content))
+def _tiff(content: bytes, where: str, channel_axis: str | None) -> ImageFile:
+    file = TiffFile(io.BytesIO(content), _multifile=False)  # OME metadata can name other files
     page = file.pages.first
     _check_pixels(where, page.imagelength * page.imagewidth)
-    if page.nbytes > FILE_BYTES:
-        raise DataError(f"{where}: its pixels take {page.nbytes / GIB:,.1f} GiB (limit: {FILE_BYTES // GIB} GiB)")
+    _check_bytes(where, page.nbytes)
+    if (file.pages.is_multipage or file.is_imagej) and page.samplesperpixel == 1 and page.bitspersample >= 8:
+        axes = _axes(file.series[0], where, channel_axis)
+        if set(axes) >= set("YXC") and np.dtype(page.dtype).kind in "uif":
+            return _of_channel_pages(file, axes, where)
     header = partial(
         ImageFile,
         where,
@@ -195,14 +215,62 @@ def _tiff(content: bytes, where: str) -> ImageFile:
         raise DataError(f"{where}: {PHOTOMETRIC(page.photometric).name} TIFF of {page.dtype}; expected grey or RGB")
     alpha = any(page.extrasamples[-1:])  # 0 stands for a channel of data
     channels = page.samplesperpixel - alpha
-    mode = MODES.get(channels, f"{channels} channels")
+    mode = _mode(channels)
     return header(mode + "A" * alpha, channels, partial(_samples, page), alpha=alpha, deep=page.dtype != np.uint8)
+
+
+def _mode(channels: int) -> str:
+    return MODES.get(channels, f"{channels} channels")
+
+
+def _axes(series: TiffPageSeries, where: str, channel_axis: str | None) -> str:
+    """The axes of a stack in tifffile's letters, where C stands for channels and Q for an axis without a name."""
+    if "C" in series.axes or series.ndim != 3:
+        return series.axes
+    if channel_axis:
+        return "CYX" if channel_axis == "first" else "YXC"
+    pages, height, width = series.shape
+    if series.axes == "QYX" and (pages == height != width or width < min(pages, height)):  # a page for each row?
+        raise DataError(
+            f"{where}: an array {series.shape} without named axes; "
+            "if one holds channels, set dataset.channel_axis to first or last, else save single planes"
+        )
+    return series.axes
+
+
+def _of_channel_pages(file: TiffFile, axes: str, where: str) -> ImageFile:
+    """All channels at the first depth and time, as ImageJ and OME spread them over pages."""
+    series = file.series[0]
+    _check_bytes(where, series.nbytes)
+    places = [axes.index(axis) for axis in "YXC"]
+    height, width, channels = (series.shape[place] for place in places)
+    _check_pixels(where, height * width)
+
+    def decode() -> NDArray[Any]:
+        stack = np.moveaxis(series.asarray(maxworkers=1), places, (-3, -2, -1))
+        return np.asarray(stack[(0,) * (stack.ndim - 3)])
+
+    return ImageFile(
+        where,
+        (height, width),
+        _mode(channels),
+        channels,
+        decode,
+        deep=series.dtype != np.uint8,
+        more_frames=series.size > height * width * channels or len(file.series) > 1,
+        orientation=int(file.pages.first.tags.valueof("Orientation", 1)),
+    )
 
 
 def _samples(page: TiffPage) -> NDArray[Any]:
     planes = page.asarray(squeeze=False, maxworkers=1)[:, 0]  # (planes, height, width, samples in a plane)
     pixels = np.moveaxis(planes, 0, -1).reshape(page.imagelength, page.imagewidth, -1)
     return np.asarray(2**page.bitspersample - 1 - pixels) if page.photometric == PHOTOMETRIC.MINISWHITE else pixels
+
+
+def _check_bytes(where: str, size: int) -> None:
+    if size > FILE_BYTES:
+        raise DataError(f"{where}: its pixels take {size / GIB:,.1f} GiB (limit: {FILE_BYTES // GIB} GiB)")
 
 
 def _check_pixels(where: str, pixels: int) -> None:

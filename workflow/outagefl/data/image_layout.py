@@ -3,9 +3,10 @@
 import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from os.path import commonprefix
 from pathlib import Path
+from unicodedata import normalize
 
 import numpy as np
 from numpy.typing import NDArray
@@ -21,6 +22,7 @@ ROLES = {
 }
 OF_SYSTEMS = ("__MACOSX", "@eaDir", "$RECYCLE.BIN", "__pycache__", "Thumbs.db", "desktop.ini")  # hidden without a dot
 FOR_PEOPLE = ("readme", "licence", "license", "copying", "citation")
+WORD = re.compile("[A-Z]?[a-z]+|[A-Z]+")
 EXPECTED = "expected a folder for each class, as in train/<class>/1.png or <class>/1.png"
 
 Folder = tuple[str, ...]
@@ -29,10 +31,11 @@ Tree = dict[Folder, list[str]]  # the names of the images directly in each folde
 
 @dataclass(frozen=True)
 class Part:
-    """The name of a part's folder, and the class of each of its images."""
+    """The name of a part's folder, the class of each of its images, and how many lie in subfolders of their class."""
 
     folder: str
     class_of: dict[str, str]
+    nested: int = 0
 
     @property
     def classes(self) -> list[str]:
@@ -81,13 +84,15 @@ def other_files(names: Iterable[str]) -> list[str]:
     return [name for name in others if not name.rpartition("/")[2].lower().startswith(FOR_PEOPLE)]
 
 
-def layout_of(source: Path, names: Collection[str], class_folder: str | None = None) -> Layout:
-    """Sort the images among ``names``; DataError if that is ambiguous.
+def layout_of(
+    source: Path, names: Collection[str], class_folder: str | None = None, also: Iterable[str] = ()
+) -> Layout:
+    """Sort the images among ``names``, and ``also`` those that are not named like one; DataError if that is ambiguous.
 
     ``class_folder``: whether the ``outer`` or the ``inner`` of nested folders names the class.
     """
-    tree, hidden = _visible(names)
-    trees = _by_part(tree)
+    tree, hidden = _visible([*filter(is_picture, names), *also])
+    trees = _by_part(tree) or _by_affix(tree)
     first = _chosen(source, trees, "train") or _chosen(source, trees, "val") or _chosen(source, trees, "test")
     train = _part(source, first, trees.pop(first, tree), class_folder)
     if all(name.lower() in ROLES for name in train.classes) and first != "train":
@@ -98,11 +103,12 @@ def layout_of(source: Path, names: Collection[str], class_folder: str | None = N
     for role in ("test", "val"):
         if not test.class_of and (folder := _chosen(source, trees, role)):
             part = _part(source, folder, trees.pop(folder), class_folder)
+            part, of_spelling = _spelled_like(train, part)
             if len(part.classes) > 1 or set(part.classes) <= set(train.classes):  # unlike test/unlabelled/
                 test = part
-                notes += _assumed(test, "test")
+                notes += _assumed(test, "test") + of_spelling
     used = train.class_of | test.class_of
-    if nested := sum(used.get(name, folder[-1]) != folder[-1] for folder in tree if folder for name in tree[folder]):
+    if nested := train.nested + test.nested:
         notes.append(f"{counted(nested)} in subfolders of their class")
     unused = {folder: _names(each) for folder, each in sorted(trees.items())}
     outside = sorted(set(_names(tree)).difference(used, *unused.values()))
@@ -114,6 +120,24 @@ def layout_of(source: Path, names: Collection[str], class_folder: str | None = N
     return Layout(train, test, outside, notes, omissions)
 
 
+def _spelled_like(train: Part, part: Part) -> tuple[Part, list[str]]:
+    """Match the classes that only one part has, where letter case or Unicode form is all that differs; and a note."""
+    lacking = defaultdict(list)
+    for name in set(train.classes).difference(part.classes):
+        lacking[_folded(name)].append(name)
+    others = sorted(set(part.classes).difference(train.classes))
+    new = {name: fitting[0] for name in others if len(fitting := lacking[_folded(name)]) == 1}
+    if not new:
+        return part, []
+    note = f"classes of {part.folder}/ converted to the letter case and Unicode form of {train.folder}/"
+    class_of = {image: new.get(name, name) for image, name in part.class_of.items()}
+    return replace(part, class_of=class_of), [f"{note} ({listed(new, 3)})"]
+
+
+def _folded(name: str) -> str:
+    return normalize("NFKD", normalize("NFKD", name).casefold())
+
+
 def _assumed(part: Part, role: str) -> list[str]:
     """Notes on a part that is not plainly named, or that lies in several places."""
     what = f"the {'training' if role == 'train' else role} part"
@@ -123,7 +147,7 @@ def _assumed(part: Part, role: str) -> list[str]:
     elif part.folder.lower() not in ROLES:
         notes.append(f"{part.folder}/ holds {what}")
     places = {f"/{name}".partition(f"/{part.folder}/")[0][1:] or "." for name in part.class_of}
-    if len(places) > 1:
+    if len(places) > 1 and "*" not in part.folder:
         notes.append(f"{part.folder}/ holds {what} in {len(places):,} places ({listed(sorted(places), 2)})")
     return notes
 
@@ -131,7 +155,7 @@ def _assumed(part: Part, role: str) -> list[str]:
 def _visible(names: Iterable[str]) -> tuple[Tree, list[str]]:
     """The images by folder, and those in hidden folders. A folder around them all hides nothing."""
     tree: Tree = defaultdict(list)
-    for name in filter(is_picture, names):
+    for name in names:
         tree[tuple(part for part in printable(name).split("/")[:-1] if part not in ("", "."))].append(name)
     around = len(commonprefix(list(tree)))  # noqa: RUF071 (of tuples, so by whole names)
     hidden = {folder: tree.pop(folder) for folder in list(tree) if any(map(_is_hidden, folder[around:]))}
@@ -148,7 +172,7 @@ def _names(tree: Tree) -> list[str]:
 
 def _role(folder: str) -> str | None:
     """The part that a name such as ``Train``, ``seg_test`` or ``valset`` stands for."""
-    words = [word.lower().removesuffix("set") for word in re.findall("[A-Z]?[a-z]+|[A-Z]+", folder)]
+    words = [word.lower().removesuffix("set") for word in WORD.findall(folder)]
     roles = {ROLES[word] for word in words if word in ROLES}
     return roles.pop() if len(roles) == 1 else None
 
@@ -164,6 +188,24 @@ def _by_part(tree: Tree) -> dict[str, Tree]:
             _, place = max(places)
             parts[folder[place]][folder[place + 1 :]] += names
     return parts
+
+
+def _by_affix(tree: Tree) -> dict[str, Tree]:
+    """Parts such as ``train*``, where one name holds part and class: ``train_cat``, ``cat-test``, ``trainA``."""
+    parts: dict[str, Tree] = defaultdict(lambda: defaultdict(list))
+    others = 0
+    for folder in filter(None, tree):
+        name = folder[-1]
+        word = next((word for word in WORD.finditer(name) if word[0].lower() in ROLES), None)
+        if word and (label := (name[: word.start()] + name[word.end() :]).strip("-_. ")):
+            pattern = f"*{word[0]}" if word.start() else f"{word[0]}*"
+            parts[pattern][(label,)] += tree[folder]
+        else:
+            others += 1
+    classes: dict[bool, set[str]] = defaultdict(set)
+    for pattern, part in parts.items():
+        classes[_role(pattern) == "train"].update(_folded(folder[0]) for folder in part)
+    return parts if len(classes[True] & classes[False]) > others else {}  # unlike train_track among many classes
 
 
 def _chosen(source: Path, folders: Iterable[str], role: str) -> str:
@@ -189,8 +231,15 @@ def _part(source: Path, name: str, tree: Tree, class_folder: str | None) -> Part
             f"{source}: the classes could be the outer folders ({listed(outer, 3)}) or the inner ones "
             f"({listed(inner, 3)}); set dataset.class_folder to outer or inner"
         )
+    repeats = sorted(f"{first}/{last}" for first, last in nested if (last,) in tree and (first,) not in tree)
+    if class_folder is None and repeats:
+        raise DataError(
+            f"{source}: class folders occur again in a folder beside them ({listed(repeats, 3)}); remove it if it is "
+            "a copy, or set dataset.class_folder to inner to join them, or to outer if it is a class"
+        )
     level = -1 if class_folder == "inner" else 0
-    return Part(name or ".", {image: folder[level] for folder, images in tree.items() for image in images})
+    class_of = {image: folder[level] for folder, images in tree.items() for image in images}
+    return Part(name or ".", class_of, sum(len(tree[folder]) for folder in tree if folder[level] != folder[-1]))
 
 
 def _numeric(name: str) -> list[str | tuple[int, str]]:

@@ -9,10 +9,13 @@ NAMED = 10  # names in a message; the others are counted
 OF_DUPLICATES = re.compile(
     r"test images also among the training images|repeated within a part|under two or more labels"
 )
-OF_LOSSES = re.compile(r"(outside the class folders|leading nowhere|without permission|after the first) not read \(")
+OF_LOSSES = re.compile(
+    r"(outside the class folders|leading nowhere|without permission|after the first|without labels|like masks)"
+    r" not read \(|washed out by"
+)
 OF_FORM = re.compile(
     r" converted to | not read \(|turned upright|is constant in training"
-    r"|subfolders of their class|/ holds the \w+ part|dataset\.test_share"
+    r"|subfolders of their class|/ holds the \w+ part|dataset\.(test_share|pixel_max|alpha_channel)"
 )
 
 

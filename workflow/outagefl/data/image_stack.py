@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
 from math import prod
 from pathlib import Path
 from typing import Any
@@ -11,21 +12,37 @@ from numpy.typing import NDArray
 
 from outagefl.data import image_limits, readers
 from outagefl.data.image_file import KINDS, MODES, ImageFile, opened, with_channels
-from outagefl.data.image_notes import counted, not_read
-from outagefl.data.pixel_depth import Scales
+from outagefl.data.image_notes import counted, listed, not_read
+from outagefl.data.pixel_depth import Scales, Window
 from outagefl.data.shrinking import resizing_notes, shrunk
 from outagefl.errors import DataError
 
 Shape = tuple[int, int, int]  # height, width, channels
 
+OPAQUE = 240  # of 255: an alpha from here on hardly changes a pixel
 
-def common_shape(source: Path, names: Sequence[str], image_size: int | None) -> tuple[Shape, list[str]]:
+
+@dataclass(frozen=True)
+class Decoding:
+    """The options of a data set that say what the values in its files mean."""
+
+    alpha_channel: str | None = None
+    channel_axis: str | None = None
+    window: Window | None = None
+
+
+PLAIN = Decoding()
+
+
+def common_shape(
+    source: Path, names: Sequence[str], image_size: int | None, decoding: Decoding = PLAIN
+) -> tuple[Shape, list[str]]:
     """The shape that all files are brought to, by their headers, and notes; DataError if there is none."""
     sizes: Counter[tuple[int, int]] = Counter()
     of_size: dict[tuple[int, int], str] = {}
     of_channels: dict[int, str] = {}
     pixels = 0
-    for name, file in _opened(source, names):
+    for name, file in _opened(source, names, decoding):
         if not sizes:  # all will have this size, so the others need not be waited for
             height, width = (image_size, image_size) if image_size else file.size
             image_limits.check_trained(file.where, height, width)
@@ -53,7 +70,7 @@ def common_shape(source: Path, names: Sequence[str], image_size: int | None) -> 
 
 
 def stacked(
-    source: Path, names: Sequence[str], shape: Shape, also: tuple[str, ...] | None = None
+    source: Path, names: Sequence[str], shape: Shape, also: tuple[str, ...] | None = None, decoding: Decoding = PLAIN
 ) -> tuple[NDArray[np.uint8], list[str]]:
     """The files ``names`` as (n, *shape), and notes of all conversions but resizing.
 
@@ -63,18 +80,17 @@ def stacked(
     _check_bytes(source, len(names), shape)
     images = np.empty((len(names), *shape), dtype=np.uint8)
     places = {name: place for place, name in enumerate(names)}
-    conversions = _Conversions(shape, published=also is not None)
+    conversions = _Conversions(shape, decoding, published=also is not None)
     deep = []
-    for name, file in _opened(source, names):
+    for name, file in _opened(source, names, decoding):
         if also is not None:
             file.require(shape, also)
         if file.deep:  # its scale is known only after the last file
-            colours = file.pixels()[..., : file.channels]
-            conversions.scales.of(colours).include(colours, file.where)
+            conversions.include(file)
             deep.append(name)
         else:
             images[places[name]] = conversions.applied(name, file)
-    for name, file in _opened(source, deep) if deep else ():
+    for name, file in _opened(source, deep, decoding) if deep else ():
         images[places[name]] = conversions.applied(name, file)
     return images, conversions.notes
 
@@ -82,14 +98,24 @@ def stacked(
 class _Conversions:
     """Brings images to a shape, and counts what that took."""
 
-    def __init__(self, shape: Shape, published: bool) -> None:
+    def __init__(self, shape: Shape, decoding: Decoding, published: bool) -> None:
         self.shape = shape
         self.published = published
-        self.scales = Scales()
+        self.scales = Scales(decoding.window)
+        self.alpha_channel = "drop" if published else decoding.alpha_channel
+        self.alpha_scales = Scales()
+        self.washed_out: list[str] = []
         self.jpeg = False
         self.modes: Counter[str] = Counter()
         self.steps: Counter[str] = Counter()
         self.with_frames: list[str] = []
+
+    def include(self, file: ImageFile) -> None:
+        """Widen the scales to the values of a deep file."""
+        colours, alpha = np.split(file.pixels(), [file.channels], axis=2)
+        self.scales.of(colours).include(colours, file.where)
+        if file.alpha and self.alpha_channel != "drop":
+            self.alpha_scales.of(alpha).include(np.append(alpha, 0), file.where)  # so that no other value means clear
 
     def applied(self, name: str, file: ImageFile) -> NDArray[np.uint8]:
         """The pixels of a file in the shape."""
@@ -97,9 +123,10 @@ class _Conversions:
         pixels = stored[..., : file.channels]
         if file.deep:
             pixels = self.scales.of(pixels).applied(pixels)
-        if file.alpha and not self.published and (opacity := _opacity(stored[..., -1:])).min() < 255:
-            pixels = (255 - ((255 - pixels) * opacity + 127) // 255).astype(np.uint8)
-            self.steps["converted to a white background"] += 1
+        if file.alpha and self.alpha_channel != "drop":
+            pixels = self._on_white(name, pixels, stored[..., -1:])
+        elif file.alpha and not self.published:
+            self.steps["read without alpha (dataset.alpha_channel)"] += 1
         if file.mode != MODES.get(self.shape[2], file.mode):
             self.modes[KINDS.get(file.mode, file.mode)] += 1
         if file.turned:
@@ -111,34 +138,43 @@ class _Conversions:
             pixels = shrunk(pixels[np.newaxis], self.shape[0])[0]
         return with_channels(pixels, self.shape[2])
 
+    def _on_white(self, name: str, pixels: NDArray[np.uint8], alpha: NDArray[Any]) -> NDArray[np.uint8]:
+        opacity = alpha if alpha.dtype == np.uint8 else self.alpha_scales.of(alpha).applied(alpha)
+        if opacity.min() == 255:
+            return pixels
+        blended = (255 - ((255 - pixels) * opacity.astype(np.uint16) + 127) // 255).astype(np.uint8)
+        self.steps["converted to a white background"] += 1
+        mostly_faded = np.count_nonzero(opacity) > 2 * np.count_nonzero(opacity >= OPAQUE)
+        if blended.min() >= OPAQUE or (mostly_faded and self.alpha_channel is None):
+            self.washed_out.append(name)
+        return blended
+
     @property
     def notes(self) -> list[str]:
-        notes = ["images JPEG-recompressed"] if self.jpeg else []
+        notes = ["images JPEG-recompressed"] if self.jpeg and self.published else []
         if self.modes and self.published:
             notes.append(f"{self.modes.total()} images converted to {self.shape[2]} channels")
         else:
             for mode, count in sorted(self.modes.items()):
                 notes.append(f"{counted(count)} converted to {KINDS[MODES[self.shape[2]]]} from {mode}")
         notes += [f"{counted(count)} {step}" for step, count in sorted(self.steps.items())]
+        if self.washed_out:
+            notes.append(
+                f"{counted(len(self.washed_out))} washed out by alpha ({listed(sorted(self.washed_out), 2)}): "
+                "set dataset.alpha_channel to keep if it holds data, or to drop"
+            )
         return [*notes, *self.scales.notes, *not_read(self.with_frames, "file", "with pages or frames after the first")]
-
-
-def _opacity(alpha: NDArray[Any]) -> NDArray[np.uint16]:
-    """Alpha of any type as 0..255, in a type that holds its product with a pixel."""
-    if alpha.dtype != np.uint8:
-        full = 1 if alpha.dtype.kind == "f" else np.iinfo(alpha.dtype).max
-        alpha = np.rint(alpha.clip(0, full) * (255 / full))
-    return alpha.astype(np.uint16)
 
 
 def _check_bytes(source: Path, count: int, shape: Shape) -> None:
     image_limits.check_bytes(source, f"{counted(count)} of {shape[1]}×{shape[0]}", count * prod(shape))
 
 
-def _opened(source: Path, names: Collection[str]) -> Iterator[tuple[str, ImageFile]]:
+def _opened(source: Path, names: Collection[str], decoding: Decoding) -> Iterator[tuple[str, ImageFile]]:
     waiting = set(names)
     for name, content in readers.members(source, waiting.__contains__, image_limits.FILE_BYTES):
         waiting.remove(name)
-        yield name, opened(content, f"{source}: {name}")
+        file = opened(content, f"{source}: {name}", decoding.channel_axis)
+        yield name, file.with_alpha_as_data() if decoding.alpha_channel == "keep" else file
     if waiting:
         raise DataError(f"{source}: changed while it was read; {min(waiting)} is gone")

@@ -14,6 +14,8 @@ from outagefl.data.reading import Reading
 FEW = 5  # training images of a class
 FAINT = 0.25 / 255  # standard deviation of a channel
 LARGE = 512 * 512  # pixels of an image
+LEVELS = 16  # of 256, that nearly all pixels should spread over after scaling
+SAMPLE = 1 << 22  # values looked at for that
 
 
 def summarise(folder: Path) -> Reading:
@@ -24,6 +26,7 @@ def summarise(folder: Path) -> Reading:
     losses = list(filter(OF_LOSSES.search, stored))
     notes = [*(phrase for phrase in stored if phrase not in losses), duplicates.repeated]
     warnings = [duplicates.leaked, duplicates.conflicting, *losses, *_of_classes(data), *_of_pixels(data)]
+    warnings += _of_scaling(data)
     return Reading(_summary(data), tuple(filter(None, notes)), tuple(filter(None, warnings)))
 
 
@@ -60,3 +63,16 @@ def _of_pixels(data: image_data.ImageData) -> Iterator[str]:
     for channel, std in enumerate(data.std, start=1):
         if std < FAINT:
             yield f"channel {channel} of {len(data.std)} is nearly constant, so normalisation magnifies its noise"
+
+
+def _of_scaling(data: image_data.ImageData) -> Iterator[str]:
+    scalings = [phrase for phrase in phrases(data.note) if "converted to 8 bits" in phrase]
+    if all(phrase.startswith("integer") and "(0..255 scaled" in phrase for phrase in scalings):  # which loses nothing
+        return
+    sample = data.x_train[:: 1 + data.x_train.size // SAMPLE]
+    low, high = np.percentile(sample, (1, 99), method="nearest").tolist()
+    if high - low < LEVELS:
+        yield (
+            f"98 % of the pixels lie within {low}..{high} of 0..255 after scaling; if hot pixels or an offset "
+            "widen the range, set dataset.pixel_min and dataset.pixel_max to the values that matter"
+        )

@@ -12,12 +12,15 @@ from outagefl.errors import DataError
 USUAL = ((0, 1), (-1, 1), (0, 255))  # ranges of floats
 FILLED = 1 / 8  # the share of such a range that values must reach, or rounding would leave too few levels
 
+Window = tuple[float, float]  # the values that become 0 and 255; those beyond are clipped
+
 
 @dataclass
 class Scale:
     """The range of all values that were included, which are ``whole`` numbers or floats."""
 
     whole: bool
+    window: Window | None = None
     low: float = inf
     high: float = -inf
 
@@ -33,6 +36,8 @@ class Scale:
     @property
     def span(self) -> tuple[float, float]:
         """The values that become 0 and 255."""
+        if self.window:
+            return self.window
         if self.whole and self.low >= 0:
             return 0, 2 ** max(8, int(self.high).bit_length()) - 1
         for low, high in USUAL:
@@ -43,7 +48,9 @@ class Scale:
     def applied(self, pixels: NDArray[Any]) -> NDArray[np.uint8]:
         """The pixels in 8 bits. Whole numbers from 0 up keep the highest eight of the bits in use."""
         low, high = self.span
-        if self.whole and low == 0:
+        if self.window:
+            pixels = pixels.astype(np.float64).clip(low, high)
+        elif self.whole and low == 0:
             return (pixels >> (int(high).bit_length() - 8)).astype(np.uint8)
         return np.asarray(np.rint((pixels.astype(np.float64) - low) * (255 / (high - low))), dtype=np.uint8)
 
@@ -51,21 +58,26 @@ class Scale:
     def note(self) -> str:
         """The conversion in words."""
         low, high = self.span
-        return f"{'integer' if self.whole else 'float'} pixels converted to 8 bits ({low:g}..{high:g} scaled to 0..255)"
+        kind = "integer" if self.whole else "float"
+        clipped = f", clipped from {self.low:g}..{self.high:g}" if self.low < low or self.high > high else ""
+        return f"{kind} pixels converted to 8 bits ({low:g}..{high:g} scaled to 0..255{clipped})"
 
 
 class Scales:
     """A scale for the whole numbers of a data set, and one for its floats."""
 
-    def __init__(self) -> None:
+    def __init__(self, window: Window | None = None) -> None:
+        self._window = window
         self._scales: dict[bool, Scale] = {}
 
     def of(self, pixels: NDArray[Any]) -> Scale:
         """The scale for pixels of this type."""
         whole = pixels.dtype.kind in "iu"
-        return self._scales.setdefault(whole, Scale(whole))
+        return self._scales.setdefault(whole, Scale(whole, self._window))
 
     @property
     def notes(self) -> list[str]:
         """The conversions in words."""
+        if self._window and not self._scales:
+            return ["dataset.pixel_max has no effect, since the images have 8 bits"]
         return sorted(scale.note for scale in self._scales.values())

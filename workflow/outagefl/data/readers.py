@@ -76,16 +76,20 @@ def listing(source: Path) -> links.Listing:
     return found
 
 
-def members(source: Path, wanted: Callable[[str], bool], largest: float = inf) -> Iterator[tuple[str, bytes]]:
+def members(
+    source: Path, wanted: Callable[[str], bool], largest: float = inf, *, larger_as_empty: bool = False
+) -> Iterator[tuple[str, bytes]]:
     """Yield name and content of every file in a folder, zip or tar (gz, bz2, xz) whose name is ``wanted``.
 
     Names are relative, with ``/``, in the archive's order; what its links add comes last. Raises DataError naming
-    ``source`` if it is no archive, is damaged or truncated, or a wanted file has more than ``largest`` bytes. Damage
-    may show only after the last file, so use nothing before the end.
+    ``source`` if it is no archive, is damaged or truncated, or a wanted file has more than ``largest`` bytes
+    (unless ``larger_as_empty``). Damage may show only after the last file, so use nothing before the end.
     """
 
     def content(entry: _Entry) -> bytes:
         if entry.size > largest:
+            if larger_as_empty:
+                return b""
             raise DataError(f"{source}: {entry.name}: a file of {entry.size:,} bytes (limit: {largest:,})")
         return entry.read()
 

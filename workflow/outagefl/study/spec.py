@@ -109,7 +109,15 @@ class Dataset(TypedDict, total=False):
     class_folder: Literal["outer", "inner"]
     """which of nested folders names the class of an image"""
     channel_axis: Literal["first", "last"]
-    """where the images of an array have their channels, if its shape does not tell"""
+    """where the images of an array or TIFF stack have their channels, if its shape does not tell"""
+    alpha_channel: Literal["white", "drop", "keep"]
+    """whether image files with alpha are put on white (the default), lose it, or keep it as a channel of data"""
+    masks: Literal["drop", "keep"]
+    """whether files named like segmentation masks are left out (the default, with a warning) or classified"""
+    pixel_min: Annotated[float, Field(allow_inf_nan=False)]
+    """value that becomes black in images of more than 8 bits (0); needs `pixel_max`"""
+    pixel_max: Annotated[float, Field(allow_inf_nan=False)]
+    """value that becomes white in images of more than 8 bits; higher ones are clipped"""
 
 
 @options

@@ -1,21 +1,26 @@
 """Images of one's own, in class folders or as arrays: any classes, sizes and modes, with or without a test part."""
 
+import re
 from collections.abc import Sequence
 from pathlib import Path
 
 import numpy as np
 
-from outagefl.data import image_arrays, image_limits, image_stack, readers
+from outagefl.data import image_arrays, image_file, image_limits, image_stack, readers
 from outagefl.data.duplicates import Duplicates, first_equal
 from outagefl.data.holdout import held_out
 from outagefl.data.image_data import Images, Split
-from outagefl.data.image_layout import EXPECTED, is_picture, layout_of, other_files
+from outagefl.data.image_layout import EXPECTED, ROLES, Layout, is_picture, layout_of, other_files
+from outagefl.data.image_masks import KEEP, masks_among
 from outagefl.data.image_notes import joined, listed, not_read
+from outagefl.data.image_stack import Decoding
+from outagefl.data.pixel_depth import Window
 from outagefl.data.shrinking import resizing_notes, shrunk
 from outagefl.errors import DataError
 
 NAME = "images of one's own"
 TEST_SHARE = 0.2
+SUFFIX = re.compile(r"\.[a-z][a-z0-9]{0,6}$", re.IGNORECASE)  # unlike the ends of scan.001 and 1.jpg_large
 
 Found = tuple[Sequence[str], list[Split], list[str]]  # classes, the training part and any test part, notes
 
@@ -27,22 +32,26 @@ def read(
     test_share: float | None = None,
     class_folder: str | None = None,
     channel_axis: str | None = None,
+    alpha_channel: str | None = None,
+    masks: str | None = None,
+    pixel_min: float | None = None,
+    pixel_max: float | None = None,
 ) -> Images:
     """Read the images of ``source``, a folder, archive or ``.npz`` file (docs/own_images.md).
 
     The note names every conversion, what was left out, and duplicates. Raises DataError naming ``source`` and what is
     unfit or ambiguous.
     """
+    decoding = Decoding(alpha_channel, channel_axis, _window(source, pixel_min, pixel_max))
     listing = readers.listing(source)
     pictures = list(filter(is_picture, listing.names))
     with image_limits.within_memory(source), listing.told():
         if image_arrays.keys_of(listing.names) and not any("/" in name for name in pictures):
-            classes, parts, notes = _of_arrays(source, listing.names, image_size, channel_axis)
-        elif pictures:
-            classes, parts, notes = _of_folders(source, listing.names, image_size, class_folder, test_share)
+            classes, parts, notes = _of_arrays(source, listing.names, image_size, decoding)
         else:
-            found = f"no images, but {listed(listing.names, 3)}" if listing.names else "no files"
-            raise DataError(f"{source}: holds {found}; {EXPECTED}, or the path of an .npz file")
+            layout, left_out = _layout(source, listing.names, class_folder, masks)
+            classes, parts, notes = _of_folders(source, layout, image_size, test_share, decoding)
+            notes += left_out
         if len(parts) == 1:
             share = test_share or TEST_SHARE
             parts = _divided(source, parts[0], classes, share)
@@ -53,12 +62,55 @@ def read(
         return Images(NAME, tuple(classes), train, test, joined(notes + listing.notes + Duplicates.of(*parts).notes))
 
 
+def _window(source: Path, low: float | None, high: float | None) -> Window | None:
+    if low is None and high is None:
+        return None
+    low = low or 0
+    if high is None or high <= low:
+        found = "not set" if high is None else f"{high:g}"
+        raise DataError(f"{source}: dataset.pixel_max: {found} (expected: more than dataset.pixel_min, {low:g})")
+    return low, high
+
+
+def _without_suffix(source: Path, others: Sequence[str]) -> set[str]:
+    """The images among the files in folders whose names do not tell their kind."""
+    unknown = {name for name in others if "/" in name and not SUFFIX.search(name)}
+    if not unknown:
+        return set()
+    files = readers.members(source, unknown.__contains__, image_limits.FILE_BYTES, larger_as_empty=True)
+    return {name for name, content in files if image_file.has_signature(content)}
+
+
+def _layout(
+    source: Path, names: Sequence[str], class_folder: str | None, masks: str | None
+) -> tuple[Layout, list[str]]:
+    """The layout of the images to classify, and notes on masks and other files."""
+    others = other_files(names)
+    unnamed = _without_suffix(source, others)
+    pictures = [*filter(is_picture, names), *unnamed]
+    if not pictures:
+        found = f"no images, but {listed(names, 3)}" if names else "no files"
+        raise DataError(f"{source}: holds {found}; {EXPECTED}, or the path of an .npz file")
+    dropped = set() if masks == "keep" else masks_among(pictures)
+    layout = layout_of(source, [name for name in names if name not in dropped], class_folder, unnamed - dropped)
+    if dropped and len(layout.train.classes) < 2:
+        raise DataError(
+            f"{source}: holds images and segmentation masks ({listed(sorted(dropped), 2)}), but no classes; "
+            f"{EXPECTED}, or {KEEP}"
+        )
+    if masks:
+        notes = not_read(dropped, "mask", "beside the images")
+    else:
+        notes = [f"{note}: {KEEP}" for note in not_read(dropped, "file", "named like masks")]
+    return layout, notes + not_read(set(others) - unnamed, "file", "other than images")
+
+
 def _of_folders(
-    source: Path, names: Sequence[str], image_size: int | None, class_folder: str | None, test_share: float | None
+    source: Path, layout: Layout, image_size: int | None, test_share: float | None, decoding: Decoding
 ) -> Found:
-    layout = layout_of(source, names, class_folder)
     parts = [part for part in (layout.train, layout.test) if part.class_of]
     beside = sorted({name.rpartition("/")[0] for name in layout.outside if "/" in name})
+    beside = [folder for folder in beside if ROLES.keys().isdisjoint(folder.lower().split("/")[-2:])]  # unlabelled
     if len(parts) == 1 and len(beside) > 1 and not test_share:
         raise DataError(
             f"{source}: has no test part, but images beside {layout.train.folder}/ ({listed(beside, 3)}); "
@@ -68,16 +120,15 @@ def _of_folders(
     _require_two(source, classes)
     ordered = [part.ordered(source, classes, NAME) for part in parts]
     files = [name for each, _ in ordered for name in each]
-    shape, of_size = image_stack.common_shape(source, files, image_size)
-    images, conversions = image_stack.stacked(source, files, shape)
+    shape, of_size = image_stack.common_shape(source, files, image_size, decoding)
+    images, conversions = image_stack.stacked(source, files, shape, decoding=decoding)
     halves = np.split(images, [len(layout.train.class_of)])
     splits = [(x, y) for x, (_, y) in zip(halves, ordered, strict=False)]
-    others = not_read(other_files(names), "file", "other than images")
-    return classes, splits, [*conversions, *of_size, *layout.notes, *layout.omissions, *others]
+    return classes, splits, [*conversions, *of_size, *layout.notes, *layout.omissions]
 
 
-def _of_arrays(source: Path, names: Sequence[str], image_size: int | None, channel_axis: str | None) -> Found:
-    arrays = image_arrays.read_arrays(source, names, channel_axis=channel_axis)
+def _of_arrays(source: Path, names: Sequence[str], image_size: int | None, decoding: Decoding) -> Found:
+    arrays = image_arrays.read_arrays(source, names, channel_axis=decoding.channel_axis, window=decoding.window)
     _require_two(source, arrays.classes)
     for key in arrays.parts:
         if missing := arrays.lacking(key):
