@@ -314,7 +314,7 @@ for name in sys.argv[1:]:
     except OutageflError as error:
         print(error)
 """
-    done = capped.python(code, "long", "bytes", "rows", "cells.xlsx", cwd=tmp_path)
+    done = capped.python(code, "long", "bytes", "rows", "cells.xlsx", cwd=tmp_path, seconds=30)
     assert done.returncode == 0, done.stderr
     lines = done.stdout.splitlines()
     assert lines[0].startswith("trace.days: 109575 with trace.slot_minutes: 30 makes 5,259,600 slots of 1,000 devices")

@@ -3,7 +3,6 @@
 import math
 import re
 from collections.abc import Mapping
-from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -11,7 +10,7 @@ from typing import Any
 import numpy as np
 
 from outagefl import components
-from outagefl.data.tables.table import read_table
+from outagefl.data.tables.unpacking import unpacked
 from outagefl.data.trace import DAY, ONLINE, Trace
 from outagefl.data.traces import extrasensory, flash_matrix
 from outagefl.errors import ConfigError, DataError, faults_named
@@ -82,10 +81,8 @@ def _kind_of(file: Path, options: Mapping[str, Any]) -> str:
 def _published_format(file: Path) -> str:
     if file.suffix.lower() == ".npy":
         return "flash_matrix" if len(np.load(file, mmap_mode="r")) == flash_matrix.SLOTS else "custom"
-    with file.open("rb") as stream:
-        if re.match(rb'\s*\{.*"messages"', stream.read(4096), re.DOTALL):
-            return "flash_events"
-    with suppress(DataError):
-        if extrasensory.named_columns(read_table(file, extrasensory.named_columns).names) == len(extrasensory.COLUMNS):
-            return "extrasensory"
-    return "custom"
+    head = unpacked(file)[:4096].replace(b"\0", b"").decode(errors="ignore")  # without zeros, UTF-16 reads as UTF-8
+    if re.match(r'\s*\{.*"messages"', head, re.DOTALL):
+        return "flash_events"
+    named = (extrasensory.named_columns(re.findall(r"\w+", line)) for line in head.splitlines())
+    return "extrasensory" if len(extrasensory.COLUMNS) in named else "custom"

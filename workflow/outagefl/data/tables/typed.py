@@ -46,7 +46,7 @@ def of_binary(source: Path, content: bytes, sheet: str | None, score: Score, not
 
 def of_json(source: Path, content: bytes, score: Score) -> Grid | None:
     """The cells of a list of records, or of a record a line; None for a text that is no JSON."""
-    if not re.match(rb'\s*(\[\s*)?\{\s*"', content):
+    if not re.match(rb'\s*(\[\s*)?\{\s*"', content[:4096]):
         return None
     expected = "expected a list of JSON records, or a record a line"
     if content.lstrip().startswith(b"{"):
