@@ -1,5 +1,6 @@
 """Tables of devices as people save them: what is read, what is said about it, and what is refused."""
 
+import csv
 import gzip
 
 import numpy as np
@@ -55,6 +56,16 @@ def test_a_trace_is_the_same_in_every_form(read, layout, online, times):
 def test_a_fleet_of_hundreds_is_read_like_a_small_one(read):
     online = np.random.default_rng(0).random((4, 300)) < 0.5
     assert np.array_equal(read(written(np.save, arr=online), layout="times_by_devices").state, online)
+
+
+@settings(max_examples=200, derandomize=True, deadline=None)
+@given(st.lists(st.sampled_from(['"a"', '""', '"', "b", " ", ",", ",", "\n", "\r\n"]), max_size=8).map("".join))
+def test_the_fast_way_to_split_text_agrees_with_the_csv_module_or_declines(text):
+    if fast := grid.Grid.of_lines(text.encode(), ","):
+        rows = [[cell.strip() for cell in row] for row in csv.reader(text.splitlines(True), skipinitialspace=True)]
+        assert list(filter(any, map(fast.row, range(len(fast))))) == list(filter(any, rows))
+    else:
+        assert '"' in text
 
 
 def workbook(**sheets):

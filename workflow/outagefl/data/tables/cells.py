@@ -10,6 +10,7 @@ from dataclasses import dataclass
 import numpy as np
 import pandas as pd
 import pyarrow as pa
+import pyarrow.compute as pc
 from numpy.typing import ArrayLike, NDArray
 
 from outagefl.data.tables.grid import Mask
@@ -42,7 +43,7 @@ class Cells:
 
     def in_plain_letters(self) -> Cells:
         """With ``plain`` applied to what is not ASCII."""
-        is_odd = ~self.match("[ -~]*")
+        is_odd = ~np.asarray(pc.ascii_is_printable(pa.array(self.text)), dtype=bool)
         return Cells(self.text.mask(is_odd, self.text[is_odd].map(plain)), self.place) if is_odd.any() else self
 
     def require_names(self) -> None:

@@ -1,7 +1,7 @@
 """Tables in text: their encoding, their separator and their rows.
 
-Arrow splits the rows, or Python's ``csv`` where there are quotes. ``pandas.read_csv`` would neither tell a short row
-from one with empty cells, nor know its line.
+Arrow splits the rows, or Python's ``csv`` where quotes hide separators. ``pandas.read_csv`` would neither tell a short
+row from one with empty cells, nor know its line.
 """
 
 import codecs
@@ -95,8 +95,8 @@ def split(source: Path, content: bytes, separator: str) -> Grid:
         content = content.removeprefix(b"# ")  # before the header that numpy.savetxt writes
         if not re.match(rb"(?i).*date\b", content):  # else day and time have a column each
             content = re.sub(rb"(?<=\d{4}-\d\d-\d\d) (?=\d\d:)", b"T", content)
-    elif b'"' not in content:
-        return Grid.of_unquoted(content, separator)
+    elif grid := Grid.of_lines(content, separator):
+        return grid
     return Grid.of_rows(_rows(source, content, separator))
 
 

@@ -57,12 +57,20 @@ class Grid:
         return cls(cells, width.cumsum() - width, width, np.asarray(numbers), counts)
 
     @classmethod
-    def of_unquoted(cls, content: bytes, separator: str) -> Self:
-        """From text in which every line is a row, and every separator ends a cell."""
-        text = pa.array([content.replace(b"\r\n", b"\n").replace(b"\r", b"\n")], TEXT)
+    def of_lines(cls, content: bytes, separator: str) -> Self | None:
+        """From text in which every line is a row, and every separator ends a cell; None if quotes say otherwise."""
+        if b"\r" in content:
+            content = content.replace(b"\r\n", b"\n").replace(b"\r", b"\n")
+        text = pa.array([content], TEXT)
         rows = pc.split_pattern(pc.split_pattern(text, "\n").flatten(), separator)
         edges = np.asarray(rows.offsets, dtype=np.int64)
-        return cls(pc.utf8_trim_whitespace(rows.flatten()), edges[:-1], np.diff(edges), np.arange(1, len(edges)))
+        cells = rows.flatten()
+        if quotes := content.count(b'"'):
+            is_quoted = np.asarray(pc.and_(pc.starts_with(cells, '"'), pc.ends_with(cells, '"')))
+            if quotes != 2 * np.count_nonzero(is_quoted & np.asarray(pc.not_equal(cells, '"'))):
+                return None
+            cells = pc.ascii_trim(cells, '"')
+        return cls(pc.utf8_trim_whitespace(cells), edges[:-1], np.diff(edges), np.arange(1, len(edges)))
 
     @classmethod
     def of_columns(cls, names: Sequence[str], columns: Sequence[pa.Array]) -> Self:
