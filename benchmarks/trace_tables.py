@@ -5,26 +5,23 @@ Exit status 1: time or memory grew faster than the input.
 """
 
 import argparse
-import resource
+import csv
 import sys
-import tempfile
-import time
 from importlib import import_module
 from pathlib import Path
 
 import numpy as np
 import pandas as pd
 
-from images import GROWTH, NOISE, RSS_UNIT, alone
+from growth import Cost, compare, cost
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "workflow"))
 from outagefl.data import trace
 from outagefl.data.trace_summary import summarise
 
 SETTINGS = {"kind": "custom", "slot_minutes": 30, "days": 7}
-FORMS = ("seconds", "many devices", "gzip", "Parquet", "ISO dates", "American dates", "event log", "matrix")
+FORMS = ("seconds", "many devices", "quoted", "gzip", "Parquet", "ISO dates", "American dates", "event log", "matrix")
 AS_RELEASED = "seconds, by the reader of a1b42fe"
-TURNS = 3
 
 
 def write(folder: Path, rows: int) -> None:
@@ -39,6 +36,7 @@ def write(folder: Path, rows: int) -> None:
     (folder / AS_RELEASED).symlink_to("seconds")
     table.assign(device=np.arange(rows) // 2).to_csv(folder / "many devices", index=False)
     table.to_csv(folder / "gzip", index=False, compression={"method": "gzip", "compresslevel": 1})
+    table.to_csv(folder / "quoted", index=False, quoting=csv.QUOTE_ALL)
     table.to_parquet(folder / "Parquet")
     every_second = pd.date_range("2024-03-13", periods=7 * trace.DAY, freq="s")
     for name, form in {"ISO dates": "%Y-%m-%dT%H:%M:%S+01:00", "American dates": "%m/%d/%Y %I:%M:%S %p"}.items():
@@ -50,45 +48,25 @@ def write(folder: Path, rows: int) -> None:
     matrix.add_prefix("d").to_csv(folder / "matrix", index_label="round")
 
 
-def measure(source: Path) -> tuple[float, float, float]:
-    """CPU seconds, the MB that peak memory rose by, and CPU seconds with the start of Python."""
+def measure(source: Path) -> Cost:
+    """Prepare and summarise a source."""
     earlier = import_module("outagefl.compat.misread_traces")  # which imports today's reader, too
-    target = source.with_name("prepared.npz")
-    memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
-    start = time.process_time()
     if source.name == AS_RELEASED:
-        earlier.as_released(source, SETTINGS["slot_minutes"], SETTINGS["days"])
-    else:
+        return cost(lambda: earlier.as_released(source, SETTINGS["slot_minutes"], SETTINGS["days"]))
+    target = source.with_name("prepared.npz")
+
+    def work() -> None:
         trace.create({"trace": SETTINGS}, {"source": source}, target)
         summarise(trace.load(target))
-    end = time.process_time()
-    return end - start, (resource.getrusage(resource.RUSAGE_SELF).ru_maxrss - memory) * RSS_UNIT / 1e6, end
 
-
-def measure_forms(rows: int) -> dict[str, tuple[float, float, float]]:
-    """The fastest of some turns for each form."""
-    with tempfile.TemporaryDirectory() as folder:
-        alone(write, Path(folder), rows)
-        return {form: min(alone(measure, Path(folder, form)) for _ in range(TURNS)) for form in (*FORMS, AS_RELEASED)}
+    return cost(work)
 
 
 def main() -> int:
     """Print the table and return the exit status."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rows", type=int, default=100_000, help="in the smaller input; default: %(default)s")
-    rows = parser.parse_args().rows
-    small = measure_forms(rows)
-    large = measure_forms(GROWTH * rows)
-    print(f"| {GROWTH * rows:,} rows | CPU seconds | ratio to {rows:,} | MB | ratio | CPU seconds in all |")
-    print(f"|{'---|' * 6}")
-    worst = 0.0
-    for form, (seconds, memory, whole) in large.items():
-        slower = seconds / small[form][0]
-        larger = memory / max(small[form][1], 1)
-        print(f"| {form} | {seconds:.2f} | {slower:.1f} | {memory:.0f} | {larger:.1f} | {whole:.2f} |")
-        if form in FORMS:
-            worst = max(worst, slower, larger)
-    return int(worst > NOISE * GROWTH)
+    return compare(write, measure, (*FORMS, AS_RELEASED), parser.parse_args().rows)
 
 
 if __name__ == "__main__":
