@@ -12,10 +12,12 @@ from matplotlib import font_manager
 from matplotlib.backends.backend_agg import RendererAgg
 from PIL import Image
 
+from outagefl import plugins
 from outagefl.analysis import claims_figure, drawing, stability_figure
 from outagefl.analysis.describe import datasets
 from outagefl.analysis.figures import accuracy_over_time, gain_by_level, gain_by_two_factors, paired_differences
 from outagefl.analysis.runs import read_index
+from outagefl.analysis.text.lettering import drawn_by
 from outagefl.analysis.verdicts import REPRODUCED, ClaimResult, to_table
 from outagefl.commands.results import show_results
 from tests.unit.drawing import assert_nothing_is_cut_off_or_overlaps
@@ -158,3 +160,16 @@ def test_a_font_that_was_just_installed_is_used(tmp_path, monkeypatch):
     assert b"Squares" in (tmp_path / "f.pdf").read_bytes()
     dark = np.asarray(Image.open(tmp_path / "f.png").convert("L"))[:50] < 100
     assert np.lib.stride_tricks.sliding_window_view(dark, (15, 15)).all(axis=(2, 3)).any()
+
+
+@pytest.mark.parametrize(("kind", "formulas"), [("mine", {r"gain by $\alpha$"}), ("accuracy_over_time", set())])
+@pytest.mark.usefixtures("no_plugins")
+def test_only_the_figure_of_a_plugin_keeps_its_formulas(tmp_path, drawn, kind, formulas):
+    (tmp_path / "analysis/figures").mkdir(parents=True)
+    (tmp_path / "analysis/figures/mine.py").write_text("def draw(index, root): ...\n")
+    plugins.use([str(tmp_path)])
+    with drawing.theme(), drawn_by("figure", kind):
+        figure, _ = drawing.panels([r"gain by $\alpha$"], xlabel=MONEY, ylabel=r"$\nonsense$")
+    drawing.save(figure, tmp_path / "a.pdf", tmp_path / "a.png")
+    assert set(drawn.formulas) == formulas
+    assert {MONEY, r"$\nonsense$"} <= set(drawn.text)

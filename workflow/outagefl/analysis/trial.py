@@ -16,6 +16,7 @@ from outagefl import components, plugins
 from outagefl.analysis import comparisons, runs
 from outagefl.analysis.drawing import theme
 from outagefl.analysis.styles import in_words
+from outagefl.analysis.text.lettering import drawn_by
 from outagefl.data.catalog import sources
 from outagefl.errors import ConfigError
 from outagefl.execution.fleet import read_fleet
@@ -146,6 +147,6 @@ def _results(index: pd.DataFrame, root: Path, analysis: Mapping[str, Any]) -> Tr
     figures = {}
     for kind in analysis.get("figures", []):
         draw, _ = components.load("figure", {"kind": kind})
-        with theme():
+        with theme(), drawn_by("figure", kind):
             figures[kind] = draw(index, root, **expand.shown_options(analysis, "figure", kind))
     return Trial(metrics, comparisons.comparison_table(table), figures)

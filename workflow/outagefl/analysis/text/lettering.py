@@ -2,21 +2,51 @@
 
 import logging
 import os
+import re
 import textwrap
 import warnings
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager, suppress
+from contextvars import ContextVar
 from functools import cache
 from pathlib import Path
 
 from matplotlib import font_manager, get_data_path
 from matplotlib.figure import Figure
 from matplotlib.ft2font import FT2Font
+from matplotlib.mathtext import MathTextParser
 from matplotlib.text import Text
+
+from outagefl import components
+from outagefl.plugins import PACKAGE
 
 FAMILY = "DejaVu Sans"
 AVERAGE = 0.55  # em, the width of a character of running text in it
 WIDE = 1.15  # em, at most, of a character from another font or the box in its place
+FORMULA = re.compile(r"\$(?!\s)[^$]+(?<!\s)\$(?!\d)")  # as Pandoc tells one from two prices
+
+_keeps_formulas = ContextVar("keeps_formulas", default=False)
+
+
+@contextmanager
+def drawn_by(family: str, kind: str) -> Iterator[None]:
+    """The context in which a component draws. Plug-ins may give formulas to ``drawing``, as in all releases."""
+    file = components.source_file(family, kind)
+    before = _keeps_formulas.set(file is None or not file.is_relative_to(PACKAGE))
+    try:
+        yield
+    finally:
+        _keeps_formulas.reset(before)
+
+
+def _has_formulas(text: str) -> bool:
+    if not FORMULA.search(text) or "$" in FORMULA.sub("", text):
+        return False
+    with suppress(ValueError):
+        for line in text.splitlines():
+            MathTextParser("path").parse(line)
+        return True
+    return False
 
 
 def literal(text: str, width: int) -> str:
@@ -24,6 +54,8 @@ def literal(text: str, width: int) -> str:
 
     Whatever may hold a user's words passes here once.
     """
+    if _keeps_formulas.get() and _has_formulas(text):
+        return text
     lines: list[str] = []
     for characters in range(max(width, 1), 0, -1):
         lines = [line for part in text.splitlines() for line in textwrap.wrap(part, characters, break_on_hyphens=False)]

@@ -7,12 +7,13 @@ from typing import Any
 from outagefl import components
 from outagefl.analysis.drawing import save, theme
 from outagefl.analysis.runs import data_note, read_index
+from outagefl.analysis.text.lettering import drawn_by
 
 
 def write_figure(output: Mapping[str, str], index_file: Path | str, root: Path, settings: Mapping[str, Any]) -> None:
     """Write ``pdf`` and ``png``. ``settings``: the figure's kind and options."""
     index = read_index(index_file)
     draw, options = components.load("figure", settings)
-    with theme():
+    with theme(), drawn_by("figure", settings["kind"]):
         figure = draw(index, root, **options)
     save(figure, output["pdf"], output["png"], note=data_note(index, root))

@@ -7,6 +7,7 @@ from typing import Any
 
 from outagefl import components
 from outagefl.analysis.drawing import save, theme
+from outagefl.analysis.text.lettering import drawn_by
 from outagefl.analysis.theory.result import run, tabulate
 from outagefl.analysis.writers import write_csv
 from outagefl.randomness import generator
@@ -20,6 +21,6 @@ def write_check(output: Mapping[str, str], settings: Mapping[str, Any], study: s
     checked = run(settings, generator(0, f"theory {settings['kind']}"))
     write_csv(tabulate(checked.findings, study, check), output["findings"])
     write_csv(checked.values, output["values"])
-    with theme():
+    with theme(), drawn_by("theory check", settings["kind"]):
         figure = module.draw(checked.values)
     save(figure, output["pdf"], output["png"])
