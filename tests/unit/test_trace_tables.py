@@ -224,6 +224,57 @@ def test_an_ambiguous_table_names_the_option_that_settles_it(read, content, mess
     assert drawn(read(content, **options)) == STATES
 
 
+def with_states(column, online, offline):
+    return f"device,start,end,{column}\na,0,7200,{online}\na,7200,14400,{offline}\nb,3600,14400,{online}\n"
+
+
+@pytest.mark.parametrize(
+    ("column", "online", "offline"),
+    [
+        ("event_type", "DEVICE_ONLINE", "DEVICE_OFFLINE"),
+        ("message", "Device is back online.", "Device went offline."),
+        ("kind", "clientAvailable", "clientNotAvailable"),
+        ("type", "uptime", "outage"),
+        ("Zustand", "ON-LINE", "off line"),
+        ("status", "🟢 Online", "🔴 Offline"),
+        ("status", "Connected", "Not connected"),
+        ("状态", "在线", "离线"),
+        ("was_online", "1", "0"),
+        ("isDeviceOffline", "false", "true"),
+        ("Available?", "✓", "✗"),
+    ],
+)
+def test_rows_marked_offline_in_other_words_are_offline(read, column, online, offline):
+    trace = read(with_states(column, online, offline))
+    assert drawn(trace) == STATES
+    assert not trace.warnings
+
+
+@pytest.mark.parametrize("phrase", ["login failed", "never online", "!online", "online or offline", "online 2"])
+def test_a_phrase_that_may_mean_the_opposite_is_not_guessed(read, phrase):
+    with pytest.raises(DataError, match=f"line 3: status: '{phrase}' is neither online nor offline"):
+        read(with_states("status", "online", phrase))
+
+
+@pytest.mark.parametrize("header", ["from,to", "previous,current", "old_state,new_state"])
+def test_of_two_states_in_an_event_the_new_one_counts(read, header):
+    trace = read(f"device,time,{header}\na,0,offline,online\na,7200,online,offline\nb,3600,offline,online\n")
+    assert drawn(trace) == STATES
+
+
+@pytest.mark.parametrize(
+    ("content", "options"),
+    [
+        ("device,time,event\na,7200,start\nb,3600,end\n", {"intervals": "offline"}),
+        ("device,time,event\na,7200,down\nb,0,down\nb,3600,up\n", {"intervals": "offline"}),
+        ("device,time,event\na,0,outage_end\na,7200,outage_start\nb,3600,OUTAGE ENDED\n", {}),
+        ("round,client\n0,b\n2,a\n3,a\n", {"intervals": "offline"}),
+    ],
+)
+def test_a_log_may_list_outages(read, content, options):
+    assert drawn(read(content, **options)) == STATES
+
+
 @pytest.mark.parametrize(
     ("content", "options", "states"),
     [
@@ -257,6 +308,8 @@ def test_the_states_before_between_and_after_rows(read, content, options, states
         ("device,start,duration\na,100,30\nb,170000,45\n", "100 % of the times online lie between"),
         ("Outage report\n" + PLAIN, "'Outage report' suggests outages"),
         (workbook(Downtime=ROWS), "'Downtime' suggests outages"),
+        ("Outages\ndevice,time,event\na,0,start\na,9000,end\n", "'Outages' suggests outages"),
+        ("Failures\nround,client\n0,a\n", "'Failures' suggests outages"),
         (PLAIN + "#a,0,5\n", "'#a' is read as a device"),
         ("device,start,duration\na,0,240\n", "every duration is shorter than a slot"),
         ("device,start,end\nPixel,0,9000\npixel,0,9000\n", "differ only in case"),
@@ -290,6 +343,9 @@ def test_a_plain_table_gets_a_summary_and_nothing_else(read):
         ('round,client\n0,"[0, 1]"\n', {}, "line 2: client: .* seems to be a list"),
         ("<html><table>", {}, "holds HTML"),
         ("id,start,end,x\na,0,5,1\n", {"layout": "intervals", "time_column": "x"}, "'x' has no use"),
+        ("round,a,b\n0,1,0\n", {"intervals": "offline"}, "trace.intervals: 'offline' has no use"),
+        (PLAIN, {"longest_gap_minutes": 5}, "trace.longest_gap_minutes: 5 has no use"),
+        ("device,time,previous_state\na,0,offline\na,9,online\n", {}, "no column of states.*'previous_state'"),
         ("round,a,a\n0,1,0\n", {}, "column 3: 'a' occurs twice"),
         ("round,a\n0,1\n0,0\n", {}, "line 3: round: '0' occurs twice"),
         ("round,a,b\n0,1,0\n1,0.5,1\n", {}, "line 3: a: '0.5' is neither"),

@@ -33,6 +33,10 @@ class Cells:
     def __getitem__(self, chosen: Mask) -> Cells:
         return self if chosen.all() else Cells(self.text[chosen], self.place)
 
+    def sample(self, size: int) -> Cells:
+        """About so many, evenly spread. The step is odd, so that it meets both of two columns."""
+        return Cells(self.text.iloc[:: len(self.text) // size | 1], self.place)
+
     def missing(self) -> Mask:
         """Which cells are empty, or say so."""
         return self.text.isin([*MISSING, *map(str.lower, MISSING)]).to_numpy()

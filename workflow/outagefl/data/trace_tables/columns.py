@@ -15,6 +15,7 @@ from outagefl.data.trace_tables.options import Options
 from outagefl.errors import DataError, unknown
 
 OF_HEADERS = {"device", "start", "end", "duration", "time", "date"}  # the names of other roles also occur as values
+EARLIER = {"previous", "prev", "prior", "former", "old", "before", "from"}  # the state that an event ends
 MOST_NAMED = 8  # unread columns in a warning
 
 
@@ -60,6 +61,8 @@ class Columns:
         if "duration" in given and "end" not in given:
             self.candidates.pop("end", None)
         for role in ("start", "end"):
+            if "time" in self and role in self and role not in given and all(map(self._speaks, self.candidates[role])):
+                del self.candidates[role]  # a change from one state to another
             self._split_day(role)
         if "date" in self and "time" not in self and "start" not in self:
             self.candidates["time"] = self.candidates.pop("date")
@@ -100,7 +103,11 @@ class Columns:
         """Look for the column of states by its values, too: a ``state`` may be Texas, and a ``type`` offline."""
         if "state" in self.options.columns:
             return True
-        unnamed = [column for column in sorted(self.left) if states.speaks_of_availability(self.table.cells(column))]
+        unnamed = [
+            column
+            for column in sorted(self.left)
+            if EARLIER.isdisjoint(words(self.table.names[column])) and self._speaks(column)
+        ]
         for columns in [*self._state_like[:1], unnamed, *self._state_like[1:]]:
             if fitting := list(filter(self.holds_states, columns)):
                 self.candidates["state"] = fitting
@@ -128,6 +135,9 @@ class Columns:
                 f"columns that are not read: {some(told)}. If one says whether a device is online, set "
                 f"trace.state_column{events}; else list them in trace.ignore_columns"
             )
+
+    def _speaks(self, column: int) -> bool:
+        return states.speaks_of_availability(self.table.cells(column))
 
     def _named(self, option: str, name: str) -> list[int]:
         labels = [self.table.label(column) for column in range(len(self.table.names))]

@@ -7,13 +7,13 @@ import numpy as np
 from outagefl.data.reading import span_in_words
 from outagefl.data.tables.grid import Mask
 from outagefl.data.tables.table import Table
-from outagefl.data.trace import ONLINE, UNKNOWN, Seconds, States
+from outagefl.data.trace import OFFLINE, ONLINE, UNKNOWN, Seconds, States
 from outagefl.data.trace_tables import times
 from outagefl.data.trace_tables.columns import Columns, some
 from outagefl.data.trace_tables.devices import devices
 from outagefl.data.trace_tables.options import Options
 from outagefl.data.trace_tables.spans import Spans
-from outagefl.data.trace_tables.states import of_column
+from outagefl.data.trace_tables.states import are_bounds, is_of_outages, of_column, warn_of_outages
 from outagefl.errors import DataError
 
 SEVERAL = r"\[.*\]|.*[,;|].*|\d+( \d+)+"
@@ -21,7 +21,10 @@ LONG_GAP = 10  # usual steps between samples
 
 
 def read(columns: Columns) -> Spans:
-    """A state holds until the device's next row. Before a first row that says online it is offline, else unknown."""
+    """A state holds until the device's next row. Before a first row that says online it is offline, else unknown.
+
+    In a log of outages, a device is online until its first one.
+    """
     table = columns.table
     options = columns.options
     device = devices(table.cells(columns.take("device")), table)
@@ -55,15 +58,18 @@ def read(columns: Columns) -> Spans:
         table.notes.append(f"devices that stay online from their last row to the end of the trace: {still:,}")
 
     is_first = np.append(True, ~follows) & (state != ONLINE)
+    lists_outages = options.intervals == "offline"
+    before = np.where(lists_outages & (state[is_first] == OFFLINE), ONLINE, UNKNOWN)
     is_gap = (held < end) & np.isfinite(end) & ("state" in columns)
     return Spans(
         np.concatenate([device, device[is_first], device[is_gap]]),
         np.concatenate([start, np.zeros(is_first.sum()), held[is_gap]]),
         np.concatenate([held, start[is_first], end[is_gap]]),
-        np.concatenate([state, np.full(is_first.sum() + is_gap.sum(), UNKNOWN, dtype=np.int8)]),
+        np.concatenate([state, before, np.full(is_gap.sum(), UNKNOWN)], dtype=np.int8),
         told,
         lambda row: f"{cells.place(row)} {cells.text.iloc[row]}",
         {"events": len(start)},
+        ONLINE if lists_outages and "state" not in columns else OFFLINE,
     )
 
 
@@ -102,7 +108,10 @@ def _states(columns: Columns, told: times.Times) -> tuple[States, float]:
     options = columns.options
     longest = 60 * (options.longest_gap_minutes or 0)
     if columns.has_states() or "state" in columns:
-        return of_column(table, columns.take("state"), options), longest
+        column = columns.take("state")
+        if are_bounds(table.cells(column)) and not is_of_outages(table.names[column]):
+            warn_of_outages(table, options)
+        return of_column(table, column, options), longest
     if not longest and (told.unit != "slots" or columns.left):
         others = some([repr(table.label(column)) for column in sorted(columns.left)]) or "none"
         raise DataError(
@@ -112,5 +121,7 @@ def _states(columns: Columns, told: times.Times) -> tuple[States, float]:
     names = table.cells(columns.take("device"))
     names.refuse(names.match(SEVERAL), "seems to be a list; expected a row for each device")
     longest = longest or 60 * options.slot_minutes
-    table.notes.append(f"a device is online for {span_in_words(longest)} after each of its rows")
-    return np.full(len(table.rows), ONLINE, dtype=np.int8), longest
+    warn_of_outages(table, options)
+    meaning = options.intervals or "online"
+    table.notes.append(f"a device is {meaning} for {span_in_words(longest)} after each of its rows")
+    return np.full(len(table.rows), ONLINE if meaning == "online" else OFFLINE, dtype=np.int8), longest

@@ -11,7 +11,7 @@ from outagefl.data.trace_tables import times
 from outagefl.data.trace_tables.columns import Columns
 from outagefl.data.trace_tables.devices import devices
 from outagefl.data.trace_tables.spans import Spans
-from outagefl.data.trace_tables.states import is_of_outages, of_column
+from outagefl.data.trace_tables.states import is_of_outages, of_column, warn_of_outages
 from outagefl.errors import DataError
 
 
@@ -83,9 +83,5 @@ def _states(columns: Columns, taken: list[int]) -> States:
                 f"{table.source}: the column {name!r} suggests that rows are outages; set trace.intervals to offline "
                 "if so, else to online"
             )
-    if not meaning and (title := next(filter(is_of_outages, table.titles), None)):
-        table.warnings.append(
-            f"rows are read as times online, though {title[:80]!r} suggests outages; set trace.intervals to offline "
-            "or online"
-        )
+    warn_of_outages(table, columns.options)
     return np.full(len(table.rows), OFFLINE if meaning == "offline" else ONLINE, dtype=np.int8)

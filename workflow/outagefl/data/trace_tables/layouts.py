@@ -1,6 +1,7 @@
 """Tell the layout of a table, and read it by that."""
 
 import re
+from collections.abc import Iterator
 from dataclasses import replace
 
 import numpy as np
@@ -29,14 +30,25 @@ def read_spans(columns: Columns) -> Spans:
     if layout in LABELS and LABELS[layout] not in columns and _has_labels(columns):
         columns.candidates[LABELS[layout]] = [min(columns.left)]
     spans = READERS[layout](columns)
-    for role, name in columns.options.columns.items():
-        if columns.left.intersection(columns.candidates.get(role, [])):
-            raise DataError(
-                f"{columns.table.source}: trace.{role}_column: {name!r} has no use in the layout {layout}; "
-                "set trace.layout, or remove the option"
-            )
+    for option, value in _unused(columns, layout):
+        raise DataError(
+            f"{columns.table.source}: trace.{option}: {value!r} has no use in the layout {layout}; "
+            "set trace.layout, or remove the option"
+        )
     columns.warn_of_the_rest()
     return spans
+
+
+def _unused(columns: Columns, layout: str) -> Iterator[tuple[str, object]]:
+    """The options that were given and changed nothing, though they speak of who is online."""
+    options = columns.options
+    for role, name in options.columns.items():
+        if columns.left.intersection(columns.candidates.get(role, [])):
+            yield f"{role}_column", name
+    if layout in LABELS and options.intervals == "offline":
+        yield "intervals", options.intervals
+    if layout == "intervals" and options.longest_gap_minutes:
+        yield "longest_gap_minutes", options.longest_gap_minutes
 
 
 def _layout(columns: Columns) -> str:

@@ -48,7 +48,7 @@ PATTERNS = {
         "t",
     ],
     "state": [
-        "(is ?)?(online|offline|available|unavailable|availability)",
+        "((is|was|device|client) ?){0,2}(online|offline|available|unavailable|availability)( flag)?",
         "(device |online |connection |availability |new )?(state|status)",
         "(is ?)?(active|inactive|connected|disconnected|reachable|alive|up|down|outage)|event( ?(type|name))?|action",
     ],

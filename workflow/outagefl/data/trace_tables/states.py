@@ -1,6 +1,7 @@
 """The words and numbers by which tables say that a device is online or offline."""
 
 import re
+from collections.abc import Mapping
 from contextlib import suppress
 
 import numpy as np
@@ -15,18 +16,20 @@ from outagefl.errors import InputError
 
 NO_STATE = 2
 # Online, then offline. Truth values answer the name of their column; the other words speak for themselves.
-TRUTH = "1/0 true/false t/f yes/no y/n on/off wahr/falsch vrai/faux ja/nein start/end begin/stop"
-SURE = "online/offline available/unavailable uptime/downtime"
+TRUTH = "1/0 true/false t/f yes/no y/n on/off wahr/falsch vrai/faux ja/nein ✓/✗ ✔/✘ ✅/❌"
+BOUNDS = "start/end begin/stop"  # of a time online, unless the table lists outages
+SURE = "online/offline available/unavailable uptime/downtime uptime/outage 在线/离线"
 OTHERS = (
     "up/down connected/disconnected connect/disconnect active/inactive reachable/unreachable alive/dead "
-    "join/leave joined/left login/logout present/absent"
+    "join/leave joined/left login/logout logon/logoff present/absent awake/asleep"
 )
+# All that may stand beside a state in a phrase. Any other word could change its meaning, as in "login failed".
+NEUTRAL = {"device", "client", "node", "host", "phone", "user", "is", "went", "came", "back", "now", "state", "status"}
 
 
-def _meanings(pairs: str) -> dict[str, int]:
-    return {
-        word: state for pair in pairs.split() for word, state in zip(pair.split("/"), (ONLINE, OFFLINE), strict=True)
-    }
+def _meanings(pairs: str, *, inverted: bool = False) -> dict[str, int]:
+    order = (OFFLINE, ONLINE) if inverted else (ONLINE, OFFLINE)
+    return {word: state for pair in pairs.split() for word, state in zip(pair.split("/"), order, strict=True)}
 
 
 def states(cells: Cells, options: Options, column: str = "") -> States:
@@ -52,10 +55,10 @@ def of_column(table: Table, column: int, options: Options) -> States:
 
 def looked_up(cells: Cells, options: Options, column: str = "") -> States:
     """As ``states``, with NO_STATE in place of the error."""
-    meanings = _meanings(TRUTH)
-    if is_of_outages(column):
-        meanings = {word: ONLINE + OFFLINE - state for word, state in meanings.items()}
-    meanings |= _meanings(f"{SURE} {OTHERS}")
+    spoken = _meanings(f"{SURE} {OTHERS}")
+    meanings = _meanings(TRUTH, inverted=is_of_outages(column))
+    meanings |= _meanings(BOUNDS, inverted=is_of_outages(column) or options.intervals == "offline")
+    meanings |= spoken
     meanings |= dict.fromkeys([*map(_word, MISSING), "unknown", "?"], UNKNOWN)
     online = {word for value in options.online for word in _spellings(value)}
     offline = {word for value in options.offline for word in _spellings(value)}
@@ -63,12 +66,33 @@ def looked_up(cells: Cells, options: Options, column: str = "") -> States:
         raise InputError(f"trace.online: {min(both)!r} is in trace.offline, too; expected it in one of them")
     meanings |= dict.fromkeys(online, ONLINE) | dict.fromkeys(offline, OFFLINE)
     codes, values = pd.factorize(cells.text)
-    return np.array([meanings.get(_word(value), NO_STATE) for value in values], dtype=np.int8)[codes]
+    found = [meanings[word] if (word := _word(value)) in meanings else _of_phrase(value, spoken) for value in values]
+    return np.array(found, dtype=np.int8)[codes]
 
 
 def speaks_of_availability(cells: Cells) -> bool:
     """Whether most cells say online, offline or the like in so many words."""
-    return bool(cells.text.str.lower().isin(list(_meanings(SURE))).mean() > 0.5)
+    sure = _meanings(SURE)
+    shares = cells.sample(100).text.value_counts(normalize=True)
+    return bool(sum(share for text, share in shares.items() if _of_phrase(str(text), sure) != NO_STATE) > 0.5)
+
+
+def are_bounds(cells: Cells) -> bool:
+    """Whether cells say that something starts or ends, but not what."""
+    return bool(cells.sample(100).text.str.lower().isin(list(_meanings(BOUNDS))).all())
+
+
+def _of_phrase(text: str, spoken: Mapping[str, int]) -> int:
+    """The state in ``DEVICE_OFFLINE``, ``🟢 On-line``, ``not connected`` or ``outage_end``; else NO_STATE."""
+    if any(sign in text for sign in "!¬?"):
+        return NO_STATE
+    phrase = re.sub(r"\b(on|off) line\b", r"\1line", " ".join(words(text)))
+    match [word for word in phrase.split() if word not in NEUTRAL]:
+        case [word] | [word, "start" | "started" | "begin"] if word in spoken:
+            return spoken[word]
+        case ["not", word] | [word, "end" | "ended"] if word in spoken:
+            return ONLINE + OFFLINE - spoken[word]
+    return NO_STATE
 
 
 def is_of_outages(column: str) -> bool:
@@ -77,6 +101,15 @@ def is_of_outages(column: str) -> bool:
     if "not" in told:
         return not is_of_outages(" ".join(word for word in told if word != "not"))
     return any(re.fullmatch(OUTAGE, word) for word in told) and not {"online", "up"}.intersection(told)
+
+
+def warn_of_outages(table: Table, options: Options) -> None:
+    """For rows that do not say their state, and so count as online: whether a title suggests otherwise."""
+    if not options.intervals and (title := next(filter(is_of_outages, table.titles), None)):
+        table.warnings.append(
+            f"rows are read as times online, though {title[:80]!r} suggests outages; set trace.intervals to offline "
+            "or online"
+        )
 
 
 def _spellings(value: Value) -> list[str]:

@@ -43,7 +43,7 @@ class Times:
 
 def form_of(cells: Cells) -> str:
     """The form that most cells have, so that a stray one is blamed and not the others."""
-    sample = Cells(cells.text.iloc[:: len(cells.text) // 1000 | 1], cells.place)
+    sample = cells.sample(1000)
     sample = sample[~sample.missing()].in_plain_letters()
     if len(sample.text) and sample.match(dates.COMPACT).all():
         return "date"
