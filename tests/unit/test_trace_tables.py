@@ -110,6 +110,9 @@ CONVERTED = {
         "user,start_date,start_time,duration\na,1.3.2024,23:00,2h\nb,2.3.2024,00:00,PT3H\n",
         "2024-03-01 23:00",
     ),
+    "numbered days": ("device,day,start,end\na,0,00:00,01:00\na,0,1:00,2:00\nb,0,01:00,04:00\n", "from the first, 0"),
+    "end or duration": ("device,start,end,duration\na,0,,7200\nb,3600,14400,\n", "last for their duration: 1"),
+    "states since": ("device,status,since\na,up,0\na,down,7200\nb,up,3600\n", "rows by the column 'status'"),
     "column of zones": (
         "device,start,duration,tz\na,2024-03-01 09:00,2:00,Asia/Tokyo\nb,2024-03-01 02:00,3:00,Europe/Paris\n",
         "2024-03-01 00:00:00 UTC",
@@ -124,6 +127,7 @@ CONVERTED = {
     "matrix transposed": (",0,1,2,3\na,1,1,0,0\nb,0,1,1,1\n", "rows are read as devices"),
     "intervals of pandas": (",device,start,end\n0,a,0,7200\n1,b,3600,14400\n", ""),
     "pasted into one column": ("".join(f'"{line}"\n' for line in PLAIN.split()), ""),
+    "more usual names": ("station_id,valid_from,valid_to\na,0,7200\nb,3600,14400\n", ""),
     "R": ('"device" "start" "end"\n"1" "a" 0 7200\n"2" "b" 3600 14400\n', ""),
     "printed": ("device start duration\n  a 2024-03-01 00:00 2h\n  b 2024-03-01 01:00 3h\n", "dates"),
     "footer": (PLAIN + "\n2 rows selected.\nExported: today\n", "are skipped: 2"),
@@ -224,6 +228,58 @@ def test_an_ambiguous_table_names_the_option_that_settles_it(read, content, mess
     assert drawn(read(content, **options)) == STATES
 
 
+NIGHT = [(0, 22, 1, 0), (0, 23, 1, 1), (1, 0, 0, 1), (1, 1, 0, 1)]  # day, hour, and the states of a and b
+
+
+def by_hours(header, row):
+    return "\n".join([header, *(row.format(day=day, date=13 + day, hour=hour, a=a, b=b) for day, hour, a, b in NIGHT)])
+
+
+@pytest.mark.parametrize(
+    ("content", "first"),
+    [
+        (by_hours("date,hour,a,b", "2024-03-{date},{hour},{a},{b}"), 0),
+        (by_hours("date,time,a,b", "202403{date},{hour}:00,{a},{b}"), 0),
+        (by_hours("day,hour,a,b", "{day},{hour},{a},{b}"), 22),
+        (by_hours("Day,Time,a,b", "{day},{hour}:00,{a},{b}"), 22),
+        (by_hours("id,date,hour,up", "a,{date}.3.2024,{hour},{a}\nb,{date}.3.2024,{hour},{b}"), 0),
+        (by_hours("id,day,hour,up", "a,{date},{hour},{a}\nb,{date},{hour},{b}"), 22),
+        ("device,day,start,end\na,1,22:00,24:00\nb,1,23:00,01:00\nb,2,01:00,02:00\n", 22),
+        ("device,day,start,end\na,2024-03-13,22:00,24:00\nb,2024-03-13,23:00,02:00\n", 0),
+        ("device,date,start,end\na,45364,22:00,24:00\nb,45364,23:00,00:00\nb,45365,0:00,2:00\n", 22),
+        ("device,date,start_hour,end_hour\na,2024-03-13,22,24\nb,2024-03-13,23,1.5\n", 0),
+    ],
+)
+def test_a_column_of_days_completes_times_of_day(read, content, first):
+    trace = read(content, days=2)
+    expected = [("0" * first + states).ljust(48, "0") for states in STATES]
+    assert [states.replace("?", "0") for states in drawn(trace)] == expected
+    assert not [warning for warning in trace.warnings if "not read" in warning]
+
+
+def test_a_column_of_dates_may_hold_the_whole_days_of_a_spreadsheet(read):
+    assert drawn(read("date,a,b\n45364,1,0\n45365,1,1\n", slot_minutes=720, days=2)) == ["1111", "0011"]
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        "%a %b %d %H:%M:%S CET %Y",
+        "%a %b %d %H:%M:%S -0500 %Y",
+        "%B %d, %Y at %I:%M %p",
+        "%Y-%m-%d %H:%M −05:00",
+        "%Y%m%d %H:%M:%S",
+        "%Y%m%d_%H%M",
+        "%Y%m%d_%H%M%S",
+        "%Y-%m-%d_%H-%M-%S",
+        "%d-%b-%y %I.%M.%S %p",
+    ],
+)
+def test_dates_as_other_programs_print_them(read, form):
+    table = (HOURS + pd.Timestamp("2024-03-13 22:05")).map(lambda time: time.strftime(form))
+    assert drawn(read(table.to_csv())) == STATES
+
+
 def with_states(column, online, offline):
     return f"device,start,end,{column}\na,0,7200,{online}\na,7200,14400,{offline}\nb,3600,14400,{online}\n"
 
@@ -309,6 +365,9 @@ def test_the_states_before_between_and_after_rows(read, content, options, states
         ("Outage report\n" + PLAIN, "'Outage report' suggests outages"),
         (workbook(Downtime=ROWS), "'Downtime' suggests outages"),
         ("Outages\ndevice,time,event\na,0,start\na,9000,end\n", "'Outages' suggests outages"),
+        ("All times in minutes\ndevice,start,end\na,0,100000\n", "speaks of minutes, but seconds are read"),
+        ("# unit: ms\ndevice,start,duration\na,2024-03-01,90000\n", "set trace.duration_unit"),
+        ("round,a,b,n_online\n0,1,0,1\n", "not read: 'n_online' (1)"),
         ("Failures\nround,client\n0,a\n", "'Failures' suggests outages"),
         (PLAIN + "#a,0,5\n", "'#a' is read as a device"),
         ("device,start,duration\na,0,240\n", "every duration is shorter than a slot"),
@@ -344,6 +403,8 @@ def test_a_plain_table_gets_a_summary_and_nothing_else(read):
         ("<html><table>", {}, "holds HTML"),
         ("id,start,end,x\na,0,5,1\n", {"layout": "intervals", "time_column": "x"}, "'x' has no use"),
         ("round,a,b\n0,1,0\n", {"intervals": "offline"}, "trace.intervals: 'offline' has no use"),
+        ("id,start,end\na,1.71029E+12,1.7103E+12\n", {}, "line 2: start: .* has lost its last digits"),
+        ("id,day,start,end\na,1.5,08:00,09:00\n", {}, "line 2: day: '1.5' is not the number of a day"),
         (PLAIN, {"longest_gap_minutes": 5}, "trace.longest_gap_minutes: 5 has no use"),
         ("device,time,previous_state\na,0,offline\na,9,online\n", {}, "no column of states.*'previous_state'"),
         ("round,a,a\n0,1,0\n", {}, "column 3: 'a' occurs twice"),

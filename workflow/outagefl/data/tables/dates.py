@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from contextlib import suppress
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta, timezone, tzinfo
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
@@ -24,11 +25,15 @@ OFFSET = re.compile(r"(?:UTC|GMT)? ?([-+])([01]?\d):?([0-5]\d)?(?: ?[\[(].*| [A-
 # Hours east of Greenwich. CST, IST and the like have several meanings, and need a time zone beside them.
 ABBREVIATIONS = {"Z": 0, "UTC": 0, "GMT": 0, "CET": 1, "CEST": 2, "EET": 2, "EEST": 3, "JST": 9, "KST": 9}
 ABBREVIATIONS |= {"EST": -5, "EDT": -4, "MST": -7, "MDT": -6, "PST": -8, "PDT": -7}
-COMPACT = r"(19|20)\d\d(0[1-9]|1[0-2])[0-3]\dT?[0-2]\d([0-5]\d){1,2}Z?"  # too long for seconds, and no epoch time
+COMPACT_DAY = r"(19|20)\d\d(0[1-9]|1[0-2])[0-3]\d"
+COMPACT = COMPACT_DAY + r"[-T_ ]?[0-2]\d([0-5]\d){1,2}Z?"  # too long for seconds, and no epoch time
+YEAR_LAST = r"^(\w{3} \w{3} +\d+) (\d\d:\d\d:\d\d \S+) (\d{4})$"  # as Java and the command date print them
 # Those whose clock has no colons, or does not come last.
 OTHER_FORMS = (
     *("%Y%m%d%H%M", "%Y%m%d%H%M%S", "%Y%m%dT%H%M", "%Y%m%dT%H%M%S", "%Y%m%dT%H%M%S%z", "%Y:%m:%d %H:%M:%S"),
     *("%d.%m.%Y %H.%M", "%d.%m.%Y %H.%M.%S", "%d/%b/%Y:%H:%M:%S %z", "%d%b%Y:%H:%M:%S", "%a %b %d %H:%M:%S %Y"),
+    *("%Y%m%d_%H%M", "%Y%m%d_%H%M%S", "%Y%m%d-%H%M", "%Y%m%d-%H%M%S", "%Y%m%d %H%M", "%Y%m%d %H%M%S"),
+    *("%Y-%m-%d_%H-%M-%S", "%Y-%m-%d-%H-%M-%S", "%d-%b-%y %I.%M.%S %p", "%d-%b-%y %I.%M.%S.%f %p"),
 )
 NO_DATE = "is not a date such as 2024-03-01 08:30; trace.date_format reads other forms"
 
@@ -59,6 +64,8 @@ def dates(cells: Cells, form: str | None, zone: tzinfo | None, later: Floats | i
     ``form``: as for ``strptime``, of whole cells or of their days. ``zone``: of times that name none.
     ``later``: seconds that are added on the local clock.
     """
+    if not form and re.match(YEAR_LAST, cells.text.iloc[0]):
+        cells = replace(cells, text=cells.text.str.replace(YEAR_LAST, r"\1 \3 \2", regex=True))
     form = form or _other_form(cells.text.iloc[0])
     if form and re.search("%[HIXc]", form):
         seconds = _seconds(cells.text, form) + later
@@ -119,7 +126,7 @@ def _of_clock(cells: Cells, parts: dict[str, Part]) -> Floats:
 
 
 def _by_parts(cells: Cells, form: str | None, zone: tzinfo | None, later: Floats | int) -> tuple[Floats, bool]:
-    parts = _parts(cells, f"(?P<day>[^:]*?)(?:[Tt ,_@]+{HOUR})?", f"(?:{REST} *(?P<zone>.*))?", NO_DATE)
+    parts = _parts(cells, f"(?P<day>[^:]*?)(?:(?:,? at |[Tt ,_@]+){HOUR})?", f"(?:{REST} *(?P<zone>.*))?", NO_DATE)
     of_day = _of_clock(cells, parts)
     cells.refuse(of_day > 86_400, NO_DATE)
     seconds = _days(cells, parts["day"], form) + of_day + later
@@ -147,6 +154,8 @@ def _days(cells: Cells, part: Part, form: str | None) -> Floats:
         forms = [form]
     elif days.str.contains("[A-Za-z]{3}").all() and days.str.contains(r"\d{4}|^\d\d?-\w+-\d\d$").all():
         forms = ["mixed"]
+    elif days.str.fullmatch(COMPACT_DAY).all():
+        forms = ["%Y%m%d"]
     else:
         forms = ["%Y/%m/%d", "%d/%m/%Y", "%d/%m/%y"]
         if "." not in days[0]:
@@ -178,7 +187,7 @@ def _since_1970(times: pd.DatetimeIndex) -> Floats:
 def _zone_of(name: str, otherwise: tzinfo | None) -> tzinfo | None:
     if name.upper() in ABBREVIATIONS:
         return timezone(timedelta(hours=ABBREVIATIONS[name.upper()]))
-    if offset := OFFSET.fullmatch(name):
+    if offset := OFFSET.fullmatch(name.replace("−", "-")):
         east = timedelta(hours=int(offset[2]), minutes=int(offset[3] or 0))
         return timezone(east if offset[1] == "+" else -east)
     if not name or (otherwise and name in (otherwise.tzname(datetime(2024, month, 15)) for month in (1, 7))):

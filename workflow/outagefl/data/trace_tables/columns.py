@@ -14,6 +14,8 @@ from outagefl.data.trace_tables.names import FILLERS, UNITS, is_index, role_of, 
 from outagefl.data.trace_tables.options import Options
 from outagefl.errors import DataError, unknown
 
+Ranked = dict[str, dict[int, list[int]]]  # role → rank → columns
+
 OF_HEADERS = {"device", "start", "end", "duration", "time", "date"}  # the names of other roles also occur as values
 EARLIER = {"previous", "prev", "prior", "former", "old", "before", "from"}  # the state that an event ends
 MOST_NAMED = 8  # unread columns in a warning
@@ -52,11 +54,13 @@ class Columns:
             if column not in ignored and (name or not table.cells(column).missing().all())
         }
         given = {role: self._named(f"{role}_column", name) for role, name in options.columns.items()}
-        ranked: dict[str, dict[int, list[int]]] = defaultdict(lambda: defaultdict(list))
+        ranked: Ranked = defaultdict(lambda: defaultdict(list))
         for column in sorted(self.left.difference(*given.values())):
             if found := role_of(table.names[column]):
                 ranked[found[0]][found[1]].append(column)
+        self._set_day_apart(ranked)
         self.candidates = {role: ranks[min(ranks)] for role, ranks in ranked.items()} | given
+        self._remarks = {column for columns in ranked["remark"].values() for column in columns}
         self._state_like = [columns for _, columns in sorted(ranked["state"].items())]
         if "duration" in given and "end" not in given:
             self.candidates.pop("end", None)
@@ -96,8 +100,8 @@ class Columns:
         return column
 
     def of_matrix(self) -> list[int]:
-        """The columns that are left, but for remarks and totals."""
-        return sorted(self.left.difference(self.candidates.get("remark", [])))
+        """The columns that are left, but for remarks, totals and days."""
+        return sorted(self.left.difference(self._remarks, *(self.candidates.get(role, []) for role in ("date", "day"))))
 
     def has_states(self) -> bool:
         """Look for the column of states by its values, too: a ``state`` may be Texas, and a ``type`` offline."""
@@ -148,6 +152,23 @@ class Columns:
             return [int(number) - 1]
         missing = unknown("column", name, labels, list_valid=len(labels) < 30)
         raise DataError(f"{self.table.source}: trace.{option}: {missing}")
+
+    def _set_day_apart(self, ranked: Ranked) -> None:
+        """``day`` beside ``hour`` or ``start`` completes it, unless it is the day of a month."""
+        names = [words(name) for name in self.table.names]
+        times = [column for columns in ranked.get("time", {}).values() for column in columns]
+        days = [column for column in times if names[column][0] == "day"]
+        has_other = len(times) > 1 or "start" in ranked or {"start", "time"} & self.options.columns.keys()
+        if len(days) != 1 or not has_other or ["month"] in names:
+            return
+        ranked["day"][0] = days
+        others = {
+            rank: rest
+            for rank, columns in ranked.pop("time").items()
+            if (rest := [each for each in columns if each not in days])
+        }
+        if others:
+            ranked["time"] = others
 
     def _split_day(self, role: str) -> None:
         """``start_date`` beside ``start_time`` is no rival."""

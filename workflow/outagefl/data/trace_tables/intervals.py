@@ -34,6 +34,8 @@ def read(columns: Columns) -> Spans:
 
     if closing == "end":
         told = times.of_columns(columns, opening, closing)
+        if "duration" in columns:
+            _end_by_durations(columns, told)
     else:
         told = times.of_columns(columns, opening)
         ends = np.round(told.seconds[:, 0] + times.durations(columns, told), times.DIGITS)
@@ -52,6 +54,15 @@ def read(columns: Columns) -> Spans:
     state = _states(columns, taken)
     otherwise = ONLINE if columns.options.intervals == "offline" else OFFLINE
     return Spans(device, start, end, state, told, quote, counts, otherwise)
+
+
+def _end_by_durations(columns: Columns, told: times.Times) -> None:
+    """Fill in the ends of rows that have a duration instead."""
+    start, end = told.seconds.T
+    has_length = ~columns.table.cells(columns.candidates["duration"][0]).missing()
+    if (lacks_end := np.isnan(end) & has_length).any():
+        end[lacks_end] = np.round(start + times.durations(columns, told), times.DIGITS)[lacks_end]
+        columns.table.notes.append(f"rows without an end, which last for their duration: {lacks_end.sum():,}")
 
 
 def _leave_open(table: Table, column: int, device: Indices, start: Seconds, end: Seconds) -> int:

@@ -54,9 +54,11 @@ def _unused(columns: Columns, layout: str) -> Iterator[tuple[str, object]]:
 def _layout(columns: Columns) -> str:
     if "time" in columns.options.columns and "start" in columns:
         return "events"
+    if columns.candidates.keys() == {"device", "start", "state"} and len(columns.left) == 3:  # a state since then
+        columns.candidates["time"] = columns.candidates.pop("start")
     if any(role in columns for role in ("start", "end", "duration")):
         return "intervals"
-    of_times = {column for role in ("time", "date", "zone") for column in columns.candidates.get(role, [])}
+    of_times = {column for role in ("time", "date", "day", "zone") for column in columns.candidates.get(role, [])}
     if of_times:
         others = [column for column in columns.of_matrix() if column not in of_times]
         # One of the devices of a matrix may be called phone.

@@ -2,6 +2,7 @@
 
 import re
 from functools import lru_cache
+from itertools import pairwise
 
 from outagefl.data.tables.cells import plain
 
@@ -20,7 +21,9 @@ UNITS = {word: unit for unit, words in SPELLINGS.items() for word in (unit, *wor
 _ID = "( ?(id|name|no|number|idx|index|uuid|key|hash))?"
 _TIME = "time ?stamp|date ?time|time|ts|t"
 _WHEN = f"( ?({_TIME}|at|date))"
-_OF = f"((session|interval|window|period|online|available|availability|avail|active|connection|{_TIME}|date) ?)?"
+_OF = (
+    f"((session|interval|window|period|online|available|availability|avail|active|valid|up|connection|{_TIME}|date) ?)?"
+)
 OUTAGE = "outages?|offline|down|downtimes?|unavailable|unreachable|inactive|disconnected|failures?|failed|incidents?"
 # Role → patterns of names without their units. A column of an earlier pattern wins over one of a later.
 PATTERNS = {
@@ -30,15 +33,17 @@ PATTERNS = {
         f"(user|participant|subject){_ID}|uid|uuid|guid|(instance|entity){_ID}",
         "name",
         "id",
+        f"(gateway|station|server|terminal|meter|asset|agent|car|drone|robot|edge ?(device|node)){_ID}|ip( address)?",
     ],
     "start": [
         f"{_OF}(start|starts|started|begin|begins|from|since){_WHEN}?",
-        f"(online|connected|on|up){_WHEN}|(connect|log ?in|join|joined|arrival|first seen){_WHEN}?",
+        f"(online|connected|on|up){_WHEN}|(connect|(log|check) ?in|join|joined|arrival|first seen){_WHEN}?|time on",
         f"({OUTAGE}) ?(start|begin|from|since){_WHEN}?",
     ],
     "end": [
         f"{_OF}(end|ends|ended|stop|stopped|finish|finished|to|until|till){_WHEN}?",
-        f"(offline|disconnected|off){_WHEN}|(disconnect|log ?out|leave|left|departure|last seen){_WHEN}?",
+        f"(offline|disconnected|off){_WHEN}|time off"
+        f"|(disconnect|(log|check) ?out|leave|left|departure|last seen){_WHEN}?",
         f"({OUTAGE}) ?(end|stop|to|until){_WHEN}?",
     ],
     "duration": [f"{_OF}(duration|dur|length)|uptime", f"({OUTAGE}) ?(duration|length)|downtime"],
@@ -54,7 +59,10 @@ PATTERNS = {
     ],
     "date": ["date"],
     "zone": ["time ?zone|tz"],
-    "remark": ["(remark|comment|note|total)s?|description|sum|(is )?(weekend|weekday|holiday)"],
+    "remark": [
+        "(remark|comment|note|total)s?|description|(is )?(weekend|weekday|holiday)",
+        "sum|count|mean|average|(n|num|number|count|total|share|fraction)( of)?( devices)? (online|available|active)",
+    ],
     "unit": ["(time )?units?"],
 }
 RANKED = [(role, rank, re.compile(each)) for role, patterns in PATTERNS.items() for rank, each in enumerate(patterns)]
@@ -69,6 +77,12 @@ def words(name: str) -> list[str]:
 def unit_in(name: str) -> str | None:
     """The last unit among the words of a name."""
     return next((UNITS[word] for word in reversed(words(name)) if word in UNITS), None)
+
+
+def unit_stated(title: str) -> str | None:
+    """The unit in words such as ``Times in minutes`` or ``unit: ms``; unlike ``Last 7 days``."""
+    stated = (UNITS.get(word) for before, word in pairwise(words(title)) if before in ("in", "unit", "units"))
+    return next(filter(None, stated), None)
 
 
 def is_index(name: str) -> bool:

@@ -12,8 +12,9 @@ from outagefl.data.tables import dates
 from outagefl.data.tables.cells import Cells, Floats, numbers
 from outagefl.data.tables.table import Table
 from outagefl.data.trace import DAY
+from outagefl.data.trace_tables import days
 from outagefl.data.trace_tables.columns import Columns
-from outagefl.data.trace_tables.names import UNITS, unit_in, words
+from outagefl.data.trace_tables.names import UNITS, unit_in, unit_stated, words
 from outagefl.data.trace_tables.options import Options
 from outagefl.errors import DataError, InputError
 
@@ -22,6 +23,7 @@ EPOCH_UNITS = tuple(SECONDS)
 SECONDS |= {"minutes": 60, "hours": 3600, "days": DAY}
 EPOCH_YEARS = (631_152_000, 4_102_444_800)  # 1990 to 2100, which is narrow enough to tell the unit
 SPREADSHEET_1970 = 25_569  # in days
+ROUNDED = 10_000  # seconds: all that six digits, as in 1.71029E+12, tell of an epoch time
 DIGITS = 6  # of converted seconds: a rounding error must not move a time across the start of a slot
 OPEN = ("infinity", "ongoing", "open", "now", "present", "still online")
 FORMS = {
@@ -59,22 +61,49 @@ def of_columns(columns: Columns, *roles: str) -> Times:
     if "end" in roles:
         cells = _without_open_ends(cells)
     form = form_of(cells)
-    days = [f"{role} date" if f"{role} date" in columns else "date" for role in roles]
-    has_days = form == "clock" and all(day in columns for day in days)
-    later = _overnight(cells, table) if has_days and days == ["date", "date"] else 0
-    if has_days:
-        day = table.cells(*map(columns.take, days))
-        joined = day.text.str.removesuffix(" 00:00:00") + " " + cells.text  # a workbook's dates have a time
-        cells = replace(cells, text=joined.mask(cells.missing(), ""))
-    if has_days or form == "date":
-        cells = _with_zones(cells, columns, taken)
-    units = [options.unit or unit_in(table.names[column]) for column in taken]
-    if form == "number" and not any(units):
-        units = [unit_of_column(columns)]
-    if form == "number" and len(set(units) - {None}) > 1:
-        raise DataError(f"{table.source}: the start is in {units[0]}, the end in {units[1]}; expected one unit")
-    times = of_cells(cells, table, options, units[0] or units[-1], later)
+    unit = _unit(columns, taken, form)
+    of_days = days.of_roles(columns, roles)
+    if of_days and form == "number" and (clock := days.as_clock(cells, unit, columns)):
+        cells = clock
+        form = "clock"
+    if of_days and form == "clock":
+        times = _on_days(cells, columns, taken, of_days)
+    else:
+        times = of_cells(_with_zones(cells, columns, taken) if form == "date" else cells, table, options, unit)
+    if times.unit == "seconds" and not unit and not times.start:
+        _warn_of_titles(table, "unit")
     return replace(times, seconds=times.seconds.reshape(-1, len(roles)))
+
+
+def _unit(columns: Columns, taken: Sequence[int], form: str) -> str | None:
+    """The one that the user, the names of the columns or a column of units give."""
+    units = [columns.options.unit or unit_in(columns.table.names[column]) for column in taken]
+    if form == "number" and not any(units):
+        return unit_of_column(columns)
+    if form == "number" and len(set(units) - {None}) > 1:
+        raise DataError(f"{columns.table.source}: the start is in {units[0]}, the end in {units[1]}; expected one unit")
+    return units[0] or units[-1]
+
+
+def _on_days(cells: Cells, columns: Columns, taken: Sequence[int], of_days: Sequence[str]) -> Times:
+    """Times of day on the days in the columns of these roles."""
+    table = columns.table
+    day = table.cells(*map(columns.take, of_days))
+    later = days.overnight(cells, table) if len(of_days) > len(set(of_days)) else 0
+    if columns.options.date_format or form_of(day) != "number" or day.match(dates.COMPACT_DAY).all():
+        dated = _with_zones(days.with_dates(cells, day), columns, taken)
+        return of_cells(dated, table, columns.options, None, later)
+    times = of_cells(cells, table, columns.options, None)
+    is_given = ~cells.missing()
+    times.seconds[is_given] += days.since_the_first(day[is_given], table) + later
+    return times
+
+
+def _warn_of_titles(table: Table, option: str) -> None:
+    """For numbers that were taken for seconds: whether a line above the header, or the file's name, says otherwise."""
+    for title in table.titles:
+        if (unit := unit_stated(title)) not in (None, "seconds"):
+            table.warnings.append(f"{title[:80]!r} speaks of {unit}, but seconds are read; set trace.{option}")
 
 
 def _without_open_ends(cells: Cells) -> Cells:
@@ -83,18 +112,6 @@ def _without_open_ends(cells: Cells) -> Cells:
     is_open |= cells.text.str.startswith(("9999-12-31", "0000-00-00"))
     is_open &= cells.text.index % 2 == 1
     return replace(cells, text=cells.text.mask(is_open, "")) if is_open.any() else cells
-
-
-def _overnight(cells: Cells, table: Table) -> Floats:
-    """Of the starts and ends that are given: a day for an end whose time of day is before its start, else 0."""
-    is_given = ~cells.missing()
-    clock = np.full(len(is_given), np.nan)
-    clock[is_given] = dates.clock_times(cells[is_given].in_plain_letters())
-    later = np.zeros(len(clock))
-    later[1::2] = DAY * (clock[1::2] < clock[::2])
-    if later.any():
-        table.notes.append(f"rows whose end is taken to be on the next day: {np.count_nonzero(later):,}")
-    return later[is_given]
 
 
 def unit_of_column(columns: Columns) -> str | None:
@@ -172,6 +189,8 @@ def durations(columns: Columns, starts: Times) -> Floats:
     if not starts.start and starts.unit == "seconds" != unit:
         table.notes.append("starts are read as seconds (trace.unit)")
     seconds[is_given] = _converted(numbers(cells, options.decimal, table.decimal, table.notes), unit, options)
+    if is_assumed and unit == "seconds":
+        _warn_of_titles(table, "duration_unit")
     if is_assumed and is_given.any() and np.nanmax(seconds) < 60 * options.slot_minutes:
         table.warnings.append(f"read as {unit}, every duration is shorter than a slot; set trace.duration_unit")
     return seconds
@@ -191,7 +210,7 @@ def _of_numbers(cells: Cells, table: Table, options: Options, unit: str | None) 
     values = numbers(cells, options.decimal, table.decimal, table.notes)
     middle = np.median(values)
     # Seconds would not all lie within a few minutes, ten hours after the start.
-    may_be_days = np.ptp(values) < 366 and (values % 1).any()
+    may_be_days = np.ptp(values) < 366 and ((values % 1).any() or any("date" in words(name) for name in table.names))
     possible = (*EPOCH_UNITS, "days") if may_be_days else EPOCH_UNITS
     for each in [unit] if unit else possible:
         zero = SPREADSHEET_1970 if each == "days" else 0
@@ -202,6 +221,9 @@ def _of_numbers(cells: Cells, table: Table, options: Options, unit: str | None) 
             what = "days as spreadsheets count them" if zero else f"{each} since 1970"
             is_stray = (since_1970 < EPOCH_YEARS[0]) | (since_1970 > EPOCH_YEARS[1])
             cells.refuse(is_stray, f"does not fit the other times, which seem to be {what}; else set trace.unit")
+            if not (since_1970 % ROUNDED).any():
+                advice = "as spreadsheets save long numbers; expected all of them, so export the times again"
+                cells.refuse(cells.match(".*[eE].*"), f"has lost its last digits, {advice}")
             return replace(_from_first(since_1970, what, table, options, has_zone=not zero), unit=each)
     if unit is None or unit == "seconds":
         return Times(values, "seconds")
