@@ -22,6 +22,7 @@ from outagefl.analysis.verdicts import REPRODUCED, ClaimResult, from_table, to_t
 from outagefl.analysis.write.indexes import merge_indexes
 from outagefl.analysis.writers import html_table, write_csv, write_latex, write_long_latex
 from outagefl.commands.display import display
+from outagefl.study.config import read_study
 from outagefl.study.styles import styled, styles_of
 from tests.conftest import REPOSITORY
 from tests.latex import compile_tables
@@ -31,6 +32,54 @@ from tests.latex import compile_tables
 def test_a_method_is_not_named_after_a_level_of_a_packaged_study(name):
     with styled(styles_of([{"methods": {name: {}}}])):
         assert label(name) == name.replace("_", " ")
+
+
+SINE = {"kind": "independent", "probability": {"kind": "sine", "base": {"kind": "common"}}}
+
+
+@pytest.mark.parametrize(
+    ("factor", "level", "declared", "printed"),
+    [
+        ("availability", "hub", {"named": {"availability": {"hub": {"kind": "markov"}}}}, "hub"),
+        ("topology", "hub", {"named": {"topology": {"hub": {"kind": "my_star"}}}}, "hub"),
+        ("topology", "hub", {"named": {"topology": {"hub": {"kind": "barabasi_albert"}}}}, "graph with hubs"),
+        ("topology", "hub", {"styles": {"hub": {"label": "graph with hubs"}}}, "graph with hubs"),
+        ("availability", "markov", {}, "Markov outages"),
+        ("availability", "markov", {"methods": {"markov": {}}, "styles": {"markov": {"label": "M"}}}, "Markov outages"),
+        ("availability", "sine", {"named": {"availability": {"sine": SINE}}}, "sine availability"),
+        ("availability", "periodic", {"named": {"availability": {"periodic": {"kind": "diurnal"}}}}, "periodic"),
+        ("site", "local", {"presets": {"site": {"local": {}}}}, "local"),
+        ("site", "local", {"presets": {"site": {"local": {}}}, "styles": {"local": {"label": "LAN"}}}, "LAN"),
+        ("site", "released", {"presets": {"site": {"released": {}}}}, "released"),
+        ("protocol", "released", {"presets": {"protocol": {"released": {}}}}, "released code"),
+        ("protocol", "only_clipping", {"presets": {"protocol": {"only_clipping": {}}}}, "only clipping"),
+        ("rule", "local", {}, "Local only"),
+    ],
+)
+def test_a_level_has_a_packaged_label_only_where_it_means_the_same(factor, level, declared, printed):
+    with styled(styles_of([{**declared, "experiments": {"e": {"factors": {factor: [level]}}}}])):
+        assert level_names(pd.DataFrame({factor: [level]}), [factor]).tolist() == [printed]
+
+
+def test_a_level_that_is_added_to_a_packaged_study_leaves_its_namesake_the_label():
+    study = read_study(REPOSITORY / "config/studies/sfg.yaml")
+    study["named"]["availability"]["hub"] = {"kind": "always"}
+    study["experiments"]["outages"]["factors"]["availability"].append("hub")
+    with styled(styles_of([study])):
+        assert (label("hub", "availability"), label("hub", "topology")) == ("hub", "graph with hubs")
+
+
+@pytest.mark.parametrize(("rule", "printed"), [("local", "Local only"), ({"kind": "fedavg_active"}, "local")])
+def test_a_method_has_a_packaged_label_only_with_the_same_rule(rule, printed):
+    with styled(styles_of([{"methods": {"local": {"rule": rule}}}])):
+        assert label("local") == printed
+
+
+@pytest.mark.parametrize("name", ["sfg", "fedswe", "dflaa"])
+def test_a_packaged_study_that_was_stored_without_styles_has_all_its_labels(name):
+    study = read_study(REPOSITORY / f"config/studies/{name}.yaml")
+    del study["styles"]
+    assert all(style["label"] for style in styles_of([study]).values())
 
 
 def test_names_that_would_be_printed_alike_keep_their_rows_and_settings():

@@ -180,7 +180,7 @@ def conditions(result: ClaimResult) -> str:
     """Data, size, seeds and computing time behind a claim, or a dash for one that was not run."""
     if not result.n:
         return DASH
-    protocol = "" if result.protocol in ("", PROTOCOLS[0]) else f"protocol: {label(result.protocol)}"
+    protocol = "" if result.protocol in ("", PROTOCOLS[0]) else f"protocol: {label(result.protocol, 'protocol')}"
     minutes = "" if math.isnan(result.minutes) else f"{short(result.minutes)} CPU-minutes"
     return "; ".join(filter(None, [result.ran, result.data, protocol, counted(f"{result.n:.0f}", "seeds"), minutes]))
 

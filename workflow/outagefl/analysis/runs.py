@@ -76,7 +76,7 @@ def level_names(index: pd.DataFrame, columns: Sequence[str]) -> pd.Series:
     """Name each row by its levels of some factors, numbers with the factor's symbol: ``sine · γ = 0.3``."""
     names = {column: index[column].astype(str) for column in columns}
     for column, levels in names.items():
-        names[column] = levels.map(labels(levels.unique()))
+        names[column] = levels.map(labels(levels.unique(), column))
         if pd.to_numeric(levels, errors="coerce").notna().all():
             names[column] = f"{symbol(column)} = " + levels
     return pd.Series(map(SEPARATOR.join, zip(*names.values(), strict=True)), index.index, dtype=str)

@@ -67,7 +67,7 @@ def data_note(table: pd.DataFrame) -> str:
 def _name(row: pd.Series) -> str:
     words = [row["scale"]]
     if row["protocol"] not in ("", PROTOCOLS[0]):
-        words.append(label(row["protocol"]))
+        words.append(label(row["protocol"], "protocol"))
     if row["hyperparameters"] == TUNED:
         words.append(TUNED)
     return ", ".join(words) + (f" ({DEMONSTRATION})" if row["fidelity"] == DEMONSTRATION else "")

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from outagefl.study.styles import packaged_styles, style_of
+from outagefl.study.styles import level_key, packaged_styles, style_of
 
 SEPARATOR = " · "  # between the factors' labels in the name of a setting
 # Of factors that end with these names.
@@ -46,20 +46,19 @@ METHODS: dict[str, tuple[str, str, Dash]] = {  # of the packaged studies; a prog
 }
 
 
-def label(name: str) -> str:
+def label(name: str, factor: str = "") -> str:
     """The printed name of a method or of a factor's level, such as a data set, a graph or a kind of outages.
 
     Without a label it keeps its own spelling, but for data sets, and for spaces in place of underscores between words.
     """
-    if name in METHODS:
-        return str(style_of(name).get("label", METHODS[name][0]))
+    style = style_of(level_key(factor, name)) or style_of(name)
     words = re.split(r"(?<=[^\W_])_(?=[^\W_])", name)
-    return str(style_of(name).get("label") or " ".join(WORDS.get(word, word) for word in words))
+    return str(style.get("label", METHODS.get(name, [""])[0]) or " ".join(WORDS.get(word, word) for word in words))
 
 
-def labels(names: Iterable[str]) -> dict[str, str]:
+def labels(names: Iterable[str], factor: str = "") -> dict[str, str]:
     """Name → label. Names that would be printed alike, and so share a row or a panel, are added in brackets."""
-    printed = {name: label(name) for name in names}
+    printed = {name: label(name, factor) for name in names}
     counts = Counter(printed.values())
     return {name: text if counts[text] == 1 or text == name else f"{text} ({name})" for name, text in printed.items()}
 
