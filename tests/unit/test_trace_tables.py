@@ -2,6 +2,7 @@
 
 import csv
 import gzip
+import json
 
 import numpy as np
 import pandas as pd
@@ -10,10 +11,12 @@ from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 from hypothesis.extra.numpy import arrays
 
+from outagefl.compat import misread_traces
 from outagefl.data import trace as traces
 from outagefl.data.tables import grid, unpacking
 from outagefl.data.trace_summary import summarise
 from outagefl.errors import DataError, OutageflError
+from outagefl.execution.fleet import read_trace
 from outagefl.packaged import ROOT
 from tests import capped
 from tests.unit.trace_files import FORMATS, LAYOUTS, TIMES, written, zipped
@@ -45,7 +48,7 @@ MATRICES = arrays(bool, st.tuples(st.integers(5, 12), st.integers(1, 4)), fill=s
 
 @pytest.mark.parametrize("layout", LAYOUTS)
 @settings(max_examples=3, derandomize=True, deadline=None, phases=[Phase.generate])  # shrinking takes minutes
-@given(online=MATRICES, times=st.permutations([*TIMES, "seconds"]))
+@given(online=MATRICES, times=st.permutations([*TIMES, *list(TIMES)[: len(FORMATS) - len(TIMES)]]))
 def test_a_trace_is_the_same_in_every_form(read, layout, online, times):
     for time, saved in zip(times, FORMATS, strict=True):
         unit, write, options = TIMES[time]
@@ -89,6 +92,15 @@ CONVERTED = {
     "savetxt": ("# device start end\n1  0.0e+00  7.2e+03\n2  3.6e+03  1.44e+04\n", ""),
     "two files in one": (PLAIN.replace("\nb", "\n# more\ndevice,start,end\nb"), "are skipped: 2"),
     "totals": (PLAIN + "Total,3600,21600\n", "row of totals"),
+    "totals and means": (PLAIN + "Total,3600,21600\nAverage:,1800,10800\n", "line 4, 'Total', is skipped"),
+    "two encodings": (
+        "device,start,end\nAnaïs,0,3600\n".encode() + "Anaïs,3600,7200\nb,3600,14400\n".encode("cp1252"),
+        "UTF-8 only in part",
+    ),
+    "R with tabs": ('"device"\t"start"\t"end"\n"1"\t"a"\t0\t7200\n"2"\t"b"\t3600\t14400\n', ""),
+    "JSON rows": (json.dumps(ROWS), ""),
+    "JSON split": (pd.DataFrame(ROWS[1:], columns=ROWS[0]).to_json(orient="split"), ""),
+    "JSON wrapped": (pd.DataFrame(ROWS[1:], columns=ROWS[0]).to_json(orient="table", index=False), "under 'data'"),
     "row of units": ("device,start,end\n,[min],[min]\na,0,120\nb,60,240\n", "read as minutes"),
     "column of units": ("device,start,end,unit\na,0,2,h\nb,1,4,h\n", "read as hours"),
     "decimal commas": ("device;start;end\na;0;7.199,5\nb;3599,5;14 400\n", "decimal mark ','"),
@@ -214,6 +226,11 @@ AMBIGUOUS = {
     ),
     "milliseconds": (PLAIN.replace("00", "00000"), "Read as seconds", {"unit": "milliseconds"}),
     "too long": (PLAIN.replace("14400", "200000"), "line 3: .* need trace.days: 3", {"crop": True}),
+    "matrix of other values": (
+        "slot,a,b\n0,idle,busy\n1,idle,idle\n2,busy,idle\n3,busy,idle\n",
+        "line 2: a: 'idle' is neither",
+        {"online": ["idle"], "offline": ["busy"]},
+    ),
     "bare matrix": ("1,0\n1,1\n0,1\n0,1\n", "times or devices", {"layout": "times_by_devices"}),
     "array": (written(np.save, arr=[[1, 1, 0, 0], [0, 1, 1, 1]]), "times or devices", {"layout": "devices_by_times"}),
     "sheets": (workbook(**{"2023": ROWS[:2], "2024": ROWS}), "has the sheets 2023, 2024", {"sheet": 2024}),
@@ -369,6 +386,10 @@ def test_the_states_before_between_and_after_rows(read, content, options, states
         ("# unit: ms\ndevice,start,duration\na,2024-03-01,90000\n", "set trace.duration_unit"),
         ("round,a,b,n_online\n0,1,0,1\n", "not read: 'n_online' (1)"),
         ("Failures\nround,client\n0,a\n", "'Failures' suggests outages"),
+        (PLAIN.replace("\na", "\nTotal,0,9\na"), "'Total' is read as a device"),
+        (PLAIN.replace("\nb", "\na Total,0,9\nb"), "'a Total' is read as a device"),
+        ("round,a,b,any\n0,1,0,1\n", "'any' is read as a device"),
+        ("site,device,start,end\nnorth,1,0,9000\n", "if it tells devices apart, trace.device_column"),
         (PLAIN + "#a,0,5\n", "'#a' is read as a device"),
         ("device,start,duration\na,0,240\n", "every duration is shorter than a slot"),
         ("device,start,end\nPixel,0,9000\npixel,0,9000\n", "differ only in case"),
@@ -379,6 +400,54 @@ def test_the_states_before_between_and_after_rows(read, content, options, states
 )
 def test_what_looks_wrong_is_warned_of(read, content, warning):
     assert warning in "\n".join(summarise(read(content, days=2)).warnings)
+
+
+@pytest.mark.parametrize(
+    ("content", "options"),
+    [
+        ("site,device,start,end\nsouth,1,3600,14400\nnorth,1,0,7200\n", {}),
+        ("site,device,time,state\nnorth,1,0,on\nsouth,1,3600,on\nnorth,1,7200,off\n", {}),
+        ("site,device,0,1,2,3\nnorth,1,1,1,0,0\nsouth,1,0,1,1,1\n", {"layout": "devices_by_times"}),
+        ("site + device,start,end\nnorth 1,0,7200\nsouth 1,3600,14400\n", {}),
+    ],
+)
+def test_several_columns_may_name_a_device_together(read, content, options):
+    trace = read(content, device_column="site + device", **options)
+    assert drawn(trace) == STATES
+    assert not trace.warnings
+
+
+@pytest.fixture
+def partitioned(tmp_path):
+    table = pd.DataFrame({"device": ["007", "7"], "start": [0, 3600], "end": [7200, 14400]})
+    table.to_parquet(tmp_path / "export.parquet", partition_cols=["device"])
+    for name in ("_SUCCESS", "._SUCCESS.crc", "README.md"):
+        (tmp_path / "export.parquet" / name).write_text("no table")
+    return tmp_path / "export.parquet"
+
+
+def test_a_folder_of_parquet_files_is_one_table(partitioned, tmp_path):
+    settings, trace = read_trace(partitioned, {"slot_minutes": 60, "days": 4 / 24})
+    assert drawn(trace) == STATES
+    traces.create({"trace": settings}, {"source": partitioned}, tmp_path / "trace.npz")
+    assert drawn(traces.load(tmp_path / "trace.npz")) == STATES
+    assert not misread_traces.misread(settings, partitioned)
+
+
+@pytest.mark.parametrize(
+    ("name", "content", "message"),
+    [
+        ("device=8/a.parquet", written(HOURS.assign(state="offline").to_parquet), "a.parquet: has the columns .*state"),
+        ("device=8/a.csv", PLAIN.encode(), "a.csv: damaged"),
+        ("_delta_log/0.json", b"{}", "a Delta table"),
+    ],
+    ids=["other columns", "other format", "Delta"],
+)
+def test_no_part_of_a_folder_is_left_out_in_silence(partitioned, name, content, message):
+    (partitioned / name).parent.mkdir()
+    (partitioned / name).write_bytes(content)
+    with pytest.raises(DataError, match=message):
+        read_trace(partitioned, {})
 
 
 def test_a_plain_table_gets_a_summary_and_nothing_else(read):
@@ -415,6 +484,8 @@ def test_a_plain_table_gets_a_summary_and_nothing_else(read):
         (PLAIN, {"encoding": "klingon"}, "trace.encoding: 'klingon'"),
         (PLAIN, {"start": "2024-03-01"}, "has no dates"),
         (zipped({"a.csv": PLAIN, "b.csv": PLAIN}), {}, r"2 files \(a.csv, b.csv\); expected one table"),
+        (b"%PDF-1.4\n1 0 obj\n", {}, "holds no text"),
+        ("device,start,end\n1,0,5,7\n", {}, "line 2: 4 fields; expected 3"),
         (bytes(range(256)), {}, "holds no text"),
         (" \n", {}, "is empty"),
     ],

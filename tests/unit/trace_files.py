@@ -13,6 +13,7 @@ from zoneinfo import ZoneInfo
 import numpy as np
 import pandas as pd
 import pyarrow as pa
+import xlwt
 
 SLOT = 1800
 BEGIN = datetime(2024, 3, 30, 23, tzinfo=UTC)  # Berlin's clocks go forward two hours later
@@ -131,6 +132,16 @@ def arrays(frame):
     return {name: column.to_numpy(str if column.dtype == "str" else None) for name, column in frame.items()}
 
 
+def old_workbook(frame):
+    book = xlwt.Workbook()
+    sheet = book.add_sheet("Log")
+    as_date = xlwt.easyxf(num_format_str="YYYY-MM-DD hh:mm")
+    for row, cells in enumerate([frame.columns, *frame.itertuples(index=False)]):
+        for column, cell in enumerate(cells):
+            sheet.write(row, column, cell, *[as_date] * isinstance(cell, datetime))
+    return written(book.save)
+
+
 FORMATS = {
     "csv": text,
     "semicolons": lambda frame: text(frame, "cp1252", sep=";", lineterminator="\r\n"),
@@ -142,9 +153,12 @@ FORMATS = {
     "bzip2": lambda frame: bz2.compress(text(frame)),
     "xz": lambda frame: lzma.compress(text(frame), preset=0),
     "zstd": lambda frame: pa.compress(text(frame), "zstd", asbytes=True),
+    "lz4": lambda frame: pa.compress(text(frame), "lz4", asbytes=True),
     "zip": lambda frame: zipped({"a/trace.csv": text(frame), "__MACOSX/a/._trace.csv": "", "README.txt": "ours"}),
     "tar": lambda frame: tarred(text(frame)),
     "xlsx": lambda frame: written(frame.to_excel, index=False, startrow=2, startcol=1),
+    "ods": lambda frame: written(frame.to_excel, index=False, engine="odf"),
+    "xls": old_workbook,
     "parquet": lambda frame: written(frame.set_index(frame.columns[0]).to_parquet),
     "feather": lambda frame: written(frame.to_feather),
     "json": lambda frame: frame.to_json(orient="records", date_format="iso", double_precision=15).encode(),

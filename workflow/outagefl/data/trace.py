@@ -51,7 +51,7 @@ class Trace:
 def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> None:
     """Read the trace of ``spec`` (trace) from the ``source`` it needs, log its counts and write it to ``target``."""
     source = needs["source"]
-    if source.is_dir():
+    if source.is_dir() and not (spec["trace"]["kind"] == "custom" and is_parquet_folder(source)):
         raise DataError(f"{source}: a folder; expected a file")
     read, options = components.load("trace", spec["trace"])
     with faults_named(source):
@@ -64,6 +64,11 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
     for remark in (*trace.notes, *trace.warnings):
         log.info("%s: %s", source, remark)
     save(target, trace)
+
+
+def is_parquet_folder(path: Path) -> bool:
+    """Whether a folder stands for one table."""
+    return path.is_dir() and any(file.is_file() for file in path.rglob("*.parquet"))
 
 
 def save(path: Path | str, trace: Trace) -> None:

@@ -11,7 +11,7 @@ import numpy as np
 
 from outagefl import components
 from outagefl.data.tables.unpacking import unpacked
-from outagefl.data.trace import DAY, ONLINE, Trace
+from outagefl.data.trace import DAY, ONLINE, Trace, is_parquet_folder
 from outagefl.data.traces import extrasensory, flash_matrix
 from outagefl.errors import ConfigError, DataError, faults_named
 from outagefl.study.checks import check
@@ -42,8 +42,9 @@ class Fleet:
 
 def read_trace(file: Path, options: Mapping[str, Any]) -> tuple[dict[str, Any], Trace]:
     """The settings in full, and the trace. By default the file tells its ``kind``, and a table its ``days``."""
-    if not file.is_file():
-        raise ConfigError(f"{file}: no such file; expected a trace, such as a CSV file of device, start and end")
+    if not file.is_file() and not is_parquet_folder(file):
+        found = "a folder without .parquet files" if file.is_dir() else "no such file"
+        raise ConfigError(f"{file}: {found}; expected a trace, such as a CSV file of device, start and end")
     with faults_named(file):
         kind = options.get("kind") or _kind_of(file, options)
         settings = component({**options, "kind": kind}, "trace", {}, str(file))
@@ -74,7 +75,7 @@ def read_fleet(
 
 
 def _kind_of(file: Path, options: Mapping[str, Any]) -> str:
-    kind = _published_format(file)
+    kind = "custom" if file.is_dir() else _published_format(file)
     return "custom" if options.keys() - components.signatures("trace")[kind].keys() - {"slot_minutes"} else kind
 
 

@@ -203,7 +203,7 @@ class Trace(TypedDict, total=False):
     layout: Literal["intervals", "events", "times_by_devices", "devices_by_times"]
     """the layout of a table whose columns do not tell it"""
     device_column: str
-    """the column with the names of devices"""
+    """the column with the names of devices; several that name them together as in site+device"""
     start_column: str
     """the column with the starts of intervals"""
     end_column: str

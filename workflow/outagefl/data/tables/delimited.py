@@ -42,13 +42,26 @@ def in_utf8(source: Path, content: bytes, encoding: str | None, notes: list[str]
         if encoding or error.encoding != "utf-8":
             raise DataError(f"{source}: byte {error.start}: not {error.encoding}; set trace.encoding") from None
         guess = _code_page(content, error.start)
-        notes.append(f"not UTF-8, so read as {guess} (trace.encoding)")
-        text = content.decode(guess, "backslashreplace")
-    if len(re.findall(r"[\x01-\x08\x0e-\x19]", text[:1000])) > 3:
+        if (
+            guess == "cp1252" and not content.decode(errors="ignore").isascii()
+        ):  # one program appended to another's file
+            notes.append("UTF-8 only in part, so other lines are read as cp1252 (trace.encoding)")
+            text = "".join(map(_western, content.splitlines(keepends=True)))
+        else:
+            notes.append(f"not UTF-8, so read as {guess} (trace.encoding)")
+            text = content.decode(guess, "backslashreplace")
+    if len(re.findall(r"[\x01-\x08\x0e-\x19]", text[:1000])) > 3 or text.startswith("%PDF-"):
         raise DataError(f"{source}: holds no text; expected a table such as CSV, xlsx or Parquet")
     if re.match(r"\W*<(!doctype|html|table|\?xml)", text[:1000], re.IGNORECASE):
         raise DataError(f"{source}: holds HTML or XML; expected a table, so save it as CSV or xlsx")
     return text.replace("\ufeff", "").replace("\0", "").removesuffix("\x1a").encode()
+
+
+def _western(line: bytes) -> str:
+    try:
+        return line.decode()
+    except UnicodeDecodeError:
+        return line.decode("cp1252", "backslashreplace")
 
 
 def _unicode_form(content: bytes) -> str:

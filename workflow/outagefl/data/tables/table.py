@@ -10,7 +10,7 @@ import numpy as np
 import pandas as pd
 import pyarrow.compute as pc
 
-from outagefl.data.tables import delimited, typed
+from outagefl.data.tables import delimited, parquet_folder, typed
 from outagefl.data.tables.cells import Cells, plain
 from outagefl.data.tables.delimited import TOP, Score
 from outagefl.data.tables.grid import Grid
@@ -18,7 +18,9 @@ from outagefl.data.tables.unpacking import unpacked
 from outagefl.errors import DataError
 
 TOTAL = re.compile(
-    r"(grand )?totals?:?|sum:?|summe|gesamt(ergebnis|summe)?|total g[eé]n[eé]ral|итого|总计|合計", re.IGNORECASE
+    r"((grand |sub-?)?totals?|sum|average|mean|median|summe|gesamt(ergebnis|summe)?|mittelwert|total g[eé]n[eé]ral"
+    r"|итого|总计|合計):?",
+    re.IGNORECASE,
 )
 COMMENT = r"^(#|//|```|[-=+ ]{3,}$)"
 RULE = re.compile(r"[-=:+ ]*")  # a line drawn under the header
@@ -71,11 +73,15 @@ def read_table(source: Path, score: Score, *, encoding: str | None = None, sheet
     """Read a table of any format. ``score`` counts the wanted columns that a row names, which finds the header."""
     notes: list[str] = []
     separator = ","
-    content = unpacked(source)
-    grid = typed.of_binary(source, content, sheet, score, notes)
+    if source.is_dir():
+        content = b""
+        grid: Grid | None = typed.of_arrow(parquet_folder.read(source))
+    else:
+        content = unpacked(source)
+        grid = typed.of_binary(source, content, sheet, score, notes)
     if grid is None:
         content = delimited.in_utf8(source, content, encoding, notes)
-        grid = typed.of_json(source, content, score)
+        grid = typed.of_json(source, content, score, notes)
     if grid is None:
         separator = delimited.separator_of(content, score)
         grid = delimited.split(source, content, separator)
@@ -83,6 +89,9 @@ def read_table(source: Path, score: Score, *, encoding: str | None = None, sheet
             content = "\n".join(grid.cells.to_pylist()).encode()
             separator = delimited.separator_of(content, score)
             grid = delimited.split(source, content, separator)
+    may_number_rows = (
+        separator == " " or f'\n"1"{separator}'.encode() in content[: delimited.SAMPLE]
+    )  # as R quotes them
     del content
     is_filled = grid.filled() > 0
     if not is_filled.any():
@@ -90,7 +99,7 @@ def read_table(source: Path, score: Score, *, encoding: str | None = None, sheet
     grid = grid[is_filled]
     names, rows = _header_and_rows(grid, score, notes)
     above = [cell for row in range(len(grid) - len(rows) - 1) for cell in grid.row(row)]
-    if separator == " " and _has_row_numbers(rows, len(names)):
+    if may_number_rows and _has_row_numbers(rows, len(names)):
         names = ["", *names]
     # A number in a workbook never ends in a decimal 0, so 14.400 was typed as text.
     has_typed_points = grid.counts == "row" and np.any(pc.match_substring_regex(grid.cells, r"^\d+\.\d\d0$"))
@@ -144,7 +153,7 @@ def _is_data(row: Sequence[str]) -> bool:
 
 
 def _data(rows: Grid, names: Sequence[str], notes: list[str]) -> Grid:
-    """The rows without comments, repeated headers and a last one of totals."""
+    """The rows without comments, repeated headers and the last ones of totals."""
     if len(rows) and all(map(RULE.fullmatch, rows.row(0))):
         rows = rows[1:]
     column = next((place for place, name in enumerate(names) if name), 0)
@@ -162,9 +171,10 @@ def _data(rows: Grid, names: Sequence[str], notes: list[str]) -> Grid:
     if is_skipped.any():
         notes.append(f"comments, footers and repeated headers that are skipped: {is_skipped.sum():,}")
         rows = rows[~is_skipped]
-    if len(rows) > 1:
+    while len(rows) > 1:
         column, label = next((place, cell) for place, cell in enumerate(rows.row(-1)) if cell)
-        if TOTAL.fullmatch(label) and np.count_nonzero(pc.equal(rows.block([column]), label)) == 1:
-            notes.append(f"{rows.counts} {rows.number[-1]}, {label!r}, is skipped as a row of totals")
-            rows = rows[:-1]
+        if not TOTAL.fullmatch(label) or np.count_nonzero(pc.equal(rows.block([column]), label)) > 1:
+            break
+        notes.append(f"{rows.counts} {rows.number[-1]}, {label!r}, is skipped as a row of totals")
+        rows = rows[:-1]
     return rows

@@ -27,11 +27,11 @@ def of_binary(source: Path, content: bytes, sheet: str | None, score: Score, not
     if content.startswith(b"PAR1"):
         file = parquet.ParquetFile(pa.BufferReader(content))
         require_cells(source, file.metadata.num_rows, file.metadata.num_rows * file.metadata.num_columns)
-        return _of_arrow(file.read(use_threads=False))
+        return of_arrow(file.read(use_threads=False))
     if content.startswith(b"ARROW1"):
         table = feather.read_table(pa.BufferReader(content), use_threads=False)
         require_cells(source, table.num_rows, table.num_rows * table.num_columns)
-        return _of_arrow(table)
+        return of_arrow(table)
     if content.startswith(b"\x93NUMPY"):
         return _of_arrays(source, {"array": np.load(BytesIO(content))})
     if content.startswith(ZIP):
@@ -44,9 +44,9 @@ def of_binary(source: Path, content: bytes, sheet: str | None, score: Score, not
     return None
 
 
-def of_json(source: Path, content: bytes, score: Score) -> Grid | None:
-    """The cells of a list of records, or of a record a line; None for a text that is no JSON."""
-    if not re.match(rb'\s*(\[\s*)?\{\s*"', content[:4096]):
+def of_json(source: Path, content: bytes, score: Score, notes: list[str]) -> Grid | None:
+    """The cells of a list of records or rows, or of a record a line; None for a text that is no JSON."""
+    if not re.match(rb'\s*((\[\s*)?\{\s*"|\[\s*\[)', content[:4096]):
         return None
     expected = "expected a list of JSON records, or a record a line"
     if content.lstrip().startswith(b"{"):
@@ -55,6 +55,10 @@ def of_json(source: Path, content: bytes, score: Score) -> Grid | None:
         records = json.loads(content)
     except json.JSONDecodeError as error:
         raise DataError(f"{source}: line {error.lineno}: {error.msg}; {expected}") from None
+    if isinstance(records[0], list):
+        return Grid.of_rows(enumerate(_texts(row).to_pylist() for row in records), "entry")
+    if len(records) == 1:
+        records = _unwrapped(records[0], notes)
     if all(isinstance(value, dict | list) for value in records[0].values()):
         if len(records) > 1 or score(list(records[0])) < 2:
             raise DataError(f"{source}: JSON with nested values under {', '.join(records[0]):.100}; {expected}")
@@ -62,6 +66,18 @@ def of_json(source: Path, content: bytes, score: Score) -> Grid | None:
     names = list({name: None for record in records for name in record})
     require_cells(source, len(records), len(records) * len(names))
     return Grid.of_columns(names, [_texts([record.get(name) for record in records]) for name in names])
+
+
+def _unwrapped(record: dict[str, Any], notes: list[str]) -> list[dict[str, Any]]:
+    """The records in the one object of a file, as web services and pandas wrap them; else that object."""
+    if {"columns", "data"} <= record.keys() <= {"columns", "data", "index"} and record["data"]:
+        return [dict(zip(record["columns"], row, strict=True)) for row in record["data"]]
+    lists = [key for key, value in record.items() if isinstance(value, list) and value and isinstance(value[0], dict)]
+    if len(lists) != 1:
+        return [record]
+    if others := [key for key in record if key not in lists]:
+        notes.append(f"the records under {lists[0]!r} are read, but not {', '.join(others):.100}")
+    return list(record[lists[0]])
 
 
 def _of_workbook(source: Path, content: bytes, sheet: str | None, score: Score, notes: list[str]) -> Grid:
@@ -103,7 +119,7 @@ def _require_extent(source: Path, workbook: ZipFile) -> None:
             require_cells(source, int(extent[2]), int(extent[2]) * columns)
 
 
-def _of_arrow(table: pa.Table) -> Grid:
+def of_arrow(table: pa.Table) -> Grid:
     """The index of a data frame comes first, as in a CSV file."""
     index = (table.schema.pandas_metadata or {}).get("index_columns", [])
     for level in index:

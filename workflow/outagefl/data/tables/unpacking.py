@@ -23,6 +23,7 @@ COMPRESSED: dict[bytes, Callable[[BytesIO], Any]] = {
     b"BZh": bz2.open,
     b"\xfd7zXZ": lzma.open,
     b"\x28\xb5\x2f\xfd": lambda stream: pa.CompressedInputStream(stream, "zstd"),
+    b"\x04\x22\x4d\x18": lambda stream: pa.CompressedInputStream(stream, "lz4"),
 }
 OF_WORKBOOKS = {"xl/workbook.xml", "xl/workbook.bin", "content.xml"}
 NO_TABLES = (".", "__macosx", "readme", "license", "licence", "thumbs.db", "desktop.ini")  # how their names begin
@@ -75,11 +76,12 @@ def _read(source: Path, stream: IO[bytes]) -> bytes:
 
 
 def _the_table(source: Path, names: Sequence[str]) -> str:
-    tables = [name for name in names if not any(map(_is_no_table, PurePosixPath(name).parts))]
+    tables = [name for name in names if not any(map(is_no_table, PurePosixPath(name).parts))]
     if len(tables) != 1:
         raise DataError(f"{source}: an archive of {len(tables)} files ({', '.join(tables):.200}); expected one table")
     return tables[0]
 
 
-def _is_no_table(name: str) -> bool:
+def is_no_table(name: str) -> bool:
+    """Whether a file or folder is hidden, or describes the table beside it."""
     return name.lower().startswith(NO_TABLES) or name.lower().endswith(("metadata.json", ".pdf"))

@@ -53,7 +53,7 @@ class Columns:
             for column, name in enumerate(table.names)
             if column not in ignored and (name or not table.cells(column).missing().all())
         }
-        given = {role: self._named(f"{role}_column", name) for role, name in options.columns.items()}
+        given = {role: self._given(role, name) for role, name in options.columns.items()}
         ranked: Ranked = defaultdict(lambda: defaultdict(list))
         for column in sorted(self.left.difference(*given.values())):
             if found := role_of(table.names[column]):
@@ -99,6 +99,14 @@ class Columns:
         self.left.discard(column)
         return column
 
+    def take_devices(self) -> list[int]:
+        """The column of devices, or all that ``device_column`` joins by ``+``."""
+        if not self._is_joined:
+            return [self.take("device")]
+        self.table.require_width(max(self.candidates["device"]))
+        self.left.difference_update(self.candidates["device"])
+        return self.candidates["device"]
+
     def of_matrix(self) -> list[int]:
         """The columns that are left, but for remarks, totals and days."""
         return sorted(self.left.difference(self._remarks, *(self.candidates.get(role, []) for role in ("date", "day"))))
@@ -137,11 +145,21 @@ class Columns:
             events = ", and trace.time_column if rows are events" if "time" in self and "start" in self else ""
             self.table.warnings.append(
                 f"columns that are not read: {some(told)}. If one says whether a device is online, set "
-                f"trace.state_column{events}; else list them in trace.ignore_columns"
+                f"trace.state_column{events}; if it tells devices apart, trace.device_column, as in site+device; "
+                "else list them in trace.ignore_columns"
             )
 
     def _speaks(self, column: int) -> bool:
         return states.speaks_of_availability(self.table.cells(column))
+
+    @property
+    def _is_joined(self) -> bool:
+        name = self.options.columns.get("device", "")
+        return "+" in name and _key(name) not in map(_key, self.table.names)
+
+    def _given(self, role: str, name: str) -> list[int]:
+        parts = name.split("+") if role == "device" and self._is_joined else [name]
+        return [column for part in parts for column in self._named(f"{role}_column", part.strip())]
 
     def _named(self, option: str, name: str) -> list[int]:
         labels = [self.table.label(column) for column in range(len(self.table.names))]

@@ -7,7 +7,10 @@ import pandas as pd
 
 from outagefl.data.tables.cells import Cells, plain
 from outagefl.data.tables.grid import Indices
-from outagefl.data.tables.table import Table
+from outagefl.data.tables.table import TOTAL, Table
+from outagefl.data.trace_tables.columns import Columns
+
+SUMMARY = f"(.* )?(?:{TOTAL.pattern})|all|any|overall"
 
 
 def devices(cells: Cells, table: Table) -> Indices:
@@ -27,9 +30,21 @@ def devices(cells: Cells, table: Table) -> Indices:
     if 0 < len(commented) < len(looks):
         table.warnings.append(f"{commented.iloc[0]!r} is read as a device; delete its rows if they are comments")
     lower = looks.str.lower()
+    summaries = looks[lower.str.fullmatch(SUMMARY)]
+    if 0 < len(summaries) < len(looks):
+        table.warnings.append(f"{summaries.iloc[0]!r} is read as a device; delete it if it sums up others")
     if not lower.equals(looks) and (pair := _two_alike(looks, pd.factorize(lower)[0])):
         table.warnings.append(f"names that differ only in case are two devices, such as {pair[0]!r} and {pair[1]!r}")
     return np.asarray(number[codes], dtype=np.int64)
+
+
+def of_rows(columns: Columns) -> Indices:
+    """The device of each row. Several columns name it together, as a site and a number that is unique there."""
+    table = columns.table
+    device, *others = (devices(table.cells(column), table) for column in columns.take_devices())
+    for other in others:
+        _, device = np.unique(device * (other.max() + 1) + other, return_inverse=True)
+    return device
 
 
 def _two_alike(names: pd.Series[str], codes: Indices) -> list[str]:

@@ -8,9 +8,8 @@ from outagefl.data.reading import span_in_words
 from outagefl.data.tables.grid import Mask
 from outagefl.data.tables.table import Table
 from outagefl.data.trace import OFFLINE, ONLINE, UNKNOWN, Seconds, States
-from outagefl.data.trace_tables import times
+from outagefl.data.trace_tables import devices, times
 from outagefl.data.trace_tables.columns import Columns, some
-from outagefl.data.trace_tables.devices import devices
 from outagefl.data.trace_tables.options import Options
 from outagefl.data.trace_tables.spans import Spans
 from outagefl.data.trace_tables.states import are_bounds, is_of_outages, of_column, warn_of_outages
@@ -27,7 +26,7 @@ def read(columns: Columns) -> Spans:
     """
     table = columns.table
     options = columns.options
-    device = devices(table.cells(columns.take("device")), table)
+    device = devices.of_rows(columns)
     told = times.of_columns(columns, "time")
     cells = table.cells(columns.take("time"))
     cells.refuse(np.isnan(told.seconds), "is not a time")
@@ -118,7 +117,7 @@ def _states(columns: Columns, told: times.Times) -> tuple[States, float]:
             f"{table.source}: no column of states, ends or durations (other columns: {others}); set "
             "trace.state_column or, if each row is a sign of life, trace.longest_gap_minutes"
         )
-    names = table.cells(columns.take("device"))
+    names = table.cells(*columns.take_devices())
     names.refuse(names.match(SEVERAL), "seems to be a list; expected a row for each device")
     longest = longest or 60 * options.slot_minutes
     warn_of_outages(table, options)

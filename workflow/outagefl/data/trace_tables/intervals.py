@@ -7,9 +7,8 @@ import numpy as np
 from outagefl.data.tables.grid import Indices
 from outagefl.data.tables.table import Table
 from outagefl.data.trace import OFFLINE, ONLINE, Seconds, States
-from outagefl.data.trace_tables import times
+from outagefl.data.trace_tables import devices, times
 from outagefl.data.trace_tables.columns import Columns
-from outagefl.data.trace_tables.devices import devices
 from outagefl.data.trace_tables.spans import Spans
 from outagefl.data.trace_tables.states import is_of_outages, of_column, warn_of_outages
 from outagefl.errors import DataError
@@ -18,7 +17,7 @@ from outagefl.errors import DataError
 def read(columns: Columns) -> Spans:
     """A row without an end lasts to the end of the trace. One without any time only names its device."""
     table = columns.table
-    of_devices = columns.take("device")
+    device = devices.of_rows(columns)
     opening = "time" if "time" in columns and "start" not in columns else "start"
     closing = "duration" if "duration" in columns and "end" not in columns else "end"
     taken = [columns.take(opening), columns.take(closing)]
@@ -26,7 +25,6 @@ def read(columns: Columns) -> Spans:
     if ends_offline and columns.options.intervals == "offline":  # an outage begins at offline_at
         columns.candidates |= {opening: taken[1:], closing: taken[:1]}
         taken.reverse()
-    device = devices(table.cells(of_devices), table)
 
     def quote(row: int) -> str:
         cells = table.rows.row(row)

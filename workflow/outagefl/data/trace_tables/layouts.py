@@ -63,7 +63,7 @@ def _layout(columns: Columns) -> str:
         others = [column for column in columns.of_matrix() if column not in of_times]
         # One of the devices of a matrix may be called phone.
         is_matrix = "device" not in columns or (len(others) > 1 and _share_of_states(columns, others) == 1)
-        is_matrix &= "state" not in columns and _share_of_states(columns, others) > 0.5
+        is_matrix &= "state" not in columns and _may_be_states(columns, others)
         return "times_by_devices" if is_matrix else "events"
     has_labels = _has_labels(columns)
     others = columns.of_matrix()[has_labels:]
@@ -90,6 +90,14 @@ def _has_labels(columns: Columns) -> bool:
     if any(names) and (is_index(names[first]) or columns.candidates.get("device") == [first]):
         return columns.table.cells(first).text.is_unique or _share_of_states(columns, [first]) < 1
     return _share_of_states(columns, [first]) < 1 and columns.table.cells(first).text.is_unique
+
+
+def _may_be_states(columns: Columns, chosen: list[int]) -> bool:
+    """Whether most cells are states, or all columns share a few values, which the user can then explain."""
+    if _share_of_states(columns, chosen) > 0.5:
+        return True
+    top = replace(columns.table, rows=columns.table.rows[:TOP])
+    return len(chosen) > 1 and top.cells(*chosen).text.nunique() <= 3 < len(top.rows)
 
 
 def _share_of_states(columns: Columns, chosen: list[int]) -> float:

@@ -12,7 +12,7 @@ from outagefl.data.tables.table import Table
 from outagefl.data.trace import UNKNOWN, States
 from outagefl.data.trace_tables import times
 from outagefl.data.trace_tables.columns import Columns, some
-from outagefl.data.trace_tables.devices import devices
+from outagefl.data.trace_tables.devices import devices, of_rows
 from outagefl.data.trace_tables.events import from_slot_zero, usual_step
 from outagefl.data.trace_tables.names import is_index, unit_in
 from outagefl.data.trace_tables.spans import Spans
@@ -33,7 +33,8 @@ def times_by_devices(columns: Columns) -> Spans:
         cells = Cells(pd.Series(range(len(table.rows))).astype(str), table.place)
         told = _of_labels(cells, columns)
     taken, state = _matrix(columns)
-    device = _each_once(header(table, taken), table) if any(table.names) else np.arange(len(taken))
+    names = header(table, taken)
+    device = _each_once(devices(names, table), names) if any(table.names) else np.arange(len(taken))
     table.notes.append(
         f"rows are read as times, columns as devices (trace.layout): {some(list(map(table.label, taken)))}"
     )
@@ -45,7 +46,7 @@ def devices_by_times(columns: Columns) -> Spans:
     table = columns.table
     device = np.arange(len(table.rows))
     if "device" in columns:
-        device = _each_once(table.cells(columns.take("device")), table)
+        device = _each_once(of_rows(columns), table.cells(columns.take_devices()[-1]))
     taken, state = _matrix(columns)
     cells = header(table, taken)
     table.notes.append("rows are read as devices, columns as times (trace.layout)")
@@ -72,9 +73,8 @@ def _matrix(columns: Columns) -> tuple[list[int], States]:
     return taken, states(table.cells(*taken), columns.options, question).reshape(-1, len(taken))
 
 
-def _each_once(cells: Cells, table: Table) -> Indices:
-    device = devices(cells, table)
-    cells.refuse(pd.Series(device).duplicated(), "occurs twice; expected each device once in a matrix")
+def _each_once(device: Indices, names: Cells) -> Indices:
+    names.refuse(pd.Series(device).duplicated(), "occurs twice; expected each device once in a matrix")
     return device
 
 

@@ -1,0 +1,50 @@
+"""One table as a folder of Parquet files, as Spark and ``DataFrame.to_parquet(partition_cols=…)`` write it.
+
+``pyarrow.dataset`` would drop the columns that its first file lacks, and take the device ``007`` for the number 7.
+"""
+
+from pathlib import Path
+from urllib.parse import unquote
+
+import pyarrow as pa
+from pyarrow import parquet
+
+from outagefl.data.links import in_folder
+from outagefl.data.tables.grid import require_cells
+from outagefl.data.tables.unpacking import is_no_table, require_size
+from outagefl.errors import DataError, faults_named
+
+NO_VALUE = "__HIVE_DEFAULT_PARTITION__"
+
+
+def read(source: Path) -> pa.Table:
+    """The rows of all files. A folder such as ``device=a`` gives those below it a column."""
+    if (source / "_delta_log").exists():
+        raise DataError(f"{source}: a Delta table, whose files hold deleted rows, too; export it as plain Parquet")
+    names = [name for name in in_folder(source).names if not any(map(_is_no_part, name.split("/")))]
+    require_size(source, sum((source / name).stat().st_size for name in names))
+    rows = 0
+    parts: list[pa.Table] = []
+    for name in names:
+        with faults_named(source / name), parquet.ParquetFile(source / name) as file:
+            rows += file.metadata.num_rows
+            require_cells(source, rows, rows * file.metadata.num_columns)
+            parts.append(_with_keys(file.read(use_threads=False), name))
+        if set(parts[-1].column_names) != set(parts[0].column_names):
+            found, expected = (",".join(part.column_names) for part in (parts[-1], parts[0]))
+            raise DataError(f"{source / name}: has the columns {found!r}; expected {expected!r}, as in {names[0]}")
+    if not parts:
+        raise DataError(f"{source}: holds no table; expected Parquet files whose names begin with neither . nor _")
+    return pa.concat_tables(parts, promote_options="permissive")
+
+
+def _is_no_part(name: str) -> bool:
+    return "=" not in name and (name.startswith("_") or is_no_table(name))
+
+
+def _with_keys(table: pa.Table, name: str) -> pa.Table:
+    for folder in name.split("/")[:-1]:
+        key, equals, value = map(unquote, folder.partition("="))
+        if equals and key not in table.column_names:
+            table = table.append_column(key, pa.repeat("" if value == NO_VALUE else value, table.num_rows))
+    return table
