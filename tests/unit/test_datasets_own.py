@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import os
 import re
+import shutil
 import stat
 import tarfile
 import zipfile
+from pathlib import Path
 
 import numpy as np
 import pytest
@@ -49,6 +51,7 @@ def test_classes_and_size_are_those_of_the_images(tmp_path, form, shape):
         ({"mine/train/bird/1.png": encode(noise(8, 8))}, ["test/ lacks the classes bird"]),
         ({"mine/test/bird/1.png": encode(noise(8, 8))}, ["train/ lacks the classes bird"]),
         ({"mine/test/cat/1.png": b"no image"}, ["mine/test/cat/1.png", "PNG"]),
+        ({"mine/test/cat/1.png": b"version https://git-lfs.github.com/spec/v1"}, ["1.png: a Git LFS pointer"]),
         ({"mine/test/cat/1.png": b""}, ["1.png: an empty file"]),
         ({"mine/test/cat/1.HEIC": b"ftypheic"}, [".HEIC is not read; save it as PNG"]),
     ],
@@ -75,6 +78,26 @@ def read(tmp_path, members, form="zip", **options):
     return prepared("own_images", pack(tmp_path / "a", form, members), tmp_path / "p", **options)
 
 
+@pytest.mark.parametrize("form", ["folder", "zip", "gztar"])
+@pytest.mark.parametrize("parts", [("train/", "test/"), ("",)])
+def test_a_class_that_has_no_images_is_warned_of(tmp_path, form, parts):
+    source = pack(tmp_path / "a", "folder", filled(*(f"{part}*" for part in parts)))
+    for name in ("fox", "owl/raw", "cat/old", ".cache"):
+        (source / parts[0] / name).mkdir(parents=True)
+    (source / parts[0] / "owl/raw/1.CR2").write_bytes(b"raw")
+    if form != "folder":
+        source = Path(shutil.make_archive(tmp_path / "packed", form, source))
+    assert prepared("own_images", source, tmp_path / "p").classes == ("cat", "dog")
+    (warning,) = [each for each in summarise(tmp_path / "p").warnings if "not read" in each]
+    assert warning.replace("./", "") == f"2 folders without images not read ({parts[0]}fox, {parts[0]}owl)"
+
+
+def test_blanks_and_underscores_make_no_other_class(tmp_path):
+    data = read(tmp_path, filled("train/red fox", "train/dog", "test/red_fox", "test/dog "))
+    assert data.classes == ("dog", "red fox")
+    assert data.y_test.tolist() == [0] * 5 + [1] * 5
+
+
 DRAWN = "20 % of each class drawn as the test part (dataset.test_share)"
 
 
@@ -97,10 +120,11 @@ DRAWN = "20 % of each class drawn as the test part (dataset.test_share)"
         ("train/* test", (8, 2), "5 images outside the class folders not read (test/0.png"),
         ("train/* test/* train/cat/more", (15, 10), "5 images in subfolders of their class"),
         ("train/* test/* train/.ipynb_checkpoints __MACOSX/train/cat", (10, 10), "10 images in hidden folders"),
+        ("* lost+found", (8, 2), "5 images in hidden folders"),
         ("train/*", (8, 2), DRAWN),
         ("train_* test_*", (10, 10), "train*/ holds the training part; test*/ holds the test part"),
         ("a/*-train a/*-val a/samples", (10, 10), "*val/ used as the test part"),
-        ("train/* test/Cat test/DOG", (10, 10), "letter case and Unicode form of train/ (Cat, DOG)"),
+        ("train/* test/Cat test/DOG", (10, 10), "spelling of train/ (Cat, DOG)"),
         ("train/*/images val/images test/images", (8, 2), "10 images outside"),
         ("*/images */masks", (8, 2), "10 files named like masks not read (cat/masks/0.png"),
         ("images/train/* images/test/* GT/train/*", (10, 10), "10 files named like masks"),

@@ -54,6 +54,11 @@ def test_a_validation_part_stands_in_for_the_test_part(tmp_path):
     assert all(map(marks_stand_in, phrases(data.note)))
 
 
+def test_two_classes_of_one_name_are_refused(tmp_path):
+    source = file(tmp_path, target_names=np.array([*CLASSES[:-1], "cat"]))
+    refused("own_images", source, "target_names: 'cat' occurs twice; expected each class once")
+
+
 def test_a_folder_of_flat_arrays_without_a_split(tmp_path):
     np.save(tmp_path / "data.npy", noise(20, 64) > 99)
     np.save(tmp_path / "target.npy", np.where(Y < 5, -1, 1))

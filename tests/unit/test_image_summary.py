@@ -48,6 +48,27 @@ def test_faults_are_found_without_a_stored_note(tmp_path):
     )
 
 
+@pytest.mark.parametrize(
+    ("train", "test", "is_warned"),
+    [
+        (lambda x: x / 255, lambda x: x, False),
+        (lambda x: x, lambda x: x, False),
+        (lambda x: x / 127.5 - 1, lambda x: x / 255, True),
+        (lambda x: (x - x.mean()) / x.std(), lambda x: x, True),
+        (lambda x: x, lambda x: 255 - x, True),
+        (lambda x: x.astype(np.uint16) << 8, lambda x: x.astype(np.uint16) << 4, True),
+    ],
+    ids=["floats", "alike", "two ranges", "standardised", "inverted", "two depths"],
+)
+def test_parts_that_were_scaled_differently_are_warned_of(tmp_path, train, test, is_warned):
+    draw = np.random.default_rng(0)
+    x = (draw.normal(60, 15, (80, 8, 8)) + draw.normal(0, 10, (80, 1, 1))).clip(0, 255).astype(np.uint8)
+    y = np.arange(40) % 2
+    np.savez(tmp_path / "a.npz", x_train=train(x[:40]), y_train=y, x_test=test(x[40:]), y_test=y)
+    prepared("own_images", tmp_path / "a.npz", tmp_path / "p")
+    assert any("scaled alike" in warning for warning in summarise(tmp_path / "p").warnings) == is_warned
+
+
 def test_an_equal_checksum_is_not_enough(monkeypatch):
     monkeypatch.setattr(duplicates.zlib, "crc32", lambda _: 0)
     x = noise(3, 4, 4, 1)

@@ -9,6 +9,7 @@ import pandas as pd
 import yaml
 from PIL import Image
 
+from outagefl.analysis.runs import diverged
 from tests.workflow.conftest import REPOSITORY, outagefl, two_runs
 
 
@@ -107,6 +108,7 @@ def test_the_images_of_the_docs_are_trained_on(project):
             folder.mkdir(parents=True)
             for number in range(images):
                 pixels = noise.integers(0, 128, (8, 8, 3), dtype=np.uint8) + (100 if animal == "dog" else 0)
+                pixels[..., 2] = 0  # as from a microscope with two stains
                 Image.fromarray(pixels.astype(np.uint8)).save(folder / f"{number:04}.png")
     configure(project, printed("yaml", "docs/own_images.md", "Bring your own images"))
     project.change(two_runs)
@@ -115,6 +117,7 @@ def test_the_images_of_the_docs_are_trained_on(project):
     assert "cifar10" not in laptop
     project.finish("--cores", "2", "results/tiny/sfg/outages/comparison.html")
     assert all("-own_images-" in run for run in pd.read_csv(project.root / "results/tiny/sfg/outages/runs.csv")["run"])
+    assert [diverged(run.parent) for run in project.root.glob("results/runs/sfg/*/run.json")] == [False, False]
 
 
 def test_a_path_that_no_run_uses_is_named(project):

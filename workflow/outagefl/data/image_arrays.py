@@ -1,6 +1,7 @@
 """Images as arrays in an ``.npz`` file or a folder of ``.npy`` files, as Keras, MedMNIST and PyTorch have them."""
 
 import re
+from collections import Counter
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from math import isqrt, prod
@@ -19,7 +20,7 @@ from outagefl.data.shrinking import BLOCK
 from outagefl.errors import DataError
 
 CONTENTS = {"x": "x|images?|imgs?|data|inputs?", "y": "y|labels?|targets?"}
-CLASS_NAMES = ("classes", "class_names", "label_names")
+CLASS_NAMES = ("classes", "class_names", "label_names", "target_names")
 CHANNELS = 4  # a longer axis could be a side
 SAVE_LESS = "save fewer or smaller images, or image files, which dataset.image_size shrinks one by one"
 
@@ -91,6 +92,8 @@ def read_arrays(
             raise DataError(f"{source}: {found}; expected as many labels as images, along the first axis")
     if classes is None and (named := [key for key in CLASS_NAMES if key in keys]):
         classes = array_labels.as_text(read_limited(source, named[0])[0]).ravel().tolist()
+        if twice := [name for name, count in Counter(classes).items() if count > 1]:
+            raise DataError(f"{source}: {named[0]}: {twice[0]!r} occurs twice; expected each class once")
     labels, classes, of_labels = array_labels.indexed(source, {y: arrays[y] for _, y in pairs}, classes)
     images = {x: _channels_last(arrays[x], f"{source}: {x}", shape, channel_axis, notes) for x, _ in pairs}
     first, *others = (each.shape[1:] for each in images.values())

@@ -173,6 +173,8 @@ def _by_pillow(content: bytes, where: str, formats: tuple[str, ...]) -> Any:
     except UnidentifiedImageError:
         if where.lower().endswith(REFUSED):
             raise DataError(f"{where}: {PurePosixPath(where).suffix} is not read; save it as PNG or TIFF") from None
+        if content.startswith(b"version https://git-lfs"):
+            raise DataError(f"{where}: a Git LFS pointer; expected an image, so run git lfs pull") from None
         fault = "neither PNG nor JPEG, TIFF, BMP, GIF, WebP or PPM, or damaged in its first bytes"
         raise DataError(f"{where}: {fault if content else 'an empty file; expected an image'}") from None
 

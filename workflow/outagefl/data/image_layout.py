@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 from os.path import commonprefix
 from pathlib import Path
+from posixpath import basename, dirname
 from unicodedata import normalize
 
 import numpy as np
@@ -20,7 +21,10 @@ ROLES = {
     **dict.fromkeys(("test", "testing"), "test"),
     **dict.fromkeys(("val", "valid", "validation", "dev", "eval", "evaluation"), "val"),
 }
-OF_SYSTEMS = ("__MACOSX", "@eaDir", "$RECYCLE.BIN", "__pycache__", "Thumbs.db", "desktop.ini")  # hidden without a dot
+OF_SYSTEMS = (  # hidden without a dot
+    *("__MACOSX", "@eaDir", "$RECYCLE.BIN", "System Volume Information", "lost+found", "__pycache__"),
+    *("Thumbs.db", "desktop.ini"),
+)
 FOR_PEOPLE = ("readme", "licence", "license", "copying", "citation")
 WORD = re.compile("[A-Z]?[a-z]+|[A-Z]+")
 EXPECTED = "expected a folder for each class, as in train/<class>/1.png or <class>/1.png"
@@ -84,6 +88,21 @@ def other_files(names: Iterable[str]) -> list[str]:
     return [name for name in others if not name.rpartition("/")[2].lower().startswith(FOR_PEOPLE)]
 
 
+def without_images(layout: Layout, folders: Iterable[str], names: Collection[str], pictures: Iterable[str]) -> set[str]:
+    """The folders beside the classes that would be classes, too, if any of their ``names`` were among the pictures."""
+    classes = {(dirname(name), label) for part in (layout.train, layout.test) for name, label in part.class_of.items()}
+    parents = {
+        dirname(each) for folder, label in classes for each in _with_parents([folder]) if basename(each) == label
+    }
+    lacking = _with_parents([*folders, *map(dirname, names)]) - _with_parents(map(dirname, pictures))
+    return {each for each in lacking if dirname(each) in parents and not _is_hidden(basename(each))}
+
+
+def _with_parents(folders: Iterable[str]) -> set[str]:
+    paths = [folder.split("/") for folder in set(folders)]
+    return {"/".join(path[: depth + 1]) for path in paths for depth in range(len(path))} - {"", "."}
+
+
 def layout_of(
     source: Path, names: Collection[str], class_folder: str | None = None, also: Iterable[str] = ()
 ) -> Layout:
@@ -121,7 +140,7 @@ def layout_of(
 
 
 def _spelled_like(train: Part, part: Part) -> tuple[Part, list[str]]:
-    """Match the classes that only one part has, where letter case or Unicode form is all that differs; and a note."""
+    """Match the classes that only one part has, where only letter case, Unicode form or blanks differ; and a note."""
     lacking = defaultdict(list)
     for name in set(train.classes).difference(part.classes):
         lacking[_folded(name)].append(name)
@@ -129,13 +148,13 @@ def _spelled_like(train: Part, part: Part) -> tuple[Part, list[str]]:
     new = {name: fitting[0] for name in others if len(fitting := lacking[_folded(name)]) == 1}
     if not new:
         return part, []
-    note = f"classes of {part.folder}/ converted to the letter case and Unicode form of {train.folder}/"
+    note = f"classes of {part.folder}/ converted to the spelling of {train.folder}/"
     class_of = {image: new.get(name, name) for image, name in part.class_of.items()}
     return replace(part, class_of=class_of), [f"{note} ({listed(new, 3)})"]
 
 
 def _folded(name: str) -> str:
-    return normalize("NFKD", normalize("NFKD", name).casefold())
+    return " ".join(normalize("NFKD", normalize("NFKD", name).casefold()).replace("_", " ").split())
 
 
 def _assumed(part: Part, role: str) -> list[str]:

@@ -10,7 +10,7 @@ OF_DUPLICATES = re.compile(
     r"test images also among the training images|repeated within a part|under two or more labels"
 )
 OF_LOSSES = re.compile(
-    r"(outside the class folders|leading nowhere|without permission|after the first|without labels|like masks)"
+    r"(outside the class folders|leading nowhere|without permission|after the first|without (labels|images)|like masks)"
     r" not read \(|washed out by"
 )
 OF_FORM = re.compile(

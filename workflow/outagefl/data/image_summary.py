@@ -5,6 +5,7 @@ from itertools import compress
 from pathlib import Path
 
 import numpy as np
+from numpy.typing import NDArray
 
 from outagefl.data import image_data
 from outagefl.data.duplicates import Duplicates
@@ -16,6 +17,9 @@ FAINT = 0.25 / 255  # standard deviation of a channel
 LARGE = 512 * 512  # pixels of an image
 LEVELS = 16  # of 256, that nearly all pixels should spread over after scaling
 SAMPLE = 1 << 22  # values looked at for that
+SIDE = 256  # pixels of a side that are looked at, at most, to compare the parts
+SHIFT = 0.4  # of the contrast within an image: parts whose mean or contrast differs by more look unlike
+ERRORS = 6  # standard errors, within which that is chance
 
 
 def summarise(folder: Path) -> Reading:
@@ -26,7 +30,7 @@ def summarise(folder: Path) -> Reading:
     losses = list(filter(OF_LOSSES.search, stored))
     notes = [*(phrase for phrase in stored if phrase not in losses), duplicates.repeated]
     warnings = [duplicates.leaked, duplicates.conflicting, *losses, *_of_classes(data), *_of_pixels(data)]
-    warnings += _of_scaling(data)
+    warnings += [*_of_scaling(data), *_of_parts(data)]
     return Reading(_summary(data), tuple(filter(None, notes)), tuple(filter(None, warnings)))
 
 
@@ -69,10 +73,38 @@ def _of_scaling(data: image_data.ImageData) -> Iterator[str]:
     scalings = [phrase for phrase in phrases(data.note) if "converted to 8 bits" in phrase]
     if all(phrase.startswith("integer") and "(0..255 scaled" in phrase for phrase in scalings):  # which loses nothing
         return
-    sample = data.x_train[:: 1 + data.x_train.size // SAMPLE]
-    low, high = np.percentile(sample, (1, 99), method="nearest").tolist()
+    low, high = np.percentile(_sample(data.x_train), (1, 99), method="nearest").tolist()
     if high - low < LEVELS:
         yield (
             f"98 % of the pixels lie within {low}..{high} of 0..255 after scaling; if hot pixels or an offset "
             "widen the range, set dataset.pixel_min and dataset.pixel_max to the values that matter"
         )
+
+
+def _of_parts(data: image_data.ImageData) -> Iterator[str]:
+    """Whether one part seems to have been normalised, inverted or saved in more bits, and the other not."""
+    train = _mean_and_contrast(data.x_train)
+    test = _mean_and_contrast(data.x_test)
+    if min(len(train), len(test)) < FEW:
+        return
+    error = np.sqrt(train.var(axis=0) / len(train) + test.var(axis=0) / len(test))
+    usual = train.mean(axis=0)
+    tested = test.mean(axis=0)
+    if (abs(usual - tested) > np.maximum(ERRORS * error, SHIFT * max(usual[1], tested[1], 1))).any():
+        yield (
+            f"training images have pixels of {usual[0]:.0f} ± {usual[1]:.0f} and test images of {tested[0]:.0f} ± "
+            f"{tested[1]:.0f}, of 0..255; check that both parts were scaled alike"
+        )
+
+
+def _mean_and_contrast(images: NDArray[np.uint8]) -> NDArray[np.float64]:
+    """Mean and standard deviation within each of some images, (n, 2)."""
+    step = 1 + max(images.shape[1:3]) // SIDE
+    pixels = _sample(images[:, ::step, ::step])
+    pixels = pixels.reshape(len(pixels), -1)
+    return np.column_stack([pixels.mean(axis=1), pixels.std(axis=1)])
+
+
+def _sample(images: NDArray[np.uint8]) -> NDArray[np.uint8]:
+    """Images from all over a part, which may be sorted by class."""
+    return images[:: max(1, min(1 + images.size // SAMPLE, len(images) // FEW))]

@@ -19,9 +19,13 @@ HOPS = 40  # links in one path, as on Linux
 
 @dataclass
 class Listing:
-    """Relative names, with ``/``, of files, and of what could not be followed, entered or decoded."""
+    """Relative names, with ``/``, of files, of folders, and of what could not be followed, entered or decoded.
+
+    An archive need not list the folders that hold something.
+    """
 
     names: list[str] = field(default_factory=list)
+    folders: list[str] = field(default_factory=list)
     dead: list[str] = field(default_factory=list)
     loops: list[str] = field(default_factory=list)
     closed: list[str] = field(default_factory=list)
@@ -72,6 +76,7 @@ def in_folder(source: Path) -> Listing:
                 if any(folder.is_relative_to(real) for folder in above):
                     found.loops.append(name)
                 elif os.access(real, os.R_OK | os.X_OK):
+                    found.folders.append(name)
                     enter(f"{name}/", (*above, real))
                 else:
                     found.closed.append(name)

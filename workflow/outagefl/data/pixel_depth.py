@@ -59,8 +59,10 @@ class Scale:
         """The conversion in words."""
         low, high = self.span
         kind = "integer" if self.whole else "float"
-        clipped = f", clipped from {self.low:g}..{self.high:g}" if self.low < low or self.high > high else ""
-        return f"{kind} pixels converted to 8 bits ({low:g}..{high:g} scaled to 0..255{clipped})"
+        form = ".10g" if self.whole else "g"
+        is_clipped = self.low < low or self.high > high
+        clipped = f", clipped from {self.low:{form}}..{self.high:{form}}" if is_clipped else ""
+        return f"{kind} pixels converted to 8 bits ({low:{form}}..{high:{form}} scaled to 0..255{clipped})"
 
 
 class Scales:

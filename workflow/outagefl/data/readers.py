@@ -65,10 +65,12 @@ def listing(source: Path) -> links.Listing:
     with faults_named(source):
         if source.is_dir():
             return links.in_folder(source)
-        entries = [entry._replace(read=bytes) for entry in _entries(source)]  # without the buffers of open files
+        folders: list[str] = []
+        entries = [entry._replace(read=bytes) for entry in _entries(source, folders.append)]  # without open files
         plain = [entry.name for entry in entries if entry.target is None]
         found, _ = links.in_archive(source, plain, {entry.name: entry.target for entry in entries if entry.target})
     found.names = plain + found.names
+    found.folders = folders
     found.guessed_encoding = any(entry.guessed_encoding for entry in entries)
     for name, count in Counter(found.names).items():
         if count > 1:
@@ -145,8 +147,11 @@ class _DataUnpickler(pickle.Unpickler):
         return super().find_class(module, name)
 
 
-def _entries(source: Path) -> Iterator[_Entry]:
-    """Yield all files; each must be read before the next is asked for. The content tells the kind of archive."""
+def _entries(source: Path, on_folder: Callable[[str], object] = str) -> Iterator[_Entry]:
+    """Yield all files; each must be read before the next is asked for. The content tells the kind of archive.
+
+    ``on_folder`` gets the name of each folder that an archive lists.
+    """
     if source.is_dir():
         for name in links.in_folder(source).names:
             path = source / name
@@ -155,19 +160,19 @@ def _entries(source: Path) -> Iterator[_Entry]:
     with open(source, "rb") as stream:
         head = stream.read(512)
     if head.startswith(ZIP):
-        yield from _in_zip(source)
+        yield from _in_zip(source, on_folder)
     elif openers := [opener for mark, opener in COMPRESSIONS.items() if head.startswith(mark)]:
-        yield from _in_tar(source, openers[0])
+        yield from _in_tar(source, openers[0], on_folder)
     elif head[257:262] == b"ustar":
         _require_tar_end(source)
-        yield from _in_tar(source, open)
+        yield from _in_tar(source, open, on_folder)
     else:
         raise DataError(
             f"{source}: not an archive; expected a folder or a tar, tar.gz, tar.bz2, tar.xz, zip or npz file"
         )
 
 
-def _in_zip(source: Path) -> Iterator[_Entry]:
+def _in_zip(source: Path, on_folder: Callable[[str], object]) -> Iterator[_Entry]:
     with zipfile.ZipFile(source) as archive:
         links.check_count(source, len(archive.infolist()))
         _check_unpacked(source, sum(member.file_size for member in archive.infolist()))
@@ -176,7 +181,9 @@ def _in_zip(source: Path) -> Iterator[_Entry]:
             read = partial(_read_zipped, archive, member)
             if stat.S_ISLNK(member.external_attr >> 16) and member.file_size <= LINK_BYTES:
                 yield _Entry(name, 0, bytes, posixpath.join(posixpath.dirname(name), os.fsdecode(read())))
-            elif not name.endswith("/"):
+            elif name.endswith("/"):
+                on_folder(name.removesuffix("/"))
+            else:
                 yield _Entry(name, member.file_size, read, guessed_encoding=guessed)
 
 
@@ -203,7 +210,7 @@ def _zip_name(member: zipfile.ZipInfo) -> tuple[str, bool]:
         return name, isinstance(error, UnicodeDecodeError)
 
 
-def _in_tar(source: Path, opener: Callable[..., Any]) -> Iterator[_Entry]:
+def _in_tar(source: Path, opener: Callable[..., Any], on_folder: Callable[[str], object]) -> Iterator[_Entry]:
     unpacked = 0
     with opener(source, "rb") as stream:
         with tarfile.open(fileobj=stream, mode="r|") as archive:
@@ -217,7 +224,9 @@ def _in_tar(source: Path, opener: Callable[..., Any]) -> Iterator[_Entry]:
                     yield _Entry(member.name, 0, bytes, member.linkname)
                 elif member.issym():
                     yield _Entry(member.name, 0, bytes, posixpath.join(posixpath.dirname(member.name), member.linkname))
-                elif not member.isdir():
+                elif member.isdir():
+                    on_folder(member.name)
+                else:
                     raise DataError(f"{source}: {member.name}: a device or pipe; expected files, folders and links")
         while stream.read(1 << 20):  # the checksum of the compressed content is compared at its end
             _check_unpacked(source, stream.tell())

@@ -10,10 +10,11 @@ from outagefl.data import image_arrays, image_file, image_limits, image_stack, r
 from outagefl.data.duplicates import Duplicates, first_equal
 from outagefl.data.holdout import held_out
 from outagefl.data.image_data import Images, Split
-from outagefl.data.image_layout import EXPECTED, ROLES, Layout, is_picture, layout_of, other_files
+from outagefl.data.image_layout import EXPECTED, ROLES, Layout, is_picture, layout_of, other_files, without_images
 from outagefl.data.image_masks import KEEP, masks_among
 from outagefl.data.image_notes import joined, listed, not_read
 from outagefl.data.image_stack import Decoding
+from outagefl.data.links import Listing
 from outagefl.data.pixel_depth import Window
 from outagefl.data.shrinking import resizing_notes, shrunk
 from outagefl.errors import DataError
@@ -49,7 +50,7 @@ def read(
         if image_arrays.keys_of(listing.names) and not any("/" in name for name in pictures):
             classes, parts, notes = _of_arrays(source, listing.names, image_size, decoding)
         else:
-            layout, left_out = _layout(source, listing.names, class_folder, masks)
+            layout, left_out = _layout(source, listing, class_folder, masks)
             classes, parts, notes = _of_folders(source, layout, image_size, test_share, decoding)
             notes += left_out
         if len(parts) == 1:
@@ -81,10 +82,9 @@ def _without_suffix(source: Path, others: Sequence[str]) -> set[str]:
     return {name for name, content in files if image_file.has_signature(content)}
 
 
-def _layout(
-    source: Path, names: Sequence[str], class_folder: str | None, masks: str | None
-) -> tuple[Layout, list[str]]:
-    """The layout of the images to classify, and notes on masks and other files."""
+def _layout(source: Path, listing: Listing, class_folder: str | None, masks: str | None) -> tuple[Layout, list[str]]:
+    """The layout of the images to classify, and notes on masks, other files and folders that are no classes."""
+    names = listing.names
     others = other_files(names)
     unnamed = _without_suffix(source, others)
     pictures = [*filter(is_picture, names), *unnamed]
@@ -102,6 +102,7 @@ def _layout(
         notes = not_read(dropped, "mask", "beside the images")
     else:
         notes = [f"{note}: {KEEP}" for note in not_read(dropped, "file", "named like masks")]
+    notes += not_read(without_images(layout, listing.folders, names, pictures), "folder", "without images")
     return layout, notes + not_read(set(others) - unnamed, "file", "other than images")
 
 
