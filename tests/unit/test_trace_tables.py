@@ -88,6 +88,7 @@ CONVERTED = {
     "line of blanks": (PLAIN.replace("\nb", "\n   \nb"), ""),
     "declared separator": ("sep=:\n" + PLAIN.replace(",", ":"), "above line 2"),
     "title with commas": ("Fleet, March, by device\nDate:,2024-03-01\n" + PLAIN, "above line 3"),
+    "title without a unit": ("Phones in US, last 7 days\n" + PLAIN, "above line 2"),
     "Markdown": ("| device | start | end |\n|---|--:|--:|\n| a | 0 | 7200 |\n| b | 3600 | 14400 |\n", ""),
     "savetxt": ("# device start end\n1  0.0e+00  7.2e+03\n2  3.6e+03  1.44e+04\n", ""),
     "two files in one": (PLAIN.replace("\nb", "\n# more\ndevice,start,end\nb"), "are skipped: 2"),

@@ -80,9 +80,9 @@ def unit_in(name: str) -> str | None:
 
 
 def unit_stated(title: str) -> str | None:
-    """The unit in words such as ``Times in minutes`` or ``unit: ms``; unlike ``Last 7 days``."""
-    stated = (UNITS.get(word) for before, word in pairwise(words(title)) if before in ("in", "unit", "units"))
-    return next(filter(None, stated), None)
+    """The unit in words such as ``Times in minutes`` or ``unit: ms``; unlike ``Last 7 days`` or ``Phones in US``."""
+    stated = (word for before, word in pairwise(words(title)) if before in ("in", "unit", "units"))
+    return next((UNITS[word] for word in stated if word in (*SPELLINGS, "ms", "min", "mins", "hrs")), None)
 
 
 def is_index(name: str) -> bool:
