@@ -95,6 +95,17 @@ def test_text_stays_text():
     assert typed({"colour": "#0173b2"}) == {"colour": "#0173b2"}
 
 
+def test_text_in_quotes_stays_text_in_the_main_configuration_too():
+    texts = {"title": "No", "styles": {"a": {"label": "2.0"}}, "experiments": {"e": {"methods+": ["1e3"]}}}
+    texts["named"] = {"trace": {"custom": {"device_column": "1", "ignore_columns": ["2024"], "state_column": "on"}}}
+    main = {"local": {"custom": "2024"}, "overrides": {"mine": texts | {"seeds": "3"}}, "jobs_per_gpu": "2"}
+    assert typed(main) == main | {"overrides": {"mine": texts | {"seeds": 3}}, "jobs_per_gpu": 2}
+
+
+def test_a_main_key_whose_entries_are_commented_out_has_none():
+    assert main_settings(parse("local:\n#  custom: my.csv\nplugins:\ndescribe:\n", "")) == main_settings({})
+
+
 def test_a_key_may_replace_one_that_is_merged_in():
     content = parse("a: &a {x: 1, y: 1}\nb: {c: &c {<<: *a, x: 2}}\nd: {<<: *c}", "")
     assert content["d"] == content["b"]["c"] == {"x": 2, "y": 1}

@@ -67,7 +67,10 @@ def main_settings(
 ) -> dict[str, Any]:
     """All layers of the main configuration; ``given``: of the command line; ``module``: of a workflow around this."""
     own = _changes(folder / "config.yaml") if module is None else module
-    return by_names(layered(_changes(packaged.CONFIG / "config.yaml"), own, _changes(folder / LOCAL), given))
+    defaults = _changes(packaged.CONFIG / "config.yaml")
+    main = layered(defaults, own, _changes(folder / LOCAL), given)
+    emptied = {key: empty for key, empty in defaults.items() if empty in ([], {}) and main[key] is None}
+    return by_names(main | emptied)  # a key whose entries are all commented out has none
 
 
 def _changes(file: Path) -> dict[str, Any]:

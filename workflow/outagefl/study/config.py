@@ -28,7 +28,7 @@ from outagefl.study import limits, sizes
 from outagefl.study.checks import check
 from outagefl.study.defaults import with_defaults, with_styles_apart
 from outagefl.study.folders import Shelf, by_names, is_study
-from outagefl.study.spelling import NO_LIST_OF_ONE, as_list, conformed, conformed_study
+from outagefl.study.spelling import NO_LIST_OF_ONE, as_list, conformed, conformed_study, takes_text_only
 from outagefl.study.yaml_text import parse, scalar
 from outagefl.study.yaml_text import read_yaml as read_yaml  # noqa: PLC0414 (other rooms take it from here)
 
@@ -112,16 +112,23 @@ def given(pairs: Iterable[str]) -> dict[str, Any]:
 def typed(value: Any, where: str = "config") -> Any:
     """``value`` with numbers, truth values and nulls in place of text that reads as such, as from a command line.
 
-    Raises ConfigError for a key that is no text.
+    Where a key takes only text, as a label or a path does, "2.0" stays. Raises ConfigError for a key that is no text.
     """
+    return _typed(value, where, ())
+
+
+def _typed(value: Any, where: str, keys: tuple[str, ...]) -> Any:
     if isinstance(value, Mapping):
         for key in value:
             if not isinstance(key, str):
                 raise ConfigError(f"{where}.{key}: the key {key!r} is no text; expected it in quotes")
-        return {key: typed(inner, f"{where}.{key}") for key, inner in value.items()}
+        return {key: _typed(inner, f"{where}.{key}", (*keys, key.removesuffix(MORE))) for key, inner in value.items()}
     if isinstance(value, list):
-        return [typed(inner, where) for inner in value]
-    return scalar(value) if isinstance(value, str) else value
+        return [_typed(inner, where, keys) for inner in value]
+    if not isinstance(value, str):
+        return value
+    read = scalar(value)
+    return value if isinstance(read, int | float) and takes_text_only(keys) else read
 
 
 def completed(study: dict[str, Any], where: str) -> dict[str, Any]:

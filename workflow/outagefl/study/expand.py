@@ -280,7 +280,7 @@ def _is_number(level: Any) -> bool:
 
 def idle_overrides(config: Mapping[str, Any], folder: Path) -> Iterator[str]:
     """The overrides that change nothing, as dotted keys: a setting that every experiment replaces, a method of none."""
-    for study, sections in (overrides := typed(config.get("overrides") or {})).items():
+    for study, sections in (overrides := typed({"overrides": config.get("overrides") or {}})["overrides"]).items():
         if study not in config["studies"]:
             continue  # its overrides are for another call
         everything = _asked_for(study, config, folder)

@@ -6,7 +6,7 @@ functions see content before its check, and leave all other mistakes to that.
 
 import ast
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from outagefl import components
@@ -39,6 +39,19 @@ def as_list(value: Any) -> Any:
 def conformed(content: Any, name: str) -> Any:
     """A copy of content in the forms of a ``checks.schema``, such as that of ``config``."""
     return _conformed(content, schema(name), schema(name))
+
+
+def takes_text_only(keys: Sequence[str]) -> bool:
+    """Whether the value at these keys of the main configuration is text, or a list of it, and never a number."""
+    root = schema("config")
+    if len(keys) > 2 and keys[0] == "overrides":
+        root, keys = schema("study"), keys[2:]
+    choices = _choices(root, root)
+    for key in keys:
+        choices = _choices(_entry(choices, key), root)
+    choices += [entry for choice in choices if "items" in choice for entry in _choices(choice["items"], root)]
+    types = {name for choice in choices for name in as_list(choice.get("type", "number"))}
+    return "string" in types and types.isdisjoint(("integer", "number", "boolean"))
 
 
 def conformed_options(family: str, settings: Mapping[str, Any]) -> dict[str, Any]:
