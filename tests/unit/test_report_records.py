@@ -7,10 +7,13 @@ from pathlib import Path
 
 import pandas as pd
 
+from outagefl.analysis.outputs import result_steps
 from outagefl.analysis.report.sections import AUDIT, of_studies
+from outagefl.analysis.report.sources import what_was_read
 from outagefl.analysis.writers import write_html
 from outagefl.execution.fingerprint import used
-from outagefl.execution.records import Records
+from outagefl.execution.project import Project
+from outagefl.execution.records import Record, Records
 from outagefl.execution.steps import write_record
 from tests.unit.recorded_results import CHOICE, make_project, run_folder, step_of, write
 
@@ -26,6 +29,22 @@ def test_a_page_tells_of_the_runs_behind_it_alone(tmp_path, monkeypatch):
     assert {path for path in behind if "/runs/" in path} == runs
     assert f"results/{CHOICE}" in behind
     assert index not in behind
+
+
+def test_a_local_source_has_the_name_of_its_file_if_the_results_keep_it(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    file = tmp_path / "Zoë's phones.csv"
+    file.write_text("device,start,end\na,0,9000\n")
+    outages = {"factors": {"availability": ["custom"]}, "methods": ["dfedavg", "sfg"], "seeds": 2}
+    overrides = {"sfg": {"experiments": {"outages": outages}}}
+    project = Project.resolve({"studies": ["sfg"], "local": {"custom": str(file)}, "overrides": overrides})
+    kept = result_steps(project.settings, project.plan(), project.folder)["config/quick"].params["settings"]
+    assert str(tmp_path) not in str(kept)
+    reading = {"summary": "1 device", "notes": [], "warnings": ["it is short"]}
+    records = {"results/inputs/trace/custom-30-7-0.npz": Record({}, {}, {}, {"reading": reading})}
+    for configuration, name in ((kept, file.name), ({"local": kept["local"]}, "custom")):
+        lines = [f"{name}: 1 device"], [f"Check the source {name}: it is short."]
+        assert what_was_read(Records(Path("results")), records, configuration) == lines
 
 
 def test_an_experiment_with_single_quirks_of_released_code_is_an_audit_and_comes_last(tmp_path, monkeypatch):

@@ -19,6 +19,7 @@ from outagefl.data.catalog import without_paths
 from outagefl.execution.fingerprint import used
 from outagefl.execution.jobs import metrics_file
 from outagefl.execution.plan import Experiment, Plan, short_hash, to_describe
+from outagefl.execution.readings import local_names
 from outagefl.execution.steps import Step
 from outagefl.study import claims
 from outagefl.study.config import read_study
@@ -93,6 +94,8 @@ class Results:
             steps += [*checks, self._step("findings", output, findings, scale=self.settings["scale"])]
         steps.append(self._claims())
         configuration = without_paths(self.settings, self.plan.sources)
+        if names := local_names(self.plan):
+            configuration["local_names"] = names
         steps.append(self._step("config", {"config": f"{self.folder}/config.yaml"}, {}, settings=configuration))
         steps += [self._report(steps), *self._descriptions()]
         return {step.name: step for step in steps}

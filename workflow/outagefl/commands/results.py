@@ -29,9 +29,9 @@ def execute(arguments: argparse.Namespace) -> int:
     """Print the answers of the results that were named."""
     folder = stored_folder(arguments)
     show_results(folder)
-    if (folder / "config.yaml").is_file() and (local := read_yaml(folder / "config.yaml").get("local")):
+    if (folder / "config.yaml").is_file() and (stored := read_yaml(folder / "config.yaml")).get("local"):
         tree = Records(folder.absolute().parent)
-        _, warnings = what_was_read(tree, tree.behind(tree.made(folder.absolute().name), strict=False), local)
+        _, warnings = what_was_read(tree, tree.behind(tree.made(folder.absolute().name), strict=False), stored)
         for warning in warnings:
             show(warning)
     return 0

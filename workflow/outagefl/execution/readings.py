@@ -61,4 +61,14 @@ def warnings(plan: Plan, root: Path) -> Iterator[str]:
 def name_of(plan: Plan, path: str) -> str:
     """How messages call the source of an input: by the user's name for its file, if it has one."""
     source = plan.sources[str(plan.inputs[path].source)]
-    return (source.local.name if source.local else "") or source.name
+    return (file_name(source.local) if source.local else "") or source.name
+
+
+def file_name(path: Path) -> str:
+    """The last part of a path as text that can be written, also where its bytes are no UTF-8."""
+    return path.name.encode(errors="surrogateescape").decode(errors="replace")
+
+
+def local_names(plan: Plan) -> dict[str, str]:
+    """Source → the name of the user's file or folder, without its path."""
+    return {str(plan.inputs[path].source): name_of(plan, path) for path in local_inputs(plan)}

@@ -93,7 +93,7 @@ def _overview(tree: Records, configuration: Mapping[str, Any], studies: Sequence
     places = {group.anchor for group in groups} | {each.anchor for each in items}
     answered = list(papers(evaluated))
     ran = facts({path: record for path, record in sorted(behind.items()) if record}, compared, configuration)
-    read, warnings = what_was_read(tree, behind, configuration.get("local", {}))
+    read, warnings = what_was_read(tree, behind, configuration)
     return {
         "headings": headings(answered),
         "papers": answered,

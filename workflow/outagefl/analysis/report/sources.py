@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
+from typing import Any
 
 from outagefl.data.reading import Reading
 from outagefl.errors import DataError
@@ -12,15 +13,18 @@ PREPARED = ("results/inputs/dataset/", "results/inputs/trace/")
 
 
 def what_was_read(
-    tree: Records, records: Mapping[str, Record | None], local: Collection[str]
+    tree: Records, records: Mapping[str, Record | None], configuration: Mapping[str, Any]
 ) -> tuple[list[str], list[str]]:
-    """A line for each source, and one for each warning about the ``local`` ones."""
+    """A line for each source, and one for each warning about the local ones; ``configuration``: the resolved one."""
+    local = configuration.get("local", {})
+    files = configuration.get("local_names", {})  # earlier releases did not keep them
     lines = []
     warnings = []
     for what, name, reading in _readings(tree, records, local):
         notes = reading.notes if what == "trace" else ()  # runs carry those of their data set
-        lines.append(f"{name}: {'; '.join([reading.summary, *notes])}")
-        warnings += [f"Check the source {name}: {warning}." for warning in reading.warnings if name in local]
+        shown = files.get(name, name)
+        lines.append(f"{shown}: {'; '.join([reading.summary, *notes])}")
+        warnings += [f"Check the source {shown}: {warning}." for warning in reading.warnings if name in local]
     return list(dict.fromkeys(lines)), list(dict.fromkeys(warnings))
 
 
