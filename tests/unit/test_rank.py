@@ -56,6 +56,15 @@ def test_the_documented_changes_work_and_more_seeds_or_rules_keep_all_runs():
     assert few.runs.keys() < more.runs.keys()
 
 
+@pytest.mark.parametrize(
+    ("file", "scale"),
+    [("东京.csv", "rank-dongjing"), ("Zürich.CSV", "rank-zurich"), ("fleet.2024-01.csv", "rank-fleet_2024-01")],
+)
+def test_traces_with_different_names_have_different_results(file, scale):
+    shutil.copy("my.csv", file)
+    assert project("--trace", file).scale == scale
+
+
 def test_other_formats_are_recognised():
     np.save("flash.npy", np.ones((241, 3)))
     Path("phones.csv").write_text("user,timestamp,charging,wifi\na,1440000000,1,1\n")

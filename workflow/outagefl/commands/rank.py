@@ -12,7 +12,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-import yaml
+from anyascii import anyascii
 
 from outagefl import components, plugins
 from outagefl.analysis import ranking
@@ -33,8 +33,11 @@ from outagefl.execution.records import require_readable
 from outagefl.files import replacing
 from outagefl.study.checks import check
 from outagefl.study.config import merge, read_yaml, typed
+from outagefl.study.yaml_text import dump
 
 SCALE = {"runs_per_job": 48, "studies": {}}
+EXTENSIONS = re.compile(r"(\.[a-z][a-z0-9]*)?(\.(gz|bz2|xz|zst|zip))?$", re.IGNORECASE)
+LONGEST_NAME = 100  # it is a part of the names of files
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -104,24 +107,30 @@ def project_of(arguments: argparse.Namespace) -> Project:
     options = own_files.trace_options(arguments)
     fleet = read_fleet(arguments.trace, arguments.format, arguments.slot_minutes, options)
     facts = f"{fleet.devices:,} devices, online in {100 * fleet.online:.1f} % of {fleet.slots:,} slots"
-    title = f"{engine.capitalize()} rules under {arguments.trace.name}: {facts}"
+    title = f"{engine.capitalize()} rules under {readings.file_name(arguments.trace)}: {facts}"
     only = arguments.methods.replace(",", " ").split()
     if only:
         only += [file.stem for file in arguments.rule]
     study = fleet_study(fleet, engine, {"title": title} | _changes(arguments), only, str(arguments.changes or "rank"))
     show(title)
 
-    name = arguments.name or arguments.trace.name.partition(".")[0] + ("-gossip" if arguments.gossip else "")
-    scale = "rank-" + re.sub("[^a-z0-9_-]", "_", name.lower())
+    scale = _scale(arguments)
     folder = SNAPSHOTS / f"rank-{short_hash(study)}"
     for path, content in {f"studies/{STUDY}.yaml": study, f"scales/{scale}.yaml": SCALE}.items():
         with replacing(folder / path) as new:
-            new.write_text(yaml.safe_dump(content, sort_keys=False), encoding="utf-8")
+            new.write_text(dump(content), encoding="utf-8")
     local = main["local"] | {fleet.source: str(arguments.trace.absolute())}
     if arguments.images:
         local["own_images"] = str(arguments.images.absolute())
     own = {"scale": scale, "studies": [STUDY], "local": local, "plugins": [*main["plugins"], *folders]}
     return Project.resolve(main | own | {"overrides": {}, "describe": []}, folder)
+
+
+def _scale(arguments: argparse.Namespace) -> str:
+    """The folder of the results. It keeps all that tells names apart, or one ranking would replace another."""
+    name = arguments.name or EXTENSIONS.sub("", arguments.trace.name) + ("-gossip" if arguments.gossip else "")
+    plain = re.sub("[^a-z0-9_-]", "_", anyascii(name).lower())
+    return f"rank-{plain}" if len(plain) <= LONGEST_NAME else f"rank-{plain[:LONGEST_NAME]}-{short_hash(plain)}"
 
 
 def _changes(arguments: argparse.Namespace) -> dict[str, Any]:
