@@ -145,6 +145,12 @@ def test_every_moved_name_leads_to_todays():
         assert found is today or set(found.__all__) <= set(vars(today)), old
 
 
+def test_constants_that_the_library_no_longer_uses_have_their_released_values():
+    symbols, names = (pkgutil.resolve_name(f"outagefl.analysis.writers.{name}") for name in ("SYMBOLS", "NAMES"))
+    assert dict(zip(symbols, names.split(), strict=True))["Σ"] == "Sigma"
+    assert pkgutil.resolve_name("outagefl.analysis.report.sections.NUMBERS") == ("expected", "computed", "low", "high")
+
+
 def test_every_removed_name_has_a_successor_that_exists():
     for old, new in REPLACED.items():
         module, _, name = old.rpartition(".")

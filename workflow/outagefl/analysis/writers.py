@@ -6,11 +6,13 @@ import textwrap
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import pandas as pd
 
 from outagefl.analysis.text.cells import guarded
 from outagefl.analysis.text.latex import LATEX, latex  # noqa: F401 (LATEX was released under this module)
+from outagefl.compat.imports import old_names
 from outagefl.files import replacing
 
 DASH = "–"  # in place of a value that there is not
@@ -164,3 +166,7 @@ def _escaped(frame: pd.DataFrame, escape: Callable[[str], str]) -> pd.DataFrame:
     for axis in escaped.axes:
         axis.names = [None if name is None else one(name) for name in axis.names]
     return escaped
+
+
+if not TYPE_CHECKING:  # or any misspelt name would pass
+    __getattr__ = old_names(__name__)

@@ -93,6 +93,8 @@ MOVED = {
     "analysis.claims.NUMBERS": "analysis.verdicts.NUMBERS",
     "analysis.claims.PROTOCOLS": "analysis.claim_runs.PROTOCOLS",
     **_moved("analysis.claims", "compat.claims", "by_protocol contrasts select_runs"),
+    **_moved("analysis.writers", "compat.constants", "SYMBOLS NAMES"),
+    "analysis.report.sections.NUMBERS": "compat.constants.NUMBERS",
 }
 REPLACED = {
     # 93484b3
