@@ -106,6 +106,13 @@ def test_a_main_key_whose_entries_are_commented_out_has_none():
     assert main_settings(parse("local:\n#  custom: my.csv\nplugins:\ndescribe:\n", "")) == main_settings({})
 
 
+@pytest.mark.parametrize("name", ["setting", "value", "run"])
+def test_a_factor_named_like_a_column_of_the_tables_is_refused_since_its_levels_would_be_pooled(name):
+    presets = f"presets: {{{name}: {{short: {{rounds: 2}}, long: {{rounds: 4}}}}}}, "
+    with pytest.raises(ConfigError, match=f"first.factors.{name}: tables have a column '{name}' already"):
+        project(STUDY, presets + first(f"factors: {{{name}: [short, long]}}")).plan()
+
+
 def test_a_key_may_replace_one_that_is_merged_in():
     content = parse("a: &a {x: 1, y: 1}\nb: {c: &c {<<: *a, x: 2}}\nd: {<<: *c}", "")
     assert content["d"] == content["b"]["c"] == {"x": 2, "y": 1}

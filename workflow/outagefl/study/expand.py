@@ -34,6 +34,8 @@ from outagefl.study.spec import DEFAULTS, RUNS, Training
 SHOWN = {"figures": "figure", "tables": "table"}  # key of an analysis → family of the components it lists
 # The tail of `last_rounds: 1`. A tail of 1 is all rounds; this share holds only the last, which always counts.
 LAST_ROUND = 1e-9
+# Columns that tables have beside the factors. The levels of a factor with such a name would be pooled.
+COLUMNS = ("study", "experiment", "method", "seed", "run", "checksum", "setting", "value")
 
 
 @dataclass(frozen=True)
@@ -133,7 +135,10 @@ def _check_names(settings: Mapping[str, Any], declared: Mapping[str, Any], field
     require_known("method", declared["methods"], settings["methods"], f"{where}.methods")
     require_known("method", declared.get("method_settings", {}), declared["methods"], f"{where}.method_settings")
     require_known("factor", [key for key in factors if "." not in key], fields, f"{where}.factors")
+    taken = (*COLUMNS, tuning.FACTOR) if "tune" in declared else COLUMNS
     for key, levels in factors.items():
+        if key in taken and len(levels) > 1:
+            raise ConfigError(f"{where}.factors.{key}: tables have a column {key!r} already; expected another name")
         labels = [_label(level) for level in levels]
         if twice := [label for label in labels if labels.count(label) > 1]:
             raise ConfigError(f"{where}.factors.{key}: {twice[0]!r} stands twice")
