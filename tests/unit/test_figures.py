@@ -1,5 +1,6 @@
 """Figures: what they show, that nothing is cut off, and that a method looks the same everywhere."""
 
+import json
 import os
 import subprocess
 import sys
@@ -224,6 +225,15 @@ def test_local_lag_does_not_squeeze_the_others(tmp_path):
     with_local = effective_lag.draw(other, root).axes[0]
     assert with_local.get_ylim() == effective_lag.draw(index, tmp_path).axes[0].get_ylim()
     assert len(with_local.lines) == 2
+
+
+def test_the_lag_leaves_out_the_rule_that_never_mixes_whatever_its_method_is_called(tmp_path):
+    rules = {"alone": "local", "local": "metropolis", "sfg": "sfg"}
+    index = read_index(write_runs(tmp_path, dict.fromkeys(rules, 0.0), seeds=1))
+    for run, method in zip(index["run"], index["method"], strict=True):
+        (tmp_path / run / "run.json").write_text(json.dumps({"spec": {"rule": {"kind": rules[method]}}}))
+    (legend,) = effective_lag.draw(index, tmp_path).legends
+    assert [text.get_text() for text in legend.get_texts()] == [styles.label("local"), "SFG"]
 
 
 @pytest.mark.parametrize("name", ["effective_lag", "paired_differences"])

@@ -7,15 +7,21 @@ import pandas as pd
 from matplotlib.figure import Figure
 
 from outagefl.analysis.curves import draw_over_time
-from outagefl.analysis.runs import over_time
+from outagefl.analysis.runs import over_time, read_record
 
 
 def draw(index: pd.DataFrame, root: Path) -> Figure:
     """Draw how many rounds of collaborative progress the models miss, under the method's own weights.
 
-    Beside other methods ``local`` is left out: it never mixes, so its lag just counts the missed rounds.
+    Beside other methods the rule ``local`` is left out: it never mixes, so its lag just counts the missed rounds.
     """
-    mixing = index[index["method"] != "local"]
+    rules = [_rule(Path(root) / run, method) for run, method in zip(index["run"], index["method"], strict=True)]
+    mixing = index[[rule != "local" for rule in rules]]
     lag = over_time(mixing if len(mixing) else index, root, "lag")
     figure, _ = draw_over_time(lag, "mean effective lag (rounds)", possible=(0, np.inf))
     return figure
+
+
+def _rule(folder: Path, method: str) -> str:
+    """The kind of a run's rule; without a record, the name of its method."""
+    return str(read_record(folder, "spec")["rule"]["kind"]) if (folder / "run.json").is_file() else method
