@@ -48,6 +48,12 @@ def test_slots_that_cannot_be_made_are_told(tmp_path, slot_minutes, days, slots)
         read("custom", path, slot_minutes=slot_minutes, days=days)
 
 
+def test_too_many_days_are_named(tmp_path):
+    path = write_text(tmp_path / "mine.csv", "device,start,end\na,0,1\n")
+    with pytest.raises(InputError, match=r"^trace\.days: 1e\+09 with .* 4.8e\+10 slots; expected at most 10,000,000$"):
+        read("custom", path, slot_minutes=30, days=1e9)
+
+
 # --- A trace of one's own ---
 
 HOURS = {"slot_minutes": 60, "days": 0.5}

@@ -98,6 +98,12 @@ def load(path: Path | str) -> Trace:
 
 def whole_slots(slot_minutes: float, days: float) -> Seconds:
     """Return the first instants of all whole slots within ``days``."""
+    if days * 1440 / max(slot_minutes, 1) > MOST_SLOTS:  # shorter slots are the likelier mistake
+        slots = f"{days * 1440 / slot_minutes:.3g} slots"
+        raise InputError(
+            f"trace.days: {days:g} with trace.slot_minutes: {slot_minutes:g} makes {slots}; "
+            f"expected at most {MOST_SLOTS:,}"
+        )
     return first_instants(days * 1440 / slot_minutes + 1e-9, slot_minutes)
 
 

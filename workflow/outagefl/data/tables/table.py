@@ -89,9 +89,8 @@ def read_table(source: Path, score: Score, *, encoding: str | None = None, sheet
             content = "\n".join(grid.cells.to_pylist()).encode()
             separator = delimited.separator_of(content, score)
             grid = delimited.split(source, content, separator)
-    may_number_rows = (
-        separator == " " or f'\n"1"{separator}'.encode() in content[: delimited.SAMPLE]
-    )  # as R quotes them
+    first_row_of_r = f'\n"1"{separator}'.encode()
+    may_number_rows = separator == " " or first_row_of_r in content[: delimited.SAMPLE]
     del content
     is_filled = grid.filled() > 0
     if not is_filled.any():
