@@ -92,6 +92,17 @@ def test_a_class_that_has_no_images_is_warned_of(tmp_path, form, parts):
     assert warning.replace("./", "") == f"2 folders without images not read ({parts[0]}fox, {parts[0]}owl)"
 
 
+def test_a_refusal_names_the_empty_folder_that_causes_it(tmp_path):
+    source = pack(tmp_path / "a", "folder", filled("train/*", "test/cat"))
+    (source / "test/dog").mkdir()
+    refused("own_images", source, r"lacks the classes dog; 1 folder without images not read \(test/dog\)")
+
+
+def test_two_spellings_of_a_class_in_one_part_are_warned_of(tmp_path):
+    read(tmp_path, filled("sea lion", "Sea-lion", "a", "A"))
+    assert "classes that may be one, spelled in several ways: Sea-lion, sea lion" in summarise(tmp_path / "p").warnings
+
+
 def test_blanks_and_underscores_make_no_other_class(tmp_path):
     data = read(tmp_path, filled("train/red fox", "train/dog", "test/red_fox", "test/dog "))
     assert data.classes == ("dog", "red fox")

@@ -56,9 +56,10 @@ def test_faults_are_found_without_a_stored_note(tmp_path):
         (lambda x: x / 127.5 - 1, lambda x: x / 255, True),
         (lambda x: (x - x.mean()) / x.std(), lambda x: x, True),
         (lambda x: x, lambda x: 255 - x, True),
+        (lambda x: np.stack([x, x, x // 3], -1), lambda x: np.stack([x // 3, x, x], -1), True),
         (lambda x: x.astype(np.uint16) << 8, lambda x: x.astype(np.uint16) << 4, True),
     ],
-    ids=["floats", "alike", "two ranges", "standardised", "inverted", "two depths"],
+    ids=["floats", "alike", "two ranges", "standardised", "inverted", "BGR", "two depths"],
 )
 def test_parts_that_were_scaled_differently_are_warned_of(tmp_path, train, test, is_warned):
     draw = np.random.default_rng(0)

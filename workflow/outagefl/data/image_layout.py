@@ -143,9 +143,9 @@ def _spelled_like(train: Part, part: Part) -> tuple[Part, list[str]]:
     """Match the classes that only one part has, where only letter case, Unicode form or blanks differ; and a note."""
     lacking = defaultdict(list)
     for name in set(train.classes).difference(part.classes):
-        lacking[_folded(name)].append(name)
+        lacking[folded(name)].append(name)
     others = sorted(set(part.classes).difference(train.classes))
-    new = {name: fitting[0] for name in others if len(fitting := lacking[_folded(name)]) == 1}
+    new = {name: fitting[0] for name in others if len(fitting := lacking[folded(name)]) == 1}
     if not new:
         return part, []
     note = f"classes of {part.folder}/ converted to the spelling of {train.folder}/"
@@ -153,8 +153,9 @@ def _spelled_like(train: Part, part: Part) -> tuple[Part, list[str]]:
     return replace(part, class_of=class_of), [f"{note} ({listed(new, 3)})"]
 
 
-def _folded(name: str) -> str:
-    return " ".join(normalize("NFKD", normalize("NFKD", name).casefold()).replace("_", " ").split())
+def folded(name: str) -> str:
+    """One spelling for names that differ in letter case, Unicode form, or what stands between their words."""
+    return " ".join(re.sub(r"_|(?<=\w)-(?=\w)", " ", normalize("NFKD", normalize("NFKD", name).casefold())).split())
 
 
 def _assumed(part: Part, role: str) -> list[str]:
@@ -223,7 +224,7 @@ def _by_affix(tree: Tree) -> dict[str, Tree]:
             others += 1
     classes: dict[bool, set[str]] = defaultdict(set)
     for pattern, part in parts.items():
-        classes[_role(pattern) == "train"].update(_folded(folder[0]) for folder in part)
+        classes[_role(pattern) == "train"].update(folded(folder[0]) for folder in part)
     return parts if len(classes[True] & classes[False]) > others else {}  # unlike train_track among many classes
 
 

@@ -1,7 +1,10 @@
 """Notes on a data set: phrases, joined by semicolons, that go with every result. Their wording tells their kind."""
 
 import re
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
+from contextlib import contextmanager
+
+from outagefl.errors import DataError
 
 SEPARATOR = "; "
 NAMED = 10  # names in a message; the others are counted
@@ -22,6 +25,16 @@ OF_FORM = re.compile(
 def joined(notes: Iterable[str]) -> str:
     """One note of several."""
     return SEPARATOR.join(printable(note).replace(SEPARATOR, ", ") for note in notes)
+
+
+@contextmanager
+def told(notes: Iterable[str]) -> Iterator[None]:
+    """Add notes to a DataError, whose cause may be among them: a class is missing since its link is dead."""
+    try:
+        yield
+    except DataError as error:
+        error.args = (SEPARATOR.join([str(error), *notes]),)
+        raise
 
 
 def phrases(note: str) -> list[str]:

@@ -17,7 +17,7 @@ from outagefl.data.duplicates import Duplicates
 from outagefl.data.image_data import Images, Split
 from outagefl.data.image_file import MODES
 from outagefl.data.image_layout import has_parts, layout_of
-from outagefl.data.image_notes import SEPARATOR, listed
+from outagefl.data.image_notes import SEPARATOR, listed, told
 from outagefl.errors import DataError
 
 PARTS = ("train", "test")
@@ -55,7 +55,7 @@ def read_images(published: Published, forms: Sequence[Form], source: Path) -> Im
     Raises DataError naming ``source`` and what is unfit.
     """
     listing = readers.listing(source)
-    with listing.told():
+    with told(listing.notes):
         form = next((form for form in forms if form.fits(listing.names)), None)
         if form is None:
             raise DataError(f"{source}: holds neither {' nor '.join(form.description for form in forms)}")

@@ -1,5 +1,6 @@
 """What a prepared data set holds, and what looks wrong in it."""
 
+from collections import Counter
 from collections.abc import Iterator
 from itertools import compress
 from pathlib import Path
@@ -9,6 +10,7 @@ from numpy.typing import NDArray
 
 from outagefl.data import image_data
 from outagefl.data.duplicates import Duplicates
+from outagefl.data.image_layout import folded
 from outagefl.data.image_notes import OF_DUPLICATES, OF_LOSSES, listed, phrases
 from outagefl.data.reading import Reading
 
@@ -56,6 +58,9 @@ def _of_classes(data: image_data.ImageData) -> Iterator[str]:
     for fault, concerned in faults.items():
         if concerned.any():
             yield f"classes with {fault}: {listed(list(compress(data.classes, concerned)))}"
+    spellings = Counter(map(folded, data.classes))
+    if alike := [name for name in data.classes if spellings[folded(name)] > 1 and len(name) > 1]:  # unlike A and a
+        yield f"classes that may be one, spelled in several ways: {listed(alike)}"
     if test.sum() > 2 * train.sum():
         yield "more than twice as many test images as training images"
 
@@ -90,19 +95,22 @@ def _of_parts(data: image_data.ImageData) -> Iterator[str]:
     error = np.sqrt(train.var(axis=0) / len(train) + test.var(axis=0) / len(test))
     usual = train.mean(axis=0)
     tested = test.mean(axis=0)
-    if (abs(usual - tested) > np.maximum(ERRORS * error, SHIFT * max(usual[1], tested[1], 1))).any():
+    contrast = np.maximum(usual[1], tested[1]).clip(min=1)
+    differs = (abs(usual - tested) > np.maximum(ERRORS * error, SHIFT * contrast)).any(axis=0)
+    if differs.any():
+        channel = differs.argmax()
+        first, second = (f"{part[0, channel]:.0f} ± {part[1, channel]:.0f}" for part in (usual, tested))
         yield (
-            f"training images have pixels of {usual[0]:.0f} ± {usual[1]:.0f} and test images of {tested[0]:.0f} ± "
-            f"{tested[1]:.0f}, of 0..255; check that both parts were scaled alike"
+            f"channel {channel + 1} of {len(differs)} is {first} in training images and {second} in test images, "
+            "of 0..255; check that both parts were scaled alike, and have one order of channels"
         )
 
 
 def _mean_and_contrast(images: NDArray[np.uint8]) -> NDArray[np.float64]:
-    """Mean and standard deviation within each of some images, (n, 2)."""
+    """Mean and standard deviation within each of some images, (n, 2, channels)."""
     step = 1 + max(images.shape[1:3]) // SIDE
     pixels = _sample(images[:, ::step, ::step])
-    pixels = pixels.reshape(len(pixels), -1)
-    return np.column_stack([pixels.mean(axis=1), pixels.std(axis=1)])
+    return np.stack([pixels.mean(axis=(1, 2)), pixels.std(axis=(1, 2))], axis=1)
 
 
 def _sample(images: NDArray[np.uint8]) -> NDArray[np.uint8]:

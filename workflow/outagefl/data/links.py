@@ -4,8 +4,7 @@ import os
 import posixpath
 from bisect import bisect_left
 from collections import Counter
-from collections.abc import Collection, Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -40,15 +39,6 @@ class Listing:
             *not_read(self.closed, "folder", "without permission"),
             *(["folder names converted to Unicode as code page 437"] if self.guessed_encoding else []),
         ]
-
-    @contextmanager
-    def told(self) -> Iterator[None]:
-        """Add the notes to a DataError, whose cause may be among them: a class is missing since its link is dead."""
-        try:
-            yield
-        except DataError as error:
-            error.args = ("; ".join([str(error), *self.notes]),)
-            raise
 
 
 def check_count(source: Path, files: int) -> None:

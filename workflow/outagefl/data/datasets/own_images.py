@@ -12,7 +12,7 @@ from outagefl.data.holdout import held_out
 from outagefl.data.image_data import Images, Split
 from outagefl.data.image_layout import EXPECTED, ROLES, Layout, is_picture, layout_of, other_files, without_images
 from outagefl.data.image_masks import KEEP, masks_among
-from outagefl.data.image_notes import joined, listed, not_read
+from outagefl.data.image_notes import OF_LOSSES, joined, listed, not_read, told
 from outagefl.data.image_stack import Decoding
 from outagefl.data.links import Listing
 from outagefl.data.pixel_depth import Window
@@ -46,12 +46,13 @@ def read(
     decoding = Decoding(alpha_channel, channel_axis, _window(source, pixel_min, pixel_max))
     listing = readers.listing(source)
     pictures = list(filter(is_picture, listing.names))
-    with image_limits.within_memory(source), listing.told():
+    with image_limits.within_memory(source), told(listing.notes):
         if image_arrays.keys_of(listing.names) and not any("/" in name for name in pictures):
             classes, parts, notes = _of_arrays(source, listing.names, image_size, decoding)
         else:
             layout, left_out = _layout(source, listing, class_folder, masks)
-            classes, parts, notes = _of_folders(source, layout, image_size, test_share, decoding)
+            with told(filter(OF_LOSSES.search, left_out)):
+                classes, parts, notes = _of_folders(source, layout, image_size, test_share, decoding)
             notes += left_out
         if len(parts) == 1:
             share = test_share or TEST_SHARE
