@@ -94,11 +94,17 @@ CONVERTED = {
     "two files in one": (PLAIN.replace("\nb", "\n# more\ndevice,start,end\nb"), "are skipped: 2"),
     "totals": (PLAIN + "Total,3600,21600\n", "row of totals"),
     "totals and means": (PLAIN + "Total,3600,21600\nAverage:,1800,10800\n", "line 4, 'Total', is skipped"),
-    "two encodings": (
-        "device,start,end\nAnaïs,0,3600\n".encode() + "Anaïs,3600,7200\nb,3600,14400\n".encode("cp1252"),
-        "UTF-8 only in part",
+    "JSON pages": (
+        "".join(
+            json.dumps({"ok": 1, "data": {"items": [dict(zip(ROWS[0], row, strict=True))]}}) + "\n" for row in ROWS[1:]
+        ),
+        "under 'data.items'",
     ),
     "R with tabs": ('"device"\t"start"\t"end"\n"1"\t"a"\t0\t7200\n"2"\t"b"\t3600\t14400\n', ""),
+    "JSON reply": (
+        json.dumps({"timestamp": 9, "rows": pd.DataFrame(ROWS[1:], columns=ROWS[0]).to_dict("records")}),
+        "under 'rows'",
+    ),
     "JSON rows": (json.dumps(ROWS), ""),
     "JSON split": (pd.DataFrame(ROWS[1:], columns=ROWS[0]).to_json(orient="split"), ""),
     "JSON wrapped": (pd.DataFrame(ROWS[1:], columns=ROWS[0]).to_json(orient="table", index=False), "under 'data'"),
@@ -262,6 +268,11 @@ def by_hours(header, row):
         (by_hours("Day,Time,a,b", "{day},{hour}:00,{a},{b}"), 22),
         (by_hours("id,date,hour,up", "a,{date}.3.2024,{hour},{a}\nb,{date}.3.2024,{hour},{b}"), 0),
         (by_hours("id,day,hour,up", "a,{date},{hour},{a}\nb,{date},{hour},{b}"), 22),
+        (by_hours("year,month,day,hour,a,b", "2024,3,{date},{hour},{a},{b}"), 0),
+        (by_hours("month,day,hour,a,b", "3,{date},{hour},{a},{b}"), 22),
+        (by_hours("date,hour,minute,a,b", "2024-03-{date},{hour},15,{a},{b}"), 0),
+        ("id,year,month,day,start,end\na,2024,2,29,22:00,24:00\nb,2024,2,29,23:00,0:00\nb,2024,3,1,0:00,2:00\n", 0),
+        ("id,day,start_s,end_s\na,1,79200,86400\nb,1,79200.3,86400\nb,2,0,7200\n", 22),
         ("device,day,start,end\na,1,22:00,24:00\nb,1,23:00,01:00\nb,2,01:00,02:00\n", 22),
         ("device,day,start,end\na,2024-03-13,22:00,24:00\nb,2024-03-13,23:00,02:00\n", 0),
         ("device,date,start,end\na,45364,22:00,24:00\nb,45364,23:00,00:00\nb,45365,0:00,2:00\n", 22),
@@ -273,6 +284,11 @@ def test_a_column_of_days_completes_times_of_day(read, content, first):
     expected = [("0" * first + states).ljust(48, "0") for states in STATES]
     assert [states.replace("?", "0") for states in drawn(trace)] == expected
     assert not [warning for warning in trace.warnings if "not read" in warning]
+
+
+def test_days_that_may_be_those_of_two_months_are_warned_of(read):
+    trace = read("device,day,start,end\na,31,0:00,6:00\na,1,0:00,6:00\n", days=31)
+    assert "days jump from 1 to 31" in trace.warnings[0]
 
 
 def test_a_column_of_dates_may_hold_the_whole_days_of_a_spreadsheet(read):
@@ -296,6 +312,16 @@ def test_a_column_of_dates_may_hold_the_whole_days_of_a_spreadsheet(read):
 def test_dates_as_other_programs_print_them(read, form):
     table = (HOURS + pd.Timestamp("2024-03-13 22:05")).map(lambda time: time.strftime(form))
     assert drawn(read(table.to_csv())) == STATES
+
+
+@pytest.mark.parametrize(
+    ("name", "page", "options"), [("Anaïs", "cp1252", {}), ("Ała", "cp1250", {"encoding": "cp1250"})]
+)
+def test_a_name_in_two_encodings_is_one_device(read, name, page, options):
+    content = f"device,start,end\n{name},0,3600\n".encode() + f"{name},3600,7200\nb,3600,14400\n".encode(page)
+    trace = read(content, **options)
+    assert drawn(trace) == STATES
+    assert "UTF-8 only in part" in "".join(trace.notes if options else trace.warnings)
 
 
 def with_states(column, online, offline):
@@ -330,10 +356,14 @@ def test_a_phrase_that_may_mean_the_opposite_is_not_guessed(read, phrase):
         read(with_states("status", "online", phrase))
 
 
-@pytest.mark.parametrize("header", ["from,to", "previous,current", "old_state,new_state"])
+@pytest.mark.parametrize(
+    "header",
+    ["from,to", "previous,current", "old_state,new_state", "state,next_state", "status,changed_to", "before,state"],
+)
 def test_of_two_states_in_an_event_the_new_one_counts(read, header):
     trace = read(f"device,time,{header}\na,0,offline,online\na,7200,online,offline\nb,3600,offline,online\n")
     assert drawn(trace) == STATES
+    assert not trace.warnings
 
 
 @pytest.mark.parametrize(
@@ -343,6 +373,10 @@ def test_of_two_states_in_an_event_the_new_one_counts(read, header):
         ("device,time,event\na,7200,down\nb,0,down\nb,3600,up\n", {"intervals": "offline"}),
         ("device,time,event\na,0,outage_end\na,7200,outage_start\nb,3600,OUTAGE ENDED\n", {}),
         ("round,client\n0,b\n2,a\n3,a\n", {"intervals": "offline"}),
+        ("host,start,end,status\na,7200,,active\nb,0,3600,inactive\n", {"intervals": "offline"}),
+        ("host,time,online\na,7200,0\nb,3600,1\n", {"intervals": "offline"}),
+        ("host,time,connection_lost\na,0,0\na,7200,1\nb,3600,0\n", {"state_column": "connection_lost"}),
+        ("host,time,no_signal\na,0,0\na,7200,1\nb,3600,0\n", {"state_column": "no_signal"}),
     ],
 )
 def test_a_log_may_list_outages(read, content, options):
@@ -358,6 +392,8 @@ def test_a_log_may_list_outages(read, content, options):
         ("id,_start,_stop,_time,up\na,0,9,0,1\na,0,9,3600,0\n", {"time_column": "_time"}, ["1000"]),
         ("hour,a\n0,1\n1,1\n3,0\n", {"longest_gap_minutes": 60}, ["11?0"]),
         ("round,a,b\n0,1,\n1,NaN,1\n", {}, ["1?00", "?100"]),
+        ("device,start,duration\na,3599,59:59\n", {"duration_unit": "minutes"}, ["0100"]),
+        ("day,hour,minute,a\n1,0,0,1\n1,0,59,0\n1,1,30,1\n1,2,1,0\n", {}, ["1010"]),
         ("device,start,end\na,0,3600\nb,,\n", {}, ["1000", "0000"]),
         ("device,start,end\na,2024-02-01,2024-03-01 02:00\n", {"start": "2024-03-01"}, ["1100"]),
         ("device,time,state\na,1709251200,on\n", {"start": "2024-03-01", "time_zone": "Europe/Rome"}, ["0111"]),
@@ -386,6 +422,9 @@ def test_the_states_before_between_and_after_rows(read, content, options, states
         ("All times in minutes\ndevice,start,end\na,0,100000\n", "speaks of minutes, but seconds are read"),
         ("# unit: ms\ndevice,start,duration\na,2024-03-01,90000\n", "set trace.duration_unit"),
         ("round,a,b,n_online\n0,1,0,1\n", "not read: 'n_online' (1)"),
+        ("device,day,start,end\na,1,0,9000\na,2,0,9000\n", "from the midnight of its day, trace.unit"),
+        ("device,start,duration\na,0,45:10\n", "one colon are read as hh:mm (trace.duration_unit"),
+        (PLAIN + "Total (2 devices),0,9\n", "'Total (2 devices)' is read as a device"),
         ("Failures\nround,client\n0,a\n", "'Failures' suggests outages"),
         (PLAIN.replace("\na", "\nTotal,0,9\na"), "'Total' is read as a device"),
         (PLAIN.replace("\nb", "\na Total,0,9\nb"), "'a Total' is read as a device"),
@@ -425,6 +464,14 @@ def partitioned(tmp_path):
     for name in ("_SUCCESS", "._SUCCESS.crc", "README.md"):
         (tmp_path / "export.parquet" / name).write_text("no table")
     return tmp_path / "export.parquet"
+
+
+def test_plain_subfolders_may_tell_devices_apart(tmp_path):
+    for site in "ab":
+        (tmp_path / site).mkdir()
+        HOURS.loc[[site]].assign(id=0).to_parquet(tmp_path / site / "part.parquet", index=False)
+    assert "not read: 'folder' (a, b)" in read_trace(tmp_path, {})[1].warnings[0]
+    assert drawn(read_trace(tmp_path, {"device_column": "folder+id", "slot_minutes": 60, "days": 4 / 24})[1]) == STATES
 
 
 def test_a_folder_of_parquet_files_is_one_table(partitioned, tmp_path):
@@ -475,6 +522,10 @@ def test_a_plain_table_gets_a_summary_and_nothing_else(read):
         ("round,a,b\n0,1,0\n", {"intervals": "offline"}, "trace.intervals: 'offline' has no use"),
         ("id,start,end\na,1.71029E+12,1.7103E+12\n", {}, "line 2: start: .* has lost its last digits"),
         ("id,day,start,end\na,1.5,08:00,09:00\n", {}, "line 2: day: '1.5' is not the number of a day"),
+        ("host,time,state\na,0,1\na,9,0\n", {"intervals": "offline"}, "line 2: state: '1' is neither"),
+        ("id,month,day,start,end\na,2,28,8:00,9:00\na,3,1,8:00,9:00\n", {}, "line 3: month: '3' is a second month"),
+        ("id,date,0,1,2\na,2024-03-13,1,0,1\n", {}, "a row for each device and day"),
+        ('[{"device": "a", "sessions": [{"id": 1, "start": 0, "end": 9}]}, {}]', {}, "nested values under sessions"),
         (PLAIN, {"longest_gap_minutes": 5}, "trace.longest_gap_minutes: 5 has no use"),
         ("device,time,previous_state\na,0,offline\na,9,online\n", {}, "no column of states.*'previous_state'"),
         ("round,a,a\n0,1,0\n", {}, "column 3: 'a' occurs twice"),

@@ -32,21 +32,27 @@ MARKS = {
 }
 
 
-def in_utf8(source: Path, content: bytes, encoding: str | None, notes: list[str]) -> bytes:
+def in_utf8(source: Path, content: bytes, encoding: str | None, notes: list[str], warnings: list[str]) -> bytes:
     """The text in UTF-8 without byte order marks. An encoding that had to be guessed is noted."""
     try:
-        text = content.decode(encoding or _unicode_form(content))
+        if encoding and _is_partly_utf8(content, encoding):
+            notes.append(f"UTF-8 only in part, so other lines are read as {encoding}")
+            text = _by_lines(content, encoding)
+        else:
+            text = content.decode(encoding or _unicode_form(content))
     except LookupError:
         raise InputError(f"trace.encoding: {encoding!r} is not an encoding such as 'cp1252'") from None
     except UnicodeDecodeError as error:
         if encoding or error.encoding != "utf-8":
-            raise DataError(f"{source}: byte {error.start}: not {error.encoding}; set trace.encoding") from None
+            found = f"{source}: byte {error.start}: not {encoding or error.encoding}"
+            raise DataError(f"{found}; set trace.encoding to the encoding of the file") from None
         guess = _code_page(content, error.start)
-        if (
-            guess == "cp1252" and not content.decode(errors="ignore").isascii()
-        ):  # one program appended to another's file
-            notes.append("UTF-8 only in part, so other lines are read as cp1252 (trace.encoding)")
-            text = "".join(map(_western, content.splitlines(keepends=True)))
+        if _is_partly_utf8(content, guess):
+            warnings.append(
+                f"UTF-8 only in part, so other lines are read as {guess}; set trace.encoding, since a wrong guess "
+                "makes two devices of one name"
+            )
+            text = _by_lines(content, guess)
         else:
             notes.append(f"not UTF-8, so read as {guess} (trace.encoding)")
             text = content.decode(guess, "backslashreplace")
@@ -57,11 +63,24 @@ def in_utf8(source: Path, content: bytes, encoding: str | None, notes: list[str]
     return text.replace("\ufeff", "").replace("\0", "").removesuffix("\x1a").encode()
 
 
-def _western(line: bytes) -> str:
+def _is_partly_utf8(content: bytes, page: str) -> bool:
+    """As after one program has appended to another's file. Code pages of two bytes are UTF-8 by chance too often."""
+    if not codecs.lookup(page).name.startswith(("cp125", "iso8859")) or content.decode(errors="ignore").isascii():
+        return False
+    kinds = {_as_utf8(line) is None for line in content.splitlines() if not line.isascii()}
+    return len(kinds) == 2
+
+
+def _by_lines(content: bytes, page: str) -> str:
+    lines = content.splitlines(keepends=True)
+    return "".join(_as_utf8(line) or line.decode(page, "backslashreplace") for line in lines)
+
+
+def _as_utf8(line: bytes) -> str | None:
     try:
         return line.decode()
     except UnicodeDecodeError:
-        return line.decode("cp1252", "backslashreplace")
+        return None
 
 
 def _unicode_form(content: bytes) -> str:

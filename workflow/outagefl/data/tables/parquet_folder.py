@@ -18,7 +18,10 @@ NO_VALUE = "__HIVE_DEFAULT_PARTITION__"
 
 
 def read(source: Path) -> pa.Table:
-    """The rows of all files. A folder such as ``device=a`` gives those below it a column."""
+    """The rows of all files. A folder such as ``device=a`` gives those below it a column.
+
+    Folders with plain names become the column ``folder``, since they may tell devices apart.
+    """
     if (source / "_delta_log").exists():
         raise DataError(f"{source}: a Delta table, whose files hold deleted rows, too; export it as plain Parquet")
     names = [name for name in in_folder(source).names if not any(map(_is_no_part, name.split("/")))]
@@ -43,7 +46,10 @@ def _is_no_part(name: str) -> bool:
 
 
 def _with_keys(table: pa.Table, name: str) -> pa.Table:
-    for folder in name.split("/")[:-1]:
+    folders = name.split("/")[:-1]
+    if plain := "/".join(folder for folder in folders if "=" not in folder):
+        folders.append(f"folder={plain}")
+    for folder in folders:
         key, equals, value = map(unquote, folder.partition("="))
         if equals and key not in table.column_names:
             table = table.append_column(key, pa.repeat("" if value == NO_VALUE else value, table.num_rows))

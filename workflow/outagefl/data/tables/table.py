@@ -72,6 +72,7 @@ class Table:
 def read_table(source: Path, score: Score, *, encoding: str | None = None, sheet: str | None = None) -> Table:
     """Read a table of any format. ``score`` counts the wanted columns that a row names, which finds the header."""
     notes: list[str] = []
+    warnings: list[str] = []
     separator = ","
     if source.is_dir():
         content = b""
@@ -80,7 +81,7 @@ def read_table(source: Path, score: Score, *, encoding: str | None = None, sheet
         content = unpacked(source)
         grid = typed.of_binary(source, content, sheet, score, notes)
     if grid is None:
-        content = delimited.in_utf8(source, content, encoding, notes)
+        content = delimited.in_utf8(source, content, encoding, notes, warnings)
         grid = typed.of_json(source, content, score, notes)
     if grid is None:
         separator = delimited.separator_of(content, score)
@@ -110,7 +111,7 @@ def read_table(source: Path, score: Score, *, encoding: str | None = None, sheet
         decimal,
         [source.name, grid.title, *above],
         notes,
-        [],
+        warnings,
     )
 
 

@@ -2,6 +2,7 @@
 
 import json
 import re
+from collections.abc import Iterator
 from dataclasses import replace
 from io import BytesIO
 from pathlib import Path
@@ -57,27 +58,41 @@ def of_json(source: Path, content: bytes, score: Score, notes: list[str]) -> Gri
         raise DataError(f"{source}: line {error.lineno}: {error.msg}; {expected}") from None
     if isinstance(records[0], list):
         return Grid.of_rows(enumerate(_texts(row).to_pylist() for row in records), "entry")
-    if len(records) == 1:
-        records = _unwrapped(records[0], notes)
-    if all(isinstance(value, dict | list) for value in records[0].values()):
-        if len(records) > 1 or score(list(records[0])) < 2:
-            raise DataError(f"{source}: JSON with nested values under {', '.join(records[0]):.100}; {expected}")
+    named = score(list(records[0]))
+    if not named or named == len(records) == 1:  # else values would be lost, such as the device beside each list
+        records = _unwrapped(records, notes)
+    nested = [name for name, value in records[0].items() if isinstance(value, dict | list)]
+    is_by_columns = len(nested) == len(records[0])
+    if nested and (score(list(records[0])) < 2 or (is_by_columns and len(records) > 1)):
+        raise DataError(f"{source}: JSON with nested values under {', '.join(nested):.100}; {expected}")
+    if is_by_columns:
         records = pd.DataFrame(records[0], dtype=object).to_dict("records")  # by columns, as pandas writes it
     names = list({name: None for record in records for name in record})
     require_cells(source, len(records), len(records) * len(names))
     return Grid.of_columns(names, [_texts([record.get(name) for record in records]) for name in names])
 
 
-def _unwrapped(record: dict[str, Any], notes: list[str]) -> list[dict[str, Any]]:
-    """The records in the one object of a file, as web services and pandas wrap them; else that object."""
-    if {"columns", "data"} <= record.keys() <= {"columns", "data", "index"} and record["data"]:
-        return [dict(zip(record["columns"], row, strict=True)) for row in record["data"]]
-    lists = [key for key, value in record.items() if isinstance(value, list) and value and isinstance(value[0], dict)]
-    if len(lists) != 1:
-        return [record]
-    if others := [key for key in record if key not in lists]:
-        notes.append(f"the records under {lists[0]!r} are read, but not {', '.join(others):.100}")
-    return list(record[lists[0]])
+def _unwrapped(objects: list[dict[str, Any]], notes: list[str]) -> list[dict[str, Any]]:
+    """The records within objects, as pandas wraps them and web services their pages; else the objects."""
+    first = objects[0]
+    if {"columns", "data"} <= first.keys() <= {"columns", "data", "index"} and first["data"]:
+        return [dict(zip(page["columns"], row, strict=True)) for page in objects for row in page["data"]]
+    if not dict(_lists_of_records(first)):
+        return objects
+    pages = [dict(_lists_of_records(page)) for page in objects]
+    keys = {key for page in pages for key in page}
+    if len(keys) > 1:
+        return objects
+    notes.append(f"only the records under {min(keys)!r} are read")
+    return [record for page in pages for records in page.values() for record in records]
+
+
+def _lists_of_records(wrapper: dict[str, Any], above: str = "") -> Iterator[tuple[str, list[dict[str, Any]]]]:
+    for key, value in wrapper.items():
+        if isinstance(value, list) and value and isinstance(value[0], dict):
+            yield above + key, value
+        elif isinstance(value, dict) and key != "schema":  # in which pandas lists the columns
+            yield from _lists_of_records(value, f"{above}{key}.")
 
 
 def _of_workbook(source: Path, content: bytes, sheet: str | None, score: Score, notes: list[str]) -> Grid:

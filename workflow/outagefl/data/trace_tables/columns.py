@@ -18,6 +18,8 @@ Ranked = dict[str, dict[int, list[int]]]  # role → rank → columns
 
 OF_HEADERS = {"device", "start", "end", "duration", "time", "date"}  # the names of other roles also occur as values
 EARLIER = {"previous", "prev", "prior", "former", "old", "before", "from"}  # the state that an event ends
+LATER = {"new", "next", "current", "after", "to"}
+PARTS = ("date", "year", "month", "day", "minute")  # the roles that complete a time
 MOST_NAMED = 8  # unread columns in a warning
 
 
@@ -58,7 +60,7 @@ class Columns:
         for column in sorted(self.left.difference(*given.values())):
             if found := role_of(table.names[column]):
                 ranked[found[0]][found[1]].append(column)
-        self._set_day_apart(ranked)
+        self._set_parts_apart(ranked)
         self.candidates = {role: ranks[min(ranks)] for role, ranks in ranked.items()} | given
         self._remarks = {column for columns in ranked["remark"].values() for column in columns}
         self._state_like = [columns for _, columns in sorted(ranked["state"].items())]
@@ -108,8 +110,8 @@ class Columns:
         return self.candidates["device"]
 
     def of_matrix(self) -> list[int]:
-        """The columns that are left, but for remarks, totals and days."""
-        return sorted(self.left.difference(self._remarks, *(self.candidates.get(role, []) for role in ("date", "day"))))
+        """The columns that are left, but for remarks, totals and parts of times."""
+        return sorted(self.left.difference(self._remarks, *(self.candidates.get(role, []) for role in PARTS)))
 
     def has_states(self) -> bool:
         """Look for the column of states by its values, too: a ``state`` may be Texas, and a ``type`` offline."""
@@ -120,7 +122,7 @@ class Columns:
             for column in sorted(self.left)
             if EARLIER.isdisjoint(words(self.table.names[column])) and self._speaks(column)
         ]
-        for columns in [*self._state_like[:1], unnamed, *self._state_like[1:]]:
+        for columns in [self._new_state(), *self._state_like[:1], unnamed, *self._state_like[1:]]:
             if fitting := list(filter(self.holds_states, columns)):
                 self.candidates["state"] = fitting
                 return True
@@ -143,10 +145,12 @@ class Columns:
                 told.append(f"{self.table.label(column)!r} ({shown or 'empty'})")
         if told:
             events = ", and trace.time_column if rows are events" if "time" in self and "start" in self else ""
+            days = self.left.intersection([*self.candidates.get("date", []), *self.candidates.get("day", [])])
+            midnight = "if times are numbers that count from the midnight of its day, trace.unit; " if days else ""
             self.table.warnings.append(
                 f"columns that are not read: {some(told)}. If one says whether a device is online, set "
                 f"trace.state_column{events}; if it tells devices apart, trace.device_column, as in site+device; "
-                "else list them in trace.ignore_columns"
+                f"{midnight}else list them in trace.ignore_columns"
             )
 
     def _speaks(self, column: int) -> bool:
@@ -171,22 +175,37 @@ class Columns:
         missing = unknown("column", name, labels, list_valid=len(labels) < 30)
         raise DataError(f"{self.table.source}: trace.{option}: {missing}")
 
-    def _set_day_apart(self, ranked: Ranked) -> None:
-        """``day`` beside ``hour`` or ``start`` completes it, unless it is the day of a month."""
-        names = [words(name) for name in self.table.names]
-        times = [column for columns in ranked.get("time", {}).values() for column in columns]
-        days = [column for column in times if names[column][0] == "day"]
+    def _set_parts_apart(self, ranked: Ranked) -> None:
+        """``day`` beside ``hour`` or ``start`` completes it. So do ``year``, ``month`` and ``minute``."""
+        times = {column: rank for rank, columns in ranked.pop("time", {}).items() for column in columns}
+        first_words = {column: words(self.table.names[column])[0] for column in times}
+        days = [column for column in times if first_words[column] == "day"]
         has_other = len(times) > 1 or "start" in ranked or {"start", "time"} & self.options.columns.keys()
-        if len(days) != 1 or not has_other or ["month"] in names:
-            return
-        ranked["day"][0] = days
-        others = {
-            rank: rest
-            for rank, columns in ranked.pop("time").items()
-            if (rest := [each for each in columns if each not in days])
-        }
-        if others:
-            ranked["time"] = others
+        parts = {}
+        if len(days) == 1 and has_other:
+            names = {_key(self.table.names[column]): column for column in self.left}
+            parts = {"day": days[0]} | {part: names[part] for part in ("year", "month") if part in names}
+        minutes = [column for column in times if first_words[column] in ("minute", "min")]
+        if len(minutes) == 1 and "hour" in first_words.values():
+            parts["minute"] = minutes[0]
+        for part, column in parts.items():
+            ranked[part][0] = [column]
+        for column in sorted(times.keys() - parts.values()):
+            ranked["time"][times[column]].append(column)
+
+    def _new_state(self) -> list[int]:
+        """The column of an event's new state, if one of its old state stands beside it."""
+        speaking = [column for column in sorted(self.left) if self._speaks(column)]
+        if "time" not in self or len(speaking) != 2:
+            return []
+        told = {column: words(self.table.names[column]) for column in speaking}
+        lateness = {column: bool(LATER & {*told[column]}) - bool(EARLIER & {*told[column]}) for column in speaking}
+        old, new = sorted(speaking, key=lateness.__getitem__)
+        if lateness[old] == lateness[new]:
+            return []
+        self.left.discard(old)
+        self.table.notes.append(f"the column {self.table.label(old)!r} is taken for the state before each event")
+        return [new]
 
     def _split_day(self, role: str) -> None:
         """``start_date`` beside ``start_time`` is no rival."""

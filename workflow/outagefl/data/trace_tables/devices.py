@@ -10,7 +10,7 @@ from outagefl.data.tables.grid import Indices
 from outagefl.data.tables.table import TOTAL, Table
 from outagefl.data.trace_tables.columns import Columns
 
-SUMMARY = f"(.* )?(?:{TOTAL.pattern})|all|any|overall"
+SUMMARY = f"(.* )?(?:{TOTAL.pattern})|(totals?|all|any|overall)([ _].*)?"
 
 
 def devices(cells: Cells, table: Table) -> Indices:

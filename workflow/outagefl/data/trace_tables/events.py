@@ -1,5 +1,6 @@
 """A row for each change or sample of a state: device, time and state. Without states, each is a sign of life."""
 
+import re
 from dataclasses import replace
 
 import numpy as np
@@ -111,6 +112,12 @@ def _states(columns: Columns, told: times.Times) -> tuple[States, float]:
         if are_bounds(table.cells(column)) and not is_of_outages(table.names[column]):
             warn_of_outages(table, options)
         return of_column(table, column, options), longest
+    times_of_day = [column for column in columns.left if re.fullmatch(r"\d\d?(:\d\d)*", table.names[column])]
+    if len(times_of_day) > 2:
+        raise DataError(
+            f"{table.source}: a matrix with a row for each device and day; expected one for each device, or the "
+            "columns device,date,time,state, which pandas.melt and a spreadsheet's Unpivot make"
+        )
     if not longest and (told.unit != "slots" or columns.left):
         others = some([repr(table.label(column)) for column in sorted(columns.left)]) or "none"
         raise DataError(

@@ -40,12 +40,13 @@ def read(columns: Columns) -> Spans:
         told = replace(told, seconds=np.column_stack([np.round(told.seconds, times.DIGITS), ends]))
     start, end = told.seconds.T.copy()
     counts = {"intervals": len(start)}
+    advice = ", or trace.intervals: offline for outages" if ends_offline else ""
     if (is_blank := np.isnan(start)).any():
-        table.cells(taken[0]).refuse(is_blank & ~table.cells(taken[1]).missing(), "is not a time")
+        reason = f"is not a time; expected one in every row that has an end{advice}"
+        table.cells(taken[0]).refuse(is_blank & ~table.cells(taken[1]).missing(), reason)
         table.notes.append(f"rows without any time, which only name a device: {is_blank.sum():,}")
         start[is_blank] = end[is_blank] = 0
     if (is_backward := end < start).any():
-        advice = ", or trace.intervals: offline for outages" if ends_offline else ""
         raise DataError(f"{quote(int(is_backward.argmax()))}; expected an end that is not before the start{advice}")
     if np.isnan(end).any():
         counts["intervals without an end"] = _leave_open(table, taken[1], device, start, end)

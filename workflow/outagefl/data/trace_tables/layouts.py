@@ -1,7 +1,6 @@
 """Tell the layout of a table, and read it by that."""
 
 import re
-from collections.abc import Iterator
 from dataclasses import replace
 
 import numpy as np
@@ -9,7 +8,7 @@ import numpy as np
 from outagefl.data.tables.cells import Cells
 from outagefl.data.tables.delimited import TOP
 from outagefl.data.trace_tables import events, intervals, matrices, times
-from outagefl.data.trace_tables.columns import Columns
+from outagefl.data.trace_tables.columns import PARTS, Columns
 from outagefl.data.trace_tables.names import is_index, role_of
 from outagefl.data.trace_tables.spans import Spans
 from outagefl.data.trace_tables.states import NO_STATE, looked_up
@@ -29,26 +28,24 @@ def read_spans(columns: Columns) -> Spans:
     layout = columns.options.layout or _layout(columns)
     if layout in LABELS and LABELS[layout] not in columns and _has_labels(columns):
         columns.candidates[LABELS[layout]] = [min(columns.left)]
+    options = columns.options
+    if layout in LABELS and options.intervals == "offline":
+        raise _unused(columns, layout, "intervals", options.intervals)
     spans = READERS[layout](columns)
-    for option, value in _unused(columns, layout):
-        raise DataError(
-            f"{columns.table.source}: trace.{option}: {value!r} has no use in the layout {layout}; "
-            "set trace.layout, or remove the option"
-        )
+    if layout == "intervals" and options.longest_gap_minutes:
+        raise _unused(columns, layout, "longest_gap_minutes", options.longest_gap_minutes)
+    for role, name in options.columns.items():
+        if columns.left.intersection(columns.candidates.get(role, [])):
+            raise _unused(columns, layout, f"{role}_column", name)
     columns.warn_of_the_rest()
     return spans
 
 
-def _unused(columns: Columns, layout: str) -> Iterator[tuple[str, object]]:
-    """The options that were given and changed nothing, though they speak of who is online."""
-    options = columns.options
-    for role, name in options.columns.items():
-        if columns.left.intersection(columns.candidates.get(role, [])):
-            yield f"{role}_column", name
-    if layout in LABELS and options.intervals == "offline":
-        yield "intervals", options.intervals
-    if layout == "intervals" and options.longest_gap_minutes:
-        yield "longest_gap_minutes", options.longest_gap_minutes
+def _unused(columns: Columns, layout: str, option: str, value: object) -> DataError:
+    return DataError(
+        f"{columns.table.source}: trace.{option}: {value!r} has no use in the layout {layout}; "
+        "set trace.layout, or remove the option"
+    )
 
 
 def _layout(columns: Columns) -> str:
@@ -58,7 +55,7 @@ def _layout(columns: Columns) -> str:
         columns.candidates["time"] = columns.candidates.pop("start")
     if any(role in columns for role in ("start", "end", "duration")):
         return "intervals"
-    of_times = {column for role in ("time", "date", "day", "zone") for column in columns.candidates.get(role, [])}
+    of_times = {column for role in ("time", "zone", *PARTS) for column in columns.candidates.get(role, [])}
     if of_times:
         others = [column for column in columns.of_matrix() if column not in of_times]
         # One of the devices of a matrix may be called phone.
@@ -102,7 +99,8 @@ def _may_be_states(columns: Columns, chosen: list[int]) -> bool:
 
 def _share_of_states(columns: Columns, chosen: list[int]) -> float:
     top = replace(columns.table, rows=columns.table.rows[:TOP])
-    return float(np.mean(looked_up(top.cells(*chosen), columns.options) != NO_STATE)) if chosen else 0
+    options = replace(columns.options, intervals=None)  # which makes 1 and 0 ambiguous, but no less states
+    return float(np.mean(looked_up(top.cells(*chosen), options) != NO_STATE)) if chosen else 0
 
 
 def _kind(labels: Cells) -> str | None:

@@ -24,7 +24,24 @@ OTHERS = (
     "join/leave joined/left login/logout logon/logoff present/absent awake/asleep"
 )
 # All that may stand beside a state in a phrase. Any other word could change its meaning, as in "login failed".
-NEUTRAL = {"device", "client", "node", "host", "phone", "user", "is", "went", "came", "back", "now", "state", "status"}
+NEUTRAL = {
+    "device",
+    "client",
+    "node",
+    "host",
+    "phone",
+    "user",
+    "link",
+    "is",
+    "went",
+    "came",
+    "back",
+    "now",
+    "state",
+    "status",
+}
+NEGATIONS = {"not", "no", "without"}
+FAULTS = {"lost", "error", "fault", "dropped", "dropout", "missing", "dead", "asleep", "airplane", "timeout"}
 
 
 def _meanings(pairs: str, *, inverted: bool = False) -> dict[str, int]:
@@ -56,8 +73,13 @@ def of_column(table: Table, column: int, options: Options) -> States:
 def looked_up(cells: Cells, options: Options, column: str = "") -> States:
     """As ``states``, with NO_STATE in place of the error."""
     spoken = _meanings(f"{SURE} {OTHERS}")
-    meanings = _meanings(TRUTH, inverted=is_of_outages(column))
-    meanings |= _meanings(BOUNDS, inverted=is_of_outages(column) or options.intervals == "offline")
+    is_negative = _is_negative(column)
+    meanings = _meanings(TRUTH, inverted=is_negative)
+    if options.intervals == "offline":  # 1 or active may be said of the outage
+        del spoken["active"], spoken["inactive"]
+        if not is_negative and spoken.keys().isdisjoint(words(column)):
+            meanings.clear()
+    meanings |= _meanings(BOUNDS, inverted=is_negative or options.intervals == "offline")
     meanings |= spoken
     meanings |= dict.fromkeys([*map(_word, MISSING), "unknown", "?"], UNKNOWN)
     online = {word for value in options.online for word in _spellings(value)}
@@ -90,7 +112,7 @@ def _of_phrase(text: str, spoken: Mapping[str, int]) -> int:
     match [word for word in phrase.split() if word not in NEUTRAL]:
         case [word] | [word, "start" | "started" | "begin"] if word in spoken:
             return spoken[word]
-        case ["not", word] | [word, "end" | "ended"] if word in spoken:
+        case ["not" | "no", word] | [word, "end" | "ended"] if word in spoken:
             return ONLINE + OFFLINE - spoken[word]
     return NO_STATE
 
@@ -101,6 +123,14 @@ def is_of_outages(column: str) -> bool:
     if "not" in told:
         return not is_of_outages(" ".join(word for word in told if word != "not"))
     return any(re.fullmatch(OUTAGE, word) for word in told) and not {"online", "up"}.intersection(told)
+
+
+def _is_negative(column: str) -> bool:
+    """Whether yes in a column of states means offline. Unlike a title, its name is known to speak of that."""
+    told = words(column)
+    if NEGATIONS.intersection(told):
+        return not _is_negative(" ".join(word for word in told if word not in NEGATIONS))
+    return is_of_outages(column) or bool(FAULTS.intersection(told))
 
 
 def warn_of_outages(table: Table, options: Options) -> None:

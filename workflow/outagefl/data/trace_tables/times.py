@@ -63,7 +63,7 @@ def of_columns(columns: Columns, *roles: str) -> Times:
     form = form_of(cells)
     unit = _unit(columns, taken, form)
     of_days = days.of_roles(columns, roles)
-    if of_days and form == "number" and (clock := days.as_clock(cells, unit, columns)):
+    if of_days and form == "number" and (clock := days.as_clock(cells, unit, columns, of_days[0])):
         cells = clock
         form = "clock"
     if of_days and form == "clock":
@@ -88,7 +88,7 @@ def _unit(columns: Columns, taken: Sequence[int], form: str) -> str | None:
 def _on_days(cells: Cells, columns: Columns, taken: Sequence[int], of_days: Sequence[str]) -> Times:
     """Times of day on the days in the columns of these roles."""
     table = columns.table
-    day = table.cells(*map(columns.take, of_days))
+    day = days.cells_of(columns, of_days)
     later = days.overnight(cells, table) if len(of_days) > len(set(of_days)) else 0
     if columns.options.date_format or form_of(day) != "number" or day.match(dates.COMPACT_DAY).all():
         dated = _with_zones(days.with_dates(cells, day), columns, taken)
@@ -172,10 +172,16 @@ def durations(columns: Columns, starts: Times) -> Floats:
     cells = cells[is_given]
     if form_of(cells) != "number":
         is_short = cells.match(r"\d+:\d\d")
-        in_minutes = bool(re.search(r"(?<![:m])m+:s", table.names[column].lower()))
-        if is_short.any():
-            table.notes.append(f"durations with one colon are read as {'mm:ss' if in_minutes else 'hh:mm'}")
+        name = table.names[column].lower()
+        leading = options.duration_unit or ("minutes" if re.search(r"(?<![:m])m+:s", name) else None)
+        in_minutes = leading in ("minutes", "seconds")
         seconds[is_given] = _elapsed(cells) / np.where(is_short & in_minutes, 60, 1)
+        if is_short.any():
+            is_doubtful = not leading and "h:m" not in name and seconds[is_given][is_short].max() > DAY
+            (table.warnings if is_doubtful else table.notes).append(
+                f"durations with one colon are read as {'mm:ss' if in_minutes else 'hh:mm'} "
+                "(trace.duration_unit: hours or minutes)"
+            )
         return seconds
     unit = options.duration_unit or unit_in(table.names[column]) or unit_of_column(columns) or options.unit
     if not unit and starts.start and starts.unit not in (None, "seconds"):
