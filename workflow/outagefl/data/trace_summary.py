@@ -9,8 +9,9 @@ from outagefl.data.trace import ONLINE, UNKNOWN, Trace
 def summarise(trace: Trace) -> Reading:
     """Devices, time span and share online, with what the reader of its source had to say."""
     slots, devices = trace.state.shape
-    online = np.count_nonzero(trace.state == ONLINE) / trace.state.size
-    unknown = np.count_nonzero(trace.state == UNKNOWN) / trace.state.size
+    unknown_states = np.count_nonzero(trace.state == UNKNOWN) if trace.state.min() == UNKNOWN else 0
+    online = (np.count_nonzero(trace.state) - unknown_states) / trace.state.size  # OFFLINE is 0
+    unknown = unknown_states / trace.state.size
     never = np.count_nonzero(trace.state.max(axis=0) != ONLINE)
     slot = 60 * trace.slot_minutes
     since = f" from {trace.start.replace('T', ' ')}" if trace.start else ""

@@ -45,17 +45,7 @@ def in_slots(spans: Spans, table: Table, options: Options) -> Trace:
     require_room(*shape, options.slot_minutes, days)
     first = np.searchsorted(at, spans.start)
     after = np.searchsorted(at, spans.end)
-    state = np.full(shape, spans.otherwise, dtype=np.int8)
-    for value in (UNKNOWN, ONLINE, OFFLINE):
-        chosen = (spans.state == value) & (first < after)
-        if not chosen.any():
-            continue
-        covered = _covered(spans.device[chosen], first[chosen], after[chosen], shape)
-        if value == OFFLINE == spans.otherwise and (both := np.count_nonzero(state[covered] == ONLINE)):
-            table.warnings.append(
-                f"slots in which rows call a device both online and offline, taken as offline: {both}"
-            )
-        np.copyto(state, value, where=covered)
+    state = _states(spans, first, after, shape, table)
     _warn_of_extent(spans, table, last, days)
     is_online = (spans.state == ONLINE) & (spans.start < spans.end) & (spans.end > 0) & (spans.start < days * DAY)
     if is_online.any() and (unseen := np.mean(first[is_online] == after[is_online])) > 0.75:
@@ -65,6 +55,27 @@ def in_slots(spans: Spans, table: Table, options: Options) -> Trace:
         )
     notes = tuple(dict.fromkeys(table.notes))
     return Trace(state, options.slot_minutes, spans.times.start, spans.counts, notes, tuple(table.warnings))
+
+
+def _states(spans: Spans, first: Indices, after: Indices, shape: tuple[int, int], table: Table) -> States:
+    """Each span holds from its ``first`` slot to before ``after``. Offline wins over online, and that over unknown."""
+    state: States | None = None
+    for value in (UNKNOWN, ONLINE, OFFLINE):
+        chosen = (spans.state == value) & (first < after)
+        if not chosen.any():
+            continue
+        covered = _covered(spans.device[chosen], first[chosen], after[chosen], shape)
+        if state is None:  # in place: for many devices, a second matrix costs more than all the rows
+            state = covered.view(np.int8)
+            state *= value - spans.otherwise
+            state += spans.otherwise
+            continue
+        if value == OFFLINE == spans.otherwise and (both := np.count_nonzero(state[covered] == ONLINE)):
+            table.warnings.append(
+                f"slots in which rows call a device both online and offline, taken as offline: {both}"
+            )
+        np.copyto(state, value, where=covered)
+    return np.full(shape, spans.otherwise, dtype=np.int8) if state is None else state
 
 
 def _require_window(spans: Spans, table: Table, options: Options) -> None:
