@@ -62,7 +62,6 @@ class Columns:
                 ranked[found[0]][found[1]].append(column)
         self._set_parts_apart(ranked)
         self.candidates = {role: ranks[min(ranks)] for role, ranks in ranked.items()} | given
-        self._remarks = {column for columns in ranked["remark"].values() for column in columns}
         self._state_like = [columns for _, columns in sorted(ranked["state"].items())]
         if "duration" in given and "end" not in given:
             self.candidates.pop("end", None)
@@ -109,20 +108,21 @@ class Columns:
         self.left.difference_update(self.candidates["device"])
         return self.candidates["device"]
 
+    def of_roles(self, *roles: str) -> set[int]:
+        """The candidates for any of these roles."""
+        return {column for role in roles for column in self.candidates.get(role, [])}
+
     def of_matrix(self) -> list[int]:
         """The columns that are left, but for remarks, totals and parts of times."""
-        return sorted(self.left.difference(self._remarks, *(self.candidates.get(role, []) for role in PARTS)))
+        return sorted(self.left - self.of_roles("remark", *PARTS))
 
     def has_states(self) -> bool:
         """Look for the column of states by its values, too: a ``state`` may be Texas, and a ``type`` offline."""
         if "state" in self.options.columns:
             return True
-        unnamed = [
-            column
-            for column in sorted(self.left)
-            if EARLIER.isdisjoint(words(self.table.names[column])) and self._speaks(column)
-        ]
-        for columns in [self._new_state(), *self._state_like[:1], unnamed, *self._state_like[1:]]:
+        speaking = list(filter(self._speaks, sorted(self.left)))
+        unnamed = [column for column in speaking if EARLIER.isdisjoint(words(self.table.names[column]))]
+        for columns in [self._new_state(speaking), *self._state_like[:1], unnamed, *self._state_like[1:]]:
             if fitting := list(filter(self.holds_states, columns)):
                 self.candidates["state"] = fitting
                 return True
@@ -145,7 +145,7 @@ class Columns:
                 told.append(f"{self.table.label(column)!r} ({shown or 'empty'})")
         if told:
             events = ", and trace.time_column if rows are events" if "time" in self and "start" in self else ""
-            days = self.left.intersection([*self.candidates.get("date", []), *self.candidates.get("day", [])])
+            days = self.left & self.of_roles("date", "day")
             midnight = "if times are numbers that count from the midnight of its day, trace.unit; " if days else ""
             self.table.warnings.append(
                 f"columns that are not read: {some(told)}. If one says whether a device is online, set "
@@ -193,9 +193,8 @@ class Columns:
         for column in sorted(times.keys() - parts.values()):
             ranked["time"][times[column]].append(column)
 
-    def _new_state(self) -> list[int]:
-        """The column of an event's new state, if one of its old state stands beside it."""
-        speaking = [column for column in sorted(self.left) if self._speaks(column)]
+    def _new_state(self, speaking: list[int]) -> list[int]:
+        """Of the columns that speak of availability, that of an event's new state, if the other has its old one."""
         if "time" not in self or len(speaking) != 2:
             return []
         told = {column: words(self.table.names[column]) for column in speaking}

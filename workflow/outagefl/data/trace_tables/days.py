@@ -10,13 +10,7 @@ from outagefl.data.tables.cells import Cells, Floats, numbers
 from outagefl.data.tables.table import Table
 from outagefl.data.trace import DAY
 from outagefl.data.trace_tables.columns import Columns
-
-OF_A_DAY = {
-    "days": DAY,
-    "hours": 3600,
-    "minutes": 60,
-    "seconds": 1,
-}  # numbers without a unit count from the start of the trace
+from outagefl.data.trace_tables.names import OF_CLOCKS
 
 
 def of_roles(columns: Columns, roles: Sequence[str]) -> list[str]:
@@ -42,12 +36,12 @@ def cells_of(columns: Columns, roles: Sequence[str]) -> Cells:
 def as_clock(cells: Cells, unit: str | None, columns: Columns, day: str) -> Cells | None:
     """Numbers that count from the midnight of a ``day`` as times of day; None for those that are something else."""
     table = columns.table
-    if unit not in OF_A_DAY:
+    if unit not in OF_CLOCKS:  # numbers without a unit count from the start of the trace
         return None
     if unit == "seconds" and table.cells(columns.candidates[day][0]).text.nunique() < 2:  # the day of the export
         return None
     is_given = ~cells.missing()
-    seconds = numbers(cells[is_given], columns.options.decimal, table.decimal, table.notes) * OF_A_DAY[unit]
+    seconds = numbers(cells[is_given], columns.options.decimal, table.decimal, table.notes) * OF_CLOCKS[unit]
     if not len(seconds) or seconds.min() < 0 or seconds.max() > DAY:
         return None
     if "minute" in columns and len(cells.text) == len(table.rows):

@@ -35,7 +35,7 @@ def read_spans(columns: Columns) -> Spans:
     if layout == "intervals" and options.longest_gap_minutes:
         raise _unused(columns, layout, "longest_gap_minutes", options.longest_gap_minutes)
     for role, name in options.columns.items():
-        if columns.left.intersection(columns.candidates.get(role, [])):
+        if columns.left & columns.of_roles(role):
             raise _unused(columns, layout, f"{role}_column", name)
     columns.warn_of_the_rest()
     return spans
@@ -55,7 +55,7 @@ def _layout(columns: Columns) -> str:
         columns.candidates["time"] = columns.candidates.pop("start")
     if any(role in columns for role in ("start", "end", "duration")):
         return "intervals"
-    of_times = {column for role in ("time", "zone", *PARTS) for column in columns.candidates.get(role, [])}
+    of_times = columns.of_roles("time", "zone", *PARTS)
     if of_times:
         others = [column for column in columns.of_matrix() if column not in of_times]
         # One of the devices of a matrix may be called phone.
@@ -93,14 +93,16 @@ def _may_be_states(columns: Columns, chosen: list[int]) -> bool:
     """Whether most cells are states, or all columns share a few values, which the user can then explain."""
     if _share_of_states(columns, chosen) > 0.5:
         return True
-    top = replace(columns.table, rows=columns.table.rows[:TOP])
-    return len(chosen) > 1 and top.cells(*chosen).text.nunique() <= 3 < len(top.rows)
+    return len(chosen) > 1 and _top(columns, chosen).text.nunique() <= 3 < len(columns.table.rows)
 
 
 def _share_of_states(columns: Columns, chosen: list[int]) -> float:
-    top = replace(columns.table, rows=columns.table.rows[:TOP])
     options = replace(columns.options, intervals=None)  # which makes 1 and 0 ambiguous, but no less states
-    return float(np.mean(looked_up(top.cells(*chosen), options) != NO_STATE)) if chosen else 0
+    return float(np.mean(looked_up(_top(columns, chosen), options) != NO_STATE)) if chosen else 0
+
+
+def _top(columns: Columns, chosen: list[int]) -> Cells:
+    return replace(columns.table, rows=columns.table.rows[:TOP]).cells(*chosen)
 
 
 def _kind(labels: Cells) -> str | None:

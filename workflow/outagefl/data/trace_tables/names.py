@@ -5,6 +5,7 @@ from functools import lru_cache
 from itertools import pairwise
 
 from outagefl.data.tables.cells import plain
+from outagefl.data.trace import DAY
 
 SPELLINGS = {
     "nanoseconds": "ns nanos nanosecond",
@@ -17,6 +18,7 @@ SPELLINGS = {
     "slots": "slot timeslot round rounds step steps timestep tick iteration",
 }
 UNITS = {word: unit for unit, words in SPELLINGS.items() for word in (unit, *words.split())}
+OF_CLOCKS = {"days": DAY, "hours": 3600, "minutes": 60, "seconds": 1}  # their lengths in seconds
 
 _ID = "( ?(id|name|no|number|idx|index|uuid|key|hash))?"
 _TIME = "time ?stamp|date ?time|time|ts|t"
@@ -60,8 +62,8 @@ PATTERNS = {
     "date": ["date"],
     "zone": ["time ?zone|tz"],
     "remark": [
-        "(remark|comment|note|total)s?|description|(is )?(weekend|weekday|holiday)",
-        "sum|count|mean|average|(n|num|number|count|total|share|fraction)( of)?( devices)? (online|available|active)",
+        "(remark|comment|note|total)s?|description|(is )?(weekend|weekday|holiday)|sum|count|mean|average"
+        "|(n|num|number|count|total|share|fraction)( of)?( devices)? (online|available|active)"
     ],
     "unit": ["(time )?units?"],
 }

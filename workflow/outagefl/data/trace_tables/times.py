@@ -14,13 +14,13 @@ from outagefl.data.tables.table import Table
 from outagefl.data.trace import DAY
 from outagefl.data.trace_tables import days
 from outagefl.data.trace_tables.columns import Columns
-from outagefl.data.trace_tables.names import UNITS, unit_in, unit_stated, words
+from outagefl.data.trace_tables.names import OF_CLOCKS, UNITS, unit_in, unit_stated, words
 from outagefl.data.trace_tables.options import Options
 from outagefl.errors import DataError, InputError
 
 SECONDS = {"seconds": 1, "milliseconds": 1e-3, "microseconds": 1e-6, "nanoseconds": 1e-9}
 EPOCH_UNITS = tuple(SECONDS)
-SECONDS |= {"minutes": 60, "hours": 3600, "days": DAY}
+SECONDS |= OF_CLOCKS
 EPOCH_YEARS = (631_152_000, 4_102_444_800)  # 1990 to 2100, which is narrow enough to tell the unit
 SPREADSHEET_1970 = 25_569  # in days
 ROUNDED = 10_000  # seconds: all that six digits, as in 1.71029E+12, tell of an epoch time
