@@ -548,6 +548,12 @@ def test_what_cannot_be_read_is_named(read, content, options, message):
         read(content, **options)
 
 
+def test_json_rows_have_the_limit_of_other_tables(read, monkeypatch):
+    monkeypatch.setattr(grid, "MOST_CELLS", 8)
+    with pytest.raises(DataError, match="mine: 3 rows with 9 cells; expected at most 50,000,000 and 8"):
+        read(json.dumps(ROWS))
+
+
 def test_oversized_tables_are_refused_under_caps_on_memory_and_time(tmp_path):
     (tmp_path / "long").write_text("device,start,end\n" + "".join(f"{n},0,9467280000\n" for n in range(1000)))
     (tmp_path / "bytes").write_bytes(gzip.compress(bytes(1 << 24)) * 600)

@@ -57,6 +57,7 @@ def of_json(source: Path, content: bytes, score: Score, notes: list[str]) -> Gri
     except json.JSONDecodeError as error:
         raise DataError(f"{source}: line {error.lineno}: {error.msg}; {expected}") from None
     if isinstance(records[0], list):
+        require_cells(source, len(records), sum(map(len, records)))
         return Grid.of_rows(enumerate(_texts(row).to_pylist() for row in records), "entry")
     named = score(list(records[0]))
     if not named or named == len(records) == 1:  # else values would be lost, such as the device beside each list
