@@ -23,10 +23,10 @@ from outagefl.errors import DataError
 from outagefl.execution.records import check_format
 from outagefl.files import checksum
 from outagefl.simulation.scores import final, means, metrics, score
+from outagefl.study.expand import INDEX_COLUMNS as INDEX_COLUMNS  # noqa: PLC0414 (released under this module)
 from outagefl.study.expand import LAST_ROUND
 from outagefl.study.lookup import dotted  # noqa: F401 (released under this module)
 
-INDEX_COLUMNS = ("study", "experiment", "method", "seed", "run", "checksum")  # all others are factors
 AREA = "AUC"  # the area under the curve of the test accuracy
 FINALS = {"train": "train_accuracy", "test": "accuracy", "loss": "loss", AREA: "accuracy"}  # in tables → in runs
 

@@ -34,8 +34,9 @@ from outagefl.study.spec import DEFAULTS, RUNS, Training
 SHOWN = {"figures": "figure", "tables": "table"}  # key of an analysis → family of the components it lists
 # The tail of `last_rounds: 1`. A tail of 1 is all rounds; this share holds only the last, which always counts.
 LAST_ROUND = 1e-9
+INDEX_COLUMNS = ("study", "experiment", "method", "seed", "run", "checksum")  # of runs.csv; all others are factors
 # Columns that tables have beside the factors. The levels of a factor with such a name would be pooled.
-COLUMNS = ("study", "experiment", "method", "seed", "run", "checksum", "setting", "value")
+COLUMNS = (*INDEX_COLUMNS, "setting", "value")
 
 
 @dataclass(frozen=True)
