@@ -48,7 +48,7 @@ studies:
         periodic: {kind: periodic, groups: 2, window: 1, within: stationary, base: by_label}
         periodic_staircase: {kind: periodic, groups: 2, window: 2, within: staircase, base: by_label}
     methods:
-      fedswe_km: {rule: {kind: fedswe, k: 20, innovation_clip: null}, server_learning_rate: 2}
+      fedswe_km: {rule: {kind: fedswe, k: 20, innovation_clip: 0.5}, server_learning_rate: 2}
       gfedavg: {rule: {kind: gfedavg, period: 2, amplification: 10}, server_learning_rate: 0.1}
     seeds: 20
     analysis: {tail: 0.25}

@@ -31,8 +31,8 @@ studies:
       evaluation: {train_images: 2000}
     presets:
       task:
-        cifar10: &small {dataset: {kind: cifar10, image_size: 8}, model: small}
-        cifar10_long: *small
+        cifar10: &uncropped {dataset: {kind: cifar10, image_size: 8}, model: small, training.augmentation: none}
+        cifar10_long: *uncropped
     named:
       model:
         small: {kind: cnn, channels: [], hidden: [32]}
@@ -59,7 +59,7 @@ studies:
       tuning: {skip: true}
   # The same images, with a CNN of one convolution.
   sfg:
-    setting: *small
+    setting: &small {dataset: {kind: cifar10, image_size: 8}, model: small}
     presets:
       task:
         cifar10: *small

@@ -4,27 +4,46 @@
 # paper is silent.
 title: "FedSWE: federated learning under non-stationary client availability"
 engine: server
+# The published numbers come from the released code, so only runs that follow it decide claims (docs/fedswe.md).
+protocols: [released]
 
 setting:
   task: cifar10
-  protocol: paper
+  protocol: released
   clients: 100
   rounds: 2000
   partition: {kind: dirichlet_common_test, alpha: 0.1, class_groups: 1}
   availability: sine
-  # inverse_sqrt: the rate is learning_rate / sqrt(t / 10 + 1) in round t, from 0. clip_norm limits the gradient of every step
-  # (our reading).
-  training: {steps: 10, batch_size: 128, learning_rate: 0.05, schedule: inverse_sqrt, clip_norm: 0.5, order: fresh, augmentation: image, flip: true}
+  # inverse_sqrt: the rate is learning_rate / sqrt(t / 10 + 1) in round t, from 0.
+  training: {steps: 10, batch_size: 128, learning_rate: 0.05, schedule: inverse_sqrt, clip_norm: null, order: persistent, augmentation: batch, flip: true}
   server_learning_rate: 1.0
-  head_init: kaiming          # or pytorch: the last layer starts with PyTorch's default
-  evaluated: global           # the model that is measured; or client_mean: the mean of the models that clients keep
+  head_init: pytorch          # the last layer starts with PyTorch's default; or kaiming
+  evaluated: client_mean      # the mean of the models that clients keep is measured, if they keep any; or global
   # Evaluate every 20 rounds, and every 2 rounds among the last 50. train_images: the number of training images to evaluate
   # (null: all, as in the paper).
   evaluation: {every: 20, last: 50, last_every: 2, train_images: null}
 
 # A preset is a key that stands for several fields. Dots lead to keys within others. Options that a run lacks, such as those
-# of another rule, are ignored.
+# of another rule, are ignored. Later presets replace the values of earlier ones.
 presets:
+  protocol:
+    released: {}              # the released code of FedAWE: the values of this file
+    # A literal reading of the paper's text, which clips the gradient of every local step. It misses Table 7 by far.
+    paper: &paper
+      training.clip_norm: 0.5
+      rule.innovation_clip: null
+      evaluated: global
+      availability.probability.base.labels: drawn
+      head_init: kaiming
+      training.augmentation: image
+      training.order: fresh
+    # The paper's text, with one point as in the released code.
+    only_clipping: {<<: *paper, training.clip_norm: null, rule.innovation_clip: 0.5}
+    only_evaluated_model: {<<: *paper, evaluated: client_mean}
+    only_probabilities: {<<: *paper, availability.probability.base.labels: realised}
+    only_initialisation: {<<: *paper, head_init: pytorch}
+    only_augmentation: {<<: *paper, training.augmentation: batch}
+    only_batches: {<<: *paper, training.order: persistent}
   task:
     svhn: {dataset: svhn, model: cnn_svhn, training.flip: false}
     cifar10: {dataset: cifar10, model: cnn_cifar10, evaluation.every: 10}
@@ -32,23 +51,6 @@ presets:
     # With the horizons of section 7.1.
     svhn_long: {dataset: svhn, model: cnn_svhn, training.flip: false, rounds: 10000}
     cifar10_long: {dataset: cifar10, model: cnn_cifar10, rounds: 20000}
-  # Differences between the released code of FedAWE and the paper: all together (released), and each alone (only_…).
-  protocol:
-    paper: {}
-    released:
-      training.clip_norm: null
-      rule.innovation_clip: 0.5
-      evaluated: client_mean
-      availability.probability.base.labels: realised
-      head_init: pytorch
-      training.augmentation: batch
-      training.order: persistent
-    only_clipping: {training.clip_norm: null, rule.innovation_clip: 0.5}
-    only_evaluated_model: {evaluated: client_mean}
-    only_probabilities: {availability.probability.base.labels: realised}
-    only_initialisation: {head_init: pytorch}
-    only_augmentation: {training.augmentation: batch}
-    only_batches: {training.order: persistent}
 
 # Short names for components, to be used above and in factors and methods.
 named:
@@ -71,8 +73,8 @@ named:
     periodic: {kind: periodic, groups: 2, window: 50, within: stationary, base: by_label}
     periodic_staircase: {kind: periodic, groups: 2, window: 50, within: staircase, base: by_label}
   base:
-    # p_i follows from the client's label distribution: the one that was drawn (paper), or that of its images (released code).
-    by_label: {kind: label_mix, labels: drawn}
+    # p_i follows from the client's label distribution: that of its images (released code), or the one that was drawn (paper).
+    by_label: {kind: label_mix, labels: realised}
   model:
     # Table 5: 273,706, 551,786 and 1,193,130 parameters.
     cnn_svhn: {kind: cnn, channels: [32, 32], hidden: [128]}
@@ -82,10 +84,11 @@ named:
     cnn_emnist: {kind: cnn, channels: [16, 32], hidden: [128]}
 
 # Initial learning rates are from Table 6. For gfedavg and fedvarp none are published (our choice, see experiment tuning).
+# The released code clips the averaged update for k = 0, and has no other k. Clipping it for every k is our choice.
 methods:
-  fedswe_k0: {rule: {kind: fedswe, k: 0, innovation_clip: null}, training: {learning_rate: 0.1}}
-  fedswe_km: {rule: {kind: fedswe, k: 100, innovation_clip: null}, training: {learning_rate: 0.1}}
-  fedswe: {rule: {kind: fedswe, k: 0, innovation_clip: null}, training: {learning_rate: 0.1}}     # with k as a factor
+  fedswe_k0: {rule: {kind: fedswe, k: 0, innovation_clip: 0.5}, training: {learning_rate: 0.1}}
+  fedswe_km: {rule: {kind: fedswe, k: 100, innovation_clip: 0.5}, training: {learning_rate: 0.1}}
+  fedswe: {rule: {kind: fedswe, k: 0, innovation_clip: 0.5}, training: {learning_rate: 0.1}}     # with k as a factor
   fedavg_active: {rule: {kind: fedavg_active}}
   fedavg_all: {rule: {kind: fedavg_all}}
   gfedavg: {rule: {kind: gfedavg, period: 100, amplification: 10}}
