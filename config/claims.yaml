@@ -157,7 +157,7 @@ fedswe:
     least: true
     unit: points
   F2-km:
-    headline: Lead over the best baseline without memory
+    headline: Lead over the best baseline without memory or known p
     role: lead
     source: Table 2 and text of 7.2
     quote: FedSWE consistently outperforms the algorithms not aided by heavy memory or known statistics

@@ -131,6 +131,12 @@ analysis:
   published: config/published/dflaa.csv
   curves: config/published/dflaa_curves.csv
 
+# Claims get a verdict only where these methods reach their published accuracies. The paper has one seed and no spread, so the
+# tolerance is the default.
+calibration:
+  baselines: [swift, ad_psgd, soft_dsgd, fedavg_drop]
+  points: 2
+
 experiments:
   loss:                       # Table III, Figures 4 and 5. Only the authors' repository has zero loss
     title: Every method by loss

@@ -144,6 +144,13 @@ analysis:
   aided: [fedavg_known, mifa, fedvarp]      # they use memory or known statistics, and are not ranked with the others
   published: config/published/fedswe.csv
 
+# Claims get a verdict only where these methods reach Tables 2, 7, 8 and 9. Four points are about twice the standard deviation
+# between the paper's own seeds, and a factor of two is one evaluation at Table 7's earliest marks.
+calibration:
+  baselines: [fedavg_active, fedavg_all, gfedavg, fedau, f3ast, fedavg_known, mifa, fedvarp]
+  points: 4
+  round_factor: 2
+
 experiments:
   dynamics:                   # Tables 2 and 7
     title: Every algorithm under three dynamics of unavailability

@@ -55,8 +55,10 @@ rule claims:
     input:
         indexes=planned("claims/{scale}", "indexes"),
         findings=planned("claims/{scale}", "findings"),
+        published=planned("claims/{scale}", "published"),
     output:
         csv="results/{scale}/claims.csv",
+        calibration="results/{scale}/calibration.csv",
         tex="results/{scale}/claims.tex",
         html=report(
             "results/{scale}/claims.html", category="Claims", labels={"result": "all claims"}

@@ -1,6 +1,7 @@
 """The answers in words: what was measured for each paper, how far the runs are from it, and what follows.
 
-Two claims of a study answer, those with a ``role`` in the registry. A demonstration gives its numbers and no verdict.
+Two claims of a study answer, those with a ``role`` in the registry. Runs that cannot judge the paper give their
+numbers and no verdict.
 """
 
 import math
@@ -25,6 +26,10 @@ WORDS = {  # the other verdicts are answers as they are
     verdicts.NOT_REPRODUCED: "No",
     verdicts.UNRESOLVED: "Not decided",
 }
+NO_VERDICT = {  # these stand alone: how far the runs are reduced no longer matters
+    verdicts.UNCALIBRATED: "A finding about our setting, not a verdict on the paper",
+    verdicts.TUNING_INCOMPLETE: "No verdict, since a best trial lies on the edge of the search",
+}
 QUESTIONS = ("Does it hold?", "Does its idea help?")
 MEASUREMENTS = ("Main comparison", "Ablation")  # in place of the questions, where runs cannot answer them
 NOTICES = {
@@ -32,6 +37,14 @@ NOTICES = {
     "measured, and does not judge the paper.",
     fidelity.NOT_RECORDED: "An earlier release stored these results, without their distance from the papers' settings. "
     "They do not judge the papers until `outagefl reproduce` has analysed them again.",
+}
+CALIBRATION_NOTICES = {
+    verdicts.MISSED: "Uncalibrated runs have baselines that miss their published values, so they are another "
+    "experiment. Their effects are findings about our setting, and do not judge the paper.",
+    verdicts.NOTHING_PUBLISHED: "Some results could not be calibrated, since there are no published values for their "
+    "baselines. Nothing shows that their runs are the paper's experiment.",
+    fidelity.NOT_RECORDED: "An earlier release stored these verdicts without comparing the baselines with their "
+    "published values. Do not cite them until `outagefl report` has analysed the runs again.",
 }
 REPEATING = (
     "Repeating a recorded study takes up to hours, and downloads the official data in place of any stand-ins. "
@@ -59,6 +72,7 @@ class Paper(NamedTuple):
     reason: Answer | None
     tested: str
     distance: str
+    calibration: str = ""
 
 
 class Recorded(NamedTuple):
@@ -81,7 +95,9 @@ def papers(evaluated: pd.DataFrame) -> Iterator[Paper]:
             other = first.get("reason", lead)
             if other.n and (other.ran, other.n) != (lead.ran, lead.n):
                 tested += f". Ablation: {other.ran}; {counted(f'{other.n:.0f}', 'seeds')}"
-            yield Paper(study, lead.paper, _beside_tuned(lead, claims), reason, tested, distance(lead))
+            yield Paper(
+                study, lead.paper, _beside_tuned(lead, claims), reason, tested, distance(lead), calibration(lead)
+            )
 
 
 def _beside_tuned(result: ClaimResult, claims: Sequence[ClaimResult]) -> Answer:
@@ -105,12 +121,19 @@ def headline_claims(evaluated: pd.DataFrame) -> list[ClaimResult]:
 
 def judges(result: ClaimResult) -> bool:
     """Whether a result says anything about the paper."""
-    return result.verdict != verdicts.NOT_RUN and result.fidelity not in NOTICES
+    has_verdict = result.verdict not in (verdicts.NOT_RUN, *verdicts.WITHHELD)
+    return has_verdict and result.fidelity not in NOTICES and result.calibration != fidelity.NOT_RECORDED
 
 
 def notices(evaluated: pd.DataFrame) -> list[str]:
     """What a reader must know before any of these results."""
-    return [notice for level, notice in NOTICES.items() if level in set(evaluated["fidelity"])]
+    levels = set(evaluated["fidelity"])
+    # Results without a fidelity have a notice that covers their calibration too.
+    outcomes = set() if fidelity.NOT_RECORDED in levels else set(evaluated.get("calibration", []))
+    return [
+        *(notice for level, notice in NOTICES.items() if level in levels),
+        *(notice for outcome, notice in CALIBRATION_NOTICES.items() if outcome in outcomes),
+    ]
 
 
 def answer(result: ClaimResult) -> Answer:
@@ -127,11 +150,13 @@ def answer(result: ClaimResult) -> Answer:
 
 def word(result: ClaimResult) -> str:
     """The verdict as an answer, with its limits: reduced runs, the seeds that it needs, training that diverged."""
-    if result.fidelity == fidelity.NOT_RECORDED:
+    if fidelity.NOT_RECORDED in (result.fidelity, result.calibration):
         return "Measured"
     text = WORDS.get(result.verdict, capitalised(result.verdict))
     is_reduced = result.fidelity == fidelity.REDUCED
-    if judges(result) and result.says == verdicts.FINDING:
+    if result.verdict in NO_VERDICT:
+        text = NO_VERDICT[result.verdict] + (" (equal tuning)" if result.is_tuned else "")
+    elif judges(result) and result.says == verdicts.FINDING:
         text = f"In a {'reduced ' if is_reduced else ''}computation without training, {text.lower()}"
     elif result.is_tuned:
         text = f"Under equal tuning{' in reduced runs' if is_reduced else ''}, {text.lower()}"
@@ -181,8 +206,23 @@ def conditions(result: ClaimResult) -> str:
     if not result.n:
         return DASH
     protocol = "" if result.protocol in ("", PROTOCOLS[0]) else f"protocol: {label(result.protocol, 'protocol')}"
-    minutes = "" if math.isnan(result.minutes) else f"{short(result.minutes)} CPU-minutes"
-    return "; ".join(filter(None, [result.ran, result.data, protocol, counted(f"{result.n:.0f}", "seeds"), minutes]))
+    seeds = counted(f"{result.n:.0f}", "seeds")
+    return "; ".join(filter(None, [result.ran, result.data, protocol, seeds, _training_time(result)]))
+
+
+def _training_time(result: ClaimResult) -> str:
+    """The CPU time or, for runs that did not record it, the time that passed."""
+    if not math.isnan(result.cpu_minutes):
+        return f"{short(result.cpu_minutes)} CPU-minutes"
+    return "" if math.isnan(result.minutes) else f"{short(result.minutes)} minutes of elapsed time"
+
+
+def calibration(result: ClaimResult) -> str:
+    """The outcome of a claim's calibration with the values behind it; empty for theory and demonstrations."""
+    if not result.calibration:
+        return ""
+    values = f": {result.baselines}" if result.baselines else ""
+    return f"{capitalised(verdicts.CALIBRATIONS[result.calibration])}{values}."
 
 
 def basis(results: Sequence[ClaimResult]) -> str:
@@ -233,7 +273,8 @@ def in_words(evaluated: pd.DataFrame, width: int = WIDTH, recorded: Mapping[str,
 
 def _cells(paper: Paper) -> list[tuple[str, str]]:
     answers = [(each.heading, f"{each.word} {each.numbers}") for each in (paper.lead, paper.reason) if each]
-    return [*answers, ("Tested on", paper.tested), ("Fidelity", paper.distance)]
+    calibrated = [("Calibration", paper.calibration)] if paper.calibration else []
+    return [*answers, *calibrated, ("Tested on", paper.tested), ("Fidelity", paper.distance)]
 
 
 def _aligned(cells: Sequence[tuple[str, str]], width: int) -> list[str]:

@@ -12,12 +12,21 @@ import pandas as pd
 
 from outagefl import components
 from outagefl.analysis.fidelity import Fidelity, FullExperiment
-from outagefl.analysis.runs import computing_seconds, data_note, divergence_note, factors, read_record, require_indexed
+from outagefl.analysis.runs import (
+    computing_seconds,
+    cpu_seconds,
+    data_note,
+    divergence_note,
+    factors,
+    read_record,
+    require_indexed,
+)
 from outagefl.analysis.styles import in_words
 from outagefl.errors import DataError
 from outagefl.study import tuning
 from outagefl.study.claim import PROTOCOL, PROTOCOLS, Claim
 from outagefl.study.expand import Member
+from outagefl.study.formats.study import Calibration
 from outagefl.study.styles import Styles
 
 
@@ -28,7 +37,8 @@ class Experiment:
     ``margin``: of equivalence, in points. ``protocol``: that of all runs, if no factor says it. ``looks``: the numbers
     of seeds with which headline claims are tested. Other claims have the first, or all seeds if there is none.
     ``full``: the experiment as the paper has it. Without it results have no fidelity. ``protocols``: those that
-    decide claims. ``styles``: those of its study.
+    decide claims. ``styles``: those of its study. ``published``: the path of the table of published values.
+    ``calibration``: how close the baselines must come to them.
     """
 
     index: pd.DataFrame
@@ -40,6 +50,8 @@ class Experiment:
     full: FullExperiment | None = None
     protocols: Sequence[str] = PROTOCOLS
     styles: Styles = field(default_factory=dict)
+    published: str | None = None
+    calibration: Calibration = field(default_factory=Calibration)
 
     def values(self, runs: pd.DataFrame, measure: Mapping[str, Any]) -> pd.DataFrame:
         """Measure some runs of the index: values as ``effects`` takes them; DataError for a run without a number."""
@@ -49,11 +61,15 @@ class Experiment:
         return runs[[*factors(runs), "method", "seed"]].assign(value=values)
 
     def facts(self, runs: pd.DataFrame) -> dict[str, Any]:
-        """What was run (data set, size and length), its CPU-minutes, notes on the data, and which methods diverged."""
+        """What was run (data set, size and length), how long it took, notes on the data, and which methods diverged."""
         specs = [read_record(self.root / run, "spec") for run in runs["run"].unique()]
         diverged = divergence_note(runs, self.root)
         notes = {"data": data_note(runs, self.root), "diverged": f"training diverged: {diverged}" if diverged else ""}
-        return {"ran": in_words(specs), "minutes": computing_seconds(runs["run"].unique(), self.root) / 60, **notes}
+        times = {
+            "minutes": computing_seconds(runs["run"].unique(), self.root) / 60,
+            "cpu_minutes": cpu_seconds(runs["run"].unique(), self.root) / 60,
+        }
+        return {"ran": in_words(specs), **times, **notes}
 
     def fidelity(self, claim: Claim, runs: pd.DataFrame, protocol: str) -> Fidelity:
         """How far the runs of a claim under a protocol are from the paper's."""
@@ -97,6 +113,13 @@ def by_tuning(index: pd.DataFrame) -> Iterator[tuple[str, pd.DataFrame]]:
         return
     for level, runs in index.groupby(tuning.FACTOR, sort=False):
         yield str(level), runs.drop(columns=tuning.FACTOR)
+
+
+def with_all_factors(runs: pd.DataFrame, experiment: Experiment, protocol: str, hyperparameters: str) -> pd.DataFrame:
+    """Some runs with the columns that ``by_protocol`` and ``by_tuning`` have dropped, at the given levels."""
+    levels = {PROTOCOL: protocol, tuning.FACTOR: hyperparameters}
+    dropped = {name: level for name, level in levels.items() if name in experiment.index and name not in runs}
+    return runs.assign(**dropped)[experiment.index.columns]
 
 
 def select_runs(claim: Claim, index: pd.DataFrame) -> tuple[pd.DataFrame, str]:

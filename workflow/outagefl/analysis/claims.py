@@ -1,7 +1,8 @@
 """Hold the published claims against our runs.
 
 ``claim_runs`` selects and measures the runs of a claim, and ``fidelity`` says how far they are from the paper's.
-``evidence`` pairs and tests them, and ``judgement`` gives the verdicts of a family together.
+``calibration`` compares their baselines with the published values. ``evidence`` pairs and tests them, and
+``judgement`` gives the verdicts of a family together.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -11,12 +12,15 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from outagefl.analysis import claim_runs, evidence, verdicts
+from outagefl.analysis import calibration, claim_runs, evidence, verdicts
 from outagefl.analysis.claim_runs import Experiment
 from outagefl.analysis.effects import ALPHA
 from outagefl.analysis.fidelity import AS_PUBLISHED, DEMONSTRATION, REDUCED, Fidelity
 from outagefl.analysis.judgement import Analysis, Judgement, decide
 from outagefl.analysis.measures import TooLittleError
+from outagefl.analysis.samples import Sample
+from outagefl.analysis.searches import searches
+from outagefl.analysis.styles import label
 from outagefl.analysis.verdicts import COLUMNS, ClaimResult
 from outagefl.compat.imports import old_names
 from outagefl.errors import ConfigError
@@ -41,6 +45,18 @@ class _Tested:
     runs: Sequence[pd.DataFrame]
 
 
+Comparisons = Mapping[str, Sequence[calibration.Comparison]]  # by "study/experiment"
+
+
+def compare_with_published(experiments: Mapping[str, Experiment]) -> Comparisons:
+    """The published values beside ours, for each "study/experiment"."""
+    comparisons = {}
+    for name, experiment in experiments.items():
+        with styled(experiment.styles):
+            comparisons[name] = calibration.compare(experiment)
+    return comparisons
+
+
 def evaluate(
     claims: Mapping[str, Mapping[str, Claim | Mapping[str, Any]]],
     experiments: Mapping[str, Experiment],
@@ -48,13 +64,23 @@ def evaluate(
     scale: str,
     titles: Mapping[str, str] | None = None,
     checks: Mapping[str, Fidelity] | None = None,
+    comparisons: Comparisons | None = None,
 ) -> pd.DataFrame:
     """One row per claim, protocol and tuning, in the registry's order, with the fields of ``ClaimResult``.
 
-    ``claims``: study → id → claim; ``experiments``: "study/experiment" → its runs at this scale; ``findings``: those
-    of all theory checks, as ``theory.result.tabulate`` has them, None for none; ``titles``: study → title, where it is
-    not the study's name; ``checks``: "study/check" → its fidelity. Raises ConfigError for a finding that no check has.
+    Args:
+        claims: Study → id → claim.
+        experiments: "study/experiment" → its runs at this scale.
+        findings: Those of all theory checks, as ``theory.result.tabulate`` has them. None if there are no checks.
+        scale: The name of the scale.
+        titles: Study → title, where it is not the study's name.
+        checks: "study/check" → its fidelity.
+        comparisons: The result of ``compare_with_published``, if the caller has it already.
+
+    Raises:
+        ConfigError: For a finding that no check has.
     """
+    comparisons = compare_with_published(experiments) if comparisons is None else comparisons
     entries: list[ClaimResult | _Tested] = []
     for study, of_study in claims.items():
         for name, given in of_study.items():
@@ -66,15 +92,15 @@ def evaluate(
             else:
                 experiment = experiments.get(f"{study}/{claim.experiment}")
                 with styled(experiment.styles if experiment else {}):  # studies may label one name differently
-                    entries += _under_each_protocol(claim, result, experiment)
+                    entries += _under_each_protocol(claim, result, experiment, comparisons)
     results: dict[int, ClaimResult] = {}
     families: dict[tuple[str, str, bool, bool], dict[int, _Tested]] = {}
     for place, entry in enumerate(entries):
         if isinstance(entry, ClaimResult):
             results[place] = entry
-        else:  # demonstrations affirm nothing, so they cost the other claims no power; nor does tuning
+        else:  # results without a verdict affirm nothing, so they cost the other claims no power; nor does tuning
             result = entry.result
-            key = (result.study, result.family, result.fidelity == DEMONSTRATION, result.is_tuned)
+            key = (result.study, result.family, result.verdict in verdicts.WITHHELD, result.is_tuned)
             families.setdefault(key, {})[place] = entry
     for family in families.values():
         judgements = decide([tested.analyses for tested in family.values()])
@@ -143,7 +169,7 @@ def _computed(claim: Claim, result: ClaimResult, findings: pd.DataFrame | None, 
 
 
 def _under_each_protocol(
-    claim: Claim, result: ClaimResult, experiment: Experiment | None
+    claim: Claim, result: ClaimResult, experiment: Experiment | None, comparisons: Comparisons
 ) -> Iterator[ClaimResult | _Tested]:
     """A claim's analyses, or why it has none. There is always at least one entry."""
     if claim.scale not in ("", result.scale) and not _has_full_schedule(claim, experiment):
@@ -155,7 +181,7 @@ def _under_each_protocol(
             for hyperparameters, runs in claim_runs.by_tuning(index):
                 variant = replace(result, protocol=protocol, hyperparameters=hyperparameters)
                 try:
-                    yield _tested(claim, variant, experiment, runs)
+                    yield _tested(claim, variant, experiment, runs, comparisons)
                 except TooLittleError as gap:
                     yield _noted(variant, str(gap))
 
@@ -171,7 +197,9 @@ def _has_full_schedule(claim: Claim, experiment: Experiment | None) -> bool:
     return all(experiment.fidelity(claim, part, name).level in (AS_PUBLISHED, REDUCED) for name, part in by_protocol)
 
 
-def _tested(claim: Claim, result: ClaimResult, experiment: Experiment, index: pd.DataFrame) -> _Tested:
+def _tested(
+    claim: Claim, result: ClaimResult, experiment: Experiment, index: pd.DataFrame, comparisons: Comparisons
+) -> _Tested:
     """Analyse a claim wherever its design has all runs; TooLittleError if the runs cannot test it."""
     runs, gap = claim_runs.select_runs(claim, index)
     if gap:
@@ -179,25 +207,46 @@ def _tested(claim: Claim, result: ClaimResult, experiment: Experiment, index: pd
     fidelity = experiment.fidelity(claim, runs, result.protocol)
     if claim.scale == FULL_SCALE and fidelity.level == REDUCED:
         raise TooLittleError(f"needs the full setting, but has {fidelity.differences}")
+    result = replace(result, fidelity=fidelity.level, differences=fidelity.differences)
+    result = _check_preconditions(claim, result, experiment, runs, comparisons)
     design = Design.of(claim, experiment.looks or [index["seed"].nunique()])
     parts = [runs[runs["seed"].isin(seeds)] for seeds in design.complete(runs["seed"].tolist())]
     analyses = []
     for part in parts:
         compared = evidence.comparisons(claim, evidence.contrasts(claim, experiment.values(part, claim.measure)))
         weighed = evidence.weigh(claim, compared, experiment.margin)
-        if fidelity.level == DEMONSTRATION:  # the published size belongs to another experiment
+        if result.verdict in verdicts.WITHHELD:  # the published size belongs to another experiment
             weighed = replace(weighed, size=None)
         analyses.append(Analysis(weighed, design))
-    result = replace(result, fidelity=fidelity.level, differences=fidelity.differences)
     return _Tested(claim, result, experiment, analyses, parts)
 
 
-def _judged(tested: _Tested, judgement: Judgement) -> ClaimResult:
-    """What was measured and, unless the runs are a demonstration, what follows for the paper."""
-    claim = tested.claim
-    result = _measured(tested, judgement)
+def _check_preconditions(
+    claim: Claim, result: ClaimResult, experiment: Experiment, runs: pd.DataFrame, comparisons: Comparisons
+) -> ClaimResult:
+    """Add the calibration to a result and, if its runs cannot judge the paper, one of ``verdicts.WITHHELD``."""
     if result.fidelity == DEMONSTRATION:
         return replace(result, verdict=verdicts.DEMONSTRATION)
+    rows = claim_runs.with_all_factors(runs, experiment, result.protocol, result.hyperparameters)
+    own = comparisons[f"{result.study}/{claim.experiment}"]
+    of_study = [each for name in comparisons if name.startswith(f"{result.study}/") for each in comparisons[name]]
+    outcome = calibration.calibrate(claim, experiment, rows, own, of_study)
+    result = replace(result, calibration=outcome.status, baselines=outcome.baselines)
+    open_searches = [each for each in searches(rows, experiment.root) if each.edges] if result.is_tuned else []
+    if open_searches:
+        edges = dict.fromkeys(f"{label(each.method)} ({each.edges})" for each in open_searches)
+        result = _noted(result, f"best trial on the edge of the search: {', '.join(edges)}")
+    if outcome.status == verdicts.MISSED:
+        return replace(result, verdict=verdicts.UNCALIBRATED)
+    return replace(result, verdict=verdicts.TUNING_INCOMPLETE) if open_searches else result
+
+
+def _judged(tested: _Tested, judgement: Judgement) -> ClaimResult:
+    """What was measured and, unless the verdict is withheld, what follows for the paper."""
+    claim = tested.claim
+    result = _measured(tested, judgement)
+    if result.verdict in verdicts.WITHHELD:
+        return result
     verdict = judgement.verdict
     is_last = np.isnan(result.next_seeds) and not np.isnan(judgement.corrected.p)
     if verdict == verdicts.UNRESOLVED and claim.headline and is_last and result.n >= CLOSE_FROM:
@@ -208,13 +257,18 @@ def _judged(tested: _Tested, judgement: Judgement) -> ClaimResult:
 
 
 def _measured(tested: _Tested, judgement: Judgement) -> ClaimResult:
-    """The numbers of the analysis at which a claim stopped."""
+    """The numbers of the analysis at which a claim stopped.
+
+    Of several comparisons the row shows the one that the claim's size is about, such as the lead over the best
+    baseline. If another one sets the deciding p-value, the note gives that too.
+    """
     claim = tested.claim
     analysis = judgement.analysis
     count = analysis.evidence.comparisons
-    shown = analysis.evidence.extreme if tested.result.fidelity == DEMONSTRATION else judgement.decisive
+    shown = analysis.evidence.extreme
     alpha = analysis.design.share(ALPHA)
-    low, high = shown.interval(1 - alpha / count)  # one of as many that hold at once
+    level = 1 - alpha / count  # of one of as many intervals that hold at once
+    low, high = shown.interval(level)
     following = analysis.design.after(shown.n) if judgement.is_open else None
     result = replace(
         tested.result,
@@ -228,10 +282,16 @@ def _measured(tested: _Tested, judgement: Judgement) -> ClaimResult:
         next_seeds=following or np.nan,
         **tested.experiment.facts(tested.runs[tested.analyses.index(analysis)]),
     )
-    which = "best" if claim.any else "worst"
-    if shown is not analysis.evidence.extreme:
-        which = "decisive one"
-    return _noted(result, f"{which} of {count} comparisons: {shown.name}" if count > 1 else "", shown.note)
+    notes = [f"{'best' if claim.any else 'worst'} of {count} comparisons: {shown.name}"] if count > 1 else []
+    if judgement.decisive is not shown and result.verdict not in verdicts.WITHHELD:
+        notes.append(_deciding_note(claim, judgement.decisive, level))
+    return _noted(result, *notes, shown.note)
+
+
+def _deciding_note(claim: Claim, decisive: Sample, level: float) -> str:
+    value, low, high = (evidence.in_unit(claim, each) for each in (decisive.value, *decisive.interval(level)))
+    interval = "" if np.isnan(low) else f" [{low:.3g}, {high:.3g}]"
+    return f"the deciding p-value is that of {decisive.name}: {value:.3g}{interval}"
 
 
 if not TYPE_CHECKING:  # or any misspelt name would pass

@@ -27,6 +27,8 @@ STYLES: dict[str, dict[str, Any]] = {  # Okabe and Ito's colours; the shapes say
     verdicts.NOT_REPRODUCED: {"color": "#d55e00", "marker": "X"},
     verdicts.UNRESOLVED: {"color": "#8c8c8c", "marker": "o", "markerfacecolor": "white", "markeredgewidth": 2},
     verdicts.TOO_CLOSE: {"color": "#8c8c8c", "marker": "s", "markerfacecolor": "white", "markeredgewidth": 2},
+    verdicts.UNCALIBRATED: {"color": "#777777", "marker": "h"},
+    verdicts.TUNING_INCOMPLETE: {"color": "#777777", "marker": ">"},
     verdicts.DEMONSTRATION: {"color": "#777777", "marker": "s"},
 }
 PUBLISHED: dict[str, Any] = {"color": "#111111", "marker": "D", "markersize": 7, "markerfacecolor": "none"}
@@ -41,7 +43,7 @@ def draw(evaluated: pd.DataFrame) -> Figure:
     """Draw the headline claims that were tested: a panel per paper and unit, a sentence and a line per claim.
 
     ``evaluated``: as ``claims.evaluate`` has them. Thick lines are intervals, those that leave the panel end in an
-    arrow; diamonds are published values, which a demonstration is not held against.
+    arrow; diamonds are published values, which a result without a verdict is not held against.
     """
     claims = [each for each in headline_claims(evaluated) if each.verdict in STYLES]
     claims = [each if judges(each) else replace(each, published=math.nan) for each in claims]

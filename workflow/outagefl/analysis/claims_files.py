@@ -6,19 +6,20 @@ from typing import Any
 
 import pandas as pd
 
-from outagefl.analysis import claims_table, fidelity, stability, stability_figure
-from outagefl.analysis.claims import Experiment, evaluate
+from outagefl.analysis import calibration_table, claims_table, fidelity, stability, stability_figure
+from outagefl.analysis.claims import Experiment, compare_with_published, evaluate
 from outagefl.analysis.claims_figure import draw
 from outagefl.analysis.drawing import save, theme
 from outagefl.analysis.runs import read_index
 from outagefl.analysis.theory.result import read_findings
 from outagefl.analysis.writers import write_csv, write_html, write_long_latex
+from outagefl.study.formats.study import Calibration
 
 
 def write_claims(
     output: Mapping[str, str], indexes: Iterable[str], findings: Iterable[str], root: Path, params: Mapping[str, Any]
 ) -> None:
-    """Evaluate the claims, and write them to ``output``: csv, html, tex, pdf and png, and those of stability.
+    """Evaluate the claims, and write them to ``output``: csv, html, tex, pdf, png, calibration, and stability's.
 
     ``params``: ``claims``, ``scale`` and ``titles`` as ``claims.evaluate`` takes them; the settings of ``experiments``
     and ``checks`` at this scale; and ``full``: study → the content of its file.
@@ -28,7 +29,8 @@ def write_claims(
     for (study, name), index in _by_experiment(indexes).items():
         settings = params["experiments"][f"{study}/{name}"]
         reference = fidelity.FullExperiment(study, name, full[study])
-        experiments[f"{study}/{name}"] = Experiment(index, root, **settings, full=reference)
+        calibration = Calibration.model_validate(full[study].get("calibration", {}))
+        experiments[f"{study}/{name}"] = Experiment(index, root, **settings, full=reference, calibration=calibration)
     checks = {
         f"{study}/{name}": fidelity.of_check(options, name, full[study])
         for study, of_study in params["checks"].items()
@@ -36,7 +38,10 @@ def write_claims(
     }
     found = [read_findings(path) for path in findings]
     theory = pd.concat(found) if found else None
-    evaluated = evaluate(params["claims"], experiments, theory, params["scale"], params["titles"], checks)
+    comparisons = compare_with_published(experiments)
+    evaluated = evaluate(params["claims"], experiments, theory, params["scale"], params["titles"], checks, comparisons)
+    if "calibration" in output:  # programs written for earlier releases do not name this file
+        write_csv(calibration_table.to_table(comparisons), output["calibration"])
     write_csv(evaluated, output["csv"])
     shown = claims_table.claims_table(evaluated)
     caption = claims_table.caption(evaluated)

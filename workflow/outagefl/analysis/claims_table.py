@@ -9,7 +9,7 @@ from typing import Any
 import pandas as pd
 
 from outagefl.analysis import verdicts
-from outagefl.analysis.answers import basis, notices
+from outagefl.analysis.answers import basis, calibration, notices
 from outagefl.analysis.fidelity import COVERAGE, NOT_RECORDED, REDUCED
 from outagefl.analysis.runs import read_table
 from outagefl.analysis.verdicts import COLUMNS, THEORY, ClaimResult
@@ -40,6 +40,9 @@ def read_claims(path: Path) -> pd.DataFrame:
     table = read_table(path, "a table of claims", REQUIRED, texts=verdicts.TEXTS)
     if "fidelity" not in table:
         table["fidelity"] = [NOT_RECORDED if seeds else "" for seeds in table["n"]]
+    if "calibration" not in table:
+        had_verdict = (table["n"] > 0) & (table["verdict"] != verdicts.DEMONSTRATION)
+        table["calibration"] = [NOT_RECORDED if each else "" for each in had_verdict]
     return table.reindex(columns=COLUMNS)
 
 
@@ -49,7 +52,7 @@ def in_order(evaluated: pd.DataFrame) -> pd.DataFrame:
     Of each, headline claims come first, and claims that runs decide come before those that a computation does.
     """
     place = 16 * (evaluated["family"] == ERRATA) + 8 * (evaluated["verdict"] == verdicts.NOT_RUN)
-    place += 4 * evaluated["verdict"].isin([verdicts.UNRESOLVED, verdicts.TOO_CLOSE, verdicts.DEMONSTRATION])
+    place += 4 * evaluated["verdict"].isin([verdicts.UNRESOLVED, verdicts.TOO_CLOSE, *verdicts.WITHHELD])
     place += 2 * (evaluated["family"] != HEADLINE) + (evaluated["says"] == verdicts.FINDING)
     if "hyperparameters" in evaluated:  # a claim's tuned row stays beside its untuned one
         claim = [evaluated[column].to_numpy() for column in ("study", "id", "protocol")]
@@ -114,6 +117,7 @@ def page_rows(evaluated: pd.DataFrame, places: Collection[str]) -> list[dict[Any
     """The claims as rows of the report's page; ``places``: the anchors of experiments and theory checks on the page.
 
     To its columns a row adds: name; anchor; rank, the verdict's place in their order; kind, how it is decided; remarks;
+    calibration_note;
     group and place, the anchors of the experiment or theory behind it (place is empty for one that is not on the page);
     numbers: heading → text and the number to sort by, empty for none.
     """
@@ -128,6 +132,7 @@ def page_rows(evaluated: pd.DataFrame, places: Collection[str]) -> list[dict[Any
             "kind": BY_COMPUTATION if row.says == verdicts.FINDING else BY_RUNS,
             "limits": qualified(row).removeprefix(row.verdict).strip(" ()"),
             "remarks": remarks(row),
+            "calibration_note": calibration(row),
             "group": f"{row.study}/theory" if row.experiment.startswith(THEORY) else place,
             "place": place if place in places else "",
             "numbers": {key: (text, "" if text == DASH else getattr(row, NUMBERS[key])) for key, text in texts.items()},

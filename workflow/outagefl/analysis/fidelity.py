@@ -6,7 +6,7 @@ listed here can differ in a run that judges the paper, so a new field counts as 
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
@@ -37,6 +37,7 @@ COVERAGE = "of the claim's"  # in the difference that says how many of its setti
 OWN_SETTINGS = "the source gives no settings, so the full ones are our own"
 
 ROUNDING = ("training.precision",)
+LENGTHS = ("rounds", "horizon")
 # Options that say how a file is written. The study's file may leave them to whoever gives the file.
 OF_FILES = re.compile(
     r".*\.trace\.(\w+_columns?|layout|online|offline|intervals|\w*unit|decimal|date_format|time_zone|encoding|sheet)"
@@ -108,6 +109,10 @@ class FullExperiment:
         except ConfigError:
             return []
 
+    def counterpart(self, run: Member) -> Member | None:
+        """The paper's run that one of ours stands for; None if the study's file does not run its method."""
+        return _nearest(run, self.members)
+
     def fidelity(
         self, runs: Iterable[Member], about: Mapping[str, Sequence[str]], tail: float, data_note: str
     ) -> Fidelity:
@@ -140,6 +145,19 @@ class FullExperiment:
 def of_check(options: Mapping[str, Any], name: str, study: Mapping[str, Any]) -> Fidelity:
     """How far a theory check with these options is from the one of this name in the study's file."""
     return Fidelity.of([*_differences(options, study.get("theory", {}).get(name, {})), *_caveats(study)])
+
+
+def has_same_length(run: Member, full: Member) -> bool:
+    """Whether a run trains for as long as its counterpart in the paper."""
+    return all(run.spec.get(key) == full.spec.get(key) for key in LENGTHS)
+
+
+def has_same_scenario(run: Member, full: Member) -> bool:
+    """Whether a run has the schedule and the scenario of its counterpart in the paper, apart from its length."""
+    if run is full:
+        return True
+    lengths = {key: full.spec[key] for key in LENGTHS if key in full.spec}
+    return all(each.level != DEMONSTRATION for each in _between(replace(run, spec=run.spec | lengths), full))
 
 
 def _caveats(study: Mapping[str, Any]) -> list[Difference]:

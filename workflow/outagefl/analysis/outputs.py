@@ -180,10 +180,13 @@ class Results:
         }
         output = {suffix: f"{self.folder}/claims.{suffix}" for suffix in ("csv", "html", "tex", "pdf", "png")}
         output |= {f"stability_{suffix}": f"{self.folder}/stability.{suffix}" for suffix in ("csv", "pdf", "png")}
+        output["calibration"] = f"{self.folder}/calibration.csv"
+        published = {str(packaged.find(each["published"])) for each in experiments.values() if each["published"]}
+        findings = [f"{self.folder}/findings.csv"] if self.checks else []
         return self._step(
             "claims",
             output,
-            {"indexes": self._indexes(), "findings": [f"{self.folder}/findings.csv"] if self.checks else []},
+            {"indexes": self._indexes(), "findings": findings, "published": sorted(published)},
             {"outagefl.analysis.contrasts", "outagefl.analysis.measures", *claims.claim_modules(self.registry)},
             claims=self.registry,
             full=self.full,

@@ -191,19 +191,32 @@ def mean_accuracy(index: pd.DataFrame, root: Path) -> pd.DataFrame:
 @cache  # many claims ask for the same runs
 def read_record(folder: Path, key: str) -> Any:
     """One entry of a run's ``run.json``, not to be changed; DataError where there is none."""
+    try:
+        return _whole_record(folder)[key]
+    except KeyError as error:
+        raise DataError(f"{Path(folder) / 'run.json'}: not the record of a run (KeyError: {error})") from None
+
+
+def _whole_record(folder: Path) -> Any:
     path = Path(folder) / "run.json"
     try:
         content = json.loads(path.read_text(encoding="utf-8"))
-        check_format(content, path)
-        return content[key]
-    except (OSError, ValueError, KeyError) as error:
+    except (OSError, ValueError) as error:
         raise DataError(f"{path}: not the record of a run ({type(error).__name__}: {error})") from None
+    check_format(content, path)
+    return content
 
 
 def computing_seconds(runs: Iterable[str], root: Path) -> float:
-    """How long runs were trained on one core; those that were trained at once have shared their time."""
+    """The time that passed while runs were trained; those that were trained at once have shared their time."""
     seconds = [[read_record(Path(root) / run, key) for key in TIMES] for run in runs]
     return float(sum((last + before) / packed for last, before, packed in seconds))
+
+
+def cpu_seconds(runs: Iterable[str], root: Path) -> float:
+    """The CPU time that training some runs took; NaN if a release that did not record it trained any of them."""
+    seconds = [_whole_record(Path(root) / run).get("cpu_seconds") for run in runs]
+    return np.nan if None in seconds else float(np.sum(seconds))
 
 
 def data_note(index: pd.DataFrame, root: Path) -> str:

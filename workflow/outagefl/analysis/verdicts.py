@@ -22,6 +22,8 @@ NEGLIGIBLE = "negligible"
 NOT_REPRODUCED = "not reproduced"
 UNRESOLVED = "unresolved"
 TOO_CLOSE = "too close to call here"
+UNCALIBRATED = "uncalibrated"
+TUNING_INCOMPLETE = "tuning incomplete"
 DEMONSTRATION = fidelity.DEMONSTRATION
 NOT_RUN = "not run at this scale"
 MISPRINT = "misprint"
@@ -36,12 +38,28 @@ MEANINGS = {  # in the order in which they are shown
     "value or a statement of the theory fails",
     UNRESOLVED: "with so many seeds the data do not decide",
     TOO_CLOSE: "inconclusive at the largest sample size that the study allows, with 10 seeds or more",
+    UNCALIBRATED: "the baselines miss their published values, so the runs are another experiment. The effect is a "
+    "finding about our setting, and neither supports nor refutes the claim",
+    TUNING_INCOMPLETE: "a method's best trial lies on the edge of its search, so a better value may lie beyond. The "
+    "effect neither supports nor refutes the claim",
     DEMONSTRATION: "measured under another schedule or scenario than the paper's. It neither supports nor refutes "
     "the claim",
     NOT_RUN: "its experiment, methods, levels or full setting are not part of the scale",
     MISPRINT: "an erratum: the same paper has it right elsewhere. It counts as no claim",
 }
 VERDICTS = tuple(MEANINGS)
+WITHHELD = (UNCALIBRATED, TUNING_INCOMPLETE, DEMONSTRATION)  # the effect is measured, but the claim is not tested
+
+# The outcomes of calibration, see ``calibration``.
+CALIBRATED = "passed"
+MISSED = "missed"
+NOTHING_PUBLISHED = "no published values"
+CALIBRATIONS = {
+    CALIBRATED: "the baselines reach their published values",
+    MISSED: "the baselines miss their published values",
+    NOTHING_PUBLISHED: "the runs could not be calibrated, since there are no published values for their baselines",
+    fidelity.NOT_RECORDED: "the release that stored this result did not calibrate it",
+}
 
 FINDING = "finding"  # what a claim of theory ``says``: it is not tested but computed
 THEORY = "theory: "  # before the check that stands in place of its experiment
@@ -73,7 +91,7 @@ class ClaimResult:
     n: float = 0  # seeds
     level: float = nan  # of the interval
     seeds_needed: float = nan
-    minutes: float = nan  # of training, on one core
+    minutes: float = nan  # that passed while its runs were trained
     scale: str = ""
     experiment: str = ""
     ran: str = ""  # data set, clients, rounds
@@ -89,6 +107,9 @@ class ClaimResult:
     p_size_against: float = nan
     next_seeds: float = nan  # of the next interim analysis, if the claim wants one
     hyperparameters: str = ""  # tuned or untuned, in an experiment with ``tune``
+    calibration: str = ""  # one of CALIBRATIONS; empty for theory and demonstrations
+    baselines: str = ""  # their values beside the published ones
+    cpu_minutes: float = nan  # of training; unknown for runs of releases that did not record it
 
     @property
     def is_tuned(self) -> bool:

@@ -13,7 +13,7 @@ from collections.abc import Iterator, Sequence
 
 import pandas as pd
 
-from outagefl.analysis.answers import basis, notices
+from outagefl.analysis.answers import basis, calibration, notices
 from outagefl.analysis.claims_table import LEGEND, in_order, name, numbers, qualified, read_claims
 from outagefl.analysis.verdicts import NOT_RUN, ClaimResult, from_table
 from outagefl.analysis.writers import DASH
@@ -43,8 +43,19 @@ def in_words(claims: pd.DataFrame, width: int) -> str:
         tested = of_study[of_study["verdict"] != NOT_RUN]
         lines.append(f"{study}: {len(tested)} of {len(of_study)} claims were measured, report.html has the others")
         lines += textwrap.wrap(basis(from_table(tested)), width, initial_indent="Runs: ")
-        lines += [*_aligned([HEADINGS, *map(_cells, from_table(in_order(tested)))], width), ""]
+        lines += [*_aligned([HEADINGS, *map(_cells, from_table(in_order(tested)))], width)]
+        lines += [*_calibrations(from_table(in_order(tested)), width), ""]
     return "\n".join(lines[:-1])
+
+
+def _calibrations(results: Sequence[ClaimResult], width: int) -> Iterator[str]:
+    """Our baselines beside their published values, once for all claims that rest on the same ones."""
+    claims_by_outcome: dict[str, list[str]] = {}
+    for result in results:
+        if result.baselines:
+            claims_by_outcome.setdefault(calibration(result), []).append(name(result))
+    for outcome, names in claims_by_outcome.items():
+        yield from textwrap.wrap(f"Calibration of {', '.join(names)}. {outcome}", width, subsequent_indent="  ")
 
 
 def _cells(row: ClaimResult) -> tuple[str, ...]:

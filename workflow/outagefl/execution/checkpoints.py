@@ -56,6 +56,9 @@ class RunCheckpoint(Checkpoint):
         self._made_with = {"format": FORMAT, "device": device, "torch": torch.__version__, "numpy": np.__version__}
         self._seconds, self._pause = 60 * minutes or math.inf, SHARE * packed
         self._started = time.monotonic()
+        self._cpu_started = time.process_time()
+        self._cpu_before: float | None = 0.0
+        self._packed = packed
         self._due = self._started + self._seconds
         self._saved_round: int | None = None
         self.resumed_from: list[int] = []
@@ -67,6 +70,16 @@ class RunCheckpoint(Checkpoint):
         """Note the back end; a state that another one left is not used."""
         self.backend = backend
         self._made_with["backend"] = backend
+
+    @property
+    def cpu_seconds(self) -> float | None:
+        """The CPU time of the run so far; None if it went on from a checkpoint that did not record it.
+
+        Runs that are trained at once share the time of their process.
+        """
+        if self._cpu_before is None:
+            return None
+        return round(self._cpu_before + (time.process_time() - self._cpu_started) / self._packed, 2)
 
     def resume(self, *classes: type) -> Any:
         """The state in the file; None where there is none and, with a warning, where it cannot be used."""
@@ -82,6 +95,7 @@ class RunCheckpoint(Checkpoint):
             self.resumed_from = [*header["resumed_from"], self.began]
             self._note_devices(header)
             self.seconds_before = header["seconds"]
+            self._cpu_before = header.get("cpu_seconds")
             log.info("%s goes on from round %d/%d", self._file.stem, self.began, self._rounds)
         self._leave_if_asked()
         return state
@@ -95,6 +109,7 @@ class RunCheckpoint(Checkpoint):
             "made_with": self._made_with,
             "round": round_number,
             "seconds": round(self.seconds_before + begun - self._started, 2),
+            "cpu_seconds": self.cpu_seconds,
             "resumed_from": self.resumed_from,
             "devices_before": self.devices_before,
         }

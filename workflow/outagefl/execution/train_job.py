@@ -165,6 +165,7 @@ def train(
             "resumed_from": checkpoint.resumed_from,
             "devices_before": checkpoint.devices_before,
             "seconds_before": checkpoint.seconds_before,
+            "cpu_seconds": checkpoint.cpu_seconds,
             "peak_memory_mb": peak_memory_mb(),
             **checksums(path, new / "metrics.parquet", run, root),
         }

@@ -136,6 +136,11 @@ class Claim:
         return self._named("method", "baseline", "order")
 
     @property
+    def subjects(self) -> list[str]:
+        """The methods that it is about, as opposed to the baselines that they are compared with."""
+        return self._named("method") or list(_flat(self.statistic.get("order", [])[:1]))
+
+    @property
     def levels(self) -> list[str]:
         """The levels of the statistic's factor that it compares."""
         return self._named("base", "level", "at")

@@ -79,6 +79,7 @@ def settings(config: Mapping[str, Any], name: str, analysis: Mapping[str, Any]) 
         "protocols": list(declared.get("protocols", PROTOCOLS)),
         "styles": styles_of([declared]),
         "looks": looks(declared, experiment),
+        "published": analysis.get("published"),
     }
 
 

@@ -175,11 +175,17 @@ def load(
     for name in config["studies"]:
         study_file = shelf.study(name)
         study = complete(read_yaml(study_file), str(study_file))
+        calibration = study.get("calibration")
         if own := shelf.own(name, f"scales/{config['scale']}.yaml"):
             study = complete(merge(study, read_yaml(own, may_be_empty=True), str(own)), str(own))
         for place, overlays in layers:
             if name in overlays:  # what does not fit now came with this layer
                 study = complete(merge(study, overlays[name], f"{place}: {name}"), f"{place}: {name}")
+        if study.get("calibration") != calibration:  # a tolerance is fixed before the results are known
+            raise ConfigError(
+                f"{name}.calibration: a scale or an override changes it to {study.get('calibration')}; "
+                f"expected it only in the study's own file, {study_file}"
+            )
         _locate_published(study, name, shelf)
         resolved["study_settings"][name] = study
     runs = sum(map(sizes.count_runs, resolved["study_settings"].values()))

@@ -170,6 +170,8 @@ def check_declarations(study: str, settings: Mapping[str, Any]) -> None:
     require_known("engine", [settings["engine"]], RUNS, f"{where}.engine")
     protocols = settings.get("presets", {}).get("protocol", {})
     require_known("protocol", settings.get("protocols", []), protocols, f"{where}.protocols")
+    baselines = settings.get("calibration", {}).get("baselines", [])
+    require_known("method", baselines, settings["methods"], f"{where}.calibration.baselines")
     for family, names in named.items():
         for name in names:
             component(name, family, named, f"{where}.named.{family}.{name}")

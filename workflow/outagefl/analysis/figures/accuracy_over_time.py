@@ -3,6 +3,7 @@
 from pathlib import Path
 from typing import Any
 
+import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
@@ -10,24 +11,41 @@ from matplotlib.lines import Line2D
 from outagefl.analysis import styles
 from outagefl.analysis.curves import draw_over_time
 from outagefl.analysis.effects import PERCENT
-from outagefl.analysis.published import curves_beside
+from outagefl.analysis.published import curves_beside, published_beside
 from outagefl.analysis.runs import over_time
 
 THIN: dict[str, Any] = {"linewidth": 0.7, "marker": "o", "markersize": 3.5, "markerfacecolor": "white", "zorder": 1.9}
+MARK: dict[str, Any] = {"linestyle": "", "marker": "D", "markersize": 5.5, "markerfacecolor": "white", "zorder": 2.5}
 
 
-def draw(index: pd.DataFrame, root: Path, *, score: str, curves: str | None = None) -> Figure:
+def draw(
+    index: pd.DataFrame, root: Path, *, score: str, curves: str | None = None, published: str | None = None
+) -> Figure:
     """Draw the mean over clients and seeds.
 
-    ``score`` says what the study's accuracy is. ``curves``: a table of published curves; those of a run's setting are
-    thin with hollow dots, in the method's colour, as far as our own go.
+    Published values of a run's setting are drawn in the method's colour, as far as our own curves go.
+
+    Args:
+        index: The runs of the experiment.
+        root: The results folder.
+        score: What the study's accuracy is, for the axis.
+        curves: The path of a table of published curves. They are thin lines with hollow dots.
+        published: The path of a table of published values. Its first rounds at an accuracy are hollow diamonds.
     """
     accuracy = over_time(index, root, "accuracy")
     paper = curves_beside(index, root, curves)
     paper = paper[paper["time"] <= accuracy["time"].max()]
+    marks = published_beside(index, root, published, ["rounds"])
+    marks = marks[marks["published_mean"].between(1, accuracy["round"].max())]
     more = [Line2D([], [], label="published", color="#777777", **THIN)] if len(paper) else []
+    if len(marks):
+        more.append(Line2D([], [], label="published first round", color="#777777", **MARK))
     figure, panels = draw_over_time(accuracy, f"{score} (%)", possible=PERCENT, more=more)
+    times = accuracy.groupby("round")["time"].mean()
     for where, axes in panels.items():
         for method, curve in paper[paper["setting"] == where].groupby("method", sort=False):
             axes.plot(curve["time"], curve["accuracy"], color=styles.look(str(method))["color"], **THIN)
+        for method, own in marks[marks["setting"] == where].groupby("method", sort=False):
+            places = np.interp(own["published_mean"].to_numpy(float), [0, *times.index], [0, *times])
+            axes.plot(places, own["target"], color=styles.look(str(method))["color"], **MARK)
     return figure

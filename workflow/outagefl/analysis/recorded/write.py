@@ -98,6 +98,7 @@ def _origins(scores: pd.DataFrame, folder: Path, scale: str) -> Iterator[dict[st
             "scale": scale,
             "runs": len(rows),
             "minutes": round(runs.computing_seconds(rows["run"], root) / 60),
+            "cpu_minutes": round(runs.cpu_seconds(rows["run"], root) / 60, 1),
             "trained_by": " and ".join(trained_by(of_runs)),
             "data": runs.data_note(rows, root),
             "command": f"outagefl reproduce --scale {scale} --study {study}"

@@ -10,7 +10,7 @@ from typing import Any
 
 from markupsafe import Markup
 
-from outagefl.analysis import fidelity, ranking
+from outagefl.analysis import calibration_table, fidelity, ranking
 from outagefl.analysis.answers import QUESTIONS, REPEATING, headings, notices, papers
 from outagefl.analysis.claims_figure import STYLES
 from outagefl.analysis.claims_table import page_rows, read_claims
@@ -84,6 +84,7 @@ def _overview(tree: Records, configuration: Mapping[str, Any], studies: Sequence
     folder = f"results/{configuration['scale']}"
     table, index, resolved = (f"{folder}/{name}" for name in ("claims.csv", "runs.csv", "config.yaml"))
     evaluated = read_claims(tree.at(table))
+    calibration = tree.at(f"{folder}/calibration.csv")
     is_slip = evaluated["family"] == ERRATA
     groups = [group for study in studies for group in study.groups]
     items = [each for group in groups for each in group.items]
@@ -109,6 +110,7 @@ def _overview(tree: Records, configuration: Mapping[str, Any], studies: Sequence
         "facts": ran | {"What was read": read} if read else ran,
         "caption": sections.caption("claims"),
         "rows": page_rows(evaluated[~is_slip], places),
+        "calibration": calibration_table.page_rows(calibration) if calibration.is_file() else [],
         "errata": page_rows(evaluated[is_slip], places),
         "origin": sections.origin(tree, table),
     }

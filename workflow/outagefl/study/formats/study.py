@@ -157,6 +157,21 @@ class StudyAnalysis(Analysis):
     )
 
 
+class Calibration(Keys):
+    """How close the baselines must come to their published values before a claim gets a verdict."""
+
+    baselines: Distinct[str] = Field(
+        default=[],
+        description="a list of the methods that are not the paper's own; without it, all but those a claim is about",
+    )
+    points: Positive = Field(
+        default=2, description="a number above 0: the percentage points by which an accuracy may differ"
+    )
+    round_factor: Annotated[float, Field(ge=1)] = Field(
+        default=2, description="a number, 1 or more: the factor by which the rounds to an accuracy may differ"
+    )
+
+
 class Experiment(Keys):
     """An experiment that the study has, or a new one with a title and methods."""
 
@@ -204,6 +219,9 @@ class Study(Keys):
         default=[], description="a list of numbers of seeds with which headline claims are tested that are still open"
     )
     analysis: StudyAnalysis | Unset = Field(default=None, description="the analysis of every experiment")
+    calibration: Calibration | Unset = Field(
+        default=None, description="the tolerances for the published values of its baselines; no override changes them"
+    )
     theory: Annotated[
         dict[str, Component], named_like("^[a-z][a-z0-9_]{0,59}(?<!_values)$", f"{NAME}, not ending in _values")
     ] = Field(default={}, description="a mapping of names to theory checks, each a kind and its options")
