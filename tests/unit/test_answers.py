@@ -42,7 +42,8 @@ def results(outcomes, seeds=10, fidelity="as published"):
                 row |= {
                     "n": 0 if verdict == NOT_RUN or "finding" in claim else seeds,
                     "ran": RAN[study],
-                    "minutes": 12.0,
+                    "minutes": 30.0,
+                    "cpu_minutes": 12.0,
                     "level": 0.95,
                     "fidelity": "" if verdict == NOT_RUN else fidelity,
                 }

@@ -383,3 +383,16 @@ def test_a_state_of_another_back_end_is_not_used_but_one_of_an_earlier_release_i
     first.offer(1, "state")
     second.trained_by("compiled")
     assert second.resume() == resumed
+
+
+def test_cpu_time_adds_up_over_a_resumed_run_and_leaves_out_waiting(tmp_path, monkeypatch):
+    clock = {"cpu": 100.0}
+    monkeypatch.setattr(time, "process_time", lambda: clock["cpu"])
+    first = checkpoint(tmp_path, minutes=1e-12)
+    clock["cpu"] += 7
+    first.offer(1, {})
+    clock["cpu"] += 50  # lost work
+    second = checkpoint(tmp_path)
+    second.resume()
+    clock["cpu"] += 2
+    assert second.cpu_seconds == 9

@@ -12,7 +12,7 @@ import pytest
 
 from outagefl.analysis.claims import COLUMNS
 from outagefl.analysis.claims_table import in_order, read_claims
-from outagefl.analysis.verdicts import MISPRINT, NOT_RUN, VERDICTS
+from outagefl.analysis.verdicts import MISPRINT, NOT_RUN, VERDICTS, WITHHELD
 from outagefl.analysis.writers import write_csv
 from outagefl.commands.claims import in_words
 from outagefl.commands.results import show_results
@@ -55,9 +55,11 @@ def evaluated(count=40):
 
 def test_decided_claims_come_first_then_open_ones_and_those_that_were_not_run_last():
     verdicts = list(in_order(evaluated())["verdict"])
-    is_open = [verdict in ("unresolved", "too close to call here", "demonstration") for verdict in verdicts[:32]]
-    assert is_open == sorted(is_open) != [False] * 32
-    assert set(verdicts[32:]) == {NOT_RUN}
+    measured = [verdict for verdict in verdicts if verdict != NOT_RUN]
+    is_open = [verdict in ("unresolved", "too close to call here", *WITHHELD) for verdict in measured]
+    assert is_open == sorted(is_open)
+    assert set(is_open) == {False, True}
+    assert set(verdicts[len(measured) :]) == {NOT_RUN}
 
 
 def with_errata():

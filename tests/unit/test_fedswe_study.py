@@ -33,6 +33,8 @@ def effective_rate(spec, seed):
     matrix, options = components.load("probability", spec["availability"]["probability"])
     probability = matrix(rounds, **{**options, "base": base})
     step, options = components.load("server rule", spec["rule"])
+    if "innovation_clip" in options:  # a bound on the norm means nothing for a model of one number
+        options = {**options, "innovation_clip": None}
     model = torch.zeros(1, dtype=torch.float64)
     memory = import_module(step.__module__).memory(clients, model, **options)
     for number, p in enumerate(probability):
@@ -59,6 +61,15 @@ def schedule(spec):
     """What a scale must keep for its runs to say something about the paper."""
     training = {key: spec["training"][key] for key in ("steps", "learning_rate", "schedule", "clip_norm")}
     return training | {key: spec[key] for key in ("clients", "rule", "availability", "server_learning_rate")}
+
+
+@pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "paper"])
+def test_every_scale_follows_the_released_code(scale):
+    for method, spec in specs(scale, "dynamics").items():
+        assert spec["training"]["clip_norm"] is None
+        assert spec["rule"].get("innovation_clip") == (0.5 if method.startswith("fedswe") else None)
+        assert (spec["training"]["order"], spec["head_init"]) == ("persistent", "pytorch")
+        assert spec["training"]["augmentation"] == ("batch" if scale == "paper" else "none")
 
 
 def test_laptop_has_the_published_schedule():

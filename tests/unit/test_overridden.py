@@ -30,7 +30,7 @@ def specs(study, factors, own, **more):
         ("fedswe", RATES, {}, "server_learning_rate"),
         ("fedswe", {"server_learning_rate": [5]}, {}, "server_learning_rate"),
         ("fedswe", {"protocol": ["paper", "released"]}, {"protocol": "paper"}, "protocol"),
-        ("fedswe", {"head_init": ["kaiming", "pytorch"]}, {"protocol": "released"}, "head_init"),
+        ("fedswe", {"head_init": ["kaiming", "pytorch"]}, {"protocol": "paper"}, "head_init"),
         ("sfg", {"training": [TRAINING, TRAINING | {"learning_rate": 1}]}, OWN_RATE, "training.learning_rate"),
         *(("sfg", factors, IID, "availability") for factors in OUTAGES),
     ],

@@ -41,7 +41,6 @@ def test_every_headline_claim_is_decided_or_says_what_it_needs():
     ("claim", "setting", "method", "baseline"),
     [
         ("S3", "cifar10", "sfg_cut", "dfedavg"),
-        ("F2-active", "untuned", "fedswe_km", "fedavg_active"),
         ("D3-emnist-50", "loss=0.5", "dflaa", "swift"),
     ],
 )

@@ -203,7 +203,7 @@ def test_the_page_lists_errata_apart_from_the_claims():
         "meanings": MEANINGS,
     }
     overview |= {"figure": Item("picture", "All claims", Markup(), origin, table=Markup()), "origin": origin}
-    overview |= {"facts": {}, "notices": [], "fidelities": {}, "caption": ""}
+    overview |= {"facts": {}, "notices": [], "fidelities": {}, "caption": "", "calibration": []}
     overview |= {"stability": Item("stability", "By length", Markup(), origin, table=Markup()), "recorded": []}
     page = environment().get_template("overview.html.jinja").render(overview=overview)
     before, _, errata = page.partition('<section id="errata"')

@@ -28,6 +28,7 @@ FIRST = "93484b3"
 SECOND = "a1b42fe"
 RESULTS = Path("results")
 QUICK = RESULTS / "quick"
+AS_STORED = {"fedswe": {"setting": {"protocol": "paper"}}}  # the default of the releases that stored these runs
 NEW = Path("outagefl-report/results/quick")
 
 
@@ -120,7 +121,7 @@ def test_stored_results_open_and_verify(command, release):
 
 def test_todays_plan_finds_all_runs_of_the_second_release():
     unpack(SECOND)
-    assert set(configured({})[1].runs) == set(pd.read_csv(QUICK / "runs.csv")["run"])
+    assert set(configured({"overrides": AS_STORED})[1].runs) == set(pd.read_csv(QUICK / "runs.csv")["run"])
 
 
 @pytest.mark.parametrize("file", ["runs/sfg/*/metrics.parquet", "runs/sfg/*/run.json", "quick/sfg/*/runs.csv"])
@@ -197,7 +198,7 @@ def test_a_zip_is_held_against_its_manifest(command, capsys):
 
 
 def keep(**outages):
-    settings, plan = configured({"overrides": {"sfg": {"experiments": {"outages": outages}}}})
+    settings, plan = configured({"overrides": {**AS_STORED, "sfg": {"experiments": {"outages": outages}}}})
     steps = list(result_steps(settings, plan, Path("config")).values())
     return keep_replaced(RESULTS, "quick", plan, steps)
 

@@ -155,14 +155,16 @@ def test_a_peak_without_a_distant_level_says_so():
     assert (found.verdict, found.note) == ("not run at this scale", "a peak needs a level of k that is not next to 2")
 
 
-def test_of_several_comparisons_the_one_that_sets_the_p_value_is_shown():
+def test_the_lead_over_the_best_baseline_is_shown_and_the_deciding_comparison_is_named():
     noisy = around(3, 9)
     found = judged({"tight": around(2), "noisy": noisy})
-    assert (found.verdict, found.ours, found.comparison) == ("unresolved", 3, "noisy against base")
+    assert (found.verdict, found.ours, found.comparison) == ("unresolved", 2, "tight against base")
     assert found.p == judged(noisy).p
-    assert (found.low, found.high) == pytest.approx(stats.ttest_1samp(noisy, 0).confidence_interval(0.975))
+    assert (found.low, found.high) == pytest.approx(stats.ttest_1samp(around(2), 0).confidence_interval(0.975))
+    assert "deciding p-value is that of noisy against base: 3 [" in found.note
     found = judged({"tight": around(-1), "noisy": -noisy})
-    assert (found.verdict, found.ours) == ("not reproduced", pytest.approx(-1))
+    assert (found.verdict, found.ours, found.comparison) == ("not reproduced", pytest.approx(-3), "noisy against base")
+    assert "tight against base: -1 [" in found.note
     assert found.p_against / judged(around(-1)).p_against == pytest.approx(2)
 
 

@@ -187,6 +187,8 @@ def calibrate(
         own: The comparisons of that experiment.
         of_study: The comparisons of all experiments of the study.
     """
+    if not of_study:
+        return Outcome(NOTHING_PUBLISHED)
     records = rows.drop_duplicates([*runs.factors(rows), "method"]).to_dict("records")
     settings = {_levels(row, runs.factors(rows)) for row in records}
     is_tuned = any(row.get(tuning.FACTOR) == tuning.TUNED for row in records)

@@ -11,6 +11,7 @@ from typing import Any
 
 from outagefl import packaged, plugins
 from outagefl.analysis.outputs import result_steps
+from outagefl.analysis.published import read_curves, read_published
 from outagefl.analysis.styles import counted
 from outagefl.commands import own_files
 from outagefl.commands.shared import CONFIG, RESULTS, add_config, given_settings, show
@@ -103,10 +104,13 @@ def _misnamed(folder: Path) -> Iterator[tuple[Path, Path]]:
 
 def _planned(project: Project, plan: Plan) -> Iterator[str]:
     """Plan as the workflow does, and say what came of it."""
-    for step in result_steps(project.settings, plan, project.folder).values():
-        for key in step.input.keys() & {"published", "curves"}:
-            if not packaged.find(str(step.input[key])).is_file():
-                raise ConfigError(f"{step.wildcards['experiment']}: analysis.{key}: {step.input[key]}: no such file")
+    result_steps(project.settings, plan, project.folder)  # raises for claims and theory checks that cannot be used
+    for name, experiment in plan.experiments.items():
+        for key, read in {"published": read_published, "curves": read_curves}.items():
+            if path := experiment.analysis.get(key):
+                if not packaged.find(path).is_file():
+                    raise ConfigError(f"{name}: analysis.{key}: {path}: no such file")
+                read(path)
     yield f"{', '.join(project.config.studies)} at scale {project.scale}: {counted(f'{len(plan.runs):,}', 'runs')}"
     yield from (f"  note: {note}" for note in project.notes(plan))
 
