@@ -180,6 +180,6 @@ def check() -> str:
         naive = np.array(both.naive(losses)[-1]).T
         for metric, found in zip(("accuracy", "loss"), naive, strict=True):
             ours = table[(table["metric"] == metric) & (table["client"] >= 0)]["value"].to_numpy()
-            np.testing.assert_allclose(found, ours, rtol=1e-3, atol=0.021)
+            np.testing.assert_allclose(found, ours, rtol=1e-3, atol=0.021 if metric == "accuracy" else 0)
         told.append(f"{model['kind']}: losses {naive[1].mean():.4f} and {ours.mean():.4f}")
     return "; ".join(told)

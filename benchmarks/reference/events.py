@@ -29,8 +29,12 @@ def bernoulli(loss: float) -> Losses:
 
 
 def travelling(state: State) -> list[str]:
-    """What is sent of a model: all but the counters of batch normalisation."""
-    return [key for key, value in state.items() if value.is_floating_point()]
+    """What is sent of a model: its parameters, then the statistics of batch normalisation but not its counters.
+
+    That is outagefl's order. In the order of ``state_dict``, the same lost chunk would hold other numbers.
+    """
+    keys = [key for key, value in state.items() if value.is_floating_point()]
+    return sorted(keys, key=lambda key: key.endswith(("running_mean", "running_var")))
 
 
 def flatten(state: State) -> Tensor:
