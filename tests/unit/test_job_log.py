@@ -10,7 +10,8 @@ from outagefl.execution.fingerprint import PACKAGE
 from outagefl.execution.job_log import repeat_failures
 
 SCRIPT = """
-import logging, os, sys
+import logging, os, resource, signal, sys
+resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
 from outagefl.execution.job_log import logged
 with logged(sys.argv[1]):
     logging.getLogger("outagefl").info("trains study sfg, method mine")
@@ -22,7 +23,12 @@ with logged(sys.argv[1]):
     ("end", "said"),
     [
         ("pass", []),
-        ("os.kill(os.getpid(), 9)", ["killed, perhaps for its memory", "raise mem_mb in your profile", "method mine"]),
+        ("os.kill(os.getpid(), 9)", ["SIGKILL", "memory", "raise mem_mb in your profile", "method mine"]),
+        ("import ctypes; ctypes.string_at(0)", ["crashed with SIGSEGV", "string_at"]),
+        ("os.abort()", ["crashed with SIGABRT"]),
+        ("os.kill(os.getpid(), signal.SIGILL)", ["crashed with SIGILL"]),
+        ("os.kill(os.getpid(), signal.SIGFPE)", ["crashed with SIGFPE"]),
+        ("os.kill(os.getpid(), signal.SIGXCPU)", ["interrupted by SIGXCPU"]),
         ("os.kill(os.getpid(), 15)", ["results/logs/train/a.log: interrupted by SIGTERM"]),
         ("os.kill(os.getpid(), 2)", ["results/logs/train/a.log: interrupted by SIGINT"]),
         ("raise MemoryError('no 9 TB')", ["not enough memory (no 9 TB)", "raise mem_mb in your profile"]),

@@ -1,6 +1,7 @@
 """The log of a job: all its output, and at the end any error in one line that a user can act on."""
 
 import errno
+import faulthandler
 import io
 import logging
 import os
@@ -25,13 +26,26 @@ ROUND = "%s: round %d/%d, accuracy %.3f, ETA %.0f s"  # of a run in training
 _ROUND = re.compile(r"(\S+): round (\d+)/(\d+), accuracy ([\d.]+)")
 MORE_MEMORY = "start fewer jobs at a time (--cores 1), or on a cluster raise mem_mb in your profile"
 
+# Signals that would end a job without a word. Training jobs answer some of them with a checkpoint, see ``interrupts``.
+ENDING = (signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT, signal.SIGXCPU, signal.SIGUSR1, signal.SIGUSR2, signal.SIGALRM)
+CRASHES = {  # as ``faulthandler`` writes them to the log
+    "Segmentation fault": "SIGSEGV",
+    "Bus error": "SIGBUS",
+    "Illegal instruction": "SIGILL",
+    "Floating": "SIGFPE",
+    "Aborted": "SIGABRT",
+}
+_CRASH = re.compile(
+    rf"Fatal Python error: ({'|'.join(CRASHES)})(?:.*?\nCurrent thread [^\n]*\n +(File [^\n]*))?", re.DOTALL
+)
+
 
 class Terminated(SystemExit):
-    """SIGTERM, which ends a whole job and not only the piece of work in hand."""
+    """A signal such as SIGTERM, which ends a whole job and not only the piece of work in hand."""
 
 
-def _terminate(*_: object) -> None:
-    raise Terminated("outagefl: interrupted by SIGTERM")
+def _terminate(number: int, _: object) -> None:
+    raise Terminated(f"outagefl: interrupted by {signal.Signals(number).name}")
 
 
 @contextmanager
@@ -46,7 +60,10 @@ def logged(log_file: str) -> Iterator[None]:
             output.reconfigure(encoding="utf-8", errors="backslashreplace")
     logging.basicConfig(format="%(asctime)s %(message)s", datefmt="%H:%M:%S", stream=sys.stderr)
     logging.getLogger("outagefl").setLevel(logging.INFO)
-    signal.signal(signal.SIGTERM, _terminate)
+    for each in ENDING:
+        if each == signal.SIGTERM or signal.getsignal(each) is signal.SIG_DFL:  # `nohup` ignores SIGHUP
+            signal.signal(each, _terminate)
+    faulthandler.enable(2)
     if slurm := allocation():
         log.info("on %s", ", ".join(f"{name}={value}" for name, value in slurm.items()))
     try:
@@ -110,11 +127,19 @@ def _of_machine(error: OSError) -> str:
     return str(error)
 
 
+def _of_crash(name: str, place: str | None) -> str:
+    """The message for a job that crashed with the signal ``name``, at a ``place`` of its Python code if known."""
+    cause = f"crashed with {name}" + (f" at {place}" if place else "")
+    if place and os.path.join("training", "backends") in place:
+        cause += "; `backend: autograd` trains without compiled code, and docs/training.md says how to clear its cache"
+    return cause
+
+
 def repeat_failures(root: Path, failed: Collection[str]) -> None:
     """Print the last error of every log below ``root`` that was written since the workflow started.
 
     Called when a workflow ends: Snakemake prints a failed job's log at once, and then goes on with all other jobs.
-    ``failed``: the logs of failed jobs. A job whose log has no error was killed.
+    ``failed``: the logs of failed jobs. If such a log has no error, the job got SIGKILL, which it cannot note.
     """
     started = (root / ".workflow.lock").stat().st_mtime  # by the clock of the disk that the logs are on
     for file in sorted((root / "logs").rglob("*.log")):
@@ -123,9 +148,11 @@ def repeat_failures(root: Path, failed: Collection[str]) -> None:
             continue
         name, last_line = str(file.relative_to(root.parent)), text.splitlines()[-1]
         _, is_told, cause = text.rpartition("\noutagefl: ")
-        if not is_told and "\nTraceback (most recent call last):" in text:
+        if crash := _CRASH.search(text):
+            cause = _of_crash(CRASHES[crash[1]], crash[2])
+        elif not is_told and "\nTraceback (most recent call last):" in text:
             cause = last_line
         elif not is_told and name in failed:
-            cause = f"killed, perhaps for its memory: {MORE_MEMORY}. Its last line: {last_line}"
+            cause = f"killed by SIGKILL, perhaps for its memory: {MORE_MEMORY}. Its last line: {last_line}"
         if cause != text:
             print(f"outagefl: {name}: {cause}", file=sys.stderr)
