@@ -1,4 +1,4 @@
-"""CPU time of runs of the published length with small networks, here and in another checkout.
+"""CPU time of whole runs, here and in another checkout.
 
     python benchmarks/long_runs.py CHECKOUT --emnist PATH --cifar10 PATH
 
@@ -58,6 +58,8 @@ def specs() -> dict[str, dict[str, Any]]:
         "cifar10_8x8": small(fedavg["dataset"] | {"image_size": 8}, clients=100, hidden=64, batch_size=32),
         "emnist": small(dflaa["dataset"], clients=100, hidden=100, batch_size=32),
         "dflaa": dflaa,
+        "fedswe_cnn": fedavg | {"rounds": 20, "evaluation": fedavg["evaluation"] | {"last": 0}},
+        "sfg_cnn": published("sfg", "outages", "sfg_cut", task="cifar10", availability="markov", topology="regular4"),
     }
 
 
@@ -115,6 +117,9 @@ def main() -> None:
     rows = [[*HEADING, "share of the limit"]]
     for folder in folders.values():
         row = compare(arguments.checkout, folder, arguments.turns)
+        if runs[folder.name]["model"].get("channels"):  # the kernels of convolutions skip most of the products
+            rows.append([*row, "–"])
+            continue
         limit = max(peak("gemm") for _ in range(5))
         share = operations(folder) / limit / float(row[HEADING.index("this, s")])
         rows.append([*row, f"{100 * share:.0f} % of {limit / 1e9:.0f} GFLOP/s"])

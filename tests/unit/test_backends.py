@@ -6,6 +6,7 @@ import copy
 import dataclasses
 import inspect
 from typing import Any
+from unittest.mock import Mock
 
 import numpy as np
 import pytest
@@ -17,7 +18,8 @@ from torch import Tensor, nn
 from outagefl.data.image_data import ImageData
 from outagefl.errors import ConfigError, InputError, TrainingError
 from outagefl.simulation.scenario.partitions import Partition
-from outagefl.simulation.training.backends import compiled, dense_layers, image_layers, pooled_convolution
+from outagefl.simulation.training.backends import compiled, convolutions, dense_layers
+from outagefl.simulation.training.kernels import machine_code
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.network import initial_model
 from outagefl.simulation.training.stacked import StackedTrainer
@@ -45,6 +47,8 @@ OPTIONS: dict[type[nn.Module], list[dict[str, Any]]] = {
     nn.Flatten: [],
     nn.Dropout: [{"p": 0.7}, {"inplace": True}],
 }
+# The kernels do not know these, so autograd trains a network that has one.
+LEFT_TO_AUTOGRAD = [*({"stride": 2}, {"dilation": 2}, {"groups": 2}), *OPTIONS[nn.MaxPool2d]]
 REFUSED = {
     "padding_mode",
     "return_indices",
@@ -117,6 +121,29 @@ def networks(draw):
     return initial_model(model, shape, classes, 0), images(shape, classes)
 
 
+@st.composite
+def convolutional_networks(draw):
+    """Kernels and paddings of any size, on images with more windows than a band and more features than a stripe."""
+    shape = draw(st.tuples(st.integers(2, 22), st.integers(2, 22), st.sampled_from([1, 2, 3, 7])))
+    torch.manual_seed(0)
+    layers, (height, width, channels) = [], shape
+    sizes = st.just((3, 3)) | st.tuples(st.integers(1, 5), st.integers(1, 5))
+    for _ in range(draw(st.integers(1, 3))):
+        kernel, padding = draw(sizes), draw(st.tuples(st.integers(0, 2), st.integers(0, 2)))
+        height, width = (
+            (size + 2 * pad - k + 1) // 2 for size, pad, k in zip((height, width), padding, kernel, strict=True)
+        )
+        if min(height, width) < 1:
+            break
+        outputs = draw(st.sampled_from([1, 5, 8, 16, 19, 33]))
+        layers += [nn.Conv2d(channels, outputs, kernel, padding=padding, bias=draw(st.booleans()))]
+        layers += draw(st.permutations([nn.MaxPool2d(2), nn.ReLU()]))
+        channels = outputs
+    body = nn.Sequential(*layers, nn.Flatten())
+    features = body(torch.zeros(1, shape[2], *shape[:2])).shape[1]
+    return nn.Sequential(*body, nn.Linear(features, 7), nn.ReLU(), nn.Linear(7, CLASSES)), images(shape)
+
+
 OPTIMISERS = st.sampled_from([{}, {"momentum": 0.9}, {"momentum": 0.5, "nesterov": True}, {"optimiser": "adam"}])
 TRAINING = st.fixed_dictionaries(
     {
@@ -124,6 +151,7 @@ TRAINING = st.fixed_dictionaries(
         "batch_size": st.integers(1, 50),
         "order": st.sampled_from(["fresh", "persistent", "whole_epochs"]),
         "augmentation": st.sampled_from(["none", "image", "batch"]),
+        "flip": st.booleans(),
         "clip_norm": st.sampled_from([None, 0.5, 100]),
         "weight_decay": st.sampled_from([0, 0.1]),
         "term": st.sampled_from([None, lambda model: 0.3 * model - 0.1]),
@@ -138,8 +166,38 @@ def test_back_ends_agree_with_autograd(kind, network, optimiser, training):
     require_as_autograd(*network, kind, **optimiser, **training)
 
 
-@settings(max_examples=30)
-@given(networks(), OPTIMISERS, TRAINING)
+@settings(max_examples=100)
+@given(convolutional_networks(), OPTIMISERS, TRAINING)
+def test_convolutions_of_any_size_agree_with_autograd(network, optimiser, training):
+    require_as_autograd(*network, **optimiser, **training)
+
+
+@pytest.mark.parametrize("options", [{}, {"momentum": 0.9}], ids=str)
+def test_the_papers_network_at_full_size_agrees_with_autograd(options):
+    module = initial_model({"kind": "cnn", "channels": [32, 32], "hidden": [256, 64]}, (32, 32, 3), CLASSES, 0)
+    require_as_autograd(module, images((32, 32, 3)), steps=1, batch_size=17, augmentation="batch", flip=True, **options)
+
+
+def test_a_whole_round_with_convolutions_is_one_call(monkeypatch):
+    trainer = make(CNN, steps=4, augmentation="image", flip=True)
+    calls = Mock(wraps=machine_code.function)
+    monkeypatch.setattr(machine_code, "function", calls)
+    train(trainer, trainer.network.state.repeat(2, 1))
+    assert [call.args[1] for call in calls.call_args_list].count("train") == len(CLIENTS)
+
+
+def test_a_client_does_not_depend_on_who_trained_before():
+    """A resumed run starts with fresh scratch memory, and must give the same bits."""
+    model = {"kind": "cnn", "channels": [9, 18], "hidden": [5]}
+    used = make(model, augmentation="image", flip=True, batch_size=20)
+    with pytest.raises(TrainingError):
+        train(used, torch.full((2, len(used.network.state)), torch.nan))
+    fresh = make(model, augmentation="image", flip=True, batch_size=20)
+    torch.testing.assert_close(play(used), play(fresh), rtol=0, atol=0)
+
+
+@settings(max_examples=60)
+@given(networks() | convolutional_networks(), OPTIMISERS, TRAINING)
 def test_kernels_stay_within_their_scratch_memory(network, optimiser, training):
     """A write beyond it would change the margin, and a number from there would spread as NaN."""
     margins = []
@@ -154,7 +212,7 @@ def test_kernels_stay_within_their_scratch_memory(network, optimiser, training):
     expected = play(make(*network, **optimiser, **training), term)
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(dense_layers, "scratch", guarded)
-        patch.setattr(pooled_convolution, "scratch", guarded)
+        patch.setattr(convolutions, "scratch", guarded)
         found = play(make(*network, **optimiser, **training), term)
     torch.testing.assert_close(found, expected, rtol=0, atol=0)
     assert margins
@@ -163,8 +221,9 @@ def test_kernels_stay_within_their_scratch_memory(network, optimiser, training):
 
 @pytest.mark.parametrize("options", [{}, {"optimiser": "adam", "clip_norm": 0.5}], ids=str)
 @pytest.mark.parametrize(("offset", "stride"), [(1, 1), (7, 1), (3, 2)])
-def test_bits_do_not_depend_on_where_a_model_lies_and_its_neighbours_stay(offset, stride, options):
-    trainer = make(**options)
+@pytest.mark.parametrize("model", [MLP, CNN], ids=["dense", "convolutional"])
+def test_bits_do_not_depend_on_where_a_model_lies_and_its_neighbours_stay(model, offset, stride, options):
+    trainer = make(model, **options)
     expected = trainer.network.state.repeat(2, 1)
     memory = torch.full((2, 3 * expected.shape[1]), 7.0)
     rows = memory[:, offset::stride][:, : expected.shape[1]].copy_(expected)
@@ -230,17 +289,21 @@ def test_an_unknown_back_end_is_refused():
         make(backend="numba")
 
 
-@pytest.mark.parametrize("first", [nn.ReLU(), nn.LayerNorm(32), nn.LayerNorm(32, elementwise_affine=False)], ids=str)
+@pytest.mark.parametrize("first", [nn.ReLU(), nn.LayerNorm(144), nn.LayerNorm(144, elementwise_affine=False)], ids=str)
 def test_layers_before_the_first_that_learns(first):
     torch.manual_seed(0)
-    require_as_autograd(nn.Sequential(nn.MaxPool2d(2), nn.Flatten(), first, nn.Linear(32, CLASSES)))
+    require_as_autograd(nn.Sequential(nn.Flatten(), first, nn.Linear(144, CLASSES)))
 
 
 @pytest.mark.parametrize(
     ("kind", "options"), [(kind, each) for kind, several in OPTIONS.items() for each in several], ids=str
 )
 def test_a_layer_with_this_option_has_the_gradient_of_autograd(kind: type[nn.Module], options: dict[str, Any]) -> None:
-    require_as_autograd(network(**{kind.__name__: options}))
+    module = network(**{kind.__name__: options})
+    if options in LEFT_TO_AUTOGRAD:
+        assert make(module).backend.name == "autograd"
+    else:
+        require_as_autograd(module)
 
 
 @pytest.mark.parametrize(
@@ -259,7 +322,7 @@ def test_so_have_the_networks_of_the_papers(model: dict[str, Any]) -> None:
 def test_every_option_that_torch_has_is_tried_or_refused() -> None:
     """A new version of torch may bring options; nothing may be trained without them in silence."""
     sizes = {"in_features", "out_features", "in_channels", "out_channels", "normalized_shape", "device", "dtype"}
-    assert OPTIONS.keys() == image_layers.KINDS.keys() | dense_layers.KINDS.keys() | {nn.Flatten}
+    assert OPTIONS.keys() == set(convolutions.KINDS) | dense_layers.KINDS.keys() | {nn.Flatten}
     for kind, several in OPTIONS.items():
         known = {option for options in several for option in options} | sizes | REFUSED | {"kernel_size"}
         assert set(inspect.signature(kind).parameters) <= known
@@ -285,11 +348,14 @@ def unusual() -> dict[str, nn.Module]:
         "frozen": [nn.Flatten(), frozen],
         "one bias for all": [nn.Flatten(), one_bias],
         "float64": [nn.Flatten(), nn.Linear(4, 4).double()],
+        "no pooling": [nn.Conv2d(2, 2, 3), nn.ReLU(), nn.Flatten(), nn.Linear(4, 4)],
+        "no ReLU": [nn.Conv2d(2, 2, 3), nn.MaxPool2d(2), nn.Flatten(), nn.Linear(4, 4)],
+        "pooling first": [nn.MaxPool2d(2), nn.Conv2d(2, 2, 3), nn.ReLU(), nn.Flatten(), nn.Linear(4, 4)],
         "hooked": [nn.Flatten(), hooked],
         "not flat": [nn.Linear(4, 4), nn.Flatten(), nn.Linear(4, 4)],
         "not quite flat": [nn.Flatten(2), nn.Linear(4, 4), nn.LayerNorm(4)],
         **{
-            name: [nn.Conv2d(2, 2, 3, **options), nn.Flatten(), nn.Linear(4, 4)]
+            name: [nn.Conv2d(2, 2, 3, **options), nn.MaxPool2d(2), nn.ReLU(), nn.Flatten(), nn.Linear(4, 4)]
             for name, options in convolutions.items()
         },
     }

@@ -1,5 +1,6 @@
 """The cache of compiled code: made once, never executed when damaged or foreign, and no obstacle where it cannot be."""
 
+import functools
 import os
 import shutil
 import subprocess
@@ -9,10 +10,11 @@ from concurrent.futures import ThreadPoolExecutor
 from unittest.mock import Mock
 
 import pytest
+from llvmlite import binding as llvm
 
-from outagefl.errors import ConfigError
 from outagefl.simulation.training.kernels import machine_code
 from outagefl.simulation.training.kernels.machine_code import HERE, cached, source_digest
+from tests.unit import test_backends
 
 
 @pytest.fixture
@@ -56,10 +58,37 @@ def test_a_folder_that_others_can_write_is_not_read(make, tmp_path):
     assert cached("a.bin", make) == b"code"
 
 
-def test_a_compiler_that_fails_names_the_way_around_it(monkeypatch):
+@pytest.fixture
+def nothing_loaded(make):
+    """Empty caches, also in this process."""
+    remembered = (machine_code._engine, machine_code.is_available)
+    with pytest.MonkeyPatch.context() as patch:
+        for function in remembered:
+            patch.setattr(machine_code, function.__name__, functools.cache(function.__wrapped__))
+        yield
+
+
+@pytest.mark.parametrize("model", [test_backends.MLP, test_backends.CNN], ids=["dense", "convolutional"])
+def test_where_compiling_fails_autograd_trains_with_one_warning(model, nothing_loaded, tmp_path, monkeypatch, caplog):
+    (tmp_path / "temp").mkdir()
     monkeypatch.setattr(sys, "executable", shutil.which("false"))
-    with pytest.raises(ConfigError, match="status 1; `backend: autograd` trains without"):
-        machine_code._compile("dense")
+    assert [test_backends.make(model).backend.name for _ in range(2)] == ["autograd", "autograd"]
+    (warning,) = [record.getMessage() for record in caplog.records if record.levelname == "WARNING"]
+    assert all(words in warning for words in ("status 1", "numba", "backend: autograd"))
+    assert not list(tmp_path.rglob("*.bin"))
+
+
+def test_neither_printed_lines_nor_settings_of_numba_reach_the_code(tmp_path, monkeypatch):
+    (tmp_path / "sitecustomize.py").write_text("print('Welcome to the cluster', flush=True)\n")
+    (tmp_path / ".numba_config.yaml").write_text("disable_jit: 1\n")
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.chdir(tmp_path)
+    code = machine_code._compile("chunks")
+    assert b"Welcome" not in code
+    engine = llvm.create_mcjit_compiler(llvm.parse_assembly(""), machine_code._machine())
+    engine.add_object_file(llvm.ObjectFileRef.from_data(code))
+    engine.finalize_object()
+    assert engine.get_function_address("add_up")
 
 
 def test_a_copy_of_the_package_compiles_nothing_until_it_is_edited(tmp_path):

@@ -15,7 +15,7 @@ from outagefl.errors import ConfigError
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.network import initial_model
-from outagefl.simulation.training.precision import forward, products, set_tf32
+from outagefl.simulation.training.precision import forward, in_effect, products, set_tf32
 from outagefl.simulation.training.stacked import StackedTrainer
 from outagefl.simulation.training.stacked_network import Unfolding
 from outagefl.study.checks import check
@@ -96,7 +96,22 @@ def test_convolutions_of_a_stack_have_the_precision(numbers: torch.dtype) -> Non
 def test_models_are_not_measured_in_bfloat16() -> None:
     full, rough = (trainer(LocalTrainer, CNN, precision=precision) for precision in ("float32", "bf16"))
     row, data = full.network.state.clone(), full.data
-    assert torch.equal(rough.measure(row, data.x_test, data.y_test), full.measure(row, data.x_test, data.y_test))
+    found, expected = (each.measure(row, data.x_test, data.y_test) for each in (rough, full))
+    torch.testing.assert_close(found, expected, rtol=1e-6, atol=0)  # two back ends, both in float32
+
+
+@pytest.mark.parametrize(
+    ("asked", "backend", "has_instructions", "expected"),
+    [
+        ("bf16", "autograd", True, "bf16"),
+        ("bf16", "autograd", False, "float32"),
+        ("bf16", "compiled", True, "float32"),
+        ("tf32", "autograd", True, "float32"),
+    ],
+)
+def test_the_precision_in_effect_on_a_cpu(asked, backend, has_instructions, expected, monkeypatch) -> None:
+    monkeypatch.setattr(torch.cpu, "get_capabilities", lambda: {"avx512_bf16": has_instructions})
+    assert in_effect(asked, CPU, backend) == expected
 
 
 @pytest.mark.parametrize(("kind", "model"), [(LocalTrainer, RESIDUAL), (StackedTrainer, CNN)])

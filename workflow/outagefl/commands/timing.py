@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import platform
 import resource
 import subprocess
 import sys
@@ -12,7 +11,6 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from datetime import UTC, datetime
 from math import ceil
-from pathlib import Path
 from statistics import median
 from typing import Any
 
@@ -23,6 +21,7 @@ from threadpoolctl import threadpool_limits
 from outagefl.commands.costs import Network
 from outagefl.data.image_data import ImageData
 from outagefl.execution.costs import network
+from outagefl.execution.records import processor
 from outagefl.execution.train_job import peak_memory_mb
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.devices import keep_freed_memory
@@ -152,14 +151,6 @@ def rounded(content: Any) -> Any:
     if isinstance(content, dict):
         return {key: rounded(value) for key, value in content.items()}
     return float(f"{content:.3g}") if isinstance(content, float) else content
-
-
-def processor() -> str:
-    """The name of the CPU."""
-    info = Path("/proc/cpuinfo")
-    lines = info.read_text(encoding="utf-8").splitlines() if info.exists() else []
-    names = [line.split(":")[1].strip() for line in lines if line.startswith("model name")]
-    return names[0] if names else platform.processor() or platform.machine()
 
 
 def new_section(device: torch.device) -> dict[str, Any]:

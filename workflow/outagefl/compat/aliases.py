@@ -115,6 +115,9 @@ REPLACED = {
     "analysis.statistics.bootstrap_interval": "analysis.effects.t_half_width",
     # a1b42fe: gradients by hand became compiled code
     "simulation.training.closed_form": "simulation.training.backends.compiled",
+    # fff6f82: convolutions joined the compiled round
+    "simulation.training.backends.image_layers": "simulation.training.backends.convolutions",
+    "simulation.training.backends.pooled_convolution": "simulation.training.backends.convolutions",
     # a1b42fe: the rule for verdicts was corrected
     **_moved("analysis.verdicts", "analysis.judgement", "decide judge seeds_needed"),
     "analysis.verdicts.Estimate": "analysis.evidence.Evidence",

@@ -213,6 +213,15 @@ def environment(started: float) -> dict[str, Any]:
     }
 
 
+@cache
+def processor() -> str:
+    """The name of the CPU."""
+    info = Path("/proc/cpuinfo")
+    lines = info.read_text(encoding="utf-8").splitlines() if info.exists() else []
+    names = [line.split(":")[1].strip() for line in lines if line.startswith("model name")]
+    return names[0] if names else platform.processor() or platform.machine()
+
+
 def allocation() -> dict[str, str]:
     """The partition, node and GPUs that Slurm gave to this job, by the names of its variables; empty without Slurm."""
     return {name: os.environ[name] for name in SLURM if name in os.environ and "SLURM_JOB_ID" in os.environ}

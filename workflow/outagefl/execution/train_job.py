@@ -36,7 +36,7 @@ from outagefl.execution.plan import (
     run_revision,
 )
 from outagefl.execution.readings import of_prepared
-from outagefl.execution.records import allocation, checksum, environment, sealed
+from outagefl.execution.records import allocation, checksum, environment, processor, sealed
 from outagefl.files import locked, replacing, write_json
 from outagefl.simulation.engines.common import Checkpoint
 from outagefl.simulation.run import execute, read_input
@@ -44,6 +44,7 @@ from outagefl.simulation.scores import read_choice, write_choice
 from outagefl.simulation.training.backends.stacked import Stacked
 from outagefl.simulation.training.devices import resolve
 from outagefl.simulation.training.pack import Pack, Stopped
+from outagefl.simulation.training.precision import in_effect
 from outagefl.study.resolve import with_value
 
 log = logging.getLogger(__name__)
@@ -158,7 +159,9 @@ def train(
             "code": run_code(run.spec),
             "revision": run_revision(run.spec),
             "device": device_name(device),
+            "processor": f"{processor()} ({torch.backends.cpu.get_cpu_capability()})",
             "backend": checkpoint.backend,
+            "precision": in_effect(spec["training"].get("precision", "float32"), resolve(device), checkpoint.backend),
             # Runs that shared the device's time. Without stacks, those of a pack train one after the other.
             "packed_runs": packed if checkpoint.backend == Stacked.name else 1,
             **environment(started),

@@ -73,9 +73,10 @@ def run(
         spec, topology, links, len(row) if spec["exchange"] == "all" else len(trainer.network.trained)
     )
     if trainer.backend.name == "compiled":
-        from outagefl.simulation.training.backends.chunked_sum import add_up  # noqa: PLC0415 (analysis needs no LLVM)
+        from outagefl.simulation.training.backends import chunked_sum  # noqa: PLC0415 (analysis needs no LLVM)
 
-        network = replace(network, add=add_up)
+        if chunked_sum.is_available():
+            network = replace(network, add=chunked_sum.add_up)
     for time in play(state, network, partial(weights, **options), trainer, speeds, horizon):
         checkpoint.offer(len(state.times), state)
         evaluator.before(time, state)

@@ -81,7 +81,7 @@ class LocalTrainer:
     def _fastest(self, setup: Setup) -> Backend:
         from outagefl.simulation.training.backends import compiled  # noqa: PLC0415 (analysis imports engines, and needs no LLVM)
 
-        fits = self.device.type == "cpu" and compiled.knows(setup.network.module)
+        fits = self.device.type == "cpu" and compiled.can_train(setup)
         return compiled.Compiled(setup) if fits else Autograd(setup)
 
     def optimiser_states(self, clients: int) -> Tensor:

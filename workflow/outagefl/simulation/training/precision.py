@@ -2,9 +2,9 @@
 
 ``float32`` is what it says: torch's switches for TF32, which are partly on by default, are off. ``tf32`` rounds the
 factors of matrix products and convolutions to 10 bits of mantissa; a CPU knows no such thing and computes in float32.
-``bf16`` trains the layers in bfloat16 where torch's autocast holds that to be safe, and evaluates as ``tf32`` does. A
-CPU uses it for convolutions and pooling alone where the compiled back end knows the network. Models, losses,
-optimisers, clipping and mixing are float32 in any case.
+``bf16`` trains the layers in bfloat16 where torch's autocast holds that to be safe, and evaluates as ``tf32`` does.
+On a CPU, dense networks that the compiled back end knows stay in float32. Models, losses, optimisers, clipping and
+mixing are float32 in any case.
 """
 
 from collections.abc import Iterator
@@ -35,6 +35,13 @@ def trained_in(precision: str, device: torch.device) -> torch.dtype:
     cpu_can = torch.cpu.get_capabilities().get("avx512_bf16", False)
     can = cpu_can if device.type == "cpu" else torch.cuda.is_bf16_supported(including_emulation=False)
     return torch.bfloat16 if precision == "bf16" and can else torch.float32
+
+
+def in_effect(precision: str, device: torch.device, backend: str | None) -> str:
+    """The precision that a back end trains in on a device, which may be finer than the one that was asked for."""
+    if backend != "compiled" and trained_in(precision, device) == torch.bfloat16:
+        return "bf16"
+    return "float32" if precision == "float32" or device.type == "cpu" else "tf32"
 
 
 def forward(numbers: torch.dtype, device: torch.device) -> AbstractContextManager[object]:

@@ -11,6 +11,11 @@ from outagefl.simulation.training.kernels import machine_code
 from outagefl.simulation.training.kernels.layouts import Chunked
 
 
+def is_available() -> bool:
+    """Whether the kernel compiles on this machine."""
+    return machine_code.is_available("chunks")
+
+
 def add_up(rows: Sequence[Tensor], shares: Tensor, chunk: int, out: Tensor) -> None:
     """As ``engines.messages.add_up``, for contiguous float32 on a CPU."""
     if chunk < 1:

@@ -1,4 +1,4 @@
-"""The dense layers of a network in compiled code: their memory, and the checks of all that the kernels are given."""
+"""A network in compiled code: the memory of its dense layers, and the checks of all that the kernels are given."""
 
 import ctypes
 import math
@@ -11,9 +11,11 @@ from torch import Tensor, nn
 
 from outagefl.errors import InputError
 from outagefl.simulation.training.backends.buffers import address, indices, scratch
+from outagefl.simulation.training.backends.convolutions import Convolutions
 from outagefl.simulation.training.backends.interface import Ids, Pixels, Setup
+from outagefl.simulation.training.batches import PADDING
 from outagefl.simulation.training.kernels import layouts, machine_code
-from outagefl.simulation.training.kernels.layouts import ABSENT, LANES, Dense, Layer
+from outagefl.simulation.training.kernels.layouts import ABSENT, LANES, STRIPE, Dense, Layer
 
 KINDS: dict[type[nn.Module], int] = {
     nn.Linear: layouts.LINEAR,
@@ -36,14 +38,17 @@ class Split:
 
 
 class DenseLayers:
-    """Layers of KINDS that end a network and get ``width`` features; ``front``: how many parameters come before."""
+    """Layers of KINDS that end a network, and the ``convolutions`` before them if there are any."""
 
-    def __init__(self, setup: Setup, modules: Sequence[nn.Module], width: int, front: int) -> None:
+    def __init__(self, setup: Setup, modules: Sequence[nn.Module], convolutions: Convolutions | None) -> None:
         options = setup.options
-        self._width = width
-        self._layers = _describe(modules, width, front)
-        self._dropouts = [layer for layer in self._layers if layer.kind == layouts.DROPOUT]
         self._shape = setup.data.x_train.shape[1:]
+        self._convolutions = convolutions
+        self._kernels = "convolutional" if convolutions else "dense"
+        self._width = convolutions.features if convolutions else math.prod(self._shape)
+        front = convolutions.parameters if convolutions else 0
+        self._layers = _describe(modules, self._width, front)
+        self._dropouts = [layer for layer in self._layers if layer.kind == layouts.DROPOUT]
         self._state_size = setup.optimiser.state_size
         self._training = self.split(setup.data.x_train, setup.data.y_train)
         self._normalisation = scratch(2, math.prod(self._shape) + LANES).zero_()
@@ -53,6 +58,8 @@ class DenseLayers:
         self._net = Dense(
             layers=ctypes.addressof(self._layers),
             depth=len(modules),
+            convolutions=ctypes.addressof(convolutions.layers) if convolutions else None,
+            convolution_count=len(convolutions.layers) if convolutions else 0,
             parameters=len(self._gradient),
             front=front,
             gradient=address("gradient", self._gradient, len(self._gradient)),
@@ -64,6 +71,7 @@ class DenseLayers:
             channels=self._shape[2],
             scale=self._normalisation[0].data_ptr(),
             shift=self._normalisation[1].data_ptr(),
+            pads_with_black=options.augmentation == "image",
         )
         self._in_use: dict[str, Any] = {}  # what the structure points to must stay alive
         self._sizes: tuple[int, ...] = ()
@@ -82,14 +90,27 @@ class DenseLayers:
         self._net.steps_done = steps_done
 
     def train(
-        self, chosen: Ids, sizes: tuple[int, ...], masks: Sequence[Tensor], features: Tensor | None, term: Tensor | None
+        self,
+        chosen: Ids,
+        sizes: tuple[int, ...],
+        masks: Sequence[Tensor],
+        features: Tensor | None,
+        moves: Ids | None,
+        term: Tensor | None,
     ) -> None:
         """Take a step on each batch of the ``chosen`` training images (B,).
 
-        ``masks``: of each dropout layer, (B, n). ``features``: the input (B, width), unless it is the images as they
-        are. Behind a front there is one batch, and its step waits for ``finish_step``.
+        Args:
+            chosen: The images of all batches.
+            sizes: The number of images in each batch.
+            masks: Those of each dropout layer, (B, n).
+            features: The input (B, width) of a network without convolutions, if it is not the images as they are.
+            moves: How convolutions crop and flip the images, (3, B) as ``batches.draw_moves`` has them.
+            term: What joins each gradient, (p,).
         """
         self._select(self._training, chosen, sizes, features)
+        if moves is not None:
+            self._move(moves, len(chosen))
         for layer, mask in zip(self._dropouts, masks, strict=True):
             layer.masks = address("dropout mask", mask, len(chosen), layer.inputs)
         self._net.has_term = term is not None
@@ -97,24 +118,15 @@ class DenseLayers:
             self._point("term", term, self._net.parameters)
         self._call("train")
 
-    def feature_gradient(self) -> Tensor:
-        """The gradient of the last batch's features behind a front, (b, width)."""
-        gradient: Tensor = self._in_use["feature_gradient"]
-        return gradient[: self._sizes[-1]]
-
-    def finish_step(self) -> None:
-        """Take the optimiser's step, once the front has written its part of the network's gradient."""
-        self._call("finish_step")
-
     def model_sum(self) -> float:
         """The sum of the numbers of the model in training."""
         self._call("sum_model")
         return self._net.model_sum
 
-    def measure(self, model: Tensor, split: Split, chosen: Ids, features: Tensor | None = None) -> list[float]:
+    def measure(self, model: Tensor, split: Split, chosen: Ids) -> list[float]:
         """The number of right answers and the sum of the losses."""
         sizes = tuple(min(MEASURED, len(chosen) - start) for start in range(0, len(chosen), MEASURED))
-        self._select(split, chosen, sizes, features)
+        self._select(split, chosen, sizes, None)
         self._point("model", model, self._net.parameters)
         totals = (ctypes.c_double * 2)()
         self._net.totals = ctypes.addressof(totals)
@@ -122,7 +134,7 @@ class DenseLayers:
         return list(totals)
 
     def _call(self, name: str) -> None:
-        machine_code.function("dense", name)(ctypes.byref(self._net))
+        machine_code.function(self._kernels, name)(ctypes.byref(self._net))
 
     def _point(self, field: str, tensor: Tensor, *shape: int) -> None:
         setattr(self._net, field, address(field, tensor, *shape))
@@ -141,9 +153,18 @@ class DenseLayers:
         self._in_use["chosen"] = indices("indices of images", chosen, len(split.y))
         net.chosen = self._in_use["chosen"].ctypes.data
         net.pixels, net.labels = split.addresses
+        net.has_moves = False
         net.has_features = features is not None
         if features is not None:
             self._point("features", features, len(chosen), self._width)
+
+    def _move(self, moves: Ids, images: int) -> None:
+        if moves.shape != (3, images):
+            raise InputError(f"moves: found shape {moves.shape}, expected {(3, images)}")
+        by_image = indices("moves", moves.T.ravel(), 2 * PADDING + 1).reshape(images, 3)
+        self._in_use["moves"] = np.ascontiguousarray(by_image - [PADDING, PADDING, 0])
+        self._net.moves = self._in_use["moves"].ctypes.data
+        self._net.has_moves = True
 
     def _reserve(self, images: int) -> None:
         """Have scratch memory for a batch of so many images."""
@@ -170,8 +191,11 @@ class DenseLayers:
         net.input_strips = room(self._width)
         net.strips = room(max(widest, self._width))
         net.slopes = room(max(widest, self._width))
-        net.spare = room(2 * widest)
-        self._point("feature_gradient", scratch(capacity, self._width), capacity, self._width)
+        net.spare = room(2 * widest + LANES)  # also for two blocks of LANES × LANES numbers
+        memory.append(scratch(widest, STRIPE))
+        net.stripe = memory[-1].data_ptr()
+        if self._convolutions:
+            self._convolutions.reserve(capacity)
         self._capacity = capacity
 
 

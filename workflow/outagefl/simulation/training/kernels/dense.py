@@ -57,13 +57,8 @@ def _gather(net: Dense, start: int, images: int, width: int) -> None:
 
 
 @kernel
-def _forward(net: Dense, start: int, images: int, trains: bool) -> None:
-    first = nth(net.layers, 0)
-    if net.has_features:
-        matrices.rows_to_strips(net.features + start * first.inputs, net.input_strips, images, first.inputs)
-    else:
-        _gather(net, start, images, first.inputs)
-    matrices.strips_to_panels(net.input_strips, first.x, images, first.inputs)
+def forward_layers(net: Dense, start: int, images: int, trains: bool) -> None:
+    """Take a batch from the input of the first dense layer to the logits."""
     for place in range(net.depth):
         layer = nth(net.layers, place)
         count = padded(images) * layer.inputs
@@ -85,7 +80,18 @@ def _forward(net: Dense, start: int, images: int, trains: bool) -> None:
 
 
 @kernel
-def _cross_entropy(net: Dense, start: int, images: int, trains: bool) -> None:
+def _forward(net: Dense, start: int, images: int, trains: bool) -> None:
+    first = nth(net.layers, 0)
+    if net.has_features:
+        matrices.rows_to_strips(net.features + start * first.inputs, net.input_strips, images, first.inputs)
+    else:
+        _gather(net, start, images, first.inputs)
+    matrices.strips_to_panels(net.input_strips, first.x, images, first.inputs)
+    forward_layers(net, start, images, trains)
+
+
+@kernel
+def cross_entropy(net: Dense, start: int, images: int, trains: bool) -> None:
     """In training, make the gradient of the mean loss the slopes. Otherwise add to the totals."""
     last = nth(net.layers, net.depth - 1)
     classes = last.outputs
@@ -125,16 +131,19 @@ def _cross_entropy(net: Dense, start: int, images: int, trains: bool) -> None:
 
 
 @kernel
-def _backward(net: Dense, images: int) -> None:
+def backward(net: Dense, images: int) -> None:
+    """Compute the gradients of the dense layers. Behind convolutions, the slopes end as that of their features."""
     for place in range(net.depth - 1, -1, -1):
         layer = nth(net.layers, place)
         count = padded(images) * layer.inputs
         if layer.bias != ABSENT:
             layers.sum_over_images(net, net.slopes, images, layer.outputs, layer.bias)
         if layer.kind == LINEAR:
-            if place:
-                matrices.panels_to_strips(layer.x, net.strips, images, layer.inputs)
-            layers.linear_backward(net, layer, images, net.strips if place else net.input_strips, layer.weight > 0)
+            strips = net.input_strips
+            if place or net.front:
+                strips = net.strips
+                matrices.panels_to_strips(layer.x, strips, images, layer.inputs)
+            layers.linear_backward(net, layer, images, strips, layer.weight > 0)
         elif layer.kind == LAYER_NORM:
             layers.norm_backward(net, layer, images)
         elif layer.kind == RELU:
@@ -143,27 +152,18 @@ def _backward(net: Dense, images: int) -> None:
             layers.multiply(net.slopes, layer.kept, net.slopes, count)
         if layer.weight == 0:  # nothing before this layer learns
             return
-    width = nth(net.layers, 0).inputs
-    matrices.panels_to_strips(net.slopes, net.strips, images, width)
-    matrices.strips_to_rows(net.strips, net.feature_gradient, images, width)
 
 
 def train(net: Dense) -> None:
-    """Take a step on each batch. Behind a front there is one batch, and ``finish_step`` must follow."""
+    """Take a step on each batch."""
     start = 0
     for step in range(net.steps):
         images = net.sizes[step]
         _forward(net, start, images, True)
-        _cross_entropy(net, start, images, True)
-        _backward(net, images)
-        if not net.front:
-            update(net)
+        cross_entropy(net, start, images, True)
+        backward(net, images)
+        update(net)
         start += images
-
-
-def finish_step(net: Dense) -> None:
-    """Take the optimiser's step."""
-    update(net)
 
 
 def sum_model(net: Dense) -> None:
@@ -181,8 +181,8 @@ def measure(net: Dense) -> None:
     for step in range(net.steps):
         images = net.sizes[step]
         _forward(net, start, images, False)
-        _cross_entropy(net, start, images, False)
+        cross_entropy(net, start, images, False)
         start += images
 
 
-EXPORTS = (train, finish_step, sum_model, measure)
+EXPORTS = (train, sum_model, measure)

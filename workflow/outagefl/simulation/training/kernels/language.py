@@ -16,7 +16,20 @@ from numba.core.typing.templates import ConcreteTemplate, infer_global
 from numba.extending import lower_builtin, models, register_model
 from numpy import dtype
 
-from outagefl.simulation.training.kernels.layouts import LANES, Bytes, Doubles, Floats, Ints, Layer, Layers
+from outagefl.simulation.training.kernels.layouts import (
+    LANES,
+    Bytes,
+    Convolution,
+    Convolutions,
+    Doubles,
+    FeatureMap,
+    FeatureMaps,
+    Floats,
+    Ints,
+    Layer,
+    Layers,
+    Offsets,
+)
 
 Vector: TypeAlias = Annotated[Any, "vector"]
 Function = TypeVar("Function", bound=Callable[..., Any])
@@ -40,15 +53,17 @@ _TYPES: dict[Any, Any] = {
     Floats: types.CPointer(types.float32),
     Doubles: types.CPointer(types.float64),
     Ints: types.CPointer(types.int64),
+    Offsets: types.CPointer(types.int32),
     Bytes: types.CPointer(types.uint8),
 }
+_ARRAYS = {Layers: Layer, Convolutions: Convolution, FeatureMaps: FeatureMap}  # of structures
 
 
 def _numba_type(annotation: Any) -> Any:
     if annotation in _TYPES:
         return _TYPES[annotation]
-    if annotation == Layers:
-        return types.CPointer(_numba_type(Layer))
+    if annotation in _ARRAYS:
+        return types.CPointer(_numba_type(_ARRAYS[annotation]))
     fields = [
         (name, {"type": _numba_type(kind), "offset": getattr(annotation, name).offset})
         for name, kind in annotation.__annotations__.items()
@@ -99,7 +114,7 @@ def _advance(builder: Any, pointer: Any, count: Any) -> Any:
     return builder.gep(pointer, [count])
 
 
-for _pointer in (Floats, Ints, Bytes):
+for _pointer in (Floats, Ints, Offsets, Bytes):
     _define(operator.add, _advance, _pointer, _pointer, int)
 _define(operator.add, ir.IRBuilder.fadd, Vector, Vector, Vector)
 _define(operator.iadd, ir.IRBuilder.fadd, Vector, Vector, Vector)
@@ -109,9 +124,11 @@ _define(operator.truediv, ir.IRBuilder.fdiv, Vector, Vector, Vector)
 
 
 @_primitive(Layer, Layers, int)
-def nth(builder: Any, layers: Any, place: Any) -> Any:
-    """The layer at a place."""
-    return _advance(builder, layers, place)
+@_primitive(Convolution, Convolutions, int)
+@_primitive(FeatureMap, FeatureMaps, int)
+def nth(builder: Any, structures: Any, place: Any) -> Any:
+    """The structure at a place of an array."""
+    return _advance(builder, structures, place)
 
 
 @_primitive(Vector, float)
@@ -145,6 +162,13 @@ def load_first(builder: Any, source: Any, count: Any) -> Any:
 def store(builder: Any, target: Any, vector: Any) -> None:
     """Write all lanes to memory."""
     builder.store(vector, builder.bitcast(target, _VECTOR.as_pointer()), align=4)
+
+
+@_primitive(None, Bytes, Vector)
+def store_bytes(builder: Any, target: Any, vector: Any) -> None:
+    """Write all lanes, which must hold whole numbers from 0 to 127, as LANES bytes."""
+    kind = ir.VectorType(ir.IntType(8), LANES)
+    builder.store(builder.fptosi(vector, kind), builder.bitcast(target, kind.as_pointer()), align=1)
 
 
 @_primitive(None, Floats, Vector, int)

@@ -3,10 +3,22 @@
 A backward pass finds the gradient of its output in ``net.slopes``, and leaves that of its input there.
 """
 
-from outagefl.simulation.training.kernels.language import fma, if_above, kernel, load, root, splat, store, total
-from outagefl.simulation.training.kernels.layouts import ABSENT, LANES, Dense, Floats, Layer
+from outagefl.simulation.training.kernels.language import (
+    fma,
+    if_above,
+    kernel,
+    load,
+    load_first,
+    root,
+    splat,
+    store,
+    total,
+)
+from outagefl.simulation.training.kernels.layouts import ABSENT, LANES, STRIPE, Dense, Floats, Layer
 from outagefl.simulation.training.kernels.matrices import padded, product
 from outagefl.simulation.training.kernels.updates import descend, is_plain
+
+WIDE = 1024  # inputs of a linear layer from which a column of its weights no longer stays in the cache
 
 
 @kernel
@@ -41,6 +53,13 @@ def linear_forward(net: Dense, layer: Layer, images: int) -> None:
 
 
 @kernel
+def _copy_stripe(weights: Floats, rows: int, stride: int, width: int, stripe: Floats) -> None:
+    for row in range(rows):
+        for i in range(0, width, LANES):
+            store(stripe + row * STRIPE + i, load_first(weights + row * stride + i, width - i))
+
+
+@kernel
 def linear_backward(net: Dense, layer: Layer, images: int, strips: Floats, passes_on: bool) -> None:
     """∇W = G Xᵀ and, if it ``passes_on``, ∇X = Wᵀ G. ``strips``: X."""
     m, n = layer.outputs, layer.inputs
@@ -54,10 +73,21 @@ def linear_backward(net: Dense, layer: Layer, images: int, strips: Floats, passe
             slope = load(slopes + image * m + i * LANES)
             store(by_output + i * lanes + image, slope)
             store(copy + image * m + i * LANES, slope)
-    if passes_on:
-        product(n, m, lanes, weight, 1, n, copy, m * LANES, slopes, LANES, n * LANES, False, 0)
     target = weight if is_plain(net) else net.gradient + layer.weight
-    product(m, images, n, by_output, lanes, 1, strips, lanes * LANES, target, n, LANES, is_plain(net), -net.rate)
+    is_wide = passes_on and n >= WIDE
+    for first in range(0, n if is_wide else 1, STRIPE):  # a narrow layer is one stripe
+        width = min(STRIPE, n - first) if is_wide else n
+        if is_wide:
+            _copy_stripe(weight + first, m, n, width, net.stripe)
+        if passes_on:
+            columns, stride = (net.stripe, STRIPE) if is_wide else (weight, n)
+            product(
+                width, m, lanes, columns, 1, stride, copy, m * LANES, slopes + first * LANES, LANES, n * LANES, False, 0
+            )
+        x = strips + first * lanes
+        product(
+            m, images, width, by_output, lanes, 1, x, lanes * LANES, target + first, n, LANES, is_plain(net), -net.rate
+        )
 
 
 @kernel

@@ -40,10 +40,29 @@ def source_digest(folder: Path) -> str:
 SOURCE = source_digest(HERE)  # as of now, when this process has read the layouts
 
 
+class CompileError(ConfigError):
+    """The kernels could not be compiled here, for example with a release of numba that they do not know."""
+
+
 @cache
 def function(module: str, name: str) -> Callable[[Any], None]:
-    """A function that a module of kernels exports. It takes a reference to its structure."""
+    """A function that a module of kernels exports. It takes a reference to its structure.
+
+    Raises:
+        CompileError: If the module cannot be compiled.
+    """
     return ctypes.CFUNCTYPE(None, ctypes.c_void_p)(_engine(module).get_function_address(name))
+
+
+@cache  # so a job tries and warns once, however many runs it has
+def is_available(module: str) -> bool:
+    """Whether a module of kernels can be used. If compiling it fails, a warning says why."""
+    try:
+        _engine(module)
+    except CompileError as error:
+        log.warning("%s", error)
+        return False
+    return True
 
 
 def cached(name: str, make: Callable[[], bytes]) -> bytes:
@@ -112,28 +131,39 @@ def _engine(module: str) -> Any:
 
 
 def _compile(module: str) -> bytes:
-    """Compile in a process of its own: its memory is given back, and a user's settings of numba change nothing."""
+    """Compile in a process of its own: its memory is given back, and a user's settings of numba change nothing.
+
+    The code comes back in a file, since anything that Python prints at its start would be mixed into its output.
+    """
     log.info("compiles the %s kernels, once for this processor", module)
     environment = {name: value for name, value in os.environ.items() if not name.startswith("NUMBA_")}
-    environment["PYTHONPATH"] = os.pathsep.join([str(HERE.parents[3]), *map(str, sys.path)])
-    environment["PYTHONSAFEPATH"] = "1"  # nothing is imported from the working folder
-    command = [sys.executable, "-m", __name__, module]
-    # In a session of its own, since a signal that asks the job for a checkpoint would kill it.
-    done = subprocess.run(command, env=environment, capture_output=True, check=False, start_new_session=True)
-    if done.returncode:
-        raise ConfigError(
-            f"backend: compiling the {module} kernels ended with status {done.returncode}; "
-            f"`backend: autograd` trains without them\n{done.stderr.decode(errors='replace')}"
+    environment["PYTHONPATH"] = os.pathsep.join([str(HERE.parents[3]), *map(os.path.abspath, sys.path)])
+    with tempfile.TemporaryDirectory() as folder:  # empty, since numba reads settings from the working folder
+        target = Path(folder) / "kernels.o"
+        command = [sys.executable, "-m", __name__, module, str(target)]
+        # In a session of its own, since a signal that asks the job for a checkpoint would kill it.
+        done = subprocess.run(
+            command, env=environment, cwd=folder, capture_output=True, check=False, start_new_session=True
         )
+        if done.returncode or not target.is_file():
+            how = f"signal {-done.returncode}" if done.returncode < 0 else f"status {done.returncode}"
+            cause = done.stderr.decode(errors="replace").strip()
+            raise CompileError(
+                f"backend: compiling the {module} kernels with numba {version('numba')} and llvmlite "
+                f"{version('llvmlite')} ended with {how}, so PyTorch does their work, more slowly; "
+                f"`backend: autograd` skips the attempt\n{cause}".rstrip()
+            )
+        code = target.read_bytes()
     if source_digest(HERE) != SOURCE:
         raise ConfigError(f"{HERE}: the code has changed since this job began; start it again")
-    return done.stdout
+    return code
 
 
 if __name__ == "__main__":
     from outagefl.simulation.training.kernels.compiler import object_file
 
     if TYPE_CHECKING:  # the digests of runs follow these imports
-        from outagefl.simulation.training.kernels import chunks, convolution, dense  # noqa: F401
+        from outagefl.simulation.training.kernels import chunks, convolutional, dense  # noqa: F401
 
-    sys.stdout.buffer.write(object_file(import_module(f"{__package__}.{sys.argv[1]}").EXPORTS, _machine()))
+    exports = import_module(f"{__package__}.{sys.argv[1]}").EXPORTS
+    Path(sys.argv[2]).write_bytes(object_file(exports, _machine()))

@@ -15,9 +15,8 @@ from outagefl.simulation.training.kernels.language import (
     store_first,
     transpose_quarter,
 )
-from outagefl.simulation.training.kernels.layouts import LANES, Floats
+from outagefl.simulation.training.kernels.layouts import LANES, TILE, Floats
 
-TILE = 6  # rows of a product that are summed at once: they take 12 of AVX2's 16 registers
 HALF = LANES // 2
 
 
@@ -91,7 +90,8 @@ def product(
 
 
 @kernel
-def _transpose(source: Floats, target: Floats) -> None:
+def transpose(source: Floats, target: Floats) -> None:
+    """Transpose LANES × LANES numbers."""
     for row in range(0, LANES, HALF):
         for column in range(0, LANES, HALF):
             transpose_quarter(source + row * LANES + column, target + column * LANES + row)
@@ -102,7 +102,7 @@ def strips_to_panels(strips: Floats, panels: Floats, images: int, width: int) ->
     """A panel's last block may spill into the next, which is written later; the last panel needs a block of room."""
     for image in range(0, images, LANES):
         for feature in range(0, width, LANES):
-            _transpose(strips + feature * padded(images) + image * LANES, panels + image * width + feature * LANES)
+            transpose(strips + feature * padded(images) + image * LANES, panels + image * width + feature * LANES)
 
 
 @kernel
@@ -110,7 +110,7 @@ def panels_to_strips(panels: Floats, strips: Floats, images: int, width: int) ->
     """The reverse. Lanes beyond the ``width`` hold anything."""
     for image in range(0, images, LANES):
         for feature in range(0, width, LANES):
-            _transpose(panels + image * width + feature * LANES, strips + feature * padded(images) + image * LANES)
+            transpose(panels + image * width + feature * LANES, strips + feature * padded(images) + image * LANES)
 
 
 @kernel
@@ -120,12 +120,3 @@ def rows_to_strips(rows: Floats, strips: Floats, images: int, width: int) -> Non
         for image in range(padded(images)):
             vector = load_first(rows + min(image, images - 1) * width + feature, width - feature)
             store(strips + feature * padded(images) + image * LANES, vector)
-
-
-@kernel
-def strips_to_rows(strips: Floats, rows: Floats, images: int, width: int) -> None:
-    """Writes nothing beyond the rows."""
-    for feature in range(0, width, LANES):
-        for image in range(images):
-            vector = load(strips + feature * padded(images) + image * LANES)
-            store_first(rows + image * width + feature, vector, width - feature)

@@ -1,0 +1,147 @@
+"""The backward pass of a convolution with max-pooling and ReLU, for one image.
+
+Only the winner of each pooling window has a gradient, and none where the ReLU cut it off. Skipping the zeros leaves
+about an eighth of the arithmetic. So the gradients of each output channel are first listed, each with the corner of
+the input patch that it came from. A patch is read as whole vectors, in groups of three.
+
+``first_convolution`` has the pass of a network's first layer.
+"""
+
+from outagefl.simulation.training.kernels.language import fma, kernel, load, nth, prefetch, splat, store, total
+from outagefl.simulation.training.kernels.layouts import (
+    ABSENT,
+    CUT_OFF,
+    GROUP,
+    LANES,
+    Bytes,
+    Convolution,
+    Floats,
+    Ints,
+    Offsets,
+)
+
+
+@kernel
+def clear(numbers: Floats, count: int) -> None:
+    """Set a multiple of LANES numbers to 0."""
+    for i in range(0, count, LANES):
+        store(numbers + i, splat(0))
+
+
+@kernel
+def begin_batch(layer: Convolution, model: Floats, passes_on: bool) -> None:
+    """Clear the sums of the gradients and, if the layer ``passes_on`` a gradient, lay its weights out as patches."""
+    patch = layer.patch_vectors * LANES
+    padded_outputs = nth(layer.maps, 1).blocks * LANES
+    clear(layer.weight_gradient, padded_outputs * patch)
+    clear(layer.bias_gradient, padded_outputs)
+    if passes_on:
+        taps, slots = layer.taps, layer.tap_slots
+        for channel in range(layer.outputs):
+            weights = model + layer.weight + channel * taps
+            by_patch = layer.by_patch + channel * patch
+            for tap in range(taps):
+                by_patch[slots[tap]] = weights[tap]
+
+
+@kernel
+def end_batch(layer: Convolution, gradient: Floats) -> None:
+    """Write the sums of the gradients into that of the whole model."""
+    taps, slots = layer.taps, layer.tap_slots
+    for channel in range(layer.outputs):
+        sums = layer.weight_gradient + channel * layer.patch_vectors * LANES
+        target = gradient + layer.weight + channel * taps
+        for tap in range(taps):
+            target[tap] = sums[slots[tap]]
+        if layer.bias != ABSENT:
+            gradient[layer.bias + channel] = layer.bias_gradient[channel]
+
+
+@kernel
+def _list_slopes(layer: Convolution, y_gradient: Floats, winners: Bytes, slopes: Floats, corners: Offsets) -> int:
+    """List the gradients of a channel that the ReLU lets through, then zeros. Returns their number.
+
+    The list goes down the columns. Neighbours in it then never add to the same row of the input's gradient at once.
+    """
+    target = nth(layer.maps, 1)
+    height, width, down = target.height, target.width, target.row_stride
+    source = nth(layer.maps, 0)
+    window_down, window_right = 2 * source.row_stride, 2 * source.pixel_stride
+    in_window = layer.winner_offsets
+    count = 0
+    for column in range(width):
+        for row in range(height):
+            winner = winners[(row * width + column) * LANES]
+            slopes[count] = y_gradient[row * down + column * LANES]
+            corners[count] = row * window_down + column * window_right + in_window[winner]
+            count += winner < CUT_OFF  # without a branch, which could not be predicted
+    store(slopes + count, splat(0))
+    return count
+
+
+@kernel
+def _add_group(
+    x: Floats,
+    x_gradient: Floats,
+    offsets: Ints,
+    slopes: Floats,
+    corners: Offsets,
+    count: int,
+    weights: Floats,
+    sums: Floats,
+) -> None:
+    """Add a channel's listed slopes to a group of both gradients: the weights' in ``sums``, and the input's."""
+    x0, x1, x2 = x + offsets[0], x + offsets[1], x + offsets[2]
+    g0, g1, g2 = x_gradient + offsets[0], x_gradient + offsets[1], x_gradient + offsets[2]
+    weight0, weight1, weight2 = load(weights), load(weights + LANES), load(weights + 2 * LANES)
+    sum0, sum1, sum2 = load(sums), load(sums + LANES), load(sums + 2 * LANES)
+    for i in range(count):
+        slope, corner = splat(slopes[i]), corners[i]
+        sum0 = fma(slope, load(x0 + corner), sum0)
+        sum1 = fma(slope, load(x1 + corner), sum1)
+        sum2 = fma(slope, load(x2 + corner), sum2)
+        store(g0 + corner, fma(slope, weight0, load(g0 + corner)))
+        store(g1 + corner, fma(slope, weight1, load(g1 + corner)))
+        store(g2 + corner, fma(slope, weight2, load(g2 + corner)))
+    store(sums, sum0)
+    store(sums + LANES, sum1)
+    store(sums + 2 * LANES, sum2)
+
+
+@kernel
+def _sum_slopes(slopes: Floats, count: int) -> float:
+    sums = splat(0)
+    for i in range(0, count, LANES):
+        sums += load(slopes + i)
+    return total(sums)
+
+
+@kernel
+def backward(layer: Convolution, x: Floats, y_gradient: Floats, winners: Bytes) -> None:
+    """Add an image to the gradients of the weights and the bias, and write the gradient of its input."""
+    source, target = nth(layer.maps, 0), nth(layer.maps, 1)
+    room, vectors = layer.list_room, layer.patch_vectors
+    slopes, corners, counts = layer.slopes, layer.corners, layer.counts
+    x_gradient = source.gradient
+    for i in range(0, source.size, LANES):
+        prefetch(x + i)
+        store(x_gradient + i, splat(0))
+    for block in range(target.blocks):
+        first = block * LANES
+        lanes = min(LANES, layer.outputs - first)
+        of_block = y_gradient + target.origin + block * target.block_stride
+        winners_of_block = winners + first * target.height * target.width
+        for lane in range(lanes):
+            listed = lane * room
+            counts[lane] = _list_slopes(
+                layer, of_block + lane, winners_of_block + lane, slopes + listed, corners + listed
+            )
+        for lane in range(lanes):
+            layer.bias_gradient[first + lane] += _sum_slopes(slopes + lane * room, counts[lane])
+        for group in range(0, vectors, GROUP):
+            offsets = layer.vector_offsets + group
+            for lane in range(lanes):
+                listed = lane * room
+                place = ((first + lane) * vectors + group) * LANES
+                weights, sums = layer.by_patch + place, layer.weight_gradient + place
+                _add_group(x, x_gradient, offsets, slopes + listed, corners + listed, counts[lane], weights, sums)
