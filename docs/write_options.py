@@ -14,6 +14,8 @@ import yaml
 from outagefl import components
 from outagefl.study.checks import allowed, definitions, option_schemas, schema
 from outagefl.study.formats.study import TAIL
+from outagefl.study.formats.tune import Range
+from outagefl.study.keys import FileSchema
 from outagefl.study.spec import RUNS
 
 PAGE = Path("docs/options.md")
@@ -63,6 +65,7 @@ def page() -> str:
         lines += _keys(title, study["$defs"][name])
     lines += [f"By default the `baseline` is the study's first method, and `tail` is {TAIL}.\n"]
     lines += _keys("Equal tuning", study["$defs"]["Tune"])
+    lines += _keys("A range in a search space", Range.model_json_schema(schema_generator=FileSchema))
     shared = set.intersection(*(set(declared[run.__name__]["properties"]) for run in RUNS.values()))
     common = shared - {"study", "engine", "seed", "training", "evaluation"}
     lines += ["## Every run\n", *_fields(declared["GossipRun"], common)]

@@ -13,7 +13,6 @@ analysis:
 experiments:
   rules:
     title: Every rule, tuned equally
-    tune:
-      space: {training.learning_rate: [0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30]}
+    tune:                       # its space is in search.yaml
       seeds: [1000, 1001]
       keep_untuned: false

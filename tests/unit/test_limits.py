@@ -68,6 +68,7 @@ OVERRIDES = [
     (first(f"tune: {{space: {grid(100)}}}"), "= 4,000,008", limits.RUNS),
     (first(f"tune: {{space: {grid(100)}, trials: 9}}"), "the grid of dfedavg: 1,000,000", limits.GRID),
     (first(f"tune: {{space: {grid(11)}}}"), "the whole grid = 1,331", limits.TRIALS),
+    (first("tune: {space: {training.momentum: {low: 0, high: 0.5, step: 1e-4}}}"), "5,000", limits.RANGE_STEPS),
     ("setting: {clients: 1e7}", "clients: 10,000,000", limits.NODES),
     ("setting: {rounds: 1e9}", "rounds: 1,000,000,000", limits.ROUNDS),
     ("setting: {clients: 1000, rounds: 1e6}", "clients, rounds: 1,000 × 1,000,000", limits.CLIENT_ROUNDS),

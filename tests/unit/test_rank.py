@@ -11,13 +11,14 @@ import pandas as pd
 import pytest
 from scipy import stats
 
-from outagefl import components
+from outagefl import components, plugins
 from outagefl.__main__ import command_line
 from outagefl.analysis import ranking
 from outagefl.commands.rank import project_of
 from outagefl.errors import OutageflError
 from outagefl.execution.fleet import read_fleet
 from outagefl.packaged import ROOT
+from outagefl.study import tuning
 from tests.workflow import warm
 
 
@@ -45,14 +46,50 @@ def test_every_rule_is_ranked_or_left_out(flags, left_out):
     assert plan.experiments["fleet/rules"].analysis["left_out"].keys() == left_out
     kinds = components.signatures(f"{specs[0]['engine']} rule").keys()
     assert {spec["rule"]["kind"] for spec in specs} == kinds - left_out
-    assert {len(choice.runs) for choice in plan.choices.values()} == {16}
+    assert {search.most_runs for search in plan.searches.values()} == {120}
+
+
+def searched_keys(*flags):
+    experiment = project("--seeds", "2", *flags).plan().experiments["fleet/rules"]
+    return {member.method: set(tuning.tuned_keys(member.spec)) for _, member in experiment.members}
+
+
+def test_both_rates_and_each_rules_main_option_are_tuned(monkeypatch):
+    monkeypatch.setenv(plugins.VARIABLE, "")  # restored afterwards, so that other tests do not see the rule
+    Path("mine.py").write_text(components.source_file("server rule", "fedprox").read_text())
+    Path("mu.yaml").write_text("methods: {mine: {rule: {kind: mine, mu: 0.5}}}")
+    keys = searched_keys("--rule", "mine.py", "--changes", "mu.yaml")
+    rates = {"training.learning_rate", "server_learning_rate"}
+    assert all(rates <= each for each in keys.values())
+    assert {method: each - rates for method, each in keys.items() if each - rates} == {
+        "fedprox": {"rule.mu"},
+        "gfedavg": {"rule.amplification"},
+        "fedau": {"rule.longest_interval"},
+        "f3ast": {"rule.beta"},
+        "fedswe_km": {"rule.k"},
+        "mine": {"rule.mu"},
+    }
+
+
+def test_changes_with_lists_alone_ask_for_a_grid():
+    tune = "{space: {server_learning_rate: [0.3, 1, 3], rule.mu: [0.01, 0.1]}, trials: 16}"
+    Path("grid.yaml").write_text(f"experiments: {{rules: {{tune: {tune}}}}}")
+    plan = project("--changes", "grid.yaml", "--methods", "mifa,fedprox", "--seeds", "2").plan()
+    assert not plan.searches
+    assert {len(choice.runs) for choice in plan.choices.values()} == {32}
+
+
+def test_a_factor_is_not_tuned():
+    Path("factor.yaml").write_text("experiments: {rules: {factors: {server_learning_rate: [1, 2]}}}")
+    assert searched_keys("--changes", "factor.yaml", "--methods", "mifa,fedvarp")["mifa"] == {"training.learning_rate"}
 
 
 def test_the_documented_changes_work_and_more_seeds_or_rules_keep_all_runs():
     Path("more.yaml").write_text(re.search(r"```yaml\n(.*?)```", (ROOT / "docs/rank.md").read_text(), re.DOTALL)[1])
     few = project("--changes", "more.yaml", "--methods", "mifa,fedprox", "--seeds", "2").plan()
     more = project("--changes", "more.yaml", "--methods", "mifa,fedau,fedprox", "--seeds", "3").plan()
-    assert {len(choice.runs) for choice in more.choices.values()} == {32}
+    assert {search.most_runs for search in more.searches.values()} == {200}
+    assert few.searches.keys() < more.searches.keys()
     assert few.runs.keys() < more.runs.keys()
 
 
@@ -123,13 +160,28 @@ def test_a_daily_swing_is_no_rise(tail):
 
 def test_the_words_name_ties_and_every_caveat():
     rows = {"label": list("ABC"), "tied": [True, True, False], "rising": [False, False, True], "diverged": [0, 1, 0]}
-    tidy = pd.DataFrame(rows).assign(setting="one", accuracy=90, n=5, tuned="", left_out="", edge=["lowest mu", "", ""])
+    tidy = pd.DataFrame(rows).assign(setting="one", accuracy=90, n=5, tuned="", left_out="", edge="")
     assert ranking.in_words(tidy.assign(late_gain=[0, 15, 15])) == [
         "A has the highest mean accuracy, 90.0 %. 5 seeds cannot tell it from B. It is significantly ahead of C.",
         "Accuracy is still rising for C, so more rounds may change the order.",
         "Accuracy may still be rising for B; the seeds are too few to tell.",
-        "The best trial of A has the lowest mu of the grid, so a wider grid may do better.",
         "Some runs of B diverged, and count as guessing.",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("edges", "name", "lead"),
+    [(["lowest mu", "", ""], "A", ""), (["", "", "lowest mu"], "C", " It is significantly ahead of B.")],
+)
+def test_no_winner_is_declared_while_a_best_value_is_not_enclosed(edges, name, lead):
+    tidy = pd.DataFrame({"label": list("ABC"), "tied": [True, False, False], "edge": edges})
+    tidy = tidy.assign(
+        setting="one", accuracy=90, n=5, tuned="mu 1", left_out="", rising=False, diverged=0, late_gain=0
+    )
+    assert ranking.in_words(tidy)[:2] == [
+        f"No winner is declared, because tuning has not enclosed the best values of {name}. "
+        f"A has the highest mean accuracy after equal tuning, 90.0 %.{lead}",
+        f"The best trial of {name} is not enclosed (lowest mu), so more trials or a wider search may do better.",
     ]
 
 
@@ -151,7 +203,7 @@ def test_a_rule_of_ones_own_is_ranked_and_the_stored_results_open_without_it():
     shutil.rmtree(".snakemake")
     outagefl("report results/rank-my --output again")
     page = Path("again/results/rank-my/report.html").read_text()
-    for finding in ("2 seeds cannot tell it from mine", "highest learning rate", "Left out: FedAvg (known p) needs"):
+    for finding in ("No winner is declared", "highest learning rate", "Left out: FedAvg (known p) needs"):
         assert finding in printed
         assert finding in page
     assert 'id="fleet/rules/figures/sensitivity"' in page

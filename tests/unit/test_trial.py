@@ -6,9 +6,14 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pandas as pd
 import pytest
+from matplotlib.text import Text
 
 import outagefl
+from outagefl.analysis.comparisons import comparisons
+from outagefl.analysis.searches import Search
+from outagefl.analysis.trial_table import trial_table
 from outagefl.errors import ConfigError, TrainingError
 from outagefl.simulation.rules.server import fedavg_active
 
@@ -76,6 +81,7 @@ def needy(view, rounds):
         (half_life, {"round": 3}, "unknown key 'round'; did you mean 'rounds'"),
         (half_life, {"methods": ["sfgcut"]}, "unknown method 'sfgcut'; did you mean 'sfg_cut'"),
         (half_life, {"dataset": "emnist"}, "emnist: only the workflow downloads data"),
+        (half_life, {"tune": "yes"}, "tune: 'yes' .expected: True, or a mapping"),
         (sfg, {}, "gossip rule 'sfg' exists already"),
         (needy, {}, "gossip rule 'needy' needs the option 'rounds'"),
     ],
@@ -120,3 +126,64 @@ def test_the_asynchronous_study_is_tuned_but_takes_no_trace(tmp_path, monkeypatc
     assert list(trial.table.index) == ["Soft-DSGD", "DFL-AA"]
     with pytest.raises(ConfigError, match="expected: a gossip or server study"):
         outagefl.compare(study="dflaa", trace="my.csv")
+
+
+def threefold(view, memory):
+    """A placebo: FedAvg with three times the server's step."""
+    return view.model + 3 * (fedavg_active.step(view, memory) - view.model)
+
+
+PLACEBO = {"study": "fedswe", "methods": ["fedavg_active"], "training": {"learning_rate": 0.01}}
+
+
+def last_cells(table):
+    """The placebo's difference and verdict."""
+    difference, verdict = table.iloc[-1, -2:]
+    return float(difference.replace("−", "-").rstrip("*")), verdict
+
+
+def test_an_untuned_lead_gets_no_stars_and_every_rendering_says_why():
+    trial = outagefl.compare(threefold, **PLACEBO)
+    lead, verdict = last_cells(trial.table)
+    assert lead > 10
+    assert verdict == "none: nothing was tuned"
+    for text in (str(trial.table), trial.table._repr_html_(), trial.table.to_csv(), trial.table.to_json()):
+        assert "nothing was tuned" in text
+        assert f"{lead:.2f}" in text
+        assert "*" not in text
+    assert set(trial.metrics["hyperparameters"]) == {"untuned"}
+    assert "not tuned" in " ".join(text.get_text() for text in trial.figures["paired_differences"].findobj(Text))
+
+
+def test_a_placebo_does_not_win_after_tuning():
+    table = outagefl.compare(threefold, tune=True, **PLACEBO).table
+    assert last_cells(table)[1] == "unresolved"
+    assert "*" not in table.to_csv()
+
+
+@pytest.mark.parametrize(
+    ("space", "verdict"),
+    [
+        ({"training.learning_rate": [0.005, 0.01]}, "none: not enclosed (highest learning rate)"),
+        ({"training.learning_rate": {"low": 0.01, "high": 1}}, "none: server learning rate not tuned"),
+    ],
+)
+def test_incomplete_tuning_gives_no_verdict(space, verdict):
+    table = outagefl.compare(threefold, tune={"space": space, "seeds": [7], "keep_untuned": False}, **PLACEBO).table
+    assert last_cells(table)[1] == verdict
+    assert "*" not in table.to_csv()
+
+
+@pytest.mark.parametrize(
+    ("lead", "cells"), [(5, ["+5.00***", "better"]), (1, ["+1.00", "none: within tuning error (2.0)"])]
+)
+def test_a_tuned_lead_has_stars_if_it_exceeds_a_step_of_the_search(lead, cells):
+    trials = [{"value": {"rate": rate}, "mean": mean} for rate, mean in ((1, 78), (2, 80), (4, 10))]
+    found = [Search("tuned", method, {"rate": 2}, trials) for method in "ab"]
+    scores = pd.DataFrame(
+        {"setting": "tuned", "method": method, "seed": seed, "value": 70 + seed + gain * (1 + (seed - 2) / 100)}
+        for method, gain in (("a", 0), ("b", lead))
+        for seed in range(5)
+    )
+    table = trial_table(comparisons(scores, ["a"], 0.5), found, ["rate"], 0.5)
+    assert list(table.iloc[1, -2:]) == cells

@@ -29,12 +29,14 @@ rule scenarios:
 
 
 # Fills results/runs/ with a block of seeds. A job that fails without progress asks for more memory and time the next time.
-# On Slurm, both are cut to the limits of its partition.
+# On Slurm, both are cut to the limits of its partition. A job named train/search-… tunes one method over ranges: it trains
+# trials until the best one is enclosed, and adds its choice to results/choices/.
 rule train:
     input:
         data=upstream(jobs.manifests_of("data")),
         scenarios=upstream(jobs.manifests_of("scenarios")),
         choice=upstream(jobs.manifests_of("choice")),
+        search=upstream(jobs.manifests_of("train")),
     output:
         manifest="results/.manifests/{job}.json",
     log:

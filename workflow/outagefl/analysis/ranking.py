@@ -72,6 +72,9 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
                 "diverged": sum(map(runs.diverged, folders)),
                 "tuned": ", ".join(f"{key_name(key)} {value_name(value)}" for key, value in chosen.items()),
                 "edge": found[method].edges if found else "",
+                "enclosed": not found[method].edges if found else None,
+                "trials": len(found[method].trials) if found else math.nan,
+                "budget": (found[method].budget or len(found[method].trials)) if found else math.nan,
             }
         )
     return table.join(pd.DataFrame(rows, index=table.index)).reset_index(names="method")
@@ -100,13 +103,21 @@ def in_words(tidy: pd.DataFrame) -> list[str]:
 def _leaders(rows: pd.DataFrame) -> str:
     best = rows.iloc[0]
     others = rows.iloc[1:]
-    is_tied = others["tied"].astype(bool)
     tuned = " after equal tuning" if best["tuned"] else ""
     text = f"{best['label']} has the highest mean accuracy{tuned}, {best['accuracy']:.1f} %."
+    is_complete = (rows["edge"] == "").all()
+    if not is_complete:
+        unenclosed = _names(rows[rows["edge"] != ""])
+        text = f"No winner is declared, because tuning has not enclosed the best values of {unenclosed}. {text}"
+        if best["edge"]:
+            return text
+        others = others[others["edge"] == ""]
+    is_tied = others["tied"].astype(bool)
     if is_tied.any():
         text += f" {counted(str(int(best['n'])), 'seeds')} cannot tell it from {_names(others[is_tied])}."
     if not is_tied.all():
-        text += f" It is significantly ahead of {_names(others[~is_tied]) if is_tied.any() else 'every other rule'}."
+        behind = "every other rule" if is_complete and not is_tied.any() else _names(others[~is_tied])
+        text += f" It is significantly ahead of {behind}."
     return text
 
 
@@ -118,7 +129,8 @@ def _warnings(rows: pd.DataFrame) -> Iterator[str]:
     if len(doubtful := rows[(rows["late_gain"] > STEEP) & ~rows["rising"].astype(bool)]):
         yield f"Accuracy may still be rising for {_names(doubtful)}; the seeds are too few to tell."
     for edge, at_edge in rows[rows["edge"] != ""].groupby("edge", sort=False):
-        yield f"The best trial of {_names(at_edge)} has the {edge} of the grid, so a wider grid may do better."
+        advice = "more trials or a wider search may do better"
+        yield f"The best trial of {_names(at_edge)} is not enclosed ({edge}), so {advice}."
     if (rows["tuned"] != "").any():
         yield "Only the values in the column “tuned” were searched. A rule far behind may need its others tuned, too."
     if len(diverged := rows[rows["diverged"] > 0]):

@@ -15,8 +15,10 @@ from matplotlib.figure import Figure
 from outagefl import components, plugins
 from outagefl.analysis import comparisons, runs
 from outagefl.analysis.drawing import theme
+from outagefl.analysis.searches import searches
 from outagefl.analysis.styles import in_words
 from outagefl.analysis.text.lettering import drawn_by
+from outagefl.analysis.trial_table import trial_table
 from outagefl.data.catalog import sources
 from outagefl.errors import ConfigError
 from outagefl.execution.fleet import read_fleet
@@ -26,6 +28,7 @@ from outagefl.files import checksum
 from outagefl.study import expand, tuning
 from outagefl.study.config import load
 from outagefl.study.repeatable import function_notes, plugin_notes
+from outagefl.study.spec import RUNS
 from outagefl.study.styles import styled, styles_of
 
 CONFIG = Path(__file__).parents[3] / "config"
@@ -38,8 +41,9 @@ class Trial(NamedTuple):
     """The results of ``compare``.
 
     metrics: everything that was measured, a row per value: round, time, client (−1: the mean over clients), metric,
-        value, method, seed; with ``tune`` also hyperparameters
-    table: the final accuracy of each method with its 95 % interval, and its gain over the first one
+        value, method, seed, hyperparameters (``untuned`` or ``tuned``)
+    table: the final accuracy of each method with its 95 % interval, its gain over the first one, and the verdict on
+        that gain or the reason why there is none. Only tuned methods get a verdict and stars
     figures: those of the study by name, such as ``paired_differences``
     """
 
@@ -55,7 +59,7 @@ def compare(
     study: Path | str = "sfg",
     trace: Path | str | None = None,
     trace_options: Mapping[str, Any] | None = None,
-    tune: Mapping[str, Any] | None = None,
+    tune: Mapping[str, Any] | bool | None = None,
     **setting: Any,
 ) -> Trial:
     """Train rules of your own and methods of a study under the same outages, at scale ``quick``.
@@ -67,7 +71,8 @@ def compare(
     study: ``sfg`` (gossip), ``fedswe`` (server), ``dflaa`` (asynchronous), or the path of a study's folder
     trace: a file that availability follows, a slot a round, as ``outagefl rank`` takes it
     trace_options: what that file does not tell, such as ``{"unit": "minutes"}``
-    tune: a search space for equal tuning, as an experiment has it
+    tune: ``True`` tunes the step sizes of every method: the clients' learning rate and, if there is one, the server's.
+        A mapping is a search space for equal tuning, as an experiment has it. Without tuning there is no verdict
     setting: fields of a run that replace the study's, such as ``rounds=50``
 
     Raises ConfigError or DataError before anything is trained, for a name, value or trace that cannot be used. Raises
@@ -88,15 +93,21 @@ def compare(
     own = {rule.__name__: {"rule": {"kind": rule.__name__}} for rule in rules}
     names = [*(METHODS.get(name, declared["methods"]) if methods is None else methods), *own]
     trial = {"title": "Trial", "methods": names, "seeds": seeds, "analysis": {"baseline": names[:1]}}
-    if tune is not None:
+    fields = RUNS[declared["engine"]].model_fields
+    step_sizes = {key: each for key, each in tuning.STEP_SIZES.items() if key.partition(".")[0] in fields}
+    if tune is True:
+        trial["tune"] = {"space": step_sizes}
+    elif isinstance(tune, Mapping):
         trial["tune"] = dict(tune)
+    elif tune is not None and tune is not False:
+        raise ConfigError(f"tune: {tune!r} (expected: True, or a mapping with the key space)")
     _, settings = _study(study, {name: {"setting": setting, "methods": own, "experiments": {TRIAL: trial}}})
     plan = Plan(sources(CONFIG / "sources.yaml", local))
     with _defined(f"{settings['engine']} rule", rules), TemporaryDirectory() as folder:
         analysis = expand.analysis_of(name, settings, TRIAL)
         index = _train(list(expand.members(name, settings, TRIAL)), plan, Path(folder), trace)
         with styled(styles_of([settings])):
-            return _results(index, Path(folder), analysis)
+            return _results(index, Path(folder), analysis, list(step_sizes))
 
 
 def _study(study: Path | str, overrides: Mapping[str, Any]) -> tuple[str, dict[str, Any]]:
@@ -137,16 +148,19 @@ def _train(members: Sequence[expand.Member], plan: Plan, root: Path, trace: Path
     return index.assign(checksum=[checksum(root / run / "metrics.parquet") for run in index["run"]])
 
 
-def _results(index: pd.DataFrame, root: Path, analysis: Mapping[str, Any]) -> Trial:
+def _results(index: pd.DataFrame, root: Path, analysis: Mapping[str, Any], step_sizes: Sequence[str]) -> Trial:
     metrics = runs.collect(index, root, lambda run: pd.read_parquet(run / "metrics.parquet"))
     labels = metrics.pop("setting")
-    if tuning.FACTOR in index:
-        metrics[tuning.FACTOR] = labels
+    is_tuned = tuning.FACTOR in index
+    metrics[tuning.FACTOR] = labels if is_tuned else tuning.UNTUNED
     scores = runs.scores(index, root, analysis["tail"])
     table = comparisons.comparisons(scores, analysis["baseline"], analysis["equivalence_margin"])
+    table = trial_table(table, searches(index, root) if is_tuned else [], step_sizes, analysis["equivalence_margin"])
+    if not is_tuned:
+        index = index.assign(experiment=index["experiment"] + "; not tuned")
     figures = {}
     for kind in analysis.get("figures", []):
         draw, _ = components.load("figure", {"kind": kind})
         with theme(), drawn_by("figure", kind):
             figures[kind] = draw(index, root, **expand.shown_options(analysis, "figure", kind))
-    return Trial(metrics, comparisons.comparison_table(table), figures)
+    return Trial(metrics, table, figures)

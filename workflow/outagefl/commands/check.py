@@ -112,6 +112,8 @@ def _planned(project: Project, plan: Plan) -> Iterator[str]:
                     raise ConfigError(f"{name}: analysis.{key}: {path}: no such file")
                 read(path)
     yield f"{', '.join(project.config.studies)} at scale {project.scale}: {counted(f'{len(plan.runs):,}', 'runs')}"
+    if plan.searches:
+        yield f"  and at most {sum(search.most_runs for search in plan.searches.values()):,} runs of tuning trials"
     yield from (f"  note: {note}" for note in project.notes(plan))
 
 

@@ -14,6 +14,7 @@ import os
 import sys
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -38,6 +39,7 @@ from outagefl.execution.costs import (
 from outagefl.execution.jobs import runs_by_job, seconds_of_runs, size_of_jobs
 from outagefl.execution.plan import Plan, is_finished
 from outagefl.execution.project import Project
+from outagefl.execution.search_job import progress
 
 # With the names of the cost model, which programs also import from here.
 __all__ = [
@@ -98,13 +100,17 @@ def estimate(settings: Mapping[str, Any], plan: Plan, cores: int) -> str:
     missing, everything = _missing_and_everything(settings, plan, costs)
     where = "one GPU" if on_gpu else f"{cores} core{'s' * (cores > 1)}"
     wall_seconds = missing["seconds"]["all"] / (1 if on_gpu else min(cores, max(missing["jobs"]["all"], 1)))
+    if plan.searches:  # the trials of a search follow each other, however many cores there are
+        wall_seconds = max(wall_seconds, missing["longest"]["all"])
     lines = [f"What is missing at scale {settings['scale']}:\n", f"{_table(missing, on_gpu)}\n"]
-    if missing["runs"]["all"] < len(plan.runs):
+    if missing["runs"]["all"] < everything["runs"]["all"]:
         lines += ["Everything, with what is finished:\n", f"{_table(everything, on_gpu)}\n"]
     lines += [
         f"Wall time of training on {where}: about {duration(wall_seconds)}, within a factor of two.",
         "Inputs, theory, tables and figures take minutes more.",
     ]
+    if plan.searches:
+        lines.append("Searches with ranges count with their whole budget until they end, which may be much earlier.")
     unmade = [made for path, made in plan.inputs.items() if made.source and not (RESULTS / path).exists()]
     if downloads := [f"{name} {size(count)}" for name, count in missing_downloads(plan).items()]:
         prepared = sum(data_bytes(published_images(plan, made.spec)) for made in unmade if made.what == "dataset")
@@ -155,13 +161,21 @@ def _costs_of_all(plan: Plan, device: str) -> Costs:
 
 def _missing_and_everything(settings: Mapping[str, Any], plan: Plan, costs: Costs) -> list[pd.DataFrame]:
     """The ``totals`` of the unfinished runs, and those of all runs."""
-    run_costs = {path: costs.run(run.spec, published_images(plan, run.spec)) for path, run in plan.runs.items()}
     unfinished = [path for path in plan.runs if not is_finished(RESULTS / path)]
     seconds = seconds_of_runs(settings, plan)
-    return [
-        totals(plan, runs_by_job(plan, paths, size_of_jobs(settings), seconds), run_costs, costs.section["job_s"])
-        for paths in (unfinished, plan.runs)
-    ]
+    missing_jobs = runs_by_job(plan, unfinished, size_of_jobs(settings), seconds)
+    all_jobs = runs_by_job(plan, plan.runs, size_of_jobs(settings), seconds)
+    # A search with ranges is one job. Its first run stands in for each of its runs, most of which are not known yet.
+    runs = dict(plan.runs)
+    for path, search in plan.searches.items():
+        state = progress(path, search, RESULTS)
+        runs[path] = search.first[0]
+        all_jobs.append([path] * (len(state.runs) + state.further))
+        if left := state.left(RESULTS):
+            missing_jobs.append([path] * left)
+    run_costs = {path: costs.run(run.spec, published_images(plan, run.spec)) for path, run in runs.items()}
+    with_trials = replace(plan, runs=runs)
+    return [totals(with_trials, jobs, run_costs, costs.section["job_s"]) for jobs in (missing_jobs, all_jobs)]
 
 
 def totals(

@@ -23,6 +23,7 @@ from outagefl.execution.plan import CHECKPOINTS, is_finished
 from outagefl.execution.project import main_settings
 from outagefl.execution.records import Records, cache_entry, require_readable
 from outagefl.execution.results_lock import lock_results
+from outagefl.execution.search_job import progress
 from outagefl.files import SCRATCH
 from outagefl.study.checks import check
 from outagefl.study.config import typed
@@ -69,7 +70,9 @@ def planned_paths(settings: Mapping[str, Any], folder: Path) -> set[str]:
     paths: set[str] = set()
     for scale in shelf.scales:
         _, plan = configured({**main, "scale": scale, "studies": shelf.studies}, folder)
-        paths |= {*plan.runs, *plan.inputs, *plan.choices}
+        paths |= {*plan.runs, *plan.inputs, *plan.choices, *plan.searches}
+        for path, search in plan.searches.items():
+            paths |= progress(path, search, RESULTS).runs.keys()
     return paths
 
 

@@ -17,7 +17,7 @@ from outagefl.errors import ConfigError
 from outagefl.execution import events
 from outagefl.execution.events import Event
 from outagefl.execution.job_log import last_lines, rounds
-from outagefl.execution.plan import Plan, is_finished
+from outagefl.execution.plan import Plan, Run, is_finished
 from outagefl.live import View
 
 INPUT_SECONDS = 0.01
@@ -116,9 +116,16 @@ def job_seconds(settings: Mapping[str, Any], plan: Plan, cores: int) -> Callable
             known[path] = costs.run(run.spec, published_images(plan, run.spec))["seconds"]
     usual = mean(known.values() or [10.0])
 
+    def of_trial(run: Run) -> float:
+        with suppress(ConfigError):
+            return costs.run(run.spec, published_images(plan, run.spec))["seconds"]
+        return usual
+
     def of_job(job: Event) -> dict[str, float]:
         if runs := [path for path in job.missing if path in plan.runs]:
             return {path: known.get(path, usual) + costs.section["job_s"] / len(runs) for path in runs}
+        if searches := [plan.searches[path] for path in job.missing if path in plan.searches]:
+            return {job.name: sum(search.most_runs * of_trial(search.first[0]) for search in searches)}
         seconds = STEP_SECONDS.get(job.name.partition("/")[0], USUAL_SECONDS) + INPUT_SECONDS * len(job.missing)
         return {job.name: seconds * (cores if job.name.startswith(ALONE) else 1)}
 

@@ -13,9 +13,10 @@ from outagefl.errors import ConfigError, DataError, unknown
 from outagefl.execution.events import Event
 from outagefl.execution.fingerprint import planned_digests
 from outagefl.execution.jobs import metrics_file
-from outagefl.execution.plan import Plan, Run
+from outagefl.execution.plan import Plan, Run, is_finished
 from outagefl.execution.project import Project
 from outagefl.execution.records import UnsoundError, read
+from outagefl.execution.search_job import progress
 from outagefl.execution.steps import Step, changes, differing, listed
 from outagefl.execution.superseded import code_changes, misreading
 
@@ -40,6 +41,8 @@ def execute(arguments: argparse.Namespace) -> int:
     for job in sorted(jobs, key=lambda job: (order.get(job.name, -1), job.name)):
         for path in job.missing:
             why = why_run(path, plan.runs[path], RESULTS) if path in plan.runs else _why_input(path, plan)
+            if path in plan.searches:
+                why = _why_search(path, plan)
             reasons.setdefault(f"{job.name.partition('/')[0]}: {why}", []).append(path)
         if step := steps.get(job.name):
             reasons.setdefault(f"{RULES.get(step.script, step.script)}: {_why_step(step, job)}", []).append(
@@ -47,13 +50,25 @@ def execute(arguments: argparse.Namespace) -> int:
             )
     if reasons:
         show("\n".join(f"{len(paths)} × {reason}\n    {listed(paths)}" for reason, paths in reasons.items()))
-        show(
-            f"Runs to train: {sum(path in plan.runs for job in jobs for path in job.missing):,} of {len(plan.runs):,}."
-        )
+        missing = [path for job in jobs for path in job.missing]
+        show(f"Runs to train: {sum(path in plan.runs for path in missing):,} of {len(plan.runs):,}.")
+        if searches := [path for path in missing if path in plan.searches]:
+            most = sum(progress(path, plan.searches[path], RESULTS).left(RESULTS) for path in searches)
+            show(f"Runs of tuning trials to train: at most {most:,}.")
     else:
         target = arguments.target or "everything"
         show(f"Nothing would be run: {target} is there, made with this configuration, code and data.")
     return 0
+
+
+def _why_search(path: str, plan: Plan) -> str:
+    state = progress(path, plan.searches[path], RESULTS)
+    if not state.left(RESULTS):
+        return "a search with ranges has all its trials, and has yet to record its choice"
+    if not state.further and (RESULTS / path).exists():
+        return "a search with ranges has lost some of its trials"
+    cached = sum(is_finished(RESULTS / run) for run in state.runs)
+    return f"a search with ranges has not ended; {cached:,} runs of its trials are cached"
 
 
 def _why_input(path: str, plan: Plan) -> str:

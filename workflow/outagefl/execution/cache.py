@@ -3,20 +3,22 @@
 import gc
 import logging
 import os
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 from outagefl.data import reading
 from outagefl.data.catalog import confirm
-from outagefl.errors import OutageflError
+from outagefl.errors import DataError, OutageflError
 from outagefl.execution.gpu import one_gpu
 from outagefl.execution.gpu_sharing import JobsPerGpu
 from outagefl.execution.interrupts import listen
 from outagefl.execution.job_log import Terminated, in_words, logged
-from outagefl.execution.jobs import CacheJob
-from outagefl.execution.plan import Run, make_input
+from outagefl.execution.jobs import CacheJob, metrics_file
+from outagefl.execution.plan import RangeSearch, Run, make_input
 from outagefl.execution.readings import of_prepared
 from outagefl.execution.steps import Step, recording
 from outagefl.files import appeared, checksum, write_json
@@ -72,7 +74,7 @@ def make_choices(job: CacheJob) -> None:
 def train(
     job: CacheJob, device: str, jobs_per_gpu: JobsPerGpu, checkpoint_minutes: float, backend: str = "auto"
 ) -> None:
-    """Train runs. Without any, neither PyTorch nor a GPU is needed."""
+    """Train runs, or the trials of a search with ranges. Without any, neither PyTorch nor a GPU is needed."""
     if not job.missing:
         return
     listen()
@@ -80,11 +82,36 @@ def train(
 
     gc.freeze()
     gc.set_threshold(700)  # Python's own again: the garbage of runs holds whole models
-    runs = {path: Run(**content) for path, content in job.missing.items()}
-    for path in {path for run in runs.values() for path in run.inputs.values()}:
+    runs = {path: Run(**content) for path, content in job.missing.items() if path.startswith("runs/")}
+    steps = {path: Step(**content) for path, content in job.missing.items() if path not in runs}
+    first_trials = [run for step in steps.values() for run in RangeSearch.from_json(step.params).first]
+    for path in {path for run in (*runs.values(), *first_trials) for path in run.inputs.values()}:
         appeared(ROOT / path)  # another machine may have made it just now
     with one_gpu(device, jobs_per_gpu) as taken:
-        train_missing(runs, ROOT, taken, checkpoint_minutes, backend)
+        train_runs = partial(
+            train_missing, root=ROOT, device=taken, checkpoint_minutes=checkpoint_minutes, backend=backend
+        )
+        train_runs(runs)
+        for path, step in steps.items():
+            _search(path, step, train_runs)
+
+
+def _search(path: str, step: Step, train_runs: Callable[[Mapping[str, Run]], None]) -> None:
+    """Carry out a search with ranges, and write its choice file with the record of the trials behind it."""
+    from outagefl.execution.search_job import chosen_from, run_search  # noqa: PLC0415 (other jobs do without pandas)
+
+    planned = RangeSearch.from_json(step.params)
+    trials = {}
+    if step.record_file.exists():
+        with suppress(DataError):
+            trials = chosen_from(path, planned, ROOT)
+    if trials:  # some were deleted. The choice stands, because tuned runs may have been trained with it
+        train_runs(trials)
+        return
+    choice = run_search(planned, ROOT, train_runs)
+    params = {"settings": planned.settings, "runs": choice["runs"], "code": step.params["code"]}
+    with recording(replace(step, input={"runs": list(map(metrics_file, choice["runs"]))}, params=params)):
+        write_json(ROOT / path, choice)
 
 
 def _make_input(step: Step) -> None:

@@ -6,6 +6,7 @@ from typing import Any
 from outagefl import components, packaged, plugins
 from outagefl.errors import ConfigError, require_known
 from outagefl.execution.fleet import Fleet
+from outagefl.execution.fleet_tuning import with_search
 from outagefl.study.checks import check
 from outagefl.study.config import merge, read_yaml
 from outagefl.study.declared import unmet_needs, value_at
@@ -31,7 +32,9 @@ def fleet_study(
     study["setting"] |= {"availability": fleet.availability, "rounds": _rounds(fleet)}
     study["methods"] |= {kind: {"rule": {"kind": kind}} for kind in own_rules(engine)}
     study = conformed_study(merge(study, changes, where))
-    _check(study, where)
+    search = read_yaml(packaged.find("config/rank/search.yaml"))[engine]
+    check(study, "study", where, partial=True)
+    _check(with_search(study, search, {}), where)
     _fit(study, fleet)
     require_known("method", only, study["methods"], "--methods")
     needs = {name: _unmet(study, name, where) for name in only or study["methods"]}
@@ -41,6 +44,7 @@ def fleet_study(
         reasons = "".join(f"; {name} {reason}" for name, reason in left_out.items())
         raise ConfigError(f"{where}: methods: {list(study['methods'])} (expected: two or more to rank){reasons}")
     study["analysis"]["left_out"] = left_out
+    study = with_search(study, search, study["methods"])
     for experiment in study["experiments"].values():
         experiment.setdefault("methods", list(study["methods"]))
     check_study(with_defaults(study), where)
@@ -49,7 +53,6 @@ def fleet_study(
 
 def _check(study: Mapping[str, Any], where: str) -> None:
     """Raise ConfigError for changes that leave no study, or remove what is read here."""
-    check(study, "study", where, partial=True)
     listed = {name: {"methods": ["all"], **each} for name, each in study.get("experiments", {}).items()}
     check({**study, "experiments": listed}, "study", where)
     for key in ("analysis", "setting.rounds", "setting.clients"):

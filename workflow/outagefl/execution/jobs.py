@@ -4,8 +4,9 @@ The configuration and the recorded costs say which entries share a job, so the D
 training. The cache says which of them a job has to make.
 """
 
+import json
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any
 
@@ -13,7 +14,15 @@ from outagefl.errors import DataError
 from outagefl.execution import gpu
 from outagefl.execution.costs import rough_seconds
 from outagefl.execution.fingerprint import used
-from outagefl.execution.plan import CHOICE_MODULES, Plan, input_modules, is_finished, short_hash, with_needs
+from outagefl.execution.plan import (
+    CHOICE_MODULES,
+    SEARCH_MODULES,
+    Plan,
+    input_modules,
+    is_finished,
+    short_hash,
+    with_needs,
+)
 from outagefl.execution.steps import Step
 from outagefl.study.expand import canonical
 
@@ -27,7 +36,7 @@ class CacheJob:
     """A job, named ``<workflow rule>/<purpose>``, with its ``entries`` as paths below the results folder.
 
     ``needs``: the manifests and downloads that it waits for. ``missing``: each entry that it has to make → the fields
-    of its ``Run`` or ``Step``.
+    of its ``Run`` or ``Step``. A search with ranges is a training job whose only entry is its choice file.
     """
 
     name: str
@@ -90,13 +99,17 @@ def plan_jobs(plan: Plan, root: Path, runs_per_job: int, seconds: Mapping[str, f
     for batch in runs_by_job(plan, plan.runs, runs_per_job, seconds):
         spec = plan.runs[batch[0]].spec
         entries[f"train/{spec['study']}-{spec['dataset']['kind']}-{short_hash(sorted(batch))}"] = batch
+    entries |= {f"train/search-{Path(path).stem}": [path] for path in plan.searches}
     owner = {path: name for name, paths in entries.items() for path in paths}
 
     steps = {path: input_step(plan, path) for path in plan.inputs} | choices
     lacking = {path: vars(step) for path, step in steps.items() if not _is_cached(step, root)}
     runs = {path: vars(run) for path, run in plan.runs.items() if not is_finished(root / path)}
     wanted = _inputs_of(plan, runs) | plan.choices.keys()
-    missing = runs | {path: step for path, step in lacking.items() if path in wanted}
+    searches = {path: search_step(plan, path) for path in plan.searches}
+    unfinished = {path: vars(step) for path, step in searches.items() if not _is_searched(step, path, root)}
+    wanted |= _inputs_of_searches(plan, unfinished)
+    missing = runs | unfinished | {path: step for path, step in lacking.items() if path in wanted}
     jobs = [_job(plan, name, paths, owner, missing) for name, paths in entries.items()]
 
     # An input that no run waits for is made only for a description or as a target: its source may be out of reach.
@@ -108,6 +121,22 @@ def plan_jobs(plan: Plan, root: Path, runs_per_job: int, seconds: Mapping[str, f
 
 def _is_cached(step: Step, root: Path) -> bool:
     return all((root / Path(path).relative_to("results")).exists() for path in (step.output["file"], step.record_file))
+
+
+def _is_searched(step: Step, path: str, root: Path) -> bool:
+    """Whether a search has made its choice, and the cache still has all of its trials."""
+    if not _is_cached(step, root):
+        return False
+    try:
+        runs = json.loads((root / path).read_bytes())["runs"]
+    except (ValueError, KeyError, TypeError):
+        return False
+    return all(is_finished(root / run) for run in runs)
+
+
+def _inputs_of_searches(plan: Plan, searches: Iterable[str]) -> set[str]:
+    """The inputs of the trials of searches, and all that these are made from."""
+    return {each for search in searches for path in plan.searches[search].inputs for each in with_needs(plan, path)}
 
 
 def _inputs_of(plan: Plan, runs: Iterable[str]) -> set[str]:
@@ -124,6 +153,8 @@ def _job(plan: Plan, name: str, entries: list[str], owner: Mapping[str, str], mi
             read.update(plan.runs[path].inputs.values())
         elif path in plan.choices:
             read.update(plan.choices[path].runs)
+        elif path in plan.searches:
+            read.update(plan.searches[path].inputs)
         elif source := plan.inputs[path].source:  # a download may be deleted once it has been read
             downloads += [file for file in plan.sources[source].downloads if path in missing or Path(file).exists()]
         else:
@@ -196,6 +227,8 @@ def _input_jobs(plan: Plan) -> dict[str, list[str]]:
     for run, names in _users(plan).items():
         for path in _inputs_of(plan, [run]):
             users[path] |= names
+    for path in _inputs_of_searches(plan, plan.searches):
+        users[path].add("choice")
     groups: dict[object, list[str]] = {}
     for path, planned in plan.inputs.items():  # the order of the plan: what an input is made from comes first
         groups.setdefault(path if planned.source else frozenset(users[path]), []).append(path)
@@ -229,6 +262,13 @@ def choice_step(plan: Plan, path: str) -> Step:
     params = {"settings": choice.settings, "runs": choice.runs, "code": used(CHOICE_MODULES)}
     name = path.replace("choices/", "choice/").removesuffix(".json")
     return Step(name, {"file": f"results/{path}"}, {"runs": list(map(metrics_file, choice.runs))}, params)
+
+
+def search_step(plan: Plan, path: str) -> Step:
+    """The step that chooses values by a search with ranges. It gets its inputs, the trials, when the search ends."""
+    params = {**asdict(plan.searches[path]), "code": used(SEARCH_MODULES)}
+    name = path.replace("choices/", "choice/").removesuffix(".json")
+    return Step(name, {"file": f"results/{path}"}, {}, params)
 
 
 def require_sources(plan: Plan, root: Path) -> None:

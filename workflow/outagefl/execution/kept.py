@@ -70,6 +70,9 @@ def _is_replaced(records: Records, scale: str, plan: Plan) -> bool:
 
     shown = {cache_entry(path) for path in records.behind([report], strict=False) if path.startswith(RUNS)}
     further = records.record(f"results/{scale}/more_seeds/runs.csv")
+    # The trials of a search with ranges are not among the plan's runs, but its choice file stands for them.
+    trials = records.behind([f"results/{path}" for path in plan.searches], strict=False)
+    shown -= set(map(cache_entry, trials))
     if shown - plan.runs.keys() - set(map(cache_entry, further.inputs if further else ())):
         return True
     return not set(map(without_seed, missing)) <= set(map(without_seed, shown & plan.runs.keys()))

@@ -22,7 +22,7 @@ from outagefl.execution.misread import MARK, was_misread
 from outagefl.execution.revisions import revision
 from outagefl.study import expand, sequential
 from outagefl.study.declared import constant
-from outagefl.study.resolve import HOLDOUT, choice_of, chosen_option, parts, validation_specs, with_parts
+from outagefl.study.resolve import HOLDOUT, choice_of, chosen_option, parts, validation_specs, with_parts, with_value
 
 
 @dataclass(frozen=True)
@@ -51,6 +51,7 @@ INPUTS = {
 }
 MADE_FROM = dict.fromkeys([*INPUTS, *(name for kind in INPUTS.values() for name in kind.fields)])  # fields of a spec
 CHOICE_MODULES = ["outagefl.simulation.scores"]  # the modules that make a choice
+SEARCH_MODULES = [*CHOICE_MODULES, "outagefl.simulation.range_search"]  # and one from a search with ranges
 HOLDOUT_MODULE = "outagefl.data.holdout"  # makes the data set of tuning trials from a prepared one
 FORMAT = 1  # part of every address, so it never changes; records have a format of their own
 LONGEST_SLUG = 200  # bytes: options may be any text, and the name of a file has 255 at most
@@ -88,6 +89,40 @@ class Choice:
 
 
 @dataclass(frozen=True)
+class RangeSearch:
+    """Values to be chosen by a search with ranges, whose trials become known only while it runs.
+
+    Attributes:
+        settings: The ``tuning`` of the runs that wait for it.
+        first: The runs of the first trial, one for each validation seed. All other trials have the same inputs.
+
+    """
+
+    settings: dict[str, Any]
+    first: list[Run]
+
+    @classmethod
+    def from_json(cls, content: Mapping[str, Any]) -> "RangeSearch":
+        """The search whose fields ``dataclasses.asdict`` has given."""
+        return cls(content["settings"], [Run(**run) for run in content["first"]])
+
+    @property
+    def inputs(self) -> set[str]:
+        """The paths of the inputs that its trials read."""
+        return {path for run in self.first for path in run.inputs.values()}
+
+    @property
+    def most_runs(self) -> int:
+        """The number of runs that its budget allows."""
+        return int(self.settings["budget"]) * len(self.first)
+
+    def runs(self, trial: Mapping[str, Any]) -> dict[str, Run]:
+        """The runs of one trial by path, in the order of the validation seeds. ``trial`` maps dotted keys to values."""
+        runs = [Run({**with_value(run.spec, trial), HOLDOUT: run.spec[HOLDOUT]}, run.inputs) for run in self.first]
+        return {run_path(run): run for run in runs}
+
+
+@dataclass(frozen=True)
 class Experiment:
     """A set of runs, how they are compared and what shows them."""
 
@@ -111,7 +146,8 @@ class Experiment:
 class Plan:
     """Runs, inputs and choices by path below the results folder, experiments by ``<study>/<experiment>``.
 
-    ``catalog``: all sources of data. ``sources``: those that the plan uses.
+    ``catalog``: all sources of data. ``sources``: those that the plan uses. ``searches``: the choices that are made by
+    a search with ranges. Their trials are not among the ``runs``, see ``execution.search_job``.
     """
 
     catalog: Mapping[str, Source] = field(default_factory=dict)
@@ -122,9 +158,17 @@ class Plan:
     sources: dict[str, Source] = field(default_factory=dict)
     _inputs_of: dict[str, dict[str, str]] = field(default_factory=dict)  # the inputs of runs, by the fields behind them
     _choice_of: dict[str, str] = field(default_factory=dict)  # the choices of runs, by their specs without the seed
+    searches: dict[str, RangeSearch] = field(default_factory=dict)
 
     def add_run(self, spec: dict[str, Any], method: str = "") -> str:
         """Plan a run and everything it needs; returns the run's path."""
+        run = self._with_inputs(spec, method)
+        path = run_path(run)
+        self.runs.setdefault(path, run)
+        return path
+
+    def _with_inputs(self, spec: dict[str, Any], method: str = "") -> Run:
+        """Plan everything that a run needs, but not the run itself."""
         # Thousands of runs share their inputs, so these are planned once.
         fields = repr([spec.get(name) for name in (*MADE_FROM, "model", HOLDOUT)])
         if fields not in self._inputs_of:
@@ -133,10 +177,7 @@ class Plan:
         inputs = dict(self._inputs_of[fields])
         if choice_of(spec):
             inputs["choice"] = self._add_choice(spec)
-        run = Run(spec, inputs, method)
-        path = run_path(run)
-        self.runs.setdefault(path, run)
-        return path
+        return Run(spec, inputs, method)
 
     def _add_inputs(self, spec: Mapping[str, Any]) -> dict[str, str]:
         inputs = {what: self.add_input(what, spec) for what in INPUTS if what in spec}
@@ -208,11 +249,18 @@ class Plan:
         settings = choice_of(spec)
         option = chosen_option(spec)
         what = (option, settings) if option else ("tuned",)
-        choice = Choice(settings, tuple(self.add_run(each) for each in validation_specs(spec)))
-        code = revision(CHOICE_MODULES, spec)
-        address = short_hash({"format": FORMAT, "choice": settings, "runs": choice.runs, "code": code})
+        has_ranges = "axes" in settings
+        known = [self._with_inputs(each) for each in validation_specs(spec)]
+        runs = tuple(map(run_path, known))
+        code = revision(SEARCH_MODULES if has_ranges else CHOICE_MODULES, spec)
+        address = short_hash({"format": FORMAT, "choice": settings, "runs": runs, "code": code})
         path = f"choices/{spec['study']}/{_slug(spec['rule'], *what, spec['dataset'])}-{address}.json"
-        self.choices[path] = choice
+        if has_ranges:
+            self.searches[path] = RangeSearch(settings, known)
+        else:
+            self.choices[path] = Choice(settings, runs)
+            for name, run in zip(runs, known, strict=True):
+                self.runs.setdefault(name, run)
         self._choice_of[of_all_seeds] = path
         return path
 

@@ -37,6 +37,7 @@ from outagefl.execution.plan import (
 )
 from outagefl.execution.readings import of_prepared
 from outagefl.execution.records import allocation, checksum, environment, processor, sealed
+from outagefl.execution.search_job import run_search
 from outagefl.files import locked, replacing, write_json
 from outagefl.simulation.engines.common import Checkpoint
 from outagefl.simulation.run import execute, read_input
@@ -67,6 +68,9 @@ def make_inputs(plan: Plan, root: Path, device: str, sources: Mapping[str, Path]
     for path, choice in plan.choices.items():
         train_missing({run: plan.runs[run] for run in choice.runs}, root, device, backend=backend)
         write_choice(choice.settings, choice.runs, root, root / path)
+    for path, search in plan.searches.items():
+        train_runs = partial(train_missing, root=root, device=device, backend=backend)
+        write_json(root / path, run_search(search, root, train_runs))
 
 
 def train_missing(

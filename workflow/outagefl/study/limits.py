@@ -36,6 +36,7 @@ SEED = Limit(2**63 - 1, "for the value of a seed")
 LEVELS = Limit(200, "levels of a factor")
 METHODS = Limit(1_000, "methods in a study")
 GRID = Limit(100_000, "points in a search space")
+RANGE_STEPS = Limit(1_000, "steps from low to high in a range")
 TRIALS = Limit(1_000, "trials or candidates of a method")
 RUNS = Limit(200_000, "runs")
 

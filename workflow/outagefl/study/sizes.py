@@ -91,11 +91,14 @@ def _runs_in_cell(study: Mapping[str, Any], experiment: Mapping[str, Any]) -> in
         rules = [study["methods"].get(name, {}).get("rule") for name in methods]
         return sum(seeds + validation_runs(rule.values() if isinstance(rule, Mapping) else ()) for rule in rules)
     tune = Tune.model_validate(experiment["tune"])
-    trials = tune.trials or min(_common_grid(tune.space | tune.method_spaces.get(name, {})) for name in methods)
+    if tune.has_ranges:
+        trials = tune.budget
+    else:
+        trials = tune.trials or min(_common_grid(tune.space | tune.method_spaces.get(name, {})) for name in methods)
     return len(methods) * (seeds * (1 + tune.keep_untuned) + trials * len(tune.seeds))
 
 
-def _common_grid(space: Mapping[str, list[Any]]) -> int:
+def _common_grid(space: Mapping[str, Any]) -> int:
     return math.prod(len(values) for key, values in space.items() if not key.startswith("rule."))
 
 
@@ -104,6 +107,8 @@ def validation_runs(choices: Iterable[Any]) -> int:
     count = 0
     for choice in choices:
         match choice:
+            case {"budget": int(budget), "seeds": list(seeds)}:
+                count += budget * len(seeds)
             case {"candidates": list(tried), "seeds": list(seeds)} | {"trials": list(tried), "seeds": list(seeds)}:
                 count += len(tried) * len(seeds)
     return count

@@ -89,7 +89,7 @@ def conformed_study(content: Mapping[str, Any]) -> dict[str, Any]:
         study, "experiments.*.factors", "experiments.*.tune.space", "experiments.*.tune.method_spaces.*"
     ):
         for key, values in space.items():
-            space[key] = _conformed(values, {"items": _field(key, root)}, root)
+            space[key] = _conformed(as_list(values), {"items": _field(key, root)}, root)
     return study
 
 

@@ -1,14 +1,15 @@
 """Equal tuning: from an experiment's search space to the trials of each method.
 
 A tuned run has its trials under ``tuning`` in its spec. They are trained first, and the run takes the values of the
-best (``simulation.scores.best_trial``).
+best (``simulation.scores.best_trial``). If the space has ranges, ``tuning`` holds the first trial and the values that
+each key may take, and ``simulation.range_search`` decides on the other trials from the results.
 """
 
 import hashlib
 import math
 from collections.abc import Mapping
 from functools import cache
-from itertools import product
+from itertools import combinations, product
 from typing import Any
 
 import numpy as np
@@ -16,8 +17,9 @@ import numpy as np
 from outagefl import components
 from outagefl.errors import ConfigError, require_known
 from outagefl.study import limits
-from outagefl.study.formats.tune import Tune
+from outagefl.study.formats.tune import Range, Tune
 from outagefl.study.lookup import dotted
+from outagefl.study.ranges import range_axis
 from outagefl.study.resolve import TUNING, check_spec, chosen_option, dotted_keys, with_value
 
 FACTOR = "hyperparameters"  # a column in the index of an experiment with ``tune``
@@ -30,8 +32,11 @@ SHARED = (
     *("dataset", "partition", "topology", "links", "speeds", "channel", "availability"),
 )
 
+# The ranges of the step sizes that ``outagefl.compare(tune=True)`` searches, in runs that have them.
+STEP_SIZES = {"training.learning_rate": {"low": 0.01, "high": 1}, "server_learning_rate": {"low": 0.5, "high": 4}}
+
 Spec = dict[str, Any]
-Space = dict[str, list[Any]]
+Space = dict[str, Any]  # dotted key → a list of values, or a Range
 
 
 def searched_keys(tune: Tune) -> list[str]:
@@ -51,16 +56,78 @@ def tuned_specs(tune: Tune, specs: Mapping[str, Spec], tail: float, where: str) 
     """
     _check_keys(tune, specs, where)
     spaces = {method: _space(tune, method, spec) for method, spec in specs.items()}
-    count = _budget(tune, spaces, where)
+    if tune.has_ranges:
+        searches = {name: _range_search(tune, specs[name], spaces[name], f"{where}, method {name}") for name in specs}
+    else:
+        count = _budget(tune, spaces, where)
+        searches = {name: {"trials": _grid_trials(specs[name], spaces[name], count)} for name in specs}
     tuned = {}
     for method, spec in specs.items():
-        space = spaces[method]
-        points = spread(tuple(map(len, space.values())), count, _own_point(spec, space))
-        trials = [{key: space[key][place] for key, place in zip(space, point, strict=True)} for point in points]
-        search = {"trials": trials, "seeds": sorted(tune.seeds), "holdout": tune.holdout, "tail": tail}
-        tuned[method] = {**with_value(spec, trials[0]), TUNING: search}
+        search = searches[method] | {"seeds": sorted(tune.seeds), "holdout": tune.holdout, "tail": tail}
+        tuned[method] = {**with_value(spec, search["trials"][0]), TUNING: search}
         check_spec({**tuned[method], "seed": 0}, f"{where}, method {method}")
     return tuned
+
+
+def _grid_trials(spec: Spec, space: Space, count: int) -> list[dict[str, Any]]:
+    points = spread(tuple(map(len, space.values())), count, _own_point(spec, space))
+    return [{key: space[key][place] for key, place in zip(space, point, strict=True)} for point in points]
+
+
+def _range_search(tune: Tune, spec: Spec, space: Space, where: str) -> dict[str, Any]:
+    """The first trial, the axes and the budget of one method in a search with ranges."""
+    if not space:
+        raise ConfigError(
+            f"{where}: has none of the keys {', '.join(searched_keys(tune))} (expected: a key that every method has, "
+            "such as training.learning_rate, or keys of its own under method_spaces)"
+        )
+    axes = {}
+    for key, values in space.items():
+        own = dotted(spec, key)
+        if isinstance(values, Range):
+            axes[key] = range_axis(key, values, spec, own, f"{where}: {key}")
+        else:
+            axes[key] = _list_axis(values, own)
+    first = {key: axis["values"][axis["start"]] for key, axis in axes.items()}
+    _check_reachable(with_value(spec, first), axes, where)
+    return {"trials": [first], "axes": axes, "budget": tune.budget, "tolerance": tune.tolerance}
+
+
+def _check_reachable(spec: Spec, axes: Mapping[str, Any], where: str) -> None:
+    """Refuse values that no run can have now, and not when the search comes to them hours later.
+
+    Every listed value is checked, and the ends of each range. Keys conflict in pairs, as Adam does with a momentum, so
+    the ends of all axes are also checked in pairs.
+    """
+    singles = []
+    ends = []
+    for key, axis in axes.items():
+        values = axis["values"]
+        outer = values if axis["kind"] == "names" else [values[0], values[-1]]
+        singles += [{key: value} for value in (outer if axis["kind"] == "range" else values)]
+        ends.append([{key: value} for value in outer])
+    pairs = [one | other for first, second in combinations(ends, 2) for one, other in product(first, second)]
+    for trial in (*singles, *pairs):
+        try:
+            check_spec({**with_value(spec, trial), "seed": 0}, where)
+        except ConfigError as error:
+            reached = [f"{key}: {value}" for key, value in trial.items() if axes[key]["kind"] == "range"]
+            if not reached:
+                raise
+            advice = f"the search may reach {' and '.join(reached)}, which a min or a max in the range can prevent"
+            raise ConfigError(f"{error}; {advice}") from None
+
+
+def _list_axis(values: list[Any], own: Any) -> dict[str, Any]:
+    """The axis of a key whose values are listed. The search never leaves them. As in a grid, 0 counts as a limit."""
+    return {
+        "values": values,
+        "start": values.index(own) if own in values else (len(values) - 1) // 2,
+        "low": 0,
+        "high": len(values) - 1,
+        "limits": [values[0] == 0, values[-1] == 0],
+        "kind": "list" if are_numbers(values) else "names",
+    }
 
 
 def _check_keys(tune: Tune, specs: Mapping[str, Spec], where: str) -> None:
@@ -95,7 +162,8 @@ def _space(tune: Tune, method: str, spec: Spec) -> Space:
     space = tune.space | tune.method_spaces.get(method, {})
     if option := chosen_option(spec):
         space.setdefault(f"rule.{option}", spec["rule"][option]["candidates"])
-    return {key: in_order(space[key]) for key in sorted(space.keys() & _keys_of(spec))}
+    own = {key: space[key] for key in sorted(space.keys() & _keys_of(spec))}
+    return {key: values if isinstance(values, Range) else in_order(values) for key, values in own.items()}
 
 
 def are_numbers(values: list[Any]) -> bool:

@@ -1,5 +1,6 @@
 """Figure: validation accuracy against each tuned hyperparameter."""
 
+import math
 from pathlib import Path
 
 import pandas as pd
@@ -11,6 +12,9 @@ from outagefl.analysis.drawing import legend, lines, panels
 from outagefl.analysis.searches import Search, distinct, key_name, searches, value_name
 from outagefl.analysis.styles import SEPARATOR, look
 from outagefl.analysis.text.lettering import literal
+from outagefl.study.tuning import are_numbers
+
+MOST_TICKS = 6  # on the axis of a search with ranges, which may have tried dozens of values
 
 
 def draw(index: pd.DataFrame, root: Path) -> Figure:
@@ -26,7 +30,12 @@ def draw(index: pd.DataFrame, root: Path) -> Figure:
     for axes, ((_, key), group) in zip(all_axes, groups.items(), strict=True):
         _profiles(axes, key, group)
     chosen = Line2D([], [], linestyle="", marker="o", color="#777777", label="chosen")
-    legend(figure, [*lines(list(dict.fromkeys(search.method for search in found))), chosen])
+    marks = [chosen]
+    if any(search.edges for search in found):
+        marks.append(
+            Line2D([], [], linestyle="", marker="o", color="#777777", mfc="white", label="chosen, not enclosed")
+        )
+    legend(figure, [*lines(list(dict.fromkeys(search.method for search in found))), *marks])
     return figure
 
 
@@ -36,6 +45,10 @@ def _profiles(axes: Axes, key: str, group: list[Search]) -> None:
         style = look(search.method)
         profile = search.profile(key)
         axes.plot([values.index(value) for value in search.tried(key)], profile, **style)
-        axes.plot(values.index(search.chosen[key]), max(profile), marker="o", color=style["color"])
-    width = max(12, 40 // len(values))  # no number is broken
-    axes.set_xticks(range(len(values)), [literal(value_name(value), width) for value in values])
+        score = next(trial["mean"] for trial in search.trials if trial["value"] == search.chosen)
+        fill = "white" if search.edge(key) else style["color"]
+        axes.plot(values.index(search.chosen[key]), score, marker="o", color=style["color"], mfc=fill)
+    stride = math.ceil(len(values) / MOST_TICKS) if group[0].budget and are_numbers(values) else 1
+    ticks = range(0, len(values), stride)
+    width = max(12, 40 // len(ticks))  # no number is broken
+    axes.set_xticks(ticks, [literal(value_name(values[tick]), width) for tick in ticks])

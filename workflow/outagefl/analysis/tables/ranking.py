@@ -31,11 +31,14 @@ def tabulate(
     absent = [{"method": name, "label": label(name), "left_out": why} for name, why in (left_out or {}).items()]
     shown = for_readers(ranked)
     marks = pd.DataFrame("", index=shown.index, columns=shown.columns)
-    marks["accuracy (%)"] = [BOLD if is_tied else "" for is_tied in ranked["tied"]]
+    is_open = (ranked["edge"] != "").groupby(ranked["setting"]).transform("any")
+    marks["accuracy (%)"] = [BOLD if leads else "" for leads in ranked["tied"] & ~is_open]
     caption = (
         f"accuracy over the {last_rounds(tail)}, and the paired difference to the best in points, with simultaneous "
         f"95 % intervals. Bold: not significantly behind the best. {NEVER}: the target is never reached."
     )
+    if is_open.any():
+        caption += " Where tuning has not enclosed every method's best values, none is bold and there is no winner."
     return Table(pd.DataFrame([*ranked.to_dict("records"), *absent]), shown, caption, marks)
 
 
@@ -58,6 +61,8 @@ def _cells(row: pd.Series, *, is_best: bool) -> dict[str, str]:
         f"rounds to {row['target']:g} %": NEVER if math.isinf(row["rounds"]) else f"{row['rounds']:.0f}",
         "server kB": _kilobytes(row["server_bytes"]),
         "client kB": _kilobytes(row["client_bytes"]),
+        "trials": DASH if math.isnan(row.get("trials", math.nan)) else f"{row['trials']:.0f} of {row['budget']:.0f}",
+        "enclosed": DASH if not row["tuned"] else "no" if row["edge"] else "yes",
         "tuned": row["tuned"] or DASH,
     }
 

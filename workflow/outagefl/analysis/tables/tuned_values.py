@@ -15,7 +15,8 @@ from outagefl.analysis.writers import DASH, Table
 def tabulate(index: pd.DataFrame, root: Path) -> Table:
     """Chosen values, and the validation accuracy of the best, median and worst trial, by setting and method.
 
-    Tidy, a row for each key of each trial: setting, method, trial, key, value, mean (%), n (seeds), chosen, edge.
+    Tidy, a row for each key of each trial: setting, method, trial, key, value, mean (%), n (seeds), chosen, edge
+    (why the chosen value is not enclosed), and of the whole search trials, budget and enclosed.
     """
     found = searches(index, root)
     tidy = pd.DataFrame(
@@ -29,6 +30,9 @@ def tabulate(index: pd.DataFrame, root: Path) -> Table:
             "n": len(trial["scores"]),
             "chosen": trial["value"] == search.chosen,
             "edge": search.edge(key) if trial["value"] == search.chosen else "",
+            "trials": len(search.trials),
+            "budget": search.budget or len(search.trials),
+            "enclosed": not search.edges,
         }
         for search in found
         for number, trial in enumerate(search.trials, 1)
@@ -50,18 +54,27 @@ def _cells(search: Search, keys: list[str]) -> dict[str, str]:
         "best trial": f"{max(means):.2f}",
         "median trial": f"{median(means):.2f}",
         "worst trial": f"{min(means):.2f}",
-        "edge of the grid": search.edges or DASH,
+        "trials": search.used,
+        "enclosed": f"no: {search.edges}" if search.edges else "yes",
     }
 
 
 def _caption(found: list[Search]) -> str:
     trials = found[0].trials
     seeds = counted(str(len(trials[0]["scores"])), "seeds")
-    text = f"chosen values, and accuracy (%) on held-out training images. Each method had {len(trials)} trials"
-    text += f" of {seeds}."
+    text = "chosen values, and accuracy (%) on held-out training images."
+    at_edge = ", ".join(dict.fromkeys(label(search.method) for search in found if search.edges))
+    if budget := found[0].budget:
+        text += (
+            f" Each method had a budget of {budget} trials of {seeds}, and stopped once its best values were enclosed."
+        )
+        if at_edge:
+            text += f" Warning: the best values of {at_edge} are not enclosed. Allow more trials, or widen their keys."
+        return text
+    text += f" Each method had {len(trials)} trials of {seeds}."
     grids = {label(search.method): math.prod(len(search.tried(key)) for key in search.chosen) for search in found}
     if thin := [f"{name} ({len(trials)} of {size})" for name, size in grids.items() if size > len(trials)]:
         text += f" Only some combinations of these values were tried for {', '.join(thin)}; more trials may do better."
-    if at_edge := dict.fromkeys(label(search.method) for search in found if search.edges):
-        text += f" Warning: a best value lies at the edge of the grid for {', '.join(at_edge)}. Widen the grid."
+    if at_edge:
+        text += f" Warning: a best value lies at the edge of the grid for {at_edge}. Widen the grid, or give a range."
     return text

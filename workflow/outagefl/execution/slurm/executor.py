@@ -104,7 +104,7 @@ class Executor(plugin.Executor):  # type: ignore[misc]
         super().handle_job_error(job)
         before = self._rounds.pop(job, {})
         after = saved_rounds(job, RESULTS)
-        if job.restart_times and any(after[run] > saved for run, saved in before.items()):
+        if job.restart_times and any(after.get(run, 0) > saved for run, saved in before.items()):
             self.logger.info(f"Job {job.jobid} has made progress, so this attempt does not count.")
             job.attempt -= 1
 

@@ -1,27 +1,85 @@
 """The key ``tune`` of an experiment, and what it leaves in the specs of runs."""
 
-from typing import Annotated, Any
+from typing import Annotated, Any, Literal, Self
 
-from pydantic import Field
+from pydantic import Field, model_validator
 
-from outagefl.study.keys import Keys, Some, Unset
-from outagefl.study.spec import Count, Index, Positive
+from outagefl.study.keys import BadKeyError, Keys, Some, Unset
+from outagefl.study.spec import Count, Index, NotNegative, Positive
 
-Values = Annotated[Some[Any], Field(description="a list of different values to try")]
 Holdout = Annotated[float, Field(gt=0, le=0.5)]
+Magnitude = Annotated[float, Field(ge=-1e12, le=1e12)]  # far enough from overflow for a search to go beyond it
+DEFAULT_BUDGET = 60  # trials of each method in a search with ranges
+SMALLEST_FACTOR = 1.01
+
+
+class Range(Keys):
+    """The first range of a key, such as {low: 0.01, high: 1}. The search leaves it if better values lie outside."""
+
+    low: Magnitude = Field(description="a number: where the first range begins")
+    high: Magnitude = Field(description="a number above low: where the first range ends")
+    scale: Literal["log", "linear"] | Unset = Field(
+        default=None, description="log or linear: how values are spaced; without it, log if low is above 0"
+    )
+    step: Annotated[float, Field(gt=0, le=1e12)] | Unset = Field(
+        default=None,
+        description="a number above 0: the factor between neighbouring values (2), or on a linear scale their "
+        "difference (a quarter of the range)",
+    )
+    integer: bool = Field(
+        default=False, description="true or false: whether to try only whole numbers of a key that takes any number"
+    )
+    min: Magnitude | Unset = Field(
+        default=None, description="a number: the search never goes below it; without it, the key's own limit"
+    )
+    max: Magnitude | Unset = Field(
+        default=None, description="a number: the search never goes above it; without it, the key's own limit"
+    )
+
+    @property
+    def is_logarithmic(self) -> bool:
+        """Whether neighbouring values differ by a factor."""
+        return self.scale == "log" or (self.scale is None and self.low > 0)
+
+    @model_validator(mode="after")
+    def _check_order(self) -> Self:
+        if self.high <= self.low:
+            raise BadKeyError("high", self.high, f"a number above low, which is {self.low:g}")
+        if self.min is not None and self.min > self.low:
+            raise BadKeyError("min", self.min, f"at most low, which is {self.low:g}")
+        if self.max is not None and self.max < self.high:
+            raise BadKeyError("max", self.max, f"at least high, which is {self.high:g}")
+        if self.is_logarithmic and self.low <= 0:
+            raise BadKeyError("low", self.low, "a number above 0 on a log scale, or scale: linear")
+        if self.is_logarithmic and self.step is not None and self.step < SMALLEST_FACTOR:
+            raise BadKeyError("step", self.step, f"a factor of {SMALLEST_FACTOR} or more, or scale: linear")
+        return self
+
+
+# The range comes first, so that a mistake in one is reported as such and not as "no list".
+Values = Annotated[
+    Range | Some[Any], Field(description="a list of different values to try, or a range such as {low: 0.01, high: 1}")
+]
 
 
 class Tune(Keys):
-    """A search space, in which every method gets the same number of trials."""
+    """A search space, in which every method gets the same budget of trials."""
 
     space: dict[str, Values] = Field(
-        min_length=1, description="a mapping of dotted keys, such as training.learning_rate, to lists of values"
+        min_length=1,
+        description="a mapping of dotted keys, such as training.learning_rate, to lists of values or to ranges",
     )
     method_spaces: dict[str, dict[str, Values]] = Field(
         default={}, description="method → keys that are laid over the space for it"
     )
     trials: Annotated[Count, Field(ge=2)] | Unset = Field(
-        default=None, description="a whole number, 2 or more: points that each method tries; without it, the most"
+        default=None,
+        description="a whole number, 2 or more: the budget of trials of each method; without it, "
+        f"{DEFAULT_BUDGET} if any key has a range, else the size of the smallest grid",
+    )
+    tolerance: NotNegative = Field(
+        default=0.25,
+        description="a number, 0 or more: points of accuracy within which a search with ranges counts trials as tied",
     )
     seeds: Some[Index] = Field(default=[1000, 1001], description="a list of seeds that no experiment of the study has")
     holdout: Holdout = Field(
@@ -31,14 +89,55 @@ class Tune(Keys):
         default=True, description="true or false: whether the methods also run with the study's own values"
     )
 
+    @property
+    def has_ranges(self) -> bool:
+        """Whether any key has a range. All methods are then tuned by the adaptive search, and not on a fixed grid."""
+        spaces = (self.space, *self.method_spaces.values())
+        return any(isinstance(values, Range) for space in spaces for values in space.values())
+
+    @property
+    def budget(self) -> int:
+        """The most trials that a method gets in a search with ranges."""
+        return self.trials or DEFAULT_BUDGET
+
+
+class Axis(Keys):
+    """The values that a search with ranges may give to one key, see ``simulation.range_search.Axis``."""
+
+    values: Some[Any]
+    start: Index
+    low: Index
+    high: Index
+    limits: Annotated[list[bool], Field(min_length=2, max_length=2)]
+    kind: Literal["range", "list", "names"]
+
+    @model_validator(mode="after")
+    def _check_indexes(self) -> Self:
+        for key in ("start", "low", "high"):
+            if getattr(self, key) >= len(self.values):
+                raise BadKeyError(key, getattr(self, key), f"an index below {len(self.values)}")
+        return self
+
 
 class Search(Keys):
-    """The trials of one method in one setting, and how they are scored."""
+    """The trials of one method in one setting, and how they are scored.
+
+    A search with ranges knows only its first trial beforehand. It also has ``axes``, ``budget`` and ``tolerance``.
+    """
 
     trials: Some[dict[str, Any]]
     seeds: Some[Index]
     holdout: Holdout
     tail: Positive
+    axes: dict[str, Axis] | Unset = None
+    budget: Count | Unset = None
+    tolerance: NotNegative | Unset = None
+
+    @model_validator(mode="after")
+    def _check_complete(self) -> Self:
+        if len({self.axes is None, self.budget is None, self.tolerance is None}) > 1:
+            raise ValueError("expected all of axes, budget and tolerance, or none of them")
+        return self
 
 
 class TuningKeys(Keys):

@@ -1,0 +1,23 @@
+# The first ranges that `outagefl rank` searches, by engine. The search leaves a range if better values lie outside.
+# `space` concerns every rule. `options` has the main option of each kind of rule; a method that sets it to 0 keeps that.
+server:
+  space:
+    training.learning_rate: {low: 0.025, high: 1.6}
+    server_learning_rate: {low: 0.25, high: 4}
+  options:
+    fedprox: {mu: {low: 0.01, high: 1, step: 4}}
+    gfedavg: {amplification: {low: 1, high: 10}}
+    fedau: {longest_interval: {low: 3, high: 200, step: 4}}
+    f3ast: {beta: {low: 0.001, high: 0.1, step: 4}}
+    fedswe: {k: {low: 1, high: 200, step: 4}}
+gossip:
+  space:
+    training.learning_rate: {low: 0.025, high: 1.6}
+  options:
+    aoi_received: {gamma: {low: 0.125, high: 1}}
+    aoi_inclusive: {gamma: {low: 0.125, high: 1}}
+    lag_received: {gamma: {low: 0.125, high: 1}}
+    sfg: {gamma: {low: 0.125, high: 1}}
+    sfg_cut: {margin: {low: 0.75, high: 12}}
+    sfg_online: {gamma: {low: 0.125, high: 1}}
+    limited_merge: {limit: {low: 0.75, high: 12}}
