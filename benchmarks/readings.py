@@ -46,8 +46,7 @@ class Case:
 class Test:
     """Runs to compare with a ``published`` value.
 
-    A run ends early when it reaches the accuracy ``target``, in %. ``after_presets`` replaces fields that a preset
-    sets, which ``setting`` cannot do.
+    A run ends early when it reaches the accuracy ``target``, in %.
     """
 
     study: str
@@ -57,7 +56,6 @@ class Test:
     setting: Mapping[str, Any]
     cases: Mapping[str, Case]
     target: float = float("inf")
-    after_presets: Mapping[str, Any] = field(default_factory=dict)
 
 
 # Table 7 is about test accuracy, so evaluating all training images would only cost time.
@@ -94,13 +92,11 @@ TESTS = {
         "workstation",
         "cifar10",
         "Table 2, with a far larger network: FedAvg (active) 62.1, gFedAvg 62.2, FedVARP 66.0",
-        {"protocol": "released"},
+        {"evaluation": {"last": 0}},
         {
             f"{method} at 0.05": Case(method, {"training": {"learning_rate": 0.05}})
             for method in ("fedavg_active", "gfedavg", "fedvarp")
         },
-        # Crops of four pixels would leave little of an 8×8 image.
-        after_presets={"training": {"augmentation": "none"}, "evaluation": {"every": 500, "last": 0}},
     ),
     "local_work": Test(
         "dflaa",
@@ -148,8 +144,7 @@ def specs(test: Test, case: Case) -> list[dict[str, Any]]:
     config = load({"scale": test.scale, "studies": [test.study], "device": "cpu", "overrides": overrides}, CONFIG)
     runs = members(test.study, config["study_settings"][test.study], "readings")
     # Scale paper asks for the precision of a GPU's tensor cores.
-    changes = merge(test.after_presets, {"training": {"precision": "float32"}})
-    return [merge(run.spec, changes) for run in runs]
+    return [merge(run.spec, {"training": {"precision": "float32"}}) for run in runs]
 
 
 def train(label: str, spec: Mapping[str, Any], files: Mapping[str, Path], target: float) -> None:
