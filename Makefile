@@ -43,7 +43,7 @@ endif
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 18
-	@echo 'Options: SCALE=quick|laptop|workstation|paper  CORES=all|N  HOURS=N  LOCAL="source: path"  CONFIG="key=value"  ARGS="…"  PYTHON=python3'
+	@echo 'Options: SCALE=quick|laptop|workstation|full_cpu|paper  CORES=all|N  HOURS=N  LOCAL="source: path"  CONFIG="key=value"  ARGS="…"  PYTHON=python3'
 
 setup: $(VENV)/.ready ## create .venv from the pinned lock
 

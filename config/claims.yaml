@@ -168,6 +168,17 @@ fedswe:
     published: 1.2
     least: true
     unit: points
+  F2-fedau:
+    headline: Lead over FedAU on CIFAR-10, sine availability
+    role: lead
+    source: Table 2
+    text: On CIFAR-10 under the sine dynamics, FedSWE (k = 100) is 1.2 points ahead of FedAU
+    experiment: dynamics
+    statistic: {kind: gain, method: fedswe_km, baseline: fedau}
+    where: {task: cifar10, availability: sine}
+    published: 1.2
+    unit: points
+    note: the part of F2-km that scale full_cpu runs; in this cell FedAU is the best baseline without memory or known probabilities
   F2-train:
     source: Table 2, columns Train
     text: FedSWE (k = 100) also outperforms them in training accuracy (least lead 1.6)

@@ -1,7 +1,8 @@
 # The defaults of the main configuration. Your changes go into config/local.yaml, which `outagefl init` writes.
 
 # The size, a file in scales/. quick: bundled digits, minutes, no network. laptop: EMNIST, hours.
-# workstation: the papers' schedules with small networks, hours for each study. paper: as published.
+# workstation: the papers' schedules with small networks, hours for each study. full_cpu: a few settings with the papers'
+# own networks, a day on two cores. paper: as published.
 scale: quick
 
 # The papers, files in studies/.

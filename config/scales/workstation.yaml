@@ -41,9 +41,12 @@ studies:
     experiments:
       dynamics:
         factors: {task: [cifar10], availability: [sine]}
-        # Nine trials of full length for each method. The products of both rates go from 0.05 to 3.2 in steps of two.
+        # Each method searches both rates with trials of full length, until worse trials enclose its best one.
         tune:
-          space: {training.learning_rate: [0.1, 0.4, 1.6], server_learning_rate: [0.5, 1.0, 2.0]}
+          space:
+            training.learning_rate: {low: 0.0125, high: 0.8}
+            server_learning_rate: {low: 0.5, high: 4}
+          trials: 40
           seeds: [1000]
       periodic:
         factors: {task: [cifar10_long], availability: [periodic]}

@@ -215,6 +215,16 @@ def test_a_short_run_is_compared_with_the_marks_that_it_covers(tmp_path):
     assert marks.get_xydata().tolist() == [[10, 15], [20, 30]]
 
 
+@pytest.mark.parametrize(("rounds", "metrics"), [(2000, {"test", "rounds"}), (500, {"rounds"})])
+def test_an_added_experiment_is_compared_with_the_papers_nearest_run(tmp_path, rounds, metrics):
+    mine = {"title": "Mine", "methods": ["fedau"], "setting": {"rounds": rounds}, "analysis": {"baseline": "fedau"}}
+    curve = {10: 18, 20: 30, 100: 45, rounds: 62}
+    experiments = fedswe(tmp_path, "paper", lambda _: curve, ("mine",), experiments={"mine": mine})
+    rows = calibration_table.to_table(compare_with_published(experiments))
+    assert set(rows["metric"]) == metrics
+    assert rows["passed"].all()
+
+
 def test_no_override_changes_the_tolerance():
     with pytest.raises(ConfigError, match=r"fedswe\.calibration: .*30.* expected it only in the study's own file"):
         load(main_config(studies=["fedswe"], overrides={"fedswe": {"calibration": {"points": 30}}}), CONFIG)

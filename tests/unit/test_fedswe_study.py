@@ -63,13 +63,13 @@ def schedule(spec):
     return training | {key: spec[key] for key in ("clients", "rule", "availability", "server_learning_rate")}
 
 
-@pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "paper"])
+@pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "full_cpu", "paper"])
 def test_every_scale_follows_the_released_code(scale):
     for method, spec in specs(scale, "dynamics").items():
         assert spec["training"]["clip_norm"] is None
         assert spec["rule"].get("innovation_clip") == (0.5 if method.startswith("fedswe") else None)
         assert (spec["training"]["order"], spec["head_init"]) == ("persistent", "pytorch")
-        assert spec["training"]["augmentation"] == ("batch" if scale == "paper" else "none")
+        assert spec["training"]["augmentation"] == ("batch" if scale in ("full_cpu", "paper") else "none")
 
 
 def test_laptop_has_the_published_schedule():
@@ -112,7 +112,7 @@ def test_the_rates_of_table_6_are_kept_at_full_size():
     assert {spec["server_learning_rate"] for spec in specs("paper", "dynamics").values()} == {1.0}
 
 
-@pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "paper"])
+@pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "full_cpu", "paper"])
 def test_groups_take_at_least_thirty_turns(scale):
     for spec in specs(scale, "periodic").values():
         probability = spec["availability"]["probability"]

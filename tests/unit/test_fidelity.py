@@ -54,6 +54,15 @@ def test_these_scales_train_no_demonstration(scale, study, offline):
         assert found.level in ("reduced", "as published"), found.differences
 
 
+@pytest.mark.parametrize(("study", "name"), [("fedswe", "dynamics"), ("sfg", "outages"), ("dflaa", "loss")])
+def test_full_cpu_trains_the_papers_own_runs(study, name):
+    settings = load(main_config(scale="full_cpu", studies=[study]), CONFIG)["study_settings"][study]
+    reference = full(study, name)
+    for run in members(study, settings, name):
+        ours, papers = run.spec, reference.counterpart(run).spec
+        assert {key for key in papers if ours[key] != papers[key]} <= {"seed", "evaluation"}
+
+
 @pytest.mark.parametrize(
     ("override", "level", "words"),
     [

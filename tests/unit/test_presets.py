@@ -121,7 +121,7 @@ def test_a_mistake_in_a_preset_or_for_this_engine_is_told(changes, message):
     assert "\n" not in str(caught.value)
 
 
-@pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "paper"])
+@pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "full_cpu", "paper"])
 def test_every_experiment_is_declared_at_every_scale(scale):
     settings = fedswe(scale)
     assert settings["experiments"].keys() >= fedswe("paper")["experiments"].keys()
@@ -131,7 +131,7 @@ def test_every_experiment_is_declared_at_every_scale(scale):
 
 
 @pytest.mark.parametrize("experiment", ["periodic", "interpolation"])
-@pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "paper"])
+@pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "full_cpu", "paper"])
 def test_both_groups_of_the_periodic_dynamics_count_alike_in_a_score(experiment, scale):
     settings = fedswe(scale)
     tail = settings["experiments"][experiment]["analysis"]["tail"]

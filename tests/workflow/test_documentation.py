@@ -47,7 +47,7 @@ def tiny_everywhere(tmp_path_factory):
     project = whole(tmp_path_factory.mktemp("documentation") / "project")
     project.change(two_runs)
     project.change(lambda study: study["experiments"]["outages"].update(analysis={"figures": ["self_weight"]}))
-    for name in ("quick", "laptop", "workstation", "paper"):
+    for name in ("quick", "laptop", "workstation", "full_cpu", "paper"):
         shutil.copy(project.tiny, project.tiny.with_stem(name))
     return project
 
@@ -126,7 +126,7 @@ def test_targets_that_pages_name_exist():
             assert f"\n{target}:" in makefile, (page, target)
 
 
-@pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "paper"])
+@pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "full_cpu", "paper"])
 def test_the_docs_count_runs_and_claims_rightly(scale):
     settings, plan = configured({"scale": scale}, REPOSITORY / "config")
     page = RUNNING.read_text()

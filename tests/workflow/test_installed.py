@@ -13,6 +13,7 @@ import pytest
 import yaml
 
 from outagefl import __version__
+from outagefl.analysis.recorded.files import SHIPPED
 from tests.workflow import warm, workspaces
 from tests.workflow.test_module import publish, run
 
@@ -63,7 +64,9 @@ def test_reproduce_ends_with_the_answers_and_the_report(tmp_path, monkeypatch, k
     separator = ["--"] if kind == "git" else []  # as an option of Snakemake's
     output = outagefl("reproduce", "--cores", "2", "--hours", "0", *separator, "--configfile", mine)
     assert output.count("Main comparison") == 1
-    assert f"outagefl reproduce --scale workstation --study {study}" in output.split("RECORDED with the package")[1]
+    recorded = output.partition("RECORDED with the package")[2]
+    has_evidence = study in set(pd.read_csv(SHIPPED / "origin.csv")["study"])
+    assert (f"outagefl reproduce --scale workstation --study {study}" in recorded) == has_evidence
     assert "sfg" not in output
     assert output.splitlines()[-1].startswith("results/quick/report.html: ")
     assert (empty / "results" / "quick" / "report.html").stat().st_size > 50_000

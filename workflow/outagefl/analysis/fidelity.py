@@ -111,7 +111,16 @@ class FullExperiment:
 
     def counterpart(self, run: Member) -> Member | None:
         """The paper's run that one of ours stands for; None if the study's file does not run its method."""
-        return _nearest(run, self.members)
+        return _nearest(run, self._candidates)
+
+    @cached_property
+    def _candidates(self) -> list[Member]:
+        """Its own runs or, if a scale or an override added it, those of all experiments with published values."""
+        experiments = self.settings["experiments"]
+        if self.name in experiments:
+            return self.members
+        names = [name for name, each in experiments.items() if each.get("analysis", {}).get("published", True)]
+        return [member for name in names for member in FullExperiment(self.study, name, self.settings).members]
 
     def fidelity(
         self, runs: Iterable[Member], about: Mapping[str, Sequence[str]], tail: float, data_note: str

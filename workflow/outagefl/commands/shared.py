@@ -31,7 +31,7 @@ def add_config(parser: argparse.ArgumentParser) -> None:
     """Declare the flags that set keys of the main configuration."""
     order = "Flags win over --config, that over --configfile, and that over config/local.yaml."
     group = parser.add_argument_group("configuration", order)
-    group.add_argument("--scale", metavar="NAME", help="quick, laptop, workstation, paper, or yours in config/scales")
+    group.add_argument("--scale", metavar="NAME", help="quick, laptop, workstation, full_cpu, paper, or your own")
     group.add_argument(
         "--study",
         action="append",
