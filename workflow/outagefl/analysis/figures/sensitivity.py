@@ -48,7 +48,10 @@ def _profiles(axes: Axes, key: str, group: list[Search]) -> None:
         score = next(trial["mean"] for trial in search.trials if trial["value"] == search.chosen)
         fill = "white" if search.edge(key) else style["color"]
         axes.plot(values.index(search.chosen[key]), score, marker="o", color=style["color"], mfc=fill)
-    stride = math.ceil(len(values) / MOST_TICKS) if group[0].budget and are_numbers(values) else 1
+    stride = 1
+    if group[0].budget and are_numbers(values):
+        stride = math.ceil(len(values) / MOST_TICKS)
+        values = [float(f"{value:.3g}") if isinstance(value, float) else value for value in values]
     ticks = range(0, len(values), stride)
     width = max(12, 40 // len(ticks))  # no number is broken
     axes.set_xticks(ticks, [literal(value_name(values[tick]), width) for tick in ticks])
