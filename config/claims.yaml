@@ -587,7 +587,7 @@ fedswe:
     note: better than at every rate that is not next to it on the grid
   # --- The released code of the conference version. It lacks k > 0 and some algorithms
   FR-order:
-    source: Table 2, under either protocol
+    source: Table 2
     text: FedSWE (k = 0) outperforms FedAvg over active clients and FedAU on SVHN, sine (least lead 3.1)
     experiment: protocols
     statistic: {kind: ordering, order: [fedswe_k0, [fedavg_active, fedau]]}
@@ -596,7 +596,7 @@ fedswe:
     least: true
     unit: points
   FR-mifa:
-    source: Table 2, under either protocol
+    source: Table 2
     text: FedSWE (k = 0) outperforms MIFA on SVHN, sine (1.5)
     experiment: protocols
     statistic: {kind: gain, method: fedswe_k0, baseline: mifa}

@@ -10,12 +10,12 @@ import pytest
 
 from outagefl.analysis import answers, calibration_table
 from outagefl.analysis.calibration import meets_mark
-from outagefl.analysis.claims import Experiment, compare_with_published, evaluate
+from outagefl.analysis.claims import Claim, Experiment, compare_with_published, evaluate
 from outagefl.analysis.claims_table import read_claims
 from outagefl.analysis.fidelity import FullExperiment
 from outagefl.analysis.figures import accuracy_over_time
 from outagefl.analysis.recorded.files import SHIPPED
-from outagefl.analysis.verdicts import from_table
+from outagefl.analysis.verdicts import from_table, to_table
 from outagefl.analysis.writers import write_csv
 from outagefl.commands import claims as claims_command
 from outagefl.errors import ConfigError
@@ -24,6 +24,7 @@ from outagefl.study import claims as registry
 from outagefl.study.config import load, read_study, read_yaml
 from outagefl.study.expand import analysis_of, check_declarations, members
 from outagefl.study.formats.study import Calibration
+from outagefl.study.published_notes import published_notes, replacement_notes
 from tests.unit.test_claims import TIMES, experiment, gain, of, table
 from tests.unit.test_config import CONFIG, main_config
 
@@ -236,6 +237,47 @@ def test_an_unknown_baseline_is_refused():
         check_declarations("dflaa", study)
 
 
+@pytest.mark.parametrize(
+    ("content", "words"),
+    [
+        ("table,method,metric,target,mean,sd\n2,fedua,test,,60,\n", ["method 'fedua'", "'fedau'"]),
+        ("table,partition.alhpa,method,metric,target,mean,sd\n2,1,fedau,test,,60,\n", ["alhpa", "'partition.alpha'"]),
+    ],
+)
+def test_rows_that_can_match_no_run_are_named_before_training(tmp_path, content, words):
+    file = tmp_path / "published.csv"
+    file.write_text(content)
+    overrides = {"fedswe": {"analysis": {"published": str(file)}}}
+    study = load(main_config(studies=["fedswe"], overrides=overrides), CONFIG)["study_settings"]["fedswe"]
+    (note,) = published_notes("fedswe", study, [run.spec for run in members("fedswe", study, "dynamics")])
+    assert all(each in note for each in (str(file), *words))
+
+
+@pytest.mark.parametrize(("name", "experiment"), [("fedswe", "bias"), ("dflaa", "loss")])
+def test_the_packaged_tables_give_no_note_and_calibration_needs_a_table(name, experiment):
+    study = load(main_config(studies=[name]), CONFIG)["study_settings"][name]
+    specs = [run.spec for run in members(name, study, experiment)]
+    assert not list(published_notes(name, study, specs))
+    study["analysis"]["published"] = None
+    assert "analysis.published" in next(published_notes(name, study, specs))
+
+
+@pytest.mark.parametrize("table", ["config/published/dflaa.csv", None])
+def test_a_replaced_table_is_named(table):
+    full = read_study(CONFIG / "studies" / "fedswe.yaml")
+    assert not list(replacement_notes("fedswe", full, full))
+    config = main_config(studies=["fedswe"], overrides={"fedswe": {"analysis": {"published": table}}})
+    notes = list(replacement_notes("fedswe", load(config, CONFIG)["study_settings"]["fedswe"], full))
+    assert "fedswe/dynamics" in notes[0]
+    assert f"against {table or 'nothing'}" in notes[0]
+
+
+def test_the_method_under_test_cannot_be_named_as_a_baseline():
+    study = read_study(CONFIG / "studies" / "fedswe.yaml") | {"calibration": {"baselines": ["fedswe_km"]}}
+    with pytest.raises(ConfigError, match=r"'fedswe_km'.*calibration\.baselines"):
+        registry.check_claim(Claim(**CLAIMS["fedswe"]["F2-km"]), study, [], "F2-km")
+
+
 def tuned_runs(folder, best_rates, **more):
     """Untuned and tuned runs; each method's best trial is the given one of the rates 0.1, 1 and 10."""
     settings = [{"hyperparameters": "untuned"}, {"hyperparameters": "tuned"}]
@@ -265,6 +307,7 @@ def test_a_tuned_comparison_with_a_winner_on_the_edge_gets_no_verdict(tmp_path, 
     is_withheld = verdict == "tuning incomplete"
     assert math.isnan(tuned.p) == is_withheld
     assert ("learning rate" in tuned.note) == is_withheld
+    assert ("more trials" in claims_command.in_words(to_table([tuned]), 999)) == is_withheld
 
 
 def test_tuned_runs_are_calibrated_too(tmp_path):
@@ -272,3 +315,15 @@ def test_tuned_runs_are_calibrated_too(tmp_path):
     assert list(table({"S3": gain()}, found)["verdict"]) == ["uncalibrated", "uncalibrated"]
     only_tuned = replace(found, index=found.index.query("hyperparameters == 'tuned'"))
     assert list(table({"S3": gain()}, only_tuned)["verdict"]) == ["uncalibrated"]
+
+
+@pytest.mark.parametrize(("change", "expected"), [(+0.2, "passed"), (-0.2, "missed")])
+def test_a_tuned_baseline_may_exceed_its_published_value_but_not_fall_short(tmp_path, change, expected):
+    found = tuned_runs(tmp_path, {}, published=published(tmp_path, dfedavg=50))
+    for place, run in found.index.query("hyperparameters == 'tuned'")["run"].items():
+        file = tmp_path / run / "metrics.parquet"
+        metrics = pd.read_parquet(file)
+        metrics.loc[metrics["metric"] == "accuracy", "value"] += change
+        metrics.to_parquet(file, index=False)
+        found.index.loc[place, "checksum"] = checksum(file)
+    assert list(table({"S3": gain()}, found)["calibration"]) == ["passed", expected]

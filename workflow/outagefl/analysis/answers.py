@@ -141,6 +141,8 @@ def answer(result: ClaimResult) -> Answer:
     sentences = [f"{result.headline}{measured(result)}"]
     if result.comparison:
         sentences.append(f"Shown: {result.comparison}")
+    if result.verdict == verdicts.TUNING_INCOMPLETE:
+        sentences.append(result.note)
     if result.says == EFFECT and result.verdict in (verdicts.UNRESOLVED, verdicts.TOO_CLOSE) and result.p < 1:
         sentences.append(f"Multiplicity-adjusted p = {result.p:.2f}")
     headings = QUESTIONS if judges(result) else MEASUREMENTS

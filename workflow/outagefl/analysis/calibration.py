@@ -238,7 +238,8 @@ def _for_tuning(comparisons: Sequence[Comparison], is_tuned: bool) -> list[Compa
     """The comparisons that count for an untuned or a tuned claim.
 
     Published values belong to the paper's hyperparameters, and a tuned baseline may well exceed them. So the untuned
-    runs calibrate a tuned claim too, unless they are missing or only the tuned ones reach the published values.
+    runs calibrate a tuned claim too. The tuned runs count instead if there are no untuned ones, if they fall short of
+    the published values, or if only they reach them.
     """
     by_method: dict[tuple[Levels, str, str], list[Comparison]] = {}
     for each in comparisons:
@@ -248,7 +249,8 @@ def _for_tuning(comparisons: Sequence[Comparison], is_tuned: bool) -> list[Compa
         untuned = [each for each in group if not each.is_tuned]
         tuned = [each for each in group if each.is_tuned and is_tuned]
         only_tuned_pass = all(each.passed for each in tuned) and not all(each.passed for each in untuned)
-        chosen += tuned if tuned and (only_tuned_pass or not untuned) else untuned
+        falls_short = any(not each.passed and each.ours < each.published for each in tuned)
+        chosen += tuned if tuned and (only_tuned_pass or falls_short or not untuned) else untuned
     return chosen
 
 

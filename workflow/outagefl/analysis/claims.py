@@ -235,7 +235,9 @@ def _check_preconditions(
     open_searches = [each for each in searches(rows, experiment.root) if each.edges] if result.is_tuned else []
     if open_searches:
         edges = dict.fromkeys(f"{label(each.method)} ({each.edges})" for each in open_searches)
-        result = _noted(result, f"best trial on the edge of the search: {', '.join(edges)}")
+        result = _noted(
+            result, f"best trial on the edge of the search: {', '.join(edges)}, so allow more trials or give ranges"
+        )
     if outcome.status == verdicts.MISSED:
         return replace(result, verdict=verdicts.UNCALIBRATED)
     return replace(result, verdict=verdicts.TUNING_INCOMPLETE) if open_searches else result

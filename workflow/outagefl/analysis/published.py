@@ -22,9 +22,9 @@ from outagefl import packaged
 from outagefl.analysis.runs import read_record, read_table, setting
 from outagefl.errors import DataError, unknown
 from outagefl.study.lookup import dotted
+from outagefl.study.published_notes import VALUE_COLUMNS as VALUE_COLUMNS  # noqa: PLC0414 (released under this module)
 
 METRICS = ("train", "test", "rounds")
-VALUE_COLUMNS = ("table", "method", "metric", "target", "mean", "sd")
 CURVE_COLUMNS = ("figure", "method", "time", "time_error", "accuracy")
 
 

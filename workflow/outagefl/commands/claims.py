@@ -15,7 +15,7 @@ import pandas as pd
 
 from outagefl.analysis.answers import basis, calibration, notices
 from outagefl.analysis.claims_table import LEGEND, in_order, name, numbers, qualified, read_claims
-from outagefl.analysis.verdicts import NOT_RUN, ClaimResult, from_table
+from outagefl.analysis.verdicts import NOT_RUN, TUNING_INCOMPLETE, ClaimResult, from_table
 from outagefl.analysis.writers import DASH
 from outagefl.commands.results import stored_folder
 from outagefl.commands.shared import add_folder, show
@@ -44,6 +44,8 @@ def in_words(claims: pd.DataFrame, width: int) -> str:
         lines.append(f"{study}: {len(tested)} of {len(of_study)} claims were measured, report.html has the others")
         lines += textwrap.wrap(basis(from_table(tested)), width, initial_indent="Runs: ")
         lines += [*_aligned([HEADINGS, *map(_cells, from_table(in_order(tested)))], width)]
+        for row in from_table(tested[tested["verdict"] == TUNING_INCOMPLETE]):
+            lines += textwrap.wrap(f"{name(row)}: {row.note}.", width, subsequent_indent="  ")
         lines += [*_calibrations(from_table(in_order(tested)), width), ""]
     return "\n".join(lines[:-1])
 

@@ -21,10 +21,11 @@ from outagefl.data.catalog import Source, sources
 from outagefl.errors import ConfigError
 from outagefl.execution.plan import Plan, make_plan, short_hash
 from outagefl.files import appeared, write_json
-from outagefl.study.config import MORE, differences, load, read_yaml, typed
+from outagefl.study.config import MORE, differences, load, read_study, read_yaml, typed
 from outagefl.study.expand import idle_overrides
 from outagefl.study.folders import Shelf, by_names
 from outagefl.study.formats.main import Config
+from outagefl.study.published_notes import published_notes, replacement_notes
 from outagefl.study.repeatable import plugin_notes
 from outagefl.study.sequential import wanted_seeds
 from outagefl.study.spelling import NO_LIST_OF_ONE, as_list
@@ -180,6 +181,10 @@ class Project:
         for key in idle_overrides(self.main, self.folder):
             yield f"overrides: {key}: changes nothing at scale {self.scale}"
         yield from self._kept_seeds()
+        for name, study in self.settings["study_settings"].items():
+            specs = (run.spec for run in plan.runs.values() if run.spec["study"] == name)
+            yield from published_notes(name, study, specs)
+            yield from replacement_notes(name, study, read_study(self.shelf.study(name)))
         yield from plugin_notes()
         if not plan.runs:
             yield f"no experiment runs at scale {self.scale}"

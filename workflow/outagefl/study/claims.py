@@ -99,6 +99,12 @@ def check_claim(claim: Claim, study: Mapping[str, Any], scales: Iterable[str], w
         require_known("metric", [claim.measure["metric"]], recorded, f"{where}.measure.metric")
     require_known(f"method of {claim.experiment}", claim.methods, experiment["methods"], f"{where}.statistic")
     _require_others(claim, f"{where}.statistic")
+    baselines = study.get("calibration", {}).get("baselines", [])
+    if claim.role == "lead" and (tested := [name for name in claim.subjects if name in baselines]):
+        raise ConfigError(
+            f"{where}: tests {tested[0]!r}, which the study lists under calibration.baselines; "
+            "expected there only the methods that it is compared with"
+        )
     require_known(f"factor of {claim.experiment}", claim.factors, factors, where)
     for levels_of in (claim.required_levels, claim.restrictions):
         for factor, levels in levels_of.items():

@@ -187,7 +187,7 @@ def check_declarations(study: str, settings: Mapping[str, Any]) -> None:
             place = f"{where}.presets.{field}.{name}"
             chosen = setting | {field: name}
             resolved = [resolve(study, settings, merge(chosen, method), {}, place) for method in methods.values()]
-            used_elsewhere = {key for key in preset if _exists(key, settings["engine"])}
+            used_elsewhere = {key for key in preset if is_declared(key, settings["engine"])}
             _require_used(preset.keys() - used_elsewhere, resolved, place, "key")
 
 
@@ -199,7 +199,7 @@ def _lacks_needs(settings: Mapping[str, Any], method: Mapping[str, Any]) -> bool
     return False
 
 
-def _exists(key: str, engine: str) -> bool:
+def is_declared(key: str, engine: str) -> bool:
     """Whether a dotted key is a field of training or an option of any kind of component: ``availability.mean_on``."""
     field, *path = key.split(".")
     family = f"{engine} rule" if field == "rule" else field

@@ -65,9 +65,7 @@ def _caption(found: list[Search]) -> str:
     text = "chosen values, and accuracy (%) on held-out training images."
     at_edge = ", ".join(dict.fromkeys(label(search.method) for search in found if search.edges))
     if budget := found[0].budget:
-        text += (
-            f" Each method had a budget of {budget} trials of {seeds}, and stopped once its best values were enclosed."
-        )
+        text += f" Each method had a budget of {budget} trials of {seeds}, and stopped early if its best was enclosed."
         if at_edge:
             text += f" Warning: the best values of {at_edge} are not enclosed. Allow more trials, or widen their keys."
         return text

@@ -113,7 +113,8 @@ def _sum_slopes(slopes: Floats, count: int) -> float:
     sums = splat(0)
     for i in range(0, count, LANES):
         sums += load(slopes + i)
-    return total(sums)
+    result: float = total(sums)
+    return result
 
 
 @kernel

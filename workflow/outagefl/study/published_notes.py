@@ -1,0 +1,70 @@
+"""Warnings about published values that calibration would skip: rows that match no run or a replaced table."""
+
+import csv
+import os
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from typing import Any
+
+from outagefl import packaged
+from outagefl.errors import unknown
+from outagefl.study.expand import is_declared
+from outagefl.study.resolve import dotted_keys
+
+VALUE_COLUMNS = ("table", "method", "metric", "target", "mean", "sd")  # all others are dotted keys of a run's spec
+
+
+def published_notes(name: str, study: Mapping[str, Any], specs: Iterable[Mapping[str, Any]]) -> Iterator[str]:
+    """Name the methods and columns of a study's published values that the study does not have.
+
+    These are warnings and no errors, because a table may list more methods than a study implements.
+
+    Args:
+        name: The study's name.
+        study: Its resolved settings.
+        specs: The specs of its planned runs.
+    """
+    parts = (study, *study["experiments"].values())
+    paths = dict.fromkeys(filter(None, (part.get("analysis", {}).get("published") for part in parts)))
+    if "calibration" in study and not paths:
+        yield f"{name}.calibration: has no effect without a table of published values under analysis.published"
+    keys = {key for spec in specs for key in dotted_keys(spec)} if paths else set()
+    for path in paths:
+        rows = _read(path)
+        for method in dict.fromkeys(row.get("method") or "" for row in rows):
+            if method and method not in study["methods"]:
+                yield f"{path}: {unknown('method', method, study['methods'])}; its rows are compared with no run"
+        for column in filter(None, rows[0] if rows and keys else ()):
+            if column not in (*VALUE_COLUMNS, *keys) and not is_declared(column, study["engine"]):
+                yield f"{path}: {unknown('column', column, keys)}; rows that fill it are compared with no run"
+
+
+def replacement_notes(name: str, study: Mapping[str, Any], full: Mapping[str, Any]) -> Iterator[str]:
+    """Name the experiments for which a scale or an override replaces or removes the study's published values.
+
+    Args:
+        name: The study's name.
+        study: Its resolved settings.
+        full: The content of its own file.
+    """
+    for experiment, declared in study["experiments"].items():
+        if declared.get("skip", False) or experiment not in full["experiments"]:
+            continue
+        own, used = (_table_of(each, experiment) for each in (full, study))
+        if own and not used.endswith(own.lstrip("./")):  # a path in a study's folder has gained that folder
+            yield (
+                f"{name}/{experiment}: is calibrated against {used or 'nothing'} instead of the study's own {own}, "
+                "since a scale or an override changes analysis.published"
+            )
+
+
+def _table_of(study: Mapping[str, Any], experiment: str) -> str:
+    analysis = study.get("analysis", {}) | study["experiments"][experiment].get("analysis", {})
+    return os.path.normpath(analysis["published"]) if analysis.get("published") else ""
+
+
+def _read(path: str) -> list[dict[str, str]]:
+    """The rows of a table; none if it cannot be read, which ``analysis.published`` reports."""
+    with suppress(OSError, ValueError, csv.Error), open(packaged.find(path), encoding="utf-8-sig", newline="") as file:
+        return list(csv.DictReader(file))
+    return []
