@@ -122,7 +122,7 @@ def test_records_that_cannot_be_read_could_name_anything_and_stop_it(results, mo
 
 def test_every_study_and_scale_is_planned_with_the_settings_given(tmp_path, monkeypatch):
     make_project(tmp_path / "project", monkeypatch)
-    for scale in ("laptop", "workstation", "paper"):
+    for scale in ("laptop", "workstation", "full_cpu", "paper"):
         Path(f"config/scales/{scale}.yaml").write_bytes(Path("config/scales/quick.yaml").read_bytes())
     wanted = orphans.planned_paths({"studies": ["sfg"], "overrides": {"sfg": {"seeds": 3}}}, Path("config"))
     studies = ["sfg", "dflaa", "fedswe"]

@@ -183,3 +183,27 @@ def test_a_bad_range_is_refused_with_key_value_and_expectation(space, message):
 
 def test_a_single_value_still_stands_for_a_list():
     assert axes_of({RATE: RATES[RATE], SERVER: 2})[SERVER].values == [2]
+
+
+def test_the_search_makes_its_recorded_trials(rates):
+    """Stored choices keep their cache keys across releases, so other trials need an entry in ``corrections.yaml``."""
+    result = searched(rates, ridge(0)[0])
+    assert [(trial[RATE], trial[SERVER]) for trial in result.trials] == [
+        (1.0, 1.0),
+        (0.0078125, 1.0),
+        (0.125, 1.0),
+        (0.125, 0.5),
+        (0.125, 4.0),
+        (0.0625, 1.0),
+        (0.25, 1.0),
+        (0.5, 1.0),
+        (0.25, 0.5),
+        (0.25, 2.0),
+        (0.125, 2.0),
+        (0.5, 0.5),
+        (1.0, 0.25),
+        (1.0, 0.5),
+        (0.5, 0.25),
+        (4.0, 0.0625),
+    ]
+    assert result.best == {RATE: 0.5, SERVER: 0.5}

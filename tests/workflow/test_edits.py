@@ -275,9 +275,9 @@ TABLE = [
     ),
     Row(
         "published values or curves",
-        "the tables and figures that show them",
+        "the tables and figures that show them, and for values the claims",
         in_published_values,
-        ["table dflaa/loss/accuracy_table", "figure dflaa/loss/accuracy_over_time"],
+        ["table dflaa/loss/accuracy_table", "figure dflaa/loss/accuracy_over_time", "claims"],
     ),
     Row(
         "the file of a trace",

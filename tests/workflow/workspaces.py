@@ -159,6 +159,8 @@ def contents(project: Project) -> dict[str, bytes]:
     files = {path.relative_to(results): path for path in results.rglob("*") if path.is_file()}
     made = {str(name): path.read_bytes() for name, path in files.items() if not ABOUT.intersection(name.parts)}
     claims = {
-        name: pd.read_csv(results / name).drop(columns="minutes") for name in made if name.endswith("/claims.csv")
+        name: pd.read_csv(results / name).drop(columns=["minutes", "cpu_minutes"])
+        for name in made
+        if name.endswith("/claims.csv")
     }
     return made | {name: table.to_csv().encode() for name, table in claims.items()}
