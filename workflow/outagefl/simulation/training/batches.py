@@ -69,16 +69,23 @@ class Feed:
         images = len(self._parts[client])
         return self._options.steps * batches_per_epoch(images, self._options.batch_size, keep_rest=self._keep_rest)
 
-    def portion(self, client: int, round_number: int, rounds_done: int) -> Portion:
-        """Draw a client's round, after its first ``rounds_done``."""
+    def portion(self, client: int, round_number: int, rounds_done: int, steps: int | None = None) -> Portion:
+        """Draw the batches of a client's round.
+
+        Args:
+            client: The client's index.
+            round_number: The round, which seeds a fresh order and the augmentation.
+            rounds_done: How many rounds the client has trained in before. A persistent order continues after them.
+            steps: Keep only the first so many batches. They are the same as those of the whole round.
+        """
         batches = self._draw_batches(client, round_number, rounds_done)
         if self._options.augmentation == "none":
-            return Portion(batches, None)
+            return Portion(batches[:steps], None)
         sizes = [len(batch) for batch in batches]
         groups = sizes if self._options.augmentation == "batch" else [1] * sum(sizes)
         rng = generator(self._seed, "augmentation", client, round_number)
         moves = draw_moves(groups, rng, flip=self._options.flip)
-        return Portion(batches, np.split(moves, np.cumsum(sizes)[:-1], axis=1))
+        return Portion(batches[:steps], np.split(moves, np.cumsum(sizes)[:-1], axis=1)[:steps])
 
     def loaded(self, batches: Batches, moves: Sequence[NDArray[np.int64]] | None) -> tuple[Tensor, Tensor]:
         """Images (B, C, H, W) and labels (B,) of batches (b,), moved by ``moves``, (3, b) each, all in a row."""

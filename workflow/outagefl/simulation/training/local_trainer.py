@@ -101,33 +101,48 @@ class LocalTrainer:
         rounds_done: NDArray[np.int64],
         states: Sequence[Tensor] | None = None,
         terms: Sequence[Term | None] | None = None,
+        steps: NDArray[np.int64] | None = None,
     ) -> NDArray[np.float64]:
-        """Train the clients (k,) for a round each, in place on their models ``rows``, k tensors (d,).
+        """Train k clients for one round each, changing their models in place.
 
-        Returns the sum of the step sizes of each, (k,).
+        Args:
+            rows: The clients' models, k tensors (d,).
+            clients: The clients' indices, (k,).
+            round_number: The round, either one for all clients or one for each, (k,).
+            rounds_done: How many rounds each client has trained in before, (k,).
+            states: The states of their optimisers, k tensors (s, p), which also change in place. Without them every
+                optimiser starts afresh.
+            terms: What the method adds to each client's gradients.
+            steps: Each client takes only the first so many of its round's batches, (k,). By default it takes all.
 
-        ``round_number``: one for all, or one for each client, (k,). ``rounds_done`` (k,): how many rounds each client
-        has trained in before. ``states``: the states of their optimisers, k tensors (s, p), also changed in place;
-        without them every optimiser begins anew. ``terms``: what joins their gradients.
+        Returns:
+            The sum of the step sizes of each client, (k,).
 
-        Raises TrainingError when a client's model is no longer finite.
+        Raises:
+            TrainingError: A client's model is no longer finite.
         """
         round_numbers = np.full(clients.shape, round_number)
-        goes_on = states is not None
+        keeps_states = states is not None
         if states is None:
             states = self._new_states(len(clients))
         work = []  # Batches of all clients are drawn before any trains: the data of training then stay in the caches.
+        limits = [None] * len(clients) if steps is None else steps.tolist()
         numbers = (each.tolist() for each in (clients, round_numbers, rounds_done))
-        columns = zip(rows, states, terms or [None] * len(clients), *numbers, strict=True)
-        for row, state, term, client, number, done in columns:
-            portion = self._feed.portion(client, number, done)
+        columns = zip(rows, states, terms or [None] * len(clients), limits, *numbers, strict=True)
+        for row, state, term, limit, client, number, done in columns:
+            portion = self._feed.portion(client, number, done, limit)
             draws = partial(self._dropout.draws, client, number, sum(portion.sizes))
-            steps_before = len(portion.batches) * done if goes_on else 0
+            steps_before = self.steps(client) * done if keeps_states else 0
             seed = partial(torch_seed, self.seed, "forward", client, number)
             work.append(Work(row, state, portion, step_size(self.options, number), steps_before, draws, term, seed))
-        sums = self.backend.train(work)
-        self._require_finite(sums, clients, "the model is not finite after training in", round_numbers)
+        busy = [place for place, one in enumerate(work) if len(one.portion.batches)]
+        sums = self.backend.train([work[place] for place in busy])
+        self._require_finite(sums, clients[busy], "the model is not finite after training in", round_numbers[busy])
         return np.array([len(one.portion.batches) * one.step_size for one in work], dtype=np.float64)
+
+    def steps(self, client: int) -> int:
+        """The number of batches in a whole round of the client."""
+        return self._feed.steps(client)
 
     def _new_states(self, clients: int) -> Sequence[Tensor]:
         return self.optimiser_states(clients).unbind() if self._optimiser.state_size else [self._no_state] * clients
