@@ -22,6 +22,7 @@ from outagefl.simulation.training.backends import compiled, convolutions, dense_
 from outagefl.simulation.training.initialisation import initial_model
 from outagefl.simulation.training.kernels import machine_code
 from outagefl.simulation.training.local_trainer import LocalTrainer
+from outagefl.simulation.training.proximal import Proximal
 from outagefl.simulation.training.stacked import StackedTrainer
 
 CLIENTS = np.arange(2)
@@ -368,3 +369,67 @@ def unusual() -> dict[str, nn.Module]:
 @pytest.mark.parametrize("name", unusual())
 def test_whatever_is_unusual_is_left_to_autograd(name: str) -> None:
     assert not compiled.knows(unusual()[name])
+
+
+def float_samples(width):
+    rng = np.random.default_rng(0)
+    x, y = rng.normal(size=(75, width)).astype(np.float32), rng.integers(0, CLASSES, 75)
+    return ImageData(x, y, x, y, tuple(map(str, range(CLASSES))), (), (), "")
+
+
+@pytest.mark.parametrize("width", [3, 16, 60])
+def test_compiled_code_gathers_float_samples_of_any_width(width):
+    module = initial_model(MLP, (width,), CLASSES, 0)
+    require_as_autograd(module, float_samples(width), unit="epochs", order="whole_epochs", batch_size=17)
+
+
+@pytest.mark.parametrize("mu", [0, 0.3, 1])
+@pytest.mark.parametrize(
+    ("model", "options"),
+    [
+        (MLP, {"unit": "epochs", "order": "whole_epochs", "batch_size": 8}),
+        (MLP, {"clip_norm": 0.1, "weight_decay": 0.01, "momentum": 0.9, "augmentation": "image"}),
+        (MLP, {"optimiser": "adam"}),
+        (CNN, {"augmentation": "batch"}),
+    ],
+)
+def test_a_proximal_term_takes_one_call_and_gives_the_bits_of_a_call_per_step(model, options, mu, monkeypatch):
+    trainer = make(model, **options)
+    anchor = trainer.network.state.clone()
+    expected = play(trainer, lambda weights: mu * (weights - anchor))
+    monkeypatch.delattr(compiled.Compiled, "_step_by_step")
+    torch.testing.assert_close(play(trainer, Proximal(mu, anchor)), expected, rtol=0, atol=0)
+
+
+@pytest.mark.parametrize("kind", [LocalTrainer, StackedTrainer])
+def test_every_back_end_applies_a_proximal_term(kind):
+    require_as_autograd(MLP, kind=kind, term=Proximal(2.0, make().network.state.clone()))
+
+
+@pytest.mark.parametrize("order", ["fresh", "persistent", "whole_epochs"])
+@pytest.mark.parametrize(
+    ("kind", "backend"), [(LocalTrainer, "auto"), (LocalTrainer, "autograd"), (StackedTrainer, "auto")]
+)
+def test_a_client_that_stops_early_ends_as_after_a_shorter_round(kind, backend, order):
+    def trained(per_round, steps):
+        trainer = make(MLP | {"dropout": 0}, kind=kind, backend=backend, steps=per_round, batch_size=30, order=order)
+        start = trainer.network.state.clone()
+        rows = start.repeat(2, 1)
+        sums = trainer.train(list(rows), CLIENTS, 1, np.zeros(2, dtype=np.int64), steps=steps)
+        return rows - start, sums
+
+    changes, sums = trained(9, np.array([4, 0]))
+    torch.testing.assert_close(changes[0], trained(4, None)[0][0])
+    assert not changes[1].any()
+    assert sums.tolist() == pytest.approx([4 * 0.02, 0])
+    assert trained(4, np.array([9, 4]))[1].tolist() == pytest.approx([4 * 0.02] * 2)
+
+
+@pytest.mark.parametrize("augmentation", ["none", "image"])
+@pytest.mark.parametrize("order", ["fresh", "persistent", "whole_epochs"])
+def test_a_shortened_round_has_the_first_batches_of_the_whole_round(order, augmentation):
+    feed = make(steps=7, batch_size=30, order=order, augmentation=augmentation)._feed
+    whole, short = feed.portion(0, 5, 2), feed.portion(0, 5, 2, 4)
+    assert short.sizes == whole.sizes[:4]
+    np.testing.assert_equal(list(short.batches), list(whole.batches[:4]))
+    np.testing.assert_equal(short.moves, whole.moves and whole.moves[:4])

@@ -159,6 +159,20 @@ def test_persistent_batches_do_not_depend_on_where_rounds_end(
     assert by_round == [batch.tolist() for batch in after(0, rounds * steps)]
 
 
+@pytest.mark.parametrize("keep_rest", [False, True])
+@given(n=st.integers(1, 20), batch_size=st.integers(1, 6), steps=st.integers(0, 12), done=st.integers(0, 12))
+def test_persistent_batches_are_slices_of_each_epochs_permutation(
+    keep_rest: bool, n: int, batch_size: int, steps: int, done: int
+) -> None:
+    own, size = np.arange(100, 100 + n), min(n, batch_size)
+    per_epoch = batches_per_epoch(n, batch_size, keep_rest=keep_rest)
+    places = [divmod(step, per_epoch) for step in range(done, done + steps)]
+    expected = [np.random.default_rng(epoch).permutation(own)[place * size :][:size] for epoch, place in places]
+    found = persistent(own, steps, batch_size, done, np.random.default_rng, keep_rest=keep_rest)
+    np.testing.assert_equal(list(found), expected)
+    assert found.chosen.tolist() == [image for batch in expected for image in batch]
+
+
 @given(n=st.integers(1, 30), batch_size=st.integers(1, 8))
 def test_what_is_left_over_of_an_epoch_makes_a_smaller_batch(n: int, batch_size: int) -> None:
     """Two epochs as a data loader of torch gives them, every image once in each."""

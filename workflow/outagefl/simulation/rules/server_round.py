@@ -15,6 +15,7 @@ the innovation of client i's local steps, η_g the global learning rate.
 import math
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
 
 import numpy as np
 import torch
@@ -23,6 +24,7 @@ from torch import Tensor
 
 from outagefl.errors import RuleError
 from outagefl.simulation.rules.checks import require_array
+from outagefl.simulation.training.proximal import Proximal, proximal_term
 
 Memory = dict[str, Tensor]
 
@@ -93,6 +95,8 @@ def checked_term(term: Callable[..., Tensor], start: Tensor, client: int, memory
 
     Raises RuleError if it returns no tensor (d,), or at the ``start`` one with numbers that are not finite.
     """
+    if isinstance(term, partial) and term.func is proximal_term:
+        return Proximal(term.keywords["mu"], start)
 
     def at(model: Tensor) -> Tensor:
         returned = term(model, start, client, memory)

@@ -10,8 +10,9 @@ All draws come from named randomness (``outagefl.randomness``), so a client gets
 import weakref
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from functools import partial
-from typing import Any, TypeAlias
+from functools import cached_property, partial
+from itertools import accumulate, pairwise
+from typing import Any, TypeAlias, overload
 
 import numpy as np
 import torch
@@ -30,6 +31,32 @@ Batches: TypeAlias = Sequence[NDArray[np.int64]] | NDArray[np.int64]  # those of
 PADDING = 4  # pixels of value 0 that augmentation adds on each side before it crops
 
 
+class JoinedBatches(Sequence[NDArray[np.int64]]):
+    """Batches of any sizes, stored one after the other in one array.
+
+    A round of many epochs has thousands of batches, and making an array for each takes about as long as a small
+    network's steps. The compiled back end reads only ``chosen`` and ``sizes``, so the arrays are made on demand.
+    """
+
+    def __init__(self, chosen: NDArray[np.int64], sizes: tuple[int, ...]) -> None:
+        self.chosen = chosen
+        self.sizes = sizes
+
+    def __len__(self) -> int:
+        return len(self.sizes)
+
+    @overload
+    def __getitem__(self, index: int) -> NDArray[np.int64]: ...
+    @overload
+    def __getitem__(self, index: slice) -> list[NDArray[np.int64]]: ...
+    def __getitem__(self, index: int | slice) -> NDArray[np.int64] | list[NDArray[np.int64]]:
+        return self._separate[index]
+
+    @cached_property
+    def _separate(self) -> list[NDArray[np.int64]]:
+        return [self.chosen[start:end] for start, end in pairwise(accumulate(self.sizes, initial=0))]
+
+
 @dataclass(frozen=True)
 class Portion:
     """The draws for one client's round: indices (b,) of each batch, and how each batch's images move, (3, b) each.
@@ -43,6 +70,8 @@ class Portion:
     @property
     def sizes(self) -> tuple[int, ...]:
         """How many images each batch has."""
+        if isinstance(self.batches, JoinedBatches):
+            return self.batches.sizes
         if isinstance(self.batches, np.ndarray):
             return self.batches.shape[1:] * len(self.batches)
         return tuple(map(len, self.batches))
@@ -50,6 +79,8 @@ class Portion:
     @property
     def chosen(self) -> NDArray[np.int64]:
         """The images of all batches in a row."""
+        if isinstance(self.batches, JoinedBatches):
+            return self.batches.chosen
         return self.batches.ravel() if isinstance(self.batches, np.ndarray) else np.concatenate(self.batches)
 
 
@@ -78,9 +109,9 @@ class Feed:
             rounds_done: How many rounds the client has trained in before. A persistent order continues after them.
             steps: Keep only the first so many batches. They are the same as those of the whole round.
         """
-        batches = self._draw_batches(client, round_number, rounds_done)
         if self._options.augmentation == "none":
-            return Portion(batches[:steps], None)
+            return Portion(self._draw_batches(client, round_number, rounds_done, steps), None)
+        batches = self._draw_batches(client, round_number, rounds_done, None)  # the moves depend on their number
         sizes = [len(batch) for batch in batches]
         groups = sizes if self._options.augmentation == "batch" else [1] * sum(sizes)
         rng = generator(self._seed, "augmentation", client, round_number)
@@ -96,12 +127,13 @@ class Feed:
         all_moves = np.concatenate(moves, axis=1)
         return self._load.augmented(self._x, chosen, self._options.augmentation, all_moves), labels
 
-    def _draw_batches(self, client: int, round_number: int, rounds_done: int) -> Batches:
-        images, steps, size = self._parts[client], self.steps(client), self._options.batch_size
+    def _draw_batches(self, client: int, round_number: int, rounds_done: int, limit: int | None) -> Batches:
+        images, whole_round, size = self._parts[client], self.steps(client), self._options.batch_size
+        steps = whole_round if limit is None else min(limit, whole_round)
         if self._options.order == "fresh":
             return fresh(images, steps, size, generator(self._seed, "batches", client, round_number))
         epochs = partial(generator, self._seed, "order", client)
-        return persistent(images, steps, size, rounds_done * steps, epochs, keep_rest=self._keep_rest)
+        return persistent(images, steps, size, rounds_done * whole_round, epochs, keep_rest=self._keep_rest)
 
 
 def fresh(images: NDArray[np.int64], steps: int, batch_size: int, rng: np.random.Generator) -> NDArray[np.int64]:
@@ -126,7 +158,7 @@ def persistent(
     epoch_rng: Callable[[int], np.random.Generator],
     *,
     keep_rest: bool = False,
-) -> list[NDArray[np.int64]]:
+) -> JoinedBatches:
     """Indices (b,) of each of the ``steps`` batches that follow the client's first ``done`` ones, b as in ``fresh``.
 
     Each epoch is a permutation of the client's images, drawn from ``epoch_rng(epoch)`` and cut into batches. The images
@@ -135,9 +167,15 @@ def persistent(
     """
     size = min(batch_size, len(images))
     per_epoch = batches_per_epoch(len(images), batch_size, keep_rest=keep_rest)
-    places = [divmod(step, per_epoch) for step in range(done, done + steps)]
-    orders = {epoch: epoch_rng(epoch).permutation(images) for epoch in sorted({epoch for epoch, _ in places})}
-    return [orders[epoch][place * size : (place + 1) * size] for epoch, place in places]
+    used = min(per_epoch * size, len(images))  # images in the batches of one epoch
+    first_epoch, skipped = divmod(done, per_epoch)
+    epochs = -(-(skipped + steps) // per_epoch)
+    orders = images[None].repeat(epochs, axis=0)
+    for epoch, order in enumerate(orders, first_epoch):
+        epoch_rng(epoch).shuffle(order)
+    last_size = used - (per_epoch - 1) * size
+    sizes = (((size,) * (per_epoch - 1) + (last_size,)) * epochs)[skipped : skipped + steps]
+    return JoinedBatches(orders[:, :used].ravel()[skipped * size :][: sum(sizes)], sizes)
 
 
 def batches_per_epoch(images: int, batch_size: int, *, keep_rest: bool) -> int:

@@ -1,7 +1,8 @@
 """The fast back end of a CPU, for sequential networks: convolutions with pooling and ReLU, ``Flatten``, dense layers.
 
 A step of a small network takes autograd several times as long as its arithmetic. Here a client's whole round is one
-call of compiled code. Only a method's gradient term, which is Python, needs a call for each step.
+call of compiled code. Only a method's gradient term, which is Python, needs a call for each step. The kernels compute
+FedProx's ``Proximal`` term themselves.
 """
 
 from collections.abc import Sequence
@@ -18,6 +19,7 @@ from outagefl.simulation.training.backends.interface import Backend, Ids, Pixels
 from outagefl.simulation.training.batches import Portion
 from outagefl.simulation.training.kernels import machine_code
 from outagefl.simulation.training.network import is_unmodified
+from outagefl.simulation.training.proximal import Proximal
 
 SMALL = 1 << 20  # numbers of a model with its gradient and state, up to which the cost of a call matters
 
@@ -95,8 +97,8 @@ class Compiled(Backend):
             state = one.state.contiguous()
             self._dense.begin(model, state, one.step_size, one.steps_done)
             masks = self._setup.dropout.masks([one.draws()]) if self._setup.dropout.layers else []
-            if one.term is None:
-                self._take_steps(one.portion, masks, None)
+            if one.term is None or isinstance(one.term, Proximal):
+                self._take_steps(one.portion, masks, one.term)
             else:
                 self._step_by_step(one.portion, masks, one.term, model)
             if model is not one.row:
@@ -118,7 +120,7 @@ class Compiled(Backend):
         counts = torch.tensor([len(own) for own in chosen])
         return torch.tensor(totals, dtype=torch.float64).view(len(rows), 2) / counts[:, None]
 
-    def _take_steps(self, portion: Portion, masks: Sequence[Tensor], term: Tensor | None) -> None:
+    def _take_steps(self, portion: Portion, masks: Sequence[Tensor], term: Tensor | Proximal | None) -> None:
         """Take a step on each batch of a portion, in one call."""
         features = moves = None
         if portion.moves is not None and self._convolutions:

@@ -2,6 +2,7 @@
 
 import ctypes
 import math
+from array import array
 from collections.abc import Sequence
 from typing import Any
 
@@ -17,6 +18,7 @@ from outagefl.simulation.training.backends.interface import Ids, Pixels, Setup
 from outagefl.simulation.training.batches import PADDING
 from outagefl.simulation.training.kernels import layouts, machine_code
 from outagefl.simulation.training.kernels.layouts import ABSENT, LANES, STRIPE, Dense, Layer
+from outagefl.simulation.training.proximal import Proximal
 
 KINDS: dict[type[nn.Module], int] = {
     nn.Linear: layouts.LINEAR,
@@ -73,6 +75,7 @@ class DenseLayers:
             momentum=options.momentum,
             weight_decay=options.weight_decay,
             clip_norm=math.inf if options.clip_norm is None else options.clip_norm,
+            has_floats=self._dtype == np.float32,
             channels=channels,
             scale=self._normalisation[0].data_ptr(),
             shift=self._normalisation[1].data_ptr(),
@@ -101,7 +104,7 @@ class DenseLayers:
         masks: Sequence[Tensor],
         features: Tensor | None,
         moves: Ids | None,
-        term: Tensor | None,
+        term: Tensor | Proximal | None,
     ) -> None:
         """Take a step on each batch of the ``chosen`` training images (B,).
 
@@ -111,7 +114,7 @@ class DenseLayers:
             masks: Those of each dropout layer, (B, n).
             features: The input (B, width) of a network without convolutions, if it is not the images as they are.
             moves: How convolutions crop and flip the images, (3, B) as ``batches.draw_moves`` has them.
-            term: What joins each gradient, (p,).
+            term: What joins each gradient: a constant (p,), or a proximal term, which the kernel computes at each step.
         """
         self._select(self._training, chosen, sizes, features)
         if moves is not None:
@@ -119,7 +122,11 @@ class DenseLayers:
         for layer, mask in zip(self._dropouts, masks, strict=True):
             layer.masks = address("dropout mask", mask, len(chosen), layer.inputs)
         self._net.has_term = term is not None
-        if term is not None:
+        self._net.is_proximal = isinstance(term, Proximal)
+        if isinstance(term, Proximal):
+            self._net.mu = term.mu
+            self._point("term", term.anchor.contiguous(), self._net.parameters)
+        elif term is not None:
             self._point("term", term, self._net.parameters)
         self._call("train")
 
@@ -151,16 +158,14 @@ class DenseLayers:
             raise InputError(f"batches: found sizes {sizes}, expected positive ones with the sum {len(chosen)}")
         if sizes != self._sizes:
             self._reserve(max(sizes, default=0))
-            self._in_use["sizes"] = (ctypes.c_int64 * len(sizes))(*sizes)
-            net.sizes = ctypes.addressof(self._in_use["sizes"])
-            net.steps = len(sizes)
+            self._in_use["sizes"] = array("q", sizes)
+            net.sizes, net.steps = self._in_use["sizes"].buffer_info()
             self._sizes = sizes
         self._in_use["chosen"] = indices("indices of images", chosen, len(split.y))
         net.chosen = self._in_use["chosen"].ctypes.data
         net.pixels, net.labels = split.addresses
+        net.floats = net.pixels  # ``has_floats`` says which of the two the samples are
         net.has_moves = False
-        if split.x.dtype == np.float32:  # the kernels gather only 8-bit images themselves
-            features = torch.from_numpy(split.x.take(chosen, axis=0)).view(len(chosen), self._width)
         net.has_features = features is not None
         if features is not None:
             self._point("features", features, len(chosen), self._width)

@@ -57,6 +57,21 @@ def _gather(net: Dense, start: int, images: int, width: int) -> None:
 
 
 @kernel
+def _gather_floats(net: Dense, start: int, images: int, width: int) -> None:
+    """Copy the batch's float32 samples into the input strips."""
+    chosen = net.chosen + start
+    lanes = padded(images)
+    whole = width - width % LANES
+    for image in range(lanes):
+        sample = net.floats + chosen[min(image, images - 1)] * width
+        strips = net.input_strips + image * LANES
+        for i in range(0, whole, LANES):
+            store(strips + i * lanes, load(sample + i))
+        if whole < width:  # a last vector must not reach beyond the data set
+            store(strips + whole * lanes, load_first(sample + whole, width - whole))
+
+
+@kernel
 def forward_layers(net: Dense, start: int, images: int, trains: bool) -> None:
     """Take a batch from the input of the first dense layer to the logits."""
     for place in range(net.depth):
@@ -84,6 +99,8 @@ def _forward(net: Dense, start: int, images: int, trains: bool) -> None:
     first = nth(net.layers, 0)
     if net.has_features:
         matrices.rows_to_strips(net.features + start * first.inputs, net.input_strips, images, first.inputs)
+    elif net.has_floats:
+        _gather_floats(net, start, images, first.inputs)
     else:
         _gather(net, start, images, first.inputs)
     matrices.strips_to_panels(net.input_strips, first.x, images, first.inputs)

@@ -75,6 +75,8 @@ class Dense(Structure):
     state: Floats  # the optimiser's
     has_term: int
     term: Floats  # joins the clipped gradient
+    is_proximal: int  # if so, ``term`` holds an anchor, and mu (model − anchor) joins the gradient instead
+    mu: float
 
     is_adam: int
     is_nesterov: int
@@ -89,7 +91,9 @@ class Dense(Structure):
     chosen: Ints  # the images of all batches
     labels: Ints  # of the data set
     has_features: int
-    features: Floats  # the input as rows; else it is made of the pixels
+    features: Floats  # the input as rows; else it is gathered from the floats or the pixels
+    has_floats: int
+    floats: Floats  # of a data set of float32 samples, as rows
     pixels: Bytes  # of the data set, (images, H, W, C)
     channels: int
     scale: Floats  # normalisation of each feature of an image, (C, H, W)

@@ -27,6 +27,13 @@ def descend(weights: Floats, gradient: Floats, count: int, rate: float) -> None:
 
 
 @kernel
+def _add_proximal(gradient: Floats, weights: Floats, anchor: Floats, count: int, mu: float) -> None:
+    """Add μ (w − anchor). There is no fused multiply-add, so that it rounds as the same term does in torch."""
+    for i in range(count):
+        gradient[i] += mu * (weights[i] - anchor[i])
+
+
+@kernel
 def _norm(numbers: Floats, count: int) -> float:
     even = odd = splat(0)  # two sums, so that one need not wait for the other
     whole = count - count % (2 * LANES)
@@ -89,7 +96,9 @@ def update(net: Dense) -> None:
         for i in range(net.parameters):
             gradient[i] *= float32(scale)
         scale = 1.0
-    if net.has_term:
+    if net.is_proximal:
+        _add_proximal(gradient, weights, net.term, net.parameters, net.mu)
+    elif net.has_term:
         descend(gradient, net.term, net.parameters, -1)
     if net.weight_decay != 0:
         descend(gradient, weights, net.parameters, -net.weight_decay)
