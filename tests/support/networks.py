@@ -4,11 +4,11 @@ import numpy as np
 import torch
 from torch.nn.functional import cross_entropy
 
+from outagefl.data.global_random import seeded
 from outagefl.data.image_data import ImageData
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.batches import Feed, ImageLoader
 from outagefl.simulation.training.devices import torch_seed
-from outagefl.simulation.training.global_random import seeded
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.network import logits_of
 

@@ -3,10 +3,8 @@
 Every item is read once, so a random transform is applied once and not in every epoch.
 """
 
-import random
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from itertools import count
 from typing import Any
@@ -17,6 +15,7 @@ from numpy.typing import NDArray
 from PIL import Image
 from torch.utils.data import IterableDataset, Subset
 
+from outagefl.data.global_random import seeded
 from outagefl.data.holdout import held_out
 from outagefl.data.image_data import Images, Writers
 from outagefl.data.images.resize import downsample, resizing_notes
@@ -62,7 +61,7 @@ def from_torch(
     if not 0 < test_share < 1:
         raise DataError(f"{name}: test_share: {test_share} (expected: a number between 0 and 1)")
     items = _Items(name, image_size)
-    with _seeded():
+    with seeded(0, torch.device("cpu")):  # random transforms then give the same samples every time
         training_count = items.read(train, "training")
         if test is not None:
             items.read(test, "test")
@@ -278,18 +277,3 @@ def _vocabulary(items: _Items, x: NDArray[Any], given: int | None) -> int:
         position = int(x.max(axis=1).argmax())
         raise DataError(f"{items.where(position)}: token {largest}; expected less than the vocabulary, {given}")
     return given or largest + 1
-
-
-@contextmanager
-def _seeded() -> Iterator[None]:
-    """Seed the global generators of PyTorch, NumPy and Python, from which transforms draw, and restore them later."""
-    python_state, numpy_state = random.getstate(), np.random.get_state()  # noqa: NPY002
-    try:
-        with torch.random.fork_rng(devices=[]):
-            torch.default_generator.manual_seed(0)
-            random.seed(0)
-            np.random.seed(0)  # noqa: NPY002
-            yield
-    finally:
-        random.setstate(python_state)
-        np.random.set_state(numpy_state)  # noqa: NPY002

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 import torch
 from torch import Tensor, nn
 
+from outagefl.data.global_random import seeded
 from outagefl.errors import NetworkError
-from outagefl.simulation.training.global_random import seeded
 
 TRIAL_STEPS = 2  # forward passes in training mode that show which buffers change
 

@@ -13,9 +13,9 @@ from torch import Tensor, nn
 from torch.overrides import TorchFunctionMode
 
 from outagefl import components
+from outagefl.data.global_random import seeded
 from outagefl.errors import NetworkError
 from outagefl.simulation.training.devices import torch_seed
-from outagefl.simulation.training.global_random import seeded
 
 KAIMING_LAYERS = (nn.Conv2d, nn.Linear)
 NORMALISATION_LAYERS = (nn.BatchNorm2d, nn.LayerNorm)

@@ -14,9 +14,9 @@ from torch import Tensor, nn
 from torch.nn.modules.batchnorm import _BatchNorm
 from torch.nn.parameter import is_lazy
 
+from outagefl.data.global_random import seeded
 from outagefl.errors import NetworkError
 from outagefl.simulation.training.buffers import Buffers
-from outagefl.simulation.training.global_random import seeded
 
 log = logging.getLogger(__name__)
 

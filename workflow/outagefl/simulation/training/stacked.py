@@ -44,4 +44,5 @@ class StackedTrainer(LocalTrainer):
     stacks = True
 
     def _fastest(self, setup: Setup) -> Backend:
+        # ``trainer_class`` has checked this, but a program may construct this class itself, with any network.
         return Stacked(setup) if knows(setup.network.module) else Autograd(setup)

@@ -24,4 +24,4 @@ OPTION_SCHEMA = {
 
 def step(view: ServerRound, memory: Memory, *, mu: float, weighted: bool = False) -> Tensor:
     """Average the updates with equal weights or, if ``weighted``, by the clients' numbers of training samples."""
-    return (fedavg_weighted if weighted else fedavg_active).step(view, memory)
+    return fedavg_weighted.step(view, memory) if weighted else fedavg_active.step(view, memory)

@@ -8,8 +8,8 @@ from torch import Tensor, nn
 from torch.nn.functional import cross_entropy
 from torch.nn.modules.batchnorm import _BatchNorm
 
+from outagefl.data.global_random import seeded
 from outagefl.simulation.training.backends.interface import Backend, Ids, Pixels, Setup, Work
-from outagefl.simulation.training.global_random import seeded
 from outagefl.simulation.training.network import FlatNetwork, logits_of, parts
 from outagefl.simulation.training.precision import forward, products
 

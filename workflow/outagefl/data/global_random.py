@@ -1,4 +1,4 @@
-"""Seed the global generators, from which layers and users' code draw, for the length of one piece of work."""
+"""Seed the global generators, from which layers and transforms draw, for the length of one piece of work."""
 
 import random
 from collections.abc import Iterator
@@ -13,7 +13,7 @@ def seeded(seed: int, device: torch.device) -> Iterator[None]:
     """Seed the global generators of PyTorch, NumPy and Python, and restore their states afterwards.
 
     Args:
-        seed: A seed from ``devices.torch_seed``.
+        seed: A whole number of up to 64 bits.
         device: PyTorch's generator of this device is seeded as well as that of the CPU.
     """
     generators = [torch.default_generator]
@@ -24,7 +24,8 @@ def seeded(seed: int, device: torch.device) -> Iterator[None]:
     for generator in generators:
         generator.manual_seed(seed)
     random.seed(seed)
-    np.random.seed(divmod(seed, 2**32))  # noqa: NPY002 (a user's layer may draw from the global generator)
+    # A user's layer may draw from NumPy's global generator, which takes a seed of more than 32 bits only in two parts.
+    np.random.seed(seed if seed < 2**32 else divmod(seed, 2**32))  # noqa: NPY002
     try:
         yield
     finally:
