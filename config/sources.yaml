@@ -390,3 +390,10 @@ custom:
   local_only: "A table of when devices were online: docs/own_traces.md"
   licence: yours
   citation: yours
+
+# --- Speeds of devices -----------------------------------------------------------------------------------------------
+device_table:
+  title: Speeds of your own devices
+  local_only: "A table with the columns samples_per_second, download_mbps and upload_mbps: docs/fleets.md"
+  licence: yours
+  citation: yours

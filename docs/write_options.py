@@ -29,6 +29,7 @@ FAMILIES = {
         name: name.capitalize() for name in ("dataset", "partition", "topology", "availability", "trace", "communities")
     },
     **{"probability": "Probabilities", "base": "Base", "links": "Links", "speeds": "Speeds", "channel": "Channel"},
+    **{"cohort": "Cohort", "devices": "Devices", "device_table": "DeviceTable", "clock": "Clock"},
     **{"model": "Model", "gossip rule": "Rule", "server rule": "Rule", "events rule": "Rule"},
 }
 HEAD = """# All options

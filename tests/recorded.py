@@ -36,7 +36,7 @@ ONE_IMAGE = 0.051  # in accuracies: a gossip client is tested on 20
 
 
 def new_plan():
-    return Plan({name: Source(name, {"bundled": True}) for name in ("digits", "custom")})
+    return Plan({name: Source(name, {"bundled": True}) for name in ("digits", "custom", "device_table")})
 
 
 def key_of(name):
@@ -49,7 +49,8 @@ def play(spec, folder):
     file = folder / "spec.json"
     file.write_text(json.dumps(spec), encoding="utf-8")
     trace = RECORDED / "trace.csv" if "trace" in spec.get("availability", {}) else None
-    run_spec(read_spec(file), None, trace, folder / "made", "cpu")
+    table = RECORDED / "devices.csv" if "device_table" in spec.get("devices", {}) else None
+    run_spec(read_spec(file), None, trace, folder / "made", "cpu", device_table=table)
     return by_metric(pd.read_parquet(folder / "made" / "run" / "metrics.parquet"))
 
 

@@ -27,6 +27,7 @@ from outagefl.plugins import PACKAGE, folders, parse_module, places
 FAMILIES: dict[str, tuple[str, str | None, int]] = {
     "dataset": ("data/datasets", "read", 1),
     "trace": ("data/traces", "read", 1),
+    "device_table": ("data/device_tables", "read", 1),
     "partition": ("simulation/scenario/partition", "split", 3),
     "topology": ("simulation/scenario/topology", "edges", 2),
     "communities": ("simulation/scenario/communities", None, 3),
@@ -36,6 +37,9 @@ FAMILIES: dict[str, tuple[str, str | None, int]] = {
     "links": ("simulation/scenario/links", "losses", 2),
     "speeds": ("simulation/scenario/speeds", None, 2),
     "channel": ("simulation/scenario/channel", "received", 3),
+    "devices": ("simulation/scenario/devices", "speeds", 2),
+    "cohort": ("simulation/cohorts", "select", 1),
+    "clock": ("simulation/clocks", "play", 1),
     "model": ("simulation/models", "build", 2),
     "engine": ("simulation/engines", "run", 7),
     "gossip rule": ("simulation/rules/gossip", "scores", 1),
@@ -50,7 +54,7 @@ FAMILIES: dict[str, tuple[str, str | None, int]] = {
 # Family → a module whose public functions are further components. A component's own file takes precedence over them.
 FALLBACKS = {"dataset": "data/torchvision_sets"}
 # Options that every kind of a family accepts. The caller applies them, unless the component's signature has them.
-COMMON_OPTIONS = {"dataset": ("image_size",)}
+COMMON_OPTIONS = {"dataset": ("image_size",), "cohort": ("size",)}
 OF_CLAIMS = ("measure", "statistic")  # plug-ins add to these in analysis/*_measures.py and analysis/*_contrasts.py
 
 _defined: dict[str, dict[str, dict[str, bool]]] = {}  # family → the signatures that ``defined`` has registered

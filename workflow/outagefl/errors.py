@@ -106,6 +106,10 @@ class NetworkError(OutageflError):
     """A network that does not fit its data, or that cannot be trained as a federated model."""
 
 
+class SelectionError(OutageflError):
+    """The selection of a cohort returned something that the server cannot use."""
+
+
 class RuleError(OutageflError):
     """An aggregation rule returned something that its engine cannot use."""
 

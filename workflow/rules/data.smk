@@ -52,6 +52,7 @@ rule data:
     params:
         datasets=missing_in("results/inputs/dataset/"),
         traces=missing_in("results/inputs/trace/"),
+        device_tables=missing_in("results/inputs/device_table/"),
         entries=all_entries,
     script:
         "../scripts/data.py"

@@ -37,6 +37,7 @@ rule scenarios:
         topologies=missing_in("results/inputs/topology/"),
         links=missing_in("results/inputs/links/"),
         speeds=missing_in("results/inputs/speeds/"),
+        devices=missing_in("results/inputs/devices/"),
         communities=missing_in("results/inputs/communities/"),
         probabilities=missing_in("results/inputs/probability/"),
         availabilities=missing_in("results/inputs/availability/"),

@@ -10,6 +10,7 @@ with cache_job(
     params.topologies,
     params.links,
     params.speeds,
+    params.devices,
     params.communities,
     params.probabilities,
     params.availabilities,

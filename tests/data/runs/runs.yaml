@@ -166,6 +166,23 @@ components:
   fedavg_all: {<<: *dense_server, rule: {kind: fedavg_all}, partition: {kind: iid}, training: *momentum}
   fedprox: {<<: *dense_server, rule: {kind: fedprox, mu: 0.1}, partition: {kind: quantity_skew, alpha: 1.0}}
   scaffold: {<<: *dense_server, rule: {kind: scaffold}, partition: {kind: shards, shards: 2}}
+  cohort_stragglers:
+    <<: *dense_server
+    rule: {kind: fedavg_weighted}
+    cohort: {kind: by_samples, size: 4}
+    clock: {kind: stragglers, share: 0.5, late: partial}
+  clock_synchronous: &timed
+    <<: *dense_server
+    cohort: {kind: power_of_choice, size: 3, candidates: 4}
+    devices: {kind: lognormal, samples_per_second: 4, download_mbps: 0.01, upload_mbps: 0.005, compute_spread: 1, bandwidth_spread: 0.5}
+    clock: {kind: synchronous, deadline: 30, over_selection: 1.3, late: stale}
+    slot_minutes: 1
+    slots: 5
+  clock_buffered:
+    <<: *timed
+    cohort: {kind: uniform, size: 4}
+    devices: {kind: table, device_table: {kind: device_table}}
+    clock: {kind: buffered, buffer: 2}
   ad_psgd: &dense_events
     <<: *events
     horizon: 3

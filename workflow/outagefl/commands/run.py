@@ -32,18 +32,26 @@ def read_spec(path: Path) -> dict[str, Any]:
 
 
 def run_spec(
-    spec: dict[str, Any], source: Path | None, trace: Path | None, output: Path, device: str, backend: str = "auto"
+    spec: dict[str, Any],
+    source: Path | None,
+    trace: Path | None,
+    output: Path,
+    device: str,
+    backend: str = "auto",
+    device_table: Path | None = None,
 ) -> None:
     """Make the inputs of ``spec`` in ``output/inputs``, what it has to be chosen from, and the run in ``output/run``.
 
-    ``source``: where the data set comes from; ``trace``: where the trace comes from; None for what needs none.
+    ``source``, ``trace`` and ``device_table`` are the files of the data set, the trace and the devices' speeds, or None
+    where the run needs none.
     """
     from outagefl.execution.training.train_job import make_inputs, train  # noqa: PLC0415 (torch takes seconds)
 
-    catalog, given = sources(CATALOG, {}), {"dataset": source, "trace": trace}
+    catalog, given = sources(CATALOG, {}), {"dataset": source, "trace": trace, "device_table": device_table}
     for what, option, settings in (
         ("dataset", "--source", spec["dataset"]),
         ("trace", "--trace", dict(walk_components("availability", spec.get("availability", {}))).get("trace")),
+        ("device_table", "--device-table", (spec.get("devices") or {}).get("device_table")),
     ):
         if settings and given[what] is None and not catalog[settings["kind"]].bundled:
             raise ConfigError(f"{option}: the {what} {settings['kind']!r} is not bundled; expected a path")
@@ -61,6 +69,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--output", type=Path, required=True, help="a new folder for the inputs and the run")
     parser.add_argument("--source", type=Path, help="file or folder with the data set; not needed for bundled data")
     parser.add_argument("--trace", type=Path, help="file with the trace that availability follows")
+    parser.add_argument("--device-table", type=Path, help="file with the speeds of devices of the kind table")
     parser.add_argument("--device", choices=["auto", "cpu", "cuda"], default="auto")
     parser.add_argument("--backend", choices=["auto", "autograd"], default="auto", help="autograd: plain PyTorch")
 
@@ -71,7 +80,13 @@ def execute(arguments: argparse.Namespace) -> int:
         raise ConfigError(f"--output {arguments.output}: exists already; expected a new folder")
     with one_gpu(arguments.device) as device:
         run_spec(
-            read_spec(arguments.spec), arguments.source, arguments.trace, arguments.output, device, arguments.backend
+            read_spec(arguments.spec),
+            arguments.source,
+            arguments.trace,
+            arguments.output,
+            device,
+            arguments.backend,
+            arguments.device_table,
         )
     print(arguments.output / "run")
     return 0

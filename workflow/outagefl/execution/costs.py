@@ -94,7 +94,8 @@ def online_share(availability: Mapping[str, Any]) -> float:
 def run_workload(spec: AnyRun, images: ImageFacts) -> tuple[float, float]:
     """Return the expected numbers of training steps and of evaluated images in a run.
 
-    A client trains in every round in which it is online or, in virtual time, at its own intervals.
+    A client trains in every round in which it is online or, in virtual time, at its own intervals. A
+    cohort or a buffer limits how many train.
     """
     if spec.engine == "events":
         trained = spec.clients * spec.horizon * mean(1 / interval for interval in spec.speeds["intervals"])
@@ -103,8 +104,11 @@ def run_workload(spec: AnyRun, images: ImageFacts) -> tuple[float, float]:
         trained = spec.clients * spec.rounds * online_share(spec.availability)
         evaluations = spec.rounds / spec.evaluation.every
         if spec.engine == "server":  # evaluates one model, on training images too
+            per_round = (spec.clock or {}).get("buffer") or (spec.cohort or {}).get("size")
+            trained = min(trained, spec.rounds * per_round) if per_round else trained
             evaluations += spec.evaluation.last / spec.evaluation.last_every
-            evaluated = evaluations * (images["test"] + (spec.evaluation.train_images or images["train"]))
+            tested = images["test"] * (1 + spec.evaluates_clients)
+            evaluated = evaluations * (tested + (spec.evaluation.train_images or images["train"]))
         else:
             evaluated = evaluations * spec.clients * spec.partition.get("test_images", images["test"] / spec.clients)
     steps = spec.training.steps

@@ -6,7 +6,7 @@ The metrics of all studies share one table, a row per value (``metrics.parquet``
 column   type     meaning
 ======== ======== ==========================================================================
 round    int32    round or evaluation, from 1
-time     float64  virtual seconds; equals the round in synchronous engines
+time     float64  virtual seconds; equals the round where clients have no speeds
 client   int32    the client's number, or −1 for the mean over clients
 metric   string   ``accuracy`` (fraction), ``loss`` (nats), ``online`` (0 or 1), ``lag`` and ``age`` (rounds), …
 value    float64
@@ -26,7 +26,7 @@ from threadpoolctl import threadpool_limits
 from outagefl import components
 from outagefl.conversion import accepts_mappings
 from outagefl.data import image_data
-from outagefl.errors import NetworkError, OutageflError, RuleError
+from outagefl.errors import NetworkError, OutageflError, RuleError, SelectionError
 from outagefl.simulation.engines.common import NONE, Checkpoint
 from outagefl.simulation.scenario.inputs import load_array, load_partition
 from outagefl.simulation.training.devices import keep_freed_memory, resolve
@@ -81,7 +81,8 @@ def execute(
     with _named(NetworkError, "model", spec.model["kind"]), _named(RuleError, f"{spec.engine} rule", spec.rule["kind"]):
         trainer = make_trainer(spec, loaded.pop("dataset"), loaded.pop("partition"), device, backend)
         checkpoint.trained_by(trainer.backend.name)
-        metrics: pd.DataFrame = run(spec, trainer, **loaded, report=report, checkpoint=checkpoint)
+        with _named(SelectionError, "cohort", (getattr(spec, "cohort", None) or {}).get("kind", "")):
+            metrics: pd.DataFrame = run(spec, trainer, **loaded, report=report, checkpoint=checkpoint)
     return metrics
 
 

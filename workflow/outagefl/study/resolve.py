@@ -13,7 +13,7 @@ from typing import Any
 
 from outagefl import components
 from outagefl.errors import ConfigError, Mistake, MistakeKind, bad_value, mistakes_located, require_known
-from outagefl.study import trace_defaults
+from outagefl.study import slots, trace_defaults
 from outagefl.study.formats.study import COMPONENT
 from outagefl.study.spec import DEFAULTS, RUNS
 from outagefl.study.validation import limits, sizes
@@ -22,7 +22,11 @@ from outagefl.study.validation.coercion import coerce, coerce_options
 
 # The fields of a spec that are components. Each family is named like its field, except that each engine has its own
 # family of rules.
-COMPONENTS = ("dataset", "partition", "topology", "links", "speeds", "channel", "availability", "model", "rule")
+FLEET = ("cohort", "devices", "clock")  # these are optional
+COMPONENTS = (
+    *("dataset", "partition", "topology", "links", "speeds", "channel", "availability", "model", "rule"),
+    *FLEET,
+)
 # Options of components that are components themselves → their family. In some kinds such an option is a number.
 NESTED = {
     "of": "availability",
@@ -30,6 +34,7 @@ NESTED = {
     "probability": "probability",
     "base": "base",
     "communities": "communities",
+    "device_table": "device_table",
 }
 # Keys of a spec that no engine sees, see ``formats.tune.TuningKeys``.
 TUNING = "tuning"
@@ -84,7 +89,11 @@ def assemble(
     unused = {key for layer in layers for key, value in layer.items() if not _assign(spec, key, value)}
     touched = {key.partition(".")[0] for layer in layers for key in layer}
     changed = {field: value for field, value in spec.items() if field in touched}
-    return spec | expand_components(changed, engine, named, where), unused
+    spec |= expand_components(changed, engine, named, where)
+    # A part of the fleet that is null gives the same run, with the same cache key, as one that is left out.
+    return slots.with_slots(
+        {key: value for key, value in spec.items() if value is not None or key not in FLEET}
+    ), unused
 
 
 def check_spec(spec: Any, where: str) -> None:
@@ -149,7 +158,7 @@ def expand_components(setting: Mapping[str, Any], engine: str, named: Named, whe
     """
     full = {}
     for field, value in setting.items():
-        if field in COMPONENTS:
+        if field in COMPONENTS and (value is not None or field not in FLEET):
             family = f"{engine} rule" if field == "rule" else field
             with mistakes_located(field):
                 full[field] = component(value, family, named, f"{where}: {field}")
@@ -227,11 +236,19 @@ def walk_components(family: str, settings: Mapping[str, Any]) -> Iterator[tuple[
 
 
 def _assign(spec: dict[str, Any], key: str, value: Any) -> bool:
-    """Set a key and return whether it was set. A dotted key is set only if the spec already has that option."""
+    """Set a key and return whether it was set. A dotted key is set only if the spec has that option.
+
+    A part of the fleet has all options of its kind, including those that are left at their defaults.
+    """
     *parents, last = key.split(".")
     for part in parents:
         spec = spec.get(part, {}) if isinstance(spec, dict) else {}
-    common = components.COMMON_OPTIONS.get(".".join(parents), ())
+    family = ".".join(parents)
+    common: Iterable[str] = components.COMMON_OPTIONS.get(family, ())
+    if family in FLEET and isinstance(spec, dict):
+        common = (
+            components.options_of(family, spec["kind"]) if spec.get("kind") in [*components.signatures(family)] else ()
+        )
     if parents and (not isinstance(spec, dict) or last not in (*spec, *common)):
         return False
     spec[last] = deepcopy(value)

@@ -28,6 +28,9 @@ PositiveShare = Annotated[float, Field(gt=0, le=1)]
 BelowOne = Annotated[float, Field(ge=0, lt=1)]
 TimeUnit = Literal["nanoseconds", "microseconds", "milliseconds", "seconds", "minutes", "hours", "days", "slots"]
 
+SLOT_MINUTES = 30  # the defaults for a server whose devices have speeds
+SLOTS = 336  # a week of such slots
+
 # Without strict mode, pydantic would accept ``true`` and 2.0 as whole numbers.
 STRICT = ConfigDict(strict=True, allow_inf_nan=False)
 options = with_config(ConfigDict(**STRICT, extra="allow"))
@@ -138,6 +141,8 @@ class ServerEvaluation(Evaluation):
     """rounds from one evaluation to the next among these last ones"""
     train_images: Annotated[Count | None, by_default(None)]
     """training images that the model is evaluated on beside all test images, or null for all"""
+    by_client: bool | None = None
+    """whether each client's accuracy is measured, too; null means only in runs with a cohort, devices or a clock"""
 
 
 class EventsEvaluation(StrictModel):
@@ -400,6 +405,62 @@ class Availability(_Component, total=False):
 
 
 @options
+class Cohort(_Component, total=False):
+    """Which of the online clients a server selects."""
+
+    size: Required[Count]
+    """clients that are selected in a round, or that train at the same time under the clock `buffered`"""
+
+
+@options
+class DeviceTable(_Component, total=False):
+    """A table with the columns samples_per_second, download_mbps and upload_mbps."""
+
+    decimal: Literal[".", ","]
+    """decimal mark, if the numbers do not tell"""
+    encoding: str
+    """encoding of a text file, such as `cp1252`, if it is not detected"""
+    sheet: str | int
+    """name of the sheet to read in a workbook"""
+
+
+@options
+class Devices(_Component, total=False):
+    """How fast a server's clients compute and communicate."""
+
+    samples_per_second: Positive
+    """training samples that the median device processes in a second"""
+    download_mbps: Positive
+    """megabits that the median device receives in a second"""
+    upload_mbps: Positive
+    """megabits that the median device sends in a second"""
+    compute_spread: Annotated[float, Field(ge=0, le=5)]
+    """standard deviation of the natural logarithm of the compute speed; with 0 all devices are equal"""
+    bandwidth_spread: Annotated[float, Field(ge=0, le=5)]
+    """the same for the bandwidths"""
+    device_table: DeviceTable
+    """the table of measured devices, whose file is `local.device_table`"""
+
+
+@options
+class Clock(_Component, total=False):
+    """When a server's round ends, and what becomes of late clients."""
+
+    deadline: Positive | None
+    """seconds from the selection to the end of the round at the latest, or null for no deadline"""
+    quorum: PositiveShare
+    """share of the cohort's size whose updates end the round"""
+    over_selection: Annotated[float, Field(ge=1, le=100)]
+    """factor by which more clients are selected than the cohort's size"""
+    late: Literal["drop", "partial", "stale"]
+    """whether late clients are dropped, send the steps that they have completed, or report in a later round"""
+    buffer: Count
+    """updates after which an asynchronous server takes a step"""
+    share: Probability
+    """share of the cohort that straggles"""
+
+
+@options
 class Model(_Component, total=False):
     """The network that is trained."""
 
@@ -463,7 +524,7 @@ class GossipRun(Run):
 
 
 class ServerRun(Run):
-    """A server and clients: in every round the clients online train the global model, and the server averages."""
+    """A server and clients: in every round some clients train the global model, and the server aggregates."""
 
     engine: Literal["server"]
     rounds: Count
@@ -478,6 +539,26 @@ class ServerRun(Run):
     evaluated: Annotated[Literal["global", "client_mean"], by_default("global")]
     """the model that is measured: the global one, or the mean of those that clients keep"""
     evaluation: ServerEvaluation
+    cohort: Cohort | None = None
+    """which online clients are selected, or null for all"""
+    devices: Devices | None = None
+    """the clients' speeds, with which time is simulated in seconds; with null every round takes one unit"""
+    clock: Clock | None = None
+    """when a round ends, or null for when its last client has reported"""
+    slot_minutes: Annotated[float, Field(ge=0.001)] = SLOT_MINUTES
+    """with devices, the minutes that one row of the availability lasts; a trace has its own"""
+    slots: Count = SLOTS
+    """with devices, the rows of the availability that are drawn, after which they repeat; a trace's days by default"""
+
+    @property
+    def has_fleet(self) -> bool:
+        """Whether the run has a cohort, devices or a clock."""
+        return bool(self.cohort or self.devices or self.clock)
+
+    @property
+    def evaluates_clients(self) -> bool:
+        """Whether the accuracy of each client is measured."""
+        return self.has_fleet if self.evaluation.by_client is None else self.evaluation.by_client
 
 
 class EventsRun(Run):

@@ -153,6 +153,8 @@ class Mistakes:
         if setting.keys().isdisjoint(study.get("presets", {})):
             spec = {**setting, "study": "", "engine": study["engine"], "seed": 0}
             spec |= {field: {"kind": ""} for field in COMPONENTS if field in setting or field == "rule"}
+            if "cohort" in setting:
+                spec["cohort"] = None  # its required size is checked with the runs
             with self.noted(), mistakes_located(in_run=True):
                 check(spec, RUNS[study["engine"]].__name__, where)
 

@@ -50,6 +50,8 @@ INPUTS = {
     "links": InputKind(("seed",), ("topology",)),
     "speeds": InputKind(("clients", "seed")),
     "trace": InputKind(module="outagefl.data.trace"),
+    "device_table": InputKind(module="outagefl.data.device_table"),
+    "devices": InputKind(("clients", "seed")),
     "probability": InputKind(("clients", "rounds", "seed"), ("partition",)),
     "communities": InputKind(("clients", "seed"), ("topology",)),
     "availability": InputKind(("clients", "rounds", "seed")),
@@ -161,8 +163,7 @@ def run_revision(spec: Spec) -> dict[str, str]:
 
 def _run_modules(spec: Spec) -> list[str]:
     loaded = {"engine": spec["engine"], "model": spec["model"]["kind"], f"{spec['engine']} rule": spec["rule"]["kind"]}
-    if "channel" in spec:
-        loaded["channel"] = spec["channel"]["kind"]
+    loaded |= {family: spec[family]["kind"] for family in ("channel", "cohort", "clock") if spec.get(family)}
     return ["outagefl.simulation.run", *(components.module_name(*component) for component in loaded.items())]
 
 

@@ -58,7 +58,7 @@ def was_misread(source: Source, what: str, settings: Mapping[str, Any]) -> bool:
     """
     if not source.local or source.is_official_copy or (what == "trace" and source.name != "custom"):
         return False
-    if what == "dataset" and (source.name == "torchvision" or components.is_fallback(what, source.name)):
+    if what == "device_table" or source.name == "torchvision" or components.is_fallback(what, source.name):
         return False  # earlier releases did not have these readers, and asking would import PyTorch
     question = [MARK, source.identity, settings if what == "trace" else source.name]
     cached = CACHE / hashlib.sha256(canonical_json(question).encode()).hexdigest()

@@ -14,13 +14,14 @@ from outagefl.execution.cache.legacy_keys import source_path
 from outagefl.study import expand, sequential
 from outagefl.study.resolve import HOLDOUT, choice_of, nested_components, validation_specs, with_value
 from outagefl.study.settings import ExperimentAnalysis, Settings
+from outagefl.study.slots import availability_rows
 from outagefl.study.typed_run import Spec
 from outagefl.study.validation.declarations import declared_constant
 
 RESULTS = Path("results")
 CHECKPOINTS = ".checkpoints"  # below the results folder; no job has it as an output
 # The fields of a spec that its inputs depend on.
-MADE_FROM = dict.fromkeys([*INPUTS, *(name for kind in INPUTS.values() for name in kind.fields)])
+MADE_FROM = dict.fromkeys([*INPUTS, *(name for kind in INPUTS.values() for name in kind.fields), "slots"])
 
 
 @dataclass(frozen=True)
@@ -147,7 +148,9 @@ class Plan:
         return Run(spec, inputs, method)
 
     def _add_inputs(self, spec: Spec) -> dict[str, str]:
-        inputs = {what: self.add_input(what, spec) for what in INPUTS if what in spec}
+        if spec.get("devices"):  # inputs call the rows of the availability rounds
+            spec = {**spec, "rounds": availability_rows(spec)}
+        inputs = {what: self.add_input(what, spec) for what in INPUTS if spec.get(what)}
         if "availability" in spec:  # some rules use the probabilities that it is drawn from
             needs = self.inputs[inputs["availability"]].needs
             inputs |= {what: path for what, path in needs.items() if what == "probability"}
@@ -179,7 +182,7 @@ class Plan:
         if what == "dataset" and HOLDOUT in spec:
             return self._add_holdout(spec)
         needs = {name: self.add_input(family, need) for name, family, need in _needs(what, spec)}
-        source = spec[what]["kind"] if what in ("dataset", "trace") else None
+        source = spec[what]["kind"] if what in ("dataset", "trace", "device_table") else None
         if source is not None:
             if source not in self.catalog:
                 raise ConfigError(f"config/sources.yaml: {unknown('source', source, self.catalog)}")

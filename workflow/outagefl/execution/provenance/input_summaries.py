@@ -18,12 +18,14 @@ def summarise_prepared(what: str, path: Path) -> InputSummary:
     """Compute the summary of a prepared input.
 
     Args:
-        what: Either ``dataset`` or ``trace``.
+        what: ``dataset``, ``trace`` or ``device_table``.
         path: The prepared folder or file.
     """
-    from outagefl.data import trace, trace_summary  # noqa: PLC0415 (keeps NumPy out of planning)
+    from outagefl.data import device_table, trace, trace_summary  # noqa: PLC0415 (keeps NumPy out of planning)
     from outagefl.data.samples import summary  # noqa: PLC0415
 
+    if what == "device_table":
+        return device_table.summarise(path)
     return trace_summary.summarise(trace.load(path)) if what == "trace" else summary.summarise(path)
 
 
@@ -59,7 +61,7 @@ def summarise_source(what: str, settings: Mapping[str, Any], source: Path) -> In
     """Prepare an input in a temporary folder, as its job would, and return its summary.
 
     Args:
-        what: Either ``dataset`` or ``trace``.
+        what: ``dataset``, ``trace`` or ``device_table``.
         settings: The kind and the options of the data set or trace.
         source: The file or folder to read.
     """

@@ -12,6 +12,7 @@ from numpy.typing import NDArray
 from outagefl.data.image_data import ImageData
 from outagefl.simulation.run import execute
 from outagefl.simulation.scenario.partitions import Partition
+from outagefl.study.resolve import FLEET
 from outagefl.study.typed_run import Spec, typed_run
 
 SAMPLES = 4  # of a client, at most
@@ -62,7 +63,10 @@ def shrunk(spec: Spec, clients: int) -> Spec:
     """Return a spec with one round of one step, one evaluation, and so many clients. It must not be a tuned spec."""
     training = spec["training"] | {"steps": 1, "batch_size": min(spec["training"]["batch_size"], SAMPLES)}
     duration = {"horizon" if spec["engine"] == "events" else "rounds": 1}
-    return spec | duration | {"clients": clients, "training": training, "evaluation": EVALUATIONS[spec["engine"]]}
+    small = {key: value for key, value in spec.items() if key not in FLEET}
+    if cohort := spec.get("cohort"):  # a selection may be a plug-in; devices and clocks are checked at their real size
+        small["cohort"] = cohort | {"size": min(cohort["size"], clients)}
+    return small | duration | {"clients": clients, "training": training, "evaluation": EVALUATIONS[spec["engine"]]}
 
 
 def play(spec: Spec, tiny: TinyData, *, has_probability: bool, edges: NDArray[np.int64] | None = None) -> pd.DataFrame:

@@ -12,6 +12,7 @@ from dataclasses import replace
 from functools import cache, partial
 from pathlib import Path
 
+import numpy as np
 import pandas as pd
 
 from outagefl import components, plugins
@@ -21,12 +22,15 @@ from outagefl.execution.cache.keys import Run
 from outagefl.execution.cache.plan import Plan, with_needs
 from outagefl.execution.training.trial_inputs import TrialInputs, line_in_plugin, quietly
 from outagefl.execution.training.trial_round import TinyData, few_samples, play, random_images, shrunk
+from outagefl.simulation.fleet.scheduler import timing_of
 from outagefl.simulation.scenario.inputs import load_array, load_partition
 from outagefl.simulation.scenario.partitions import check_partition
 from outagefl.simulation.training.initialisation import initial_model
+from outagefl.simulation.training.stacked import make_trainer
 from outagefl.study.expand import canonical_json
 from outagefl.study.resolve import choice_of, with_value
-from outagefl.study.typed_run import Spec
+from outagefl.study.spec import ServerRun
+from outagefl.study.typed_run import Spec, typed_run
 from outagefl.study.validation.determinism_lint import ADVICE
 
 CLIENTS = 3
@@ -34,7 +38,9 @@ MOST_NUMBERS = 50_000_000  # in the models of all clients, when a rule that fail
 PLAIN_RULES = {"gossip": "dfedavg", "server": "fedavg_active", "events": "swift_adaptive"}
 LINEAR_NETWORK = {"kind": "mlp", "hidden": []}
 NETWORK_FIELDS = ("engine", "dataset", "model", "init", "head_init")
-RULE_FIELDS = ("engine", "rule", "order", "returning", "evaluated", "channel", "fill_at", "exchange")
+RULE_FIELDS = ("engine", "rule", "order", "returning", "evaluated", "channel", "fill_at", "exchange", "cohort")
+
+CLOCK_FIELDS = ("clock", "slot_minutes", "training", "model", "rule")
 
 
 class Trials:
@@ -72,6 +78,7 @@ class Trials:
                         tiny = self._data_of(plan, run)
                         if tiny:
                             self._try_network(run, tiny)
+                            self._try_clock(plan, run, tiny)
                         self._try_rule(plan, run, tiny)
 
     def _is_new(self, *description: object) -> bool:
@@ -138,7 +145,7 @@ class Trials:
         return replace(tiny, smallest=1) if min(map(len, partition.train)) == 1 else tiny
 
     def _try_network(self, run: Run, tiny: TinyData) -> None:
-        spec = shrunk(run.spec, CLIENTS) | {"rule": {"kind": PLAIN_RULES[run.spec["engine"]]}}
+        spec = _with_plain_rule(shrunk(run.spec, CLIENTS))
         training = spec["training"] | {"learning_rate": None}
         if not self._is_new("network", [spec.get(field) for field in NETWORK_FIELDS], training, tiny.smallest):
             return
@@ -149,6 +156,26 @@ class Trials:
             play_round = partial(play, spec, tiny, has_probability=False)
             self._inspect(play_round(), play_round, place, components.source_file("model", spec["model"]["kind"]))
 
+    def _try_clock(self, plan: Plan, run: Run, tiny: TinyData) -> None:
+        """Check that updates can arrive with the run's real devices, availability, sample counts and network."""
+        spec = run.settings
+        described = [run.spec.get(field) for field in CLOCK_FIELDS]
+        if not isinstance(spec, ServerRun) or not spec.devices or not self._is_new("clock", run.inputs, described):
+            return
+        with self._noted(f"studies.{spec.study}.methods.{run.method}"):
+            files = [self._inputs.file(plan, run.inputs[what]) for what in ("availability", "devices", "partition")]
+            availability, devices, partition = files
+            if not (availability and devices and partition):
+                return
+            small = _with_plain_rule(shrunk(run.spec, 1))
+            try:
+                small["model"] = self._without_download(small["model"])
+                trainer = make_trainer(typed_run(small), tiny.data, tiny.partition(1), "cpu", "autograd")
+            except (Exception, SystemExit):  # the network's own trial has reported this
+                return
+            sizes = np.array([len(part) for part in load_partition(partition).train])
+            timing_of(spec, load_array(availability), load_array(devices), sizes, len(trainer.network.state))
+
     def _try_rule(self, plan: Plan, run: Run, tiny: TinyData | None) -> None:
         spec, has_probability = run.spec, "probability" in run.inputs
         if not self._is_new("rule", [spec.get(field) for field in RULE_FIELDS], has_probability):
@@ -156,6 +183,8 @@ class Trials:
         family, kind = f"{spec['engine']} rule", spec["rule"]["kind"]
         self.counts["rules"] += self._is_new(family, spec["rule"])
         place = f"studies.{spec['study']}.methods.{run.method}: rule {kind!r}"
+        if cohort := spec.get("cohort"):
+            place += f" with cohort {cohort['kind']!r}"
         small = shrunk(spec | {"model": LINEAR_NETWORK}, CLIENTS)
         play_round = partial(play, small, _linear_data(), has_probability=has_probability)
         with self._noted(place):
@@ -178,7 +207,7 @@ class Trials:
         return partial(play, spec, tiny, has_probability="probability" in run.inputs, edges=edges)
 
     def _is_small_and_works(self, run: Run, tiny: TinyData) -> bool:
-        spec = shrunk(run.spec, 1) | {"rule": {"kind": PLAIN_RULES[run.spec["engine"]]}}
+        spec = _with_plain_rule(shrunk(run.spec, 1))
         try:
             spec["model"] = self._without_download(spec["model"])
             play(spec, tiny, has_probability=False)
@@ -211,6 +240,12 @@ class Trials:
             return model
         self.untrained.add(model["name"])
         return model | {"weights": None}
+
+
+def _with_plain_rule(spec: Spec) -> Spec:
+    """Return a spec that averages the models of all online clients."""
+    others = {key: value for key, value in spec.items() if key != "cohort"}
+    return others | {"rule": {"kind": PLAIN_RULES[spec["engine"]]}}
 
 
 def _linear_data() -> TinyData:

@@ -81,6 +81,18 @@ def tidy(metrics: Mapping[str, NDArray[np.float64]], times: NDArray[np.float64])
     )
 
 
+def with_final_values(table: pd.DataFrame, values: Mapping[str, NDArray[np.float64]]) -> pd.DataFrame:
+    """Add metrics that every client has in the last round only, each (N,), to a table that ``tidy`` has made.
+
+    Their names must be among the table's categories. Passing them to ``tidy`` would take memory for all rounds.
+    """
+    last = table.iloc[-1]
+    final = tidy({name: of_clients[None] for name, of_clients in values.items()}, np.array([last["time"]]))
+    final["round"] = np.int32(last["round"])
+    final["metric"] = final["metric"].cat.set_categories(table["metric"].cat.categories)
+    return pd.concat([table, final]).sort_values(["round", "client", "metric"], ignore_index=True)
+
+
 def _with_mean(values: NDArray[np.float64]) -> NDArray[np.float64]:
     """The values (T, N) with their mean over those that are not NaN as a new first column."""
     measured = ~np.isnan(values)

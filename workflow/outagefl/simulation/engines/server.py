@@ -1,15 +1,17 @@
-"""Client–server rounds (FedSWE paper): available clients train, the server merges their updates.
+"""Client–server rounds: clients train, and the server's rule merges their updates.
 
 Round t:
 
-1. Every available client starts from the global model x^t, or from its own model where the rule has clients keep one.
-2. It trains on its own images, with what the rule adds to every gradient, if anything. Its innovation G_i is the model
-   it started from minus the model it ends with.
-3. The rule makes the next global model of the innovations. It is called in every round, also when nobody is available.
-4. Buffers, such as BatchNorm's running statistics, become the mean of those of the clients that trained. A rule never
-   sees them: a step that suits weights could drive a variance below zero.
+1. Every online client takes part. In a run with a cohort, devices or a clock, ``simulation.fleet`` decides instead who
+   starts to train and whose updates arrive.
+2. A client starts from the global model x^t, or from its own model where the rule has clients keep one. It trains on
+   its own samples, with what the rule adds to every gradient, if anything. Its innovation G_i is the model it started
+   from minus the model it ends with.
+3. The rule makes the next global model of the innovations. It is called in every round, also when none has arrived.
+4. Buffers, such as BatchNorm's running statistics, become the mean of those that have arrived. A rule never sees them:
+   a step that suits weights could drive a variance below zero.
 
-The global model is measured on all test images.
+The global model is measured on all test samples.
 """
 
 from collections.abc import Callable
@@ -28,6 +30,13 @@ from outagefl.conversion import accepts_mappings
 from outagefl.errors import TrainingError
 from outagefl.randomness import generator
 from outagefl.simulation.engines import common
+from outagefl.simulation.fleet.client_accuracy import ClientAccuracy
+from outagefl.simulation.fleet.fleet import FleetState, Task
+from outagefl.simulation.fleet.losses import client_losses
+from outagefl.simulation.fleet.progress import FleetProgress
+from outagefl.simulation.fleet.scheduler import Scheduler
+from outagefl.simulation.fleet.selection import History
+from outagefl.simulation.fleet.updates import Updates
 from outagefl.simulation.rules.checks import require_memory
 from outagefl.simulation.rules.server_round import (
     CLIENT_MODELS,
@@ -42,7 +51,7 @@ from outagefl.simulation.rules.server_round import (
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.study.spec import ServerRun
 
-# The metrics that are recorded for the whole system. docs/architecture.md says how to add one.
+# The metrics that runs may record. docs/results.md describes them, and docs/architecture.md says how to add one.
 METRICS = (
     "accuracy",
     "loss",
@@ -54,6 +63,20 @@ METRICS = (
     "online",
     "server_memory",
     "client_memory",
+    # in runs with a cohort, devices or a clock
+    "selected",
+    "updates",
+    "staleness",
+    "bytes_sent",
+    "work",
+    "wasted_work",
+    # in runs that evaluate by client
+    "worst_tenth_accuracy",
+    "rarely_online_accuracy",
+    "often_online_accuracy",
+    "client_accuracy",
+    "online_share",
+    "participations",
 )
 
 Step = Callable[[ServerRound, Memory], Tensor]
@@ -67,14 +90,12 @@ def run(
     report: Callable[[int, float], None],
     probability: NDArray[np.float64] | None = None,
     checkpoint: common.Checkpoint = common.NONE,
+    devices: NDArray[np.float64] | None = None,
 ) -> pd.DataFrame:
-    """Train and measure one run; returns its metrics as ``common.tidy`` lays them out, with time = round.
+    """Train and measure one run; returns its metrics as ``common.tidy`` lays them out.
 
-    All metrics are of client −1. In evaluated rounds: accuracy (fraction of the test images), loss (cross-entropy,
-    nats), train_accuracy and train_loss (on ``evaluation.train_images`` training images, the same in every round), and
-    where clients keep models the consensus_error (1/m) Σ ‖x_i − x̄‖². In every round: online (share of the clients).
-    Where a rule amplifies its progress, unamplified_accuracy, in the rounds in which it does. In the last round:
-    server_memory and client_memory, how many numbers the server and each client keep between rounds, data aside.
+    The time is in simulated seconds if the run has devices, and is the round otherwise. ``docs/results.md`` describes
+    the metrics.
 
     A run whose training diverges is a result, not an error: from that round on it is recorded as ``diverged`` (0 or 1,
     in evaluated rounds) and has the accuracy and loss of guessing.
@@ -82,24 +103,24 @@ def run(
     Args:
         spec: The run's settings.
         trainer: Trains the clients and evaluates models.
-        availability: Who is online in each round, bool (T, m).
+        availability: Who is online in each round, bool (T, m). With devices its rows are slots of time.
         report: Called at every evaluation with the round and the accuracy.
-        probability: Each client's probability of being online, (T, m), where it is known.
+        probability: Each client's probability of being online, in the same shape, where it is known.
         checkpoint: Saves the state after a round, and restores it when the run is resumed.
+        devices: The clients' speeds, (m, 3), if the spec has devices.
 
     Raises:
-        InputError: An input does not fit the spec.
+        InputError: An input does not fit the spec, or no update could ever arrive.
     """
     rounds, clients, dataset = spec.rounds, spec.clients, trainer.data
-    common.check_array("availability", availability, np.bool_, rounds, clients)
-    if probability is not None:
-        common.check_array("probability", probability, np.float64, rounds, clients)
+    _check_inputs(spec, availability, probability, devices)
     step, options = components.load("server rule", spec.rule)
     rule = import_module(step.__module__)
+    step = partial(step, **options)
     term = partial(rule.gradient_term, **options) if hasattr(rule, "gradient_term") else None
     model = trainer.network.trained.clone()
     buffers = trainer.network.state[len(model) :].clone()
-    state = checkpoint.resume(ServerState)
+    state: ServerState = checkpoint.resume(ServerState, FleetProgress, FleetState, History, Task, Updates)
     if state is None:
         memory = getattr(rule, "memory", nothing)(clients, model, **options)
         state = start(model, memory, clients, rounds, buffers if len(buffers) else None)
@@ -109,26 +130,75 @@ def run(
         len(dataset.y_train), evaluation.train_images, generator(trainer.seed, "evaluation")
     )
     sizes = np.array([len(images) for images in trainer.partition.train], dtype=np.int64)
+    scheduler = by_client = None
+    if spec.has_fleet:
+        losses = partial(_current_losses, state, trainer)
+        scheduler = Scheduler(spec, availability, devices, sizes, len(trainer.network.state), losses)
+        state.fleet = state.fleet or FleetProgress(FleetState(History.empty(clients)))
+    if spec.evaluates_clients:
+        by_client = ClientAccuracy(dataset, trainer.partition, availability)
     with common.divergence_noted(state):  # divergence ends the run
         while state.round < rounds:
-            online, p = availability[state.round], None if probability is None else probability[state.round]
-            advance(state, partial(step, **options), trainer, online, p, spec.server_learning_rate, term, sizes)
+            if scheduler is None:
+                online, p = availability[state.round], None if probability is None else probability[state.round]
+                advance(state, step, trainer, online, p, spec.server_learning_rate, term, sizes)
+            else:
+                _advance_fleet(state, step, trainer, scheduler, probability, spec.server_learning_rate, term, sizes)
             if (before := state.memory.pop(UNAMPLIFIED, None)) is not None:
                 measured = trainer.measure(state.with_buffers(before), dataset.x_test, dataset.y_test)
                 state.record(unamplified_accuracy=float(measured[0]))
             if common.due(state.round, rounds, **schedule):
                 evaluate(state, trainer, spec.evaluated, train_images)
+                if by_client:
+                    state.record(**by_client.summary(_client_accuracies(state, trainer, spec.evaluated, by_client)))
                 report(state.round, state.metrics["accuracy"][state.round - 1])
             checkpoint.offer(state.round, state)
-    if state.diverged:  # fill the evaluations that are missing
-        accuracy, loss = common.guessing(len(dataset.classes))
-        for state.round in [n for n in range(1, rounds + 1) if common.due(n, rounds, **schedule)]:
-            if np.isnan(state.metrics["accuracy"][state.round - 1]):
-                state.record(accuracy=accuracy, loss=loss, train_accuracy=accuracy, train_loss=loss, diverged=1)
-                state.record(consensus_error=np.inf)
-    state.round = rounds
+    if state.diverged:
+        evaluated = [number for number in range(1, rounds + 1) if common.due(number, rounds, **schedule)]
+        _record_guessing(state, evaluated, len(dataset.classes), by_client)
+    return _finish(state, spec, trainer, by_client)
+
+
+def _record_guessing(state: "ServerState", rounds: list[int], classes: int, by_client: ClientAccuracy | None) -> None:
+    """Fill in the evaluations of these rounds that a diverged run has not reached."""
+    accuracy, loss = common.guessing(classes)
+    of_clients = by_client.summary(np.full(len(state.trained), accuracy)) if by_client else {}
+    for state.round in rounds:
+        if np.isnan(state.metrics["accuracy"][state.round - 1]):
+            state.record(accuracy=accuracy, loss=loss, train_accuracy=accuracy, train_loss=loss, diverged=1)
+            state.record(consensus_error=np.inf, **of_clients)
+
+
+def _finish(
+    state: "ServerState", spec: ServerRun, trainer: LocalTrainer, by_client: ClientAccuracy | None
+) -> pd.DataFrame:
+    """Record what only the last round has, and return the table of all metrics."""
+    state.round = rounds = spec.rounds
     state.record(**dict(zip(("server_memory", "client_memory"), memory_of(state), strict=True)))
-    return common.tidy(state.metrics, np.arange(1.0, rounds + 1))
+    times = state.fleet.round_ends(rounds) if state.fleet else np.arange(1.0, rounds + 1)
+    table = common.tidy(state.metrics, times)
+    if by_client is None:
+        return table
+    final = {
+        "client_accuracy": _client_accuracies(state, trainer, spec.evaluated, by_client),
+        "online_share": by_client.online_share,
+        "participations": (state.fleet.participations(state.trained) if state.fleet else state.trained).astype(float),
+    }
+    return common.with_final_values(table, final)
+
+
+def _check_inputs(
+    spec: ServerRun,
+    availability: NDArray[np.bool_],
+    probability: NDArray[np.float64] | None,
+    devices: NDArray[np.float64] | None,
+) -> None:
+    rows = spec.slots if spec.devices else spec.rounds
+    common.check_array("availability", availability, np.bool_, rows, spec.clients)
+    if probability is not None:
+        common.check_array("probability", probability, np.float64, rows, spec.clients)
+    if spec.devices:
+        common.check_array("devices", np.asarray(devices), np.float64, spec.clients, 3)
 
 
 @dataclass
@@ -138,6 +208,7 @@ class ServerState:
     model: x^t, float32 (d,). memory: the rule's. trained: in how many rounds each client has trained, int64 (m,).
     metrics: name → float64 (T,), NaN where not measured. round: the last round done. diverged: whether training has,
     which ends the run. buffers: those of the global model, float32 (b,), or None if the network has none that change.
+    fleet: the clock and the updates on their way, in a run with a cohort, devices or a clock.
     """
 
     model: Tensor
@@ -147,6 +218,7 @@ class ServerState:
     round: int = 0
     diverged: bool = False
     buffers: Tensor | None = None
+    fleet: FleetProgress | None = None
 
     def with_buffers(self, parameters: Tensor) -> Tensor:
         """Return rows (…, d + b) for the trainer: these parameters (…, d), each followed by the global buffers."""
@@ -181,7 +253,73 @@ def advance(
 
     ``term``: the rule's ``gradient_term``, if it has one. ``sizes``: the clients' numbers of training images.
     """
-    clients = np.flatnonzero(available)
+    updates = _train(state, trainer, np.flatnonzero(available), term)
+    view = ServerRound(
+        number=state.round,
+        model=state.model,
+        available=available,
+        starts=updates.starts,
+        innovations=updates.innovations,
+        probability=probability,
+        learning_rate=learning_rate,
+        step_sums=updates.step_sums,
+        sizes=sizes,
+        online=available,
+        selected=available,
+        staleness=np.zeros(len(updates.clients), dtype=np.int64),
+    )
+    _aggregate(state, step, view, updates.buffers)
+    state.record(online=len(updates.clients) / len(available))
+
+
+def _advance_fleet(
+    state: ServerState,
+    step: Step,
+    trainer: LocalTrainer,
+    scheduler: Scheduler,
+    probability: NDArray[np.float64] | None,
+    learning_rate: float,
+    term: Callable[..., Tensor] | None,
+    sizes: NDArray[np.int64],
+) -> None:
+    """Play the next round as the scheduler decides. Unlike in ``advance``, ``probability`` has all its rows."""
+    progress = state.fleet
+    assert progress is not None
+    fleet = scheduler.play(progress.state, state.round)
+    progress.ends.append(fleet.state.time)
+    for name, value in fleet.metrics().items():  # before training, which may diverge
+        state.metrics[name][state.round] = value
+    steps = {task.client: task.steps for task in fleet.started if task.delivers}
+    clients = np.array(sorted(steps), dtype=np.int64)
+    trained = _train(state, trainer, clients, term, np.array([steps[client] for client in clients], dtype=np.int64))
+    if scheduler.selection.reads_losses:
+        trained.losses = client_losses(trainer, state.with_buffers(state.model), clients)
+    updates = progress.deliver(trained, fleet)
+    view = ServerRound(
+        number=state.round,
+        model=state.model,
+        available=fleet.clients_of(fleet.arrived),
+        starts=updates.starts,
+        innovations=updates.innovations,
+        probability=None if probability is None else probability[fleet.row],
+        learning_rate=learning_rate,
+        step_sums=updates.step_sums,
+        sizes=sizes,
+        online=fleet.timeline.availability[fleet.row],
+        selected=fleet.clients_of(fleet.started),
+        staleness=fleet.staleness(),
+    )
+    _aggregate(state, step, view, updates.buffers)
+
+
+def _train(
+    state: ServerState,
+    trainer: LocalTrainer,
+    clients: NDArray[np.int64],
+    term: Callable[..., Tensor] | None,
+    steps: NDArray[np.int64] | None = None,
+) -> Updates:
+    """Train the clients for a full round each, or for their numbers of ``steps``."""
     kept = state.memory.get(CLIENT_MODELS)
     starts = state.model.expand(len(clients), -1) if kept is None else kept[torch.from_numpy(clients)]
     # A copy in any case: all clients may start from one row in memory.
@@ -189,20 +327,35 @@ def advance(
     terms = None
     if term is not None:
         terms = [checked_term(term, *pair, state.memory) for pair in zip(starts, clients.tolist(), strict=True)]
-    sums = trainer.train(rows.unbind(), clients, state.round + 1, state.trained[clients], terms=terms)
-    trained = rows[:, : len(state.model)]
-    if state.buffers is not None and len(clients):
-        state.buffers = rows[:, len(state.model) :].mean(dim=0)
-        trained = trained.contiguous()
+    sums = trainer.train(rows.unbind(), clients, state.round + 1, state.trained[clients], terms=terms, steps=steps)
+    state.trained[clients] += 1
+    trained, buffers = rows[:, : len(state.model)].contiguous(), rows[:, len(state.model) :]
     innovations = torch.sub(starts, trained, out=trained)  # in place: there may be hundreds of large models
-    view = ServerRound(
-        state.round, state.model, available, starts, innovations, probability, learning_rate, sums, sizes
-    )
+    return Updates(clients, starts, innovations, buffers, sums, np.full((len(clients), 2), np.nan))
+
+
+def _aggregate(state: ServerState, step: Step, view: ServerRound, buffers: Tensor) -> None:
+    """End a round with the rule's step, and with the mean of the ``buffers`` that have arrived."""
+    if state.buffers is not None and len(buffers):
+        state.buffers = buffers.mean(dim=0)
     state.model = step(view, state.memory)
     check_model(state.model, view)
-    state.trained[clients] += 1
     state.round += 1
-    state.record(online=len(clients) / len(available))
+
+
+def _current_losses(state: ServerState, trainer: LocalTrainer, clients: NDArray[np.int64]) -> NDArray[np.float64]:
+    return client_losses(trainer, state.with_buffers(state.model), clients)[:, 0]
+
+
+def _client_accuracies(
+    state: ServerState, trainer: LocalTrainer, which: str, by_client: ClientAccuracy
+) -> NDArray[np.float64]:
+    """Return each client's accuracy, which after divergence is that of guessing."""
+    data = trainer.data
+    if state.diverged:
+        return np.full(len(state.trained), common.guessing(len(data.classes))[0])
+    is_right, _ = trainer.measure_samples(state.with_buffers(evaluated_model(state, which)), data.x_test, data.y_test)
+    return by_client.of_clients(is_right)
 
 
 def evaluate(state: ServerState, trainer: LocalTrainer, which: str, train_images: NDArray[np.int64]) -> None:

@@ -8,6 +8,8 @@ A rule is a module with two functions, or three where it changes local training.
 - ``gradient_term(model, start, client, memory, *, …)`` returns what joins the gradient of the loss in every local step,
   (d,). ``model``: the client's model at this step, (d,). ``start``: the one that it started the round from.
 
+A rule that sends more than the model declares it for clocks and byte counts, as in ``MODELS_PER_MESSAGE = 2``.
+
 Notation of the FedSWE paper: m clients, d parameters, round t from 0, A^t the available clients, G_i = x_start − x_end
 the innovation of client i's local steps, η_g the global learning rate.
 """
@@ -38,13 +40,23 @@ UNAMPLIFIED = "unamplified"
 
 @dataclass(frozen=True)
 class ServerRound:
-    """One round as a rule sees it.
+    """One round as a rule sees it. A^t are the clients whose updates arrive in this round.
 
-    number: t, from 0. model: x^t, (d,). available: bool (m,). starts, innovations: of the available clients, in
-        ascending order, the models they started from and the rows G_i, (|A^t|, d). probability: p_i^t, float64 (m,),
-        or None where not known. learning_rate: η_g. step_sums: of the available clients, the sum of the sizes of their
-        local steps, K η_l, float64 (|A^t|,), or None where not known. sizes: the number of training images of every
-        client, int64 (m,), or None where not known.
+    Without a cohort or a clock, these are all clients that are online. Optional fields are None where they are unknown.
+
+    Attributes:
+        number: The round t, counted from 0.
+        model: The global model x^t, (d,).
+        available: Whether each client is in A^t, bool (m,).
+        starts: The models that the clients of A^t started from, in ascending order of the clients, (|A^t|, d).
+        innovations: Their updates G_i, (|A^t|, d).
+        probability: Each client's probability p_i^t of being online, (m,).
+        learning_rate: The server's learning rate η_g.
+        step_sums: For each update, the sum of the sizes of its local steps, K η_l, (|A^t|,).
+        sizes: Each client's number of training samples, (m,).
+        online: Whether each client was online when the round began, bool (m,).
+        selected: Whether each client was selected in this round, bool (m,).
+        staleness: For each update, the number of rounds since its client started, (|A^t|,).
     """
 
     number: int
@@ -56,6 +68,9 @@ class ServerRound:
     learning_rate: float
     step_sums: NDArray[np.float64] | None = None
     sizes: NDArray[np.int64] | None = None
+    online: NDArray[np.bool_] | None = None
+    selected: NDArray[np.bool_] | None = None
+    staleness: NDArray[np.int64] | None = None
 
     @property
     def clients(self) -> NDArray[np.int64]:

@@ -7,6 +7,7 @@ partition    the data set                            see ``save_partition``
 topology                                             edges as in ``graphs``, int64 (E, 2)
 links        the topology                            probability that each edge loses a chunk, float64 (E,)
 speeds                                               seconds between activations of each client, float64 (N,)
+devices      a table of devices, if it has one       speeds of a server's clients, float64 (N, 3)
 communities  the topology                            community of each client, int64 (N,), from 0
 probability  the partition, if it goes with labels   probability of being online, float64 (rounds, N)
 availability probabilities, a trace, communities …   who is online when, bool (rounds, N)
@@ -97,6 +98,12 @@ def create_links(spec: Spec, needs: Files, target: Path) -> None:
 def create_speeds(spec: Spec, needs: Files, target: Path) -> None:
     """Draw the clients' activation intervals."""
     save_array(target, _drawn("speeds", spec, spec["clients"]))
+
+
+def create_devices(spec: Spec, needs: Files, target: Path) -> None:
+    """Draw the clients' compute speeds and bandwidths; ``needs`` holds the file of a ``device_table``."""
+    speeds, options = components.load("devices", spec["devices"])
+    save_array(target, speeds(spec["clients"], generator(spec["seed"], "devices"), **{**options, **needs}))
 
 
 def create_communities(spec: Spec, needs: Files, target: Path) -> None:

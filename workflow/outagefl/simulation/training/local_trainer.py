@@ -80,7 +80,8 @@ class LocalTrainer:
             at_once=images_at_once(module, samples) if device.type == "cpu" else MOST_IMAGES,
             evaluation_seed=torch_seed(seed, "evaluation") // 2,  # leaves room for a batch's offset
         )
-        self.backend = Autograd(setup) if backend == "autograd" else self._fastest(setup)
+        self._autograd = Autograd(setup)
+        self.backend = self._autograd if backend == "autograd" else self._fastest(setup)
         self.stacks = self.stacks or self.backend.stacks
 
     def _fastest(self, setup: Setup) -> Backend:
@@ -175,6 +176,11 @@ class LocalTrainer:
         """
         chosen = np.arange(len(y)) if chosen is None else chosen
         return self.backend.measure(rows, x, y, chosen)
+
+    def measure_samples(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids | None = None) -> NDArray[np.float64]:
+        """Return for each of n samples whether a model is right (0 or 1) and its loss, (2, n); see ``measure``."""
+        chosen = np.arange(len(y)) if chosen is None else chosen
+        return self._autograd.measure_samples(row, x, y, chosen).double().cpu().numpy()
 
     def _require_finite(
         self, values: Sequence[float], clients: NDArray[np.int64], what: str, round_numbers: NDArray[np.int64]

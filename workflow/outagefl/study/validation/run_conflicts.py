@@ -7,6 +7,7 @@ from outagefl import components
 from outagefl.study.formats.study import COMPONENT
 from outagefl.study.spec import DEFAULTS
 from outagefl.study.validation.declarations import is_directed, unmet_needs
+from outagefl.study.validation.fleet_conflicts import fleet_conflicts
 
 
 def find_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
@@ -26,6 +27,7 @@ def find_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         yield "topology.kind", f"a kind of {'directed' if spec['engine'] == 'events' else 'undirected'} graph"
     yield from _graph_conflicts(spec.get("topology", {}), spec["clients"])
     yield from _outage_conflicts(spec)
+    yield from fleet_conflicts(spec)
 
 
 def _graph_conflicts(topology: Mapping[str, Any], clients: int) -> Iterator[tuple[str, str]]:

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from outagefl.study.formats.study import Experiment, Study
+from outagefl.study.slots import availability_rows
 from outagefl.study.validation import limits
 
 # The limits on the options of theory checks, by the name of the option.
@@ -138,7 +139,9 @@ def check_run(spec: Mapping[str, Any], where: str) -> None:
     (limits.NODES if "topology" in spec else limits.CLIENTS).require(clients, f"{where}: clients")
     if rounds := spec.get("rounds"):
         limits.ROUNDS.require(rounds, f"{where}: rounds")
-        limits.CLIENT_ROUNDS.require(clients * rounds, f"{where}: clients, rounds", f"{clients:,} × {rounds:,}")
+        key, rows = "slots" if spec.get("devices") else "rounds", availability_rows(spec)
+        limits.ROUNDS.require(rows, f"{where}: {key}")
+        limits.CLIENT_ROUNDS.require(clients * rows, f"{where}: clients, {key}", f"{clients:,} × {rows:,}")
     if horizon := spec.get("horizon"):
         periods = {"speeds.intervals": min(spec["speeds"].get("intervals", [math.inf]))}
         periods["evaluation.every"] = spec["evaluation"]["every"]

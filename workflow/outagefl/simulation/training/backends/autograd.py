@@ -32,23 +32,39 @@ class Autograd(Backend):
 
     def measure(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids) -> Tensor:
         """See ``Backend``."""
+        totals = torch.zeros(len(rows), 2, dtype=torch.float64, device=self._setup.load.device)
+        # Not inference mode: a layer may keep a tensor that it makes here, and use it in training.
+        with torch.no_grad(), products(self._setup.options.precision):
+            for place, logits, labels in self._predictions(rows, x, y, chosen):
+                totals[place, 0] += (logits.argmax(dim=1) == labels).sum()
+                totals[place, 1] += cross_entropy(logits, labels, reduction="sum")
+        return totals / len(chosen)
+
+    def measure_samples(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids) -> Tensor:
+        """Return for each of the n ``chosen`` samples whether a model classifies it rightly, and its loss, (2, n)."""
+        with torch.no_grad(), products(self._setup.options.precision):
+            results = [
+                torch.stack([logits.argmax(dim=1) == labels, cross_entropy(logits, labels, reduction="none")])
+                for _, logits, labels in self._predictions([row], x, y, chosen)
+            ]
+        return torch.cat(results, dim=1)
+
+    def _predictions(
+        self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids
+    ) -> Iterator[tuple[int, Tensor, Tensor]]:
+        """For each batch and model, yield the model's place among the ``rows``, its logits and the labels."""
         setup = self._setup
         setup.network.module.eval()
-        totals = torch.zeros(len(rows), 2, dtype=torch.float64, device=setup.load.device)
-        # Not inference mode: a layer may keep a tensor that it makes here, and use it in training.
-        with torch.no_grad(), products(setup.options.precision):
-            for start in range(0, len(chosen), setup.at_once):
-                batch = chosen[start : start + setup.at_once]
-                images = setup.load.plain(x, batch)  # once for all models
-                labels = setup.load.labels(y, batch)
-                for row, total in zip(rows, totals, strict=True):
-                    setup.network.load(row)
-                    # A network may draw in evaluation, too, and may change its input in place.
-                    with seeded(setup.evaluation_seed + start, setup.load.device):
-                        logits = _logits(setup.network.module, images.clone())
-                    total[0] += (logits.argmax(dim=1) == labels).sum()
-                    total[1] += cross_entropy(logits, labels, reduction="sum")
-        return totals / len(chosen)
+        for start in range(0, len(chosen), setup.at_once):
+            batch = chosen[start : start + setup.at_once]
+            images = setup.load.plain(x, batch)  # once for all models
+            labels = setup.load.labels(y, batch)
+            for place, row in enumerate(rows):
+                setup.network.load(row)
+                # A network may draw in evaluation, too, and may change its input in place.
+                with seeded(setup.evaluation_seed + start, setup.load.device):
+                    logits = _logits(setup.network.module, images.clone())
+                yield place, logits, labels
 
     def _train_client(self, one: Work) -> None:
         setup = self._setup

@@ -1,0 +1,1 @@
+"""Readers of tables with the speeds of devices, one module for each source."""

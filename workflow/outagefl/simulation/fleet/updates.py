@@ -1,0 +1,55 @@
+"""The results of local training, which may wait for some rounds before a rule aggregates them."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Self
+
+import numpy as np
+import torch
+from numpy.typing import NDArray
+from torch import Tensor
+
+
+@dataclass
+class Updates:
+    """The updates of k clients, for a network with d parameters and b buffers.
+
+    Attributes:
+        clients: The clients in ascending order, (k,).
+        starts: The parameters that they started from, (k, d).
+        innovations: These minus the trained parameters, (k, d).
+        buffers: Their buffers after training, (k, b).
+        step_sums: The sum of each client's step sizes, (k,).
+        losses: The mean and the root mean square of each client's losses before training, (k, 2), or NaN.
+    """
+
+    clients: NDArray[np.int64]
+    starts: Tensor
+    innovations: Tensor
+    buffers: Tensor
+    step_sums: NDArray[np.float64]
+    losses: NDArray[np.float64]
+
+    def one(self, place: int) -> "Updates":
+        """Return a copy of one client's update that does not keep the others in memory."""
+        return self._copy(slice(place, place + 1))
+
+    def none(self) -> "Updates":
+        """Return updates of the same width for no client."""
+        return self._copy(slice(0))
+
+    def _copy(self, row: slice) -> "Updates":
+        starts, innovations, buffers = (each[row].clone() for each in (self.starts, self.innovations, self.buffers))
+        return Updates(self.clients[row], starts, innovations, buffers, self.step_sums[row], self.losses[row])
+
+    @classmethod
+    def joined(cls, parts: Sequence[Self]) -> Self:
+        """Concatenate at least one part."""
+        return cls(
+            clients=np.concatenate([part.clients for part in parts]),
+            starts=torch.cat([part.starts for part in parts]),
+            innovations=torch.cat([part.innovations for part in parts]),
+            buffers=torch.cat([part.buffers for part in parts]),
+            step_sums=np.concatenate([part.step_sums for part in parts]),
+            losses=np.concatenate([part.losses for part in parts]),
+        )

@@ -1,0 +1,46 @@
+"""The rows of a run's availability: one for each round or, where devices have speeds, one for each slot of time."""
+
+import math
+from collections.abc import Mapping
+from typing import Any
+
+from outagefl.study.lookup import get_dotted
+from outagefl.study.spec import SLOT_MINUTES, SLOTS
+
+MINUTES_PER_DAY = 24 * 60
+
+
+def availability_rows(spec: Mapping[str, Any]) -> int:
+    """Return the number of rows that are drawn for a run's availability and its probabilities."""
+    return int(spec.get("slots", SLOTS) if spec.get("devices") else spec["rounds"])
+
+
+def trace_of(spec: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the settings of the trace that a run follows, which are empty if it follows none."""
+    trace = get_dotted(spec, "availability.trace")
+    return trace if isinstance(trace, Mapping) else {}
+
+
+def trace_slot_minutes(spec: Mapping[str, Any]) -> float | None:
+    """Return the length of the slots of a run's trace, or None if it follows none or does not state one."""
+    trace = trace_of(spec)
+    minutes = trace.get("slot_minutes", SLOT_MINUTES if trace.get("kind") == "flash_matrix" else None)
+    return minutes if _is_positive(minutes) else None
+
+
+def with_slots(spec: Mapping[str, Any]) -> dict[str, Any]:
+    """Write the defaults of ``slot_minutes`` and ``slots`` into a spec with devices. Those of its trace come first."""
+    if not spec.get("devices"):
+        return dict(spec)
+    minutes, days = trace_slot_minutes(spec), trace_of(spec).get("days")
+    slots = math.ceil(days * MINUTES_PER_DAY / minutes) if minutes and days and _is_positive(days) else SLOTS
+    return {
+        **spec,
+        "slot_minutes": spec.get("slot_minutes", minutes or SLOT_MINUTES),
+        "slots": spec.get("slots", slots),
+    }
+
+
+def _is_positive(value: object) -> bool:
+    """Return whether a value that has not been validated yet is a finite number above 0."""
+    return isinstance(value, int | float) and 0 < value < math.inf
