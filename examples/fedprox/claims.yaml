@@ -49,7 +49,7 @@ PX4:
 PX5:
   source: Section 5.2
   text: At every share of stragglers, the training loss is higher without the proximal term (μ = 0) than with it (μ = 1).
-  headline: Training loss without the proximal term relative to that with it
+  headline: Rise in training loss without the proximal term
   role: reason
   experiment: stragglers
   each: [clock.share]
