@@ -16,6 +16,7 @@ nav:
   - Use it:
       - Running: docs/running.md
       - Which rule for my fleet?: docs/rank.md
+      - Cohorts, stragglers and a clock: docs/fleets.md
       - Equal tuning: docs/tuning.md
       - From Python: docs/library.md
       - Add a paper: docs/add_a_paper.md

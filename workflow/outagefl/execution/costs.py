@@ -104,8 +104,10 @@ def run_workload(spec: AnyRun, images: ImageFacts) -> tuple[float, float]:
         trained = spec.clients * spec.rounds * online_share(spec.availability)
         evaluations = spec.rounds / spec.evaluation.every
         if spec.engine == "server":  # evaluates one model, on training images too
-            per_round = (spec.clock or {}).get("buffer") or (spec.cohort or {}).get("size")
-            trained = min(trained, spec.rounds * per_round) if per_round else trained
+            if spec.clock and "buffer" in spec.clock:
+                trained = spec.rounds * spec.clock["buffer"]
+            elif spec.cohort:
+                trained = min(trained, spec.rounds * spec.cohort["size"])
             evaluations += spec.evaluation.last / spec.evaluation.last_every
             tested = images["test"] * (1 + spec.evaluates_clients)
             evaluated = evaluations * (tested + (spec.evaluation.train_images or images["train"]))

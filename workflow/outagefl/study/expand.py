@@ -192,7 +192,12 @@ def check_declarations(study: str, settings: StudyContent) -> None:
     any_rule = {"rule": next(iter(methods.values()))["rule"]}
     resolve(study, settings, setting | any_rule, {}, f"{where}.setting")
     for name, method in methods.items():
-        resolve(study, settings, merge(setting, method), {}, f"{where}.methods.{name}")
+        spec, _ = resolve(study, settings, merge(setting, method), {}, f"{where}.methods.{name}")
+        if "rounds" in method and "devices" not in spec:
+            raise ConfigError(
+                f"{where}.methods.{name}.rounds: {method['rounds']} (expected: the setting's rounds; methods can only "
+                "differ in them where devices let them be compared in simulated time)"
+            )
     for field, choices in settings.get("presets", {}).items():
         for name, preset in choices.items():
             place = f"{where}.presets.{field}.{name}"

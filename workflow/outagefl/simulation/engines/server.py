@@ -120,7 +120,7 @@ def run(
     term = partial(rule.gradient_term, **options) if hasattr(rule, "gradient_term") else None
     model = trainer.network.trained.clone()
     buffers = trainer.network.state[len(model) :].clone()
-    state: ServerState = checkpoint.resume(ServerState, FleetProgress, FleetState, History, Task, Updates)
+    state = checkpoint.resume(ServerState, FleetProgress, FleetState, History, Task, Updates)
     if state is None:
         memory = getattr(rule, "memory", nothing)(clients, model, **options)
         state = start(model, memory, clients, rounds, buffers if len(buffers) else None)

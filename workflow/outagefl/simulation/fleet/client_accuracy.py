@@ -43,7 +43,7 @@ class ClientAccuracy:
             right_by_class = np.bincount(self._test_labels, is_right, len(self._class_sizes))
             is_right = right_by_class / np.maximum(self._class_sizes, 1)
         totals = np.bincount(self._owners, is_right[self._entries], len(self._counts))
-        return np.divide(totals, self._counts, out=np.full(len(totals), np.nan), where=self._counts > 0)
+        return np.where(self._counts > 0, totals / np.maximum(self._counts, 1), np.nan)
 
     def summary(self, accuracies: Floats) -> dict[str, float]:
         """Return the mean accuracy of the worst tenth, and of the quarters that are least and most often online.

@@ -72,6 +72,9 @@ class Named(FileModel):
     probability: dict[str, Part[spec.Probabilities]] = Field(default={})
     base: dict[str, Part[spec.Base]] = Field(default={})
     communities: dict[str, Part[spec.Communities]] = Field(default={})
+    cohort: dict[str, Part[spec.Cohort]] = Field(default={})
+    devices: dict[str, Part[spec.Devices]] = Field(default={})
+    clock: dict[str, Part[spec.Clock]] = Field(default={})
     model: dict[str, Part[spec.Model]] = Field(default={})
 
 
@@ -114,6 +117,9 @@ class Method(Style):
     availability: Part[spec.Availability] | Unset = Field(default=None, description="its own availability")
     training: Part[spec.Training] | Unset = Field(default=None, description="its own keys of training")
     server_learning_rate: Positive | Unset = Field(default=None, description="a number above 0: the server's step size")
+    cohort: Part[spec.Cohort] | Unset = Field(default=None, description="its own selection of clients")
+    clock: Part[spec.Clock] | Unset = Field(default=None, description="its own end of a round")
+    rounds: Count | Unset = Field(default=None, description="its own number of rounds, in a setting with devices")
 
 
 class Targets(FileModel):

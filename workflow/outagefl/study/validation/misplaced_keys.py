@@ -13,6 +13,12 @@ from outagefl.study.spec import RUNS
 ANY_NAME = "<name>"  # in a place, the name of any method, experiment and so on
 _ENGINES = {model.__name__: engine for engine, model in RUNS.items()}
 
+# What other tools call the parts of a fleet, and the keys here. The nearest spelling, ``clients``, would mislead.
+_KNOWN_ELSEWHERE = {
+    **dict.fromkeys(("clients_per_round", "cohort_size", "fraction_fit"), "a server's cohort.size sets that"),
+    **dict.fromkeys(("deadline", "quorum", "over_selection", "buffer"), "it belongs under a server's clock"),
+}
+
 
 def explain_key(content: Any, name: str, path: KeyPath, declared: Mapping[str, ValueType]) -> tuple[list[str], str]:
     """Return the keys that are valid in place of an unknown key, and where it belongs if it exists elsewhere.
@@ -63,7 +69,7 @@ def _other_place(name: str, key: str, engine: str) -> str:
         ]
     places = [place for *place, last in paths if last == key]
     if not places:
-        return ""
+        return _KNOWN_ELSEWHERE.get(key, "")
     depth = min(map(len, places))
     if not depth:
         return f"it belongs at the top level of the {'study' if name == 'study' else 'setting'}"

@@ -11,4 +11,4 @@ from outagefl.data import device_table as tables
 def speeds(clients: int, rng: np.random.Generator, *, device_table: Path) -> NDArray[np.float64]:
     """Give each client a random row of a prepared table. Every row is used once before any is used again."""
     rows = tables.load(device_table)
-    return rows[rng.permutation(np.resize(rng.permutation(len(rows)), clients))]
+    return rng.permutation(rows[np.resize(rng.permutation(len(rows)), clients)])

@@ -1,0 +1,64 @@
+"""Tables with the speeds of devices, and how clients get their rows."""
+
+import numpy as np
+import pytest
+
+from outagefl.data import device_table
+from outagefl.errors import DataError
+from outagefl.simulation.scenario.devices import lognormal, table
+
+HEADER = "samples_per_second,download_mbps,upload_mbps\n"
+
+
+def prepared(folder, content, **options):
+    (folder / "phones.csv").write_bytes(content.encode() if isinstance(content, str) else content)
+    spec = {"device_table": {"kind": "device_table", **options}}
+    device_table.create(spec, {"source": folder / "phones.csv"}, folder / "table.npz")
+    return folder / "table.npz"
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        HEADER + "40,12.5,3\n8,2,0.5\n",
+        "model,Upload_Mbps,samples_per_second,download_mbps\r\nA,3,40,12.5\r\nB,0.5,8,2\r\n",
+        "\ufeffsamples_per_second;download_mbps;upload_mbps\n40;12,5;3\n8;2;0,5\n".encode(),
+    ],
+    ids=["plain", "other columns", "from a German spreadsheet"],
+)
+def test_a_table_is_read_by_the_names_of_its_columns(content, tmp_path):
+    file = prepared(tmp_path, content)
+    assert device_table.load(file).tolist() == [[40, 12.5, 3], [8, 2, 0.5]]
+    assert "2 devices: samples_per_second 8 to 40 (median 24)" in device_table.summarise(file).summary
+
+
+@pytest.mark.parametrize(
+    ("content", "message"),
+    [
+        ("speed,download_mbps,upload_mbps\n1,2,3\n", "no columns named 'samples_per_second'.*found: speed"),
+        (HEADER.strip() + ",upload_mbps\n1,2,3,4\n", "2 columns named 'upload_mbps'"),
+        (HEADER, "only a header"),
+        (HEADER + "1,2,3\n4,0,6\n", "line 3: download_mbps.*'0'.*above 0"),
+        (HEADER + "1,,3\n", "line 2: download_mbps.*not a finite number"),
+        (HEADER + "1,2,fast\n", "line 2: upload_mbps.*'fast'"),
+        (HEADER + "1,2,3\n1,2\n", "line 3: 2 fields"),
+    ],
+)
+def test_a_bad_table_is_refused_with_its_place(content, message, tmp_path):
+    with pytest.raises(DataError, match=f"phones.csv.*{message}"):
+        prepared(tmp_path, content)
+
+
+@pytest.mark.parametrize(("clients", "counts"), [(2, [0, 1, 1]), (3, [1, 1, 1]), (7, [2, 2, 3])])
+def test_every_row_is_used_once_before_any_is_used_again(clients, counts, tmp_path):
+    file = prepared(tmp_path, HEADER + "1,5,5\n2,5,5\n3,5,5\n")
+    speeds = table.speeds(clients, np.random.default_rng(0), device_table=file)
+    assert sorted(np.bincount(speeds[:, 0].astype(int), minlength=4)[1:]) == counts
+
+
+def test_lognormal_speeds_have_the_given_medians_and_spreads():
+    medians = {"samples_per_second": 50, "download_mbps": 20, "upload_mbps": 5}
+    speeds = lognormal.speeds(20_000, np.random.default_rng(0), **medians, compute_spread=1, bandwidth_spread=0.5)
+    assert np.median(speeds, axis=0) == pytest.approx([50, 20, 5], rel=0.03)
+    assert np.log(speeds).std(axis=0) == pytest.approx([1, 0.5, 0.5], rel=0.03)
+    assert lognormal.speeds(2, np.random.default_rng(0), **medians).tolist() == [[50, 20, 5]] * 2
