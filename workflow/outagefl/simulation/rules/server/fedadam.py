@@ -1,0 +1,25 @@
+"""FedAdam (Reddi et al., ICLR 2021): Adam on the server, with the mean update by sample counts as its gradient.
+
+A step moves each parameter by roughly ``server_learning_rate``, so that must be far below 1, such as 0.01.
+
+It follows Algorithm 2 of the paper, which has no bias correction. The strategy ``FedAdam`` of the package flwr has one,
+and agrees otherwise. The second moment starts at zero, as in flwr and in the experiments of the paper
+(google-research/federated, optimization/README.md).
+"""
+
+from torch import Tensor
+
+from outagefl.simulation.rules.server_round import Memory, ServerRound
+from outagefl.simulation.rules.server_steps import BETA1, BETA2, TAU, adaptive_step, zero_moments
+
+OPTION_SCHEMA = {"beta1": BETA1, "beta2": BETA2, "tau": TAU}
+
+
+def memory(clients: int, model: Tensor, **options: float) -> Memory:
+    """The moments m and v of the mean updates, each (d,)."""
+    return zero_moments(model)
+
+
+def step(view: ServerRound, memory: Memory, *, beta1: float = 0.9, beta2: float = 0.99, tau: float = 1e-3) -> Tensor:
+    """Step x ← x − η_g · m / (√v + τ) with m ← β₁ m + (1 − β₁) g and v ← β₂ v + (1 − β₂) g²."""
+    return adaptive_step(view, memory, beta1, tau, lambda v, square: beta2 * v + (1 - beta2) * square)
