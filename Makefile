@@ -106,8 +106,14 @@ test: tests $(VENV)/.ready ## run the quick tests: every layer, and one tiny run
 	$(RUN) pytest -n 2 --dist worksteal -m 'not slow' $(ARGS)
 
 # These often wait for other processes, so a third worker keeps two cores busy.
-test-slow: tests $(VENV)/.ready ## run all other tests: workflows, Slurm, the emulated GPU, the manual's examples
+test-slow: tests $(VENV)/.ready $(VENV)/flwr/.ready ## run all other tests: workflows, Slurm, the emulated GPU, the manual's examples
 	$(RUN) pytest -n 3 --dist worksteal -m slow $(ARGS)
+
+# Tests compare our server rules with flwr's, whose requirements conflict with our lock.
+$(VENV)/flwr/.ready: envs/requirements-flwr.lock $(VENV)/bin/python
+	$(VENV)/bin/python -m venv --clear $(@D)
+	$(@D)/bin/python -m pip install --quiet --disable-pip-version-check --no-compile -r $<
+	@touch $@
 
 tests:
 	@echo 'There is no tests/: it belongs to the repository, not to archives of results.'; exit 1
@@ -141,10 +147,11 @@ site/venv/.ready: envs/requirements-site.lock
 	site/venv/bin/python -m pip install --quiet --disable-pip-version-check -r $<
 	@touch $@
 
-lock: ## resolve pyproject.toml and envs/requirements-dev.in into the lock files (needs uv)
+lock: ## resolve pyproject.toml and envs/requirements-*.in into the lock files (needs uv)
 	cd envs && uv pip compile --quiet --universal --python-version 3.11 --no-annotate --no-header ../pyproject.toml -o requirements.lock
 	cd envs && uv pip compile --quiet --universal --python-version 3.11 --no-annotate --no-header requirements-dev.in -o requirements-dev.lock
 	cd envs && uv pip compile --quiet --universal --python-version 3.11 --no-annotate --no-header requirements-site.in -o requirements-site.lock
+	cd envs && uv pip compile --quiet --universal --python-version 3.11 --no-annotate --no-header requirements-flwr.in -o requirements-flwr.lock
 
 clean-results: ## delete results/ after asking
 	@test -d results || { echo "There is no results/."; exit 0; }; \

@@ -20,7 +20,7 @@ from typing import Any
 
 from outagefl import hooks
 from outagefl.errors import ConfigError, Mistake, MistakeKind, require_known
-from outagefl.plugins import PACKAGE, folders, parse_module, places
+from outagefl.plugins import PACKAGE, folders, is_replaceable, parse_module, places, replacements
 
 # Family → its folder, the function that every module there defines, and how many arguments the caller passes.
 # If the components are the public functions of one module, the entry has that module, and None as the function.
@@ -60,24 +60,39 @@ _defined: dict[str, dict[str, dict[str, bool]]] = {}  # family → the signature
 def defined(family: str, functions: Iterable[Callable[..., Any]]) -> Iterator[None]:
     """Register functions as components for the duration of the context, as if each had a file of its name.
 
+    Like a plug-in's file, a function replaces a packaged component of the same name.
+
     Raises:
-        ConfigError: A component with the name of one of the functions exists already.
+        ConfigError: A component with the name of one of the functions exists already, and may not be replaced.
     """
     own = _defined[family] = {}
     _, name, given = FAMILIES[family]
+    imported = {}  # the modules of replaced components, which return afterwards
     try:
         for function in functions:
             kind, arguments = function.__name__, list(inspect.signature(function).parameters.values())
-            if kind in signatures(family):
+            if not is_free_name(family, kind):
                 raise ConfigError(f"{family} {kind!r} exists already; expected a function with another name")
             own[kind] = {each.name: each.default is each.empty for each in arguments[given:]}
-            module = sys.modules[module_name(family, kind)] = ModuleType(kind)
+            dotted = module_name(family, kind)
+            if dotted in sys.modules:
+                imported[dotted] = sys.modules[dotted]
+            module = sys.modules[dotted] = ModuleType(kind)
             module.__file__ = function.__code__.co_filename  # error messages name this file
             setattr(module, str(name), function)
         yield
     finally:
         for kind in _defined.pop(family):
             sys.modules.pop(module_name(family, kind))
+        sys.modules.update(imported)
+
+
+def is_free_name(family: str, kind: str) -> bool:
+    """Return whether a user's component may have this name: it is unused, or that of a replaceable packaged one."""
+    if kind not in signatures(family):
+        return True
+    file = source_file(family, kind)
+    return file is not None and is_replaceable(file)
 
 
 def signatures(family: str) -> dict[str, dict[str, bool]]:
@@ -125,6 +140,7 @@ def _parse_signatures(declared: tuple[str, str | None, int], roots: tuple[Path, 
     place, function, given = declared
     if function:
         files = [path for root in roots for folder in places(root, place) for path in folder.glob("*.py")]
+        files = [path for path in files if path not in replacements(roots)]
     else:
         files = [PACKAGE / f"{place}.py", *set(_plugin_functions(place, roots).values())]
     options = {}
@@ -174,13 +190,16 @@ def module_name(family: str, kind: str) -> str:
 
 def source_file(family: str, kind: str) -> Path | None:
     """Return the file of a component, or None if it has no file of its own."""
+    if kind in _defined.get(family, {}):
+        return None
     return _source_file(FAMILIES[family][0], kind, (PACKAGE, *folders()))
 
 
 @cache
 def _source_file(place: str, kind: str, roots: tuple[Path, ...]) -> Path | None:
     files = (folder / f"{kind}.py" for root in roots for folder in places(root, place))
-    return next(filter(Path.is_file, files), None)
+    file = next(filter(Path.is_file, files), None)
+    return replacements(roots).get(file, file) if file else None
 
 
 def check(family: str, settings: Mapping[str, Any], where: str, names: Iterable[str] = ()) -> None:

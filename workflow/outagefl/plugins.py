@@ -4,12 +4,16 @@ For example, a gossip rule is ``<folder>/simulation/rules/gossip/<kind>.py``, an
 ``outagefl.simulation.rules.gossip.<kind>``. Its helper modules may be anywhere below the folder's ``simulation``,
 ``data`` and so on. The key ``plugins`` of the main configuration lists the folders, and the environment variable
 OUTAGEFL_PLUGINS passes them to every process of the workflow. The folder layouts of earlier releases also work.
+
+A plug-in's file replaces a packaged component of the same name. Otherwise every component that a release adds would
+break the plug-ins that already use its name. ``is_replaceable`` has the limits.
 """
 
 import ast
 import builtins
 import os
-from collections.abc import Iterable
+import sys
+from collections.abc import Iterable, Iterator
 from functools import cache
 from importlib import import_module
 from importlib.util import find_spec
@@ -21,6 +25,18 @@ from outagefl.errors import ConfigError
 VARIABLE = "OUTAGEFL_PLUGINS"
 STUDY = "study.yaml"  # a folder with this file defines a study, and need not contain any module
 PACKAGE = Path(__file__).parent
+# Patterns for the folders with one file for each kind of component. Engines are left out: they cannot be replaced.
+COMPONENT_FOLDERS = (
+    "data/*",
+    "simulation/clocks",
+    "simulation/cohorts",
+    "simulation/models",
+    "simulation/rules/*",
+    "simulation/scenario/*",
+    "analysis/figures",
+    "analysis/tables",
+    "analysis/theory",
+)
 
 
 def folders() -> list[Path]:
@@ -37,7 +53,7 @@ def use(named: Iterable[str], base: Path = Path()) -> None:
 
     Raises:
         ConfigError: A folder does not exist, has a colon in its path, has neither a module nor a study, or has a module
-            that the package or another folder also has.
+            that another folder also has, or that the package has and that may not be replaced.
     """
     new = [(base / os.path.expanduser(folder)).resolve() for folder in named]
     for folder in new:
@@ -52,11 +68,56 @@ def use(named: Iterable[str], base: Path = Path()) -> None:
     owners: dict[str, Path] = {}  # module → the folder that has it
     for folder in (PACKAGE, *used):
         for module, file in files(folder).items():
-            if (owner := owners.setdefault(module, folder)) != folder:
+            owner = owners.get(module, folder)
+            if owner != folder and not (owner == PACKAGE and is_replaceable(PACKAGE / module)):
                 raise ConfigError(f"config: plugins: {file}: {owner} has a module of this name, too")
+            owners[module] = folder
     os.environ[VARIABLE] = os.pathsep.join(map(str, used))
     for folder in new:
         _extend_packages(folder)
+
+
+@cache
+def is_replaceable(file: Path) -> bool:
+    """Return whether a user's code may take the place of a file of the package.
+
+    The file must be in one of the ``COMPONENT_FOLDERS``, and no other module of the package may import it, because
+    that module would then run the user's code.
+    """
+    homes = {folder for pattern in COMPONENT_FOLDERS for folder in PACKAGE.glob(pattern)}
+    if file.parent not in homes or not file.is_file():
+        return False
+    name = _dotted_name(file)
+    candidates = (each for each in PACKAGE.rglob("*.py") if file.stem.encode() in each.read_bytes())
+    return not any(name in _imported_names(each) for each in candidates)
+
+
+def _dotted_name(file: Path) -> str:
+    return ".".join(file.relative_to(PACKAGE.parent).with_suffix("").parts)
+
+
+def _imported_names(file: Path) -> Iterator[str]:
+    """Yield every dotted name in the imports of a file of the package, whose imports are all absolute."""
+    for node in ast.walk(parse_module(file)):
+        if isinstance(node, ast.Import):
+            yield from (alias.name for alias in node.names)
+        elif isinstance(node, ast.ImportFrom):
+            yield str(node.module)
+            yield from (f"{node.module}.{alias.name}" for alias in node.names)
+
+
+@cache
+def replacements(roots: tuple[Path, ...]) -> dict[Path, Path]:
+    """Map each file of the package that a plug-in among these folders replaces to the plug-in's file."""
+    found = (files(root) for root in roots if root != PACKAGE and root.is_dir())
+    theirs = {PACKAGE / module: file for each in found for module, file in each.items()}
+    return {ours: file for ours, file in theirs.items() if ours.is_file() and is_replaceable(ours)}
+
+
+def replaced_component_notes() -> Iterator[str]:
+    """Yield a warning for each packaged component that an active plug-in replaces."""
+    for ours, theirs in replacements(tuple(folders())).items():
+        yield f"{theirs} replaces the packaged {ours.stem!r} in every study; rename the file to use both"
 
 
 def modules(folder: Path) -> list[str]:
@@ -145,6 +206,19 @@ def _extend_packages(folder: Path) -> None:
             path = import_module(".".join(package.relative_to(PACKAGE.parent).parts)).__path__
             if str(place) not in path:
                 path.append(str(place))
+    for ours, theirs in replacements((folder,)).items():
+        _import_instead(ours, theirs)
+
+
+def _import_instead(ours: Path, theirs: Path) -> None:
+    """Make imports of a packaged module load a plug-in's file, even if the packaged module was imported before."""
+    name = _dotted_name(ours)
+    package = import_module(name.rpartition(".")[0])
+    package.__path__.remove(str(theirs.parent))
+    package.__path__.insert(0, str(theirs.parent))
+    if name in sys.modules and sys.modules[name].__file__ == str(ours):
+        del sys.modules[name]
+        vars(package).pop(ours.stem, None)
 
 
 for _folder in filter(Path.is_dir, folders()):  # the plug-ins inherited from the parent process

@@ -76,7 +76,8 @@ def compare(
 
     Args:
         *rules: Functions like those in ``simulation/rules/``, for the study's engine. A rule that keeps state needs an
-            attribute ``memory``, the function that creates the initial state.
+            attribute ``memory``, the function that creates the initial state. A function replaces a packaged rule of
+            the same name during the call, unless a packaged study or another packaged module uses that rule.
         methods: The names of methods of the study. The first is the baseline.
         seeds: The number of runs of each rule and method.
         study: ``sfg`` (gossip), ``fedswe`` (server), ``dflaa`` (asynchronous), or the path of a study's folder.
@@ -106,7 +107,10 @@ def compare(
         fleet = read_fleet(Path(trace), options=trace_options)
         setting["availability"] = fleet.availability
         local_sources[fleet.source] = str(trace)
-    for note in (*plugin_notes(), *(note for rule in rules for note in function_notes(rule))):
+    if name in METHODS:
+        _check_rule_names(rules, name, declared)
+    rule_notes = (note for rule in rules for note in function_notes(rule))
+    for note in (*plugins.replaced_component_notes(), *plugin_notes(), *rule_notes):
         warnings.warn(note, stacklevel=2)
     if isinstance(methods, str):
         methods = [methods]
@@ -144,6 +148,17 @@ def _load_study(study: Path | str, overrides: Mapping[str, Any]) -> tuple[str, R
     return name, settings
 
 
+def _check_rule_names(rules: Sequence[Callable[..., Any]], name: str, study: ResolvedStudy) -> None:
+    """Raise ConfigError if a function would replace a rule of a packaged study, and so change the study's methods."""
+    taken = {method["rule"]["kind"] for method in study.content["methods"].values()}
+    for kind in (rule.__name__ for rule in rules):
+        if kind in taken:
+            raise ConfigError(
+                f"{study.engine} rule {kind!r} exists already in the study {name}; "
+                "expected a function with another name"
+            )
+
+
 def _with_last_preset(study: Mapping[str, Any], fields: Mapping[str, Any]) -> dict[str, Any]:
     """Return a study that applies these fields last. In its setting they would lose to presets such as ``task``."""
     presets = {**study.get("presets", {}), GIVEN: {GIVEN: fields}}
@@ -162,9 +177,7 @@ def _registered_rules(family: str, rules: Sequence[Callable[..., Any]]) -> Itera
             module = import_module(name)
             step = partial(rule)
             step.__module__ = name  # engines find a rule's other definitions through its module
-            vars(module).update(
-                {"memory": lambda *_, **__: {}, **vars(rule), str(components.FAMILIES[family][1]): step}
-            )
+            vars(module).update({**vars(rule), str(components.FAMILIES[family][1]): step})
         yield
 
 

@@ -22,7 +22,7 @@ from typing import TypedDict
 from outagefl import hooks
 from outagefl.errors import ConfigError, DataError, unknown
 from outagefl.files import write_json
-from outagefl.plugins import PACKAGE, api_exports, check_names, folders, parse_module, places
+from outagefl.plugins import PACKAGE, api_exports, check_names, folders, parse_module, places, replacements
 
 SCRIPTS = PACKAGE.parent / "scripts"
 OWN_SOURCE = Path(__file__).read_bytes()  # part of every cached digest, which an edit of this file must invalidate
@@ -83,7 +83,7 @@ def _file_of(module: str, roots: tuple[Path, ...]) -> Path | None:
         return None
     stems = [stem for root in roots for stem in places(root, "/".join(names))]
     files = [file for stem in stems for file in (stem / "__init__.py", stem.with_suffix(".py")) if file.is_file()]
-    return files[0] if files else None
+    return replacements(roots).get(files[0], files[0]) if files else None
 
 
 @cache
