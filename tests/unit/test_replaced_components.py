@@ -10,6 +10,7 @@ import pytest
 import outagefl
 from outagefl import components, plugins
 from outagefl.errors import ConfigError
+from outagefl.execution.cache.own_networks import key_of_network
 from outagefl.execution.cache.revisions import revision
 from outagefl.study.validation.declarations import declared_constant
 from tests.paths import LIBRARY
@@ -57,6 +58,12 @@ def test_a_plug_in_enters_the_cache_key_as_if_the_name_were_unused(tmp_path, fam
     taken, unused = (components.module_name(family, name) for name in (kind, "unused"))
     expected = {taken if name == unused else name: digest for name, digest in revision([unused], {}).items()}
     assert revision([taken], {}) == expected
+
+
+def test_an_own_network_with_a_packaged_name_gets_the_correction_of_own_networks(tmp_path):
+    network = "from torch import nn\ndef build(sample_shape, classes):\n    return nn.LSTM(8, classes)\n"
+    plugins.use([str(write(tmp_path, {"simulation/models/lstm.py": network}))])
+    assert list(key_of_network({"model": {"kind": "lstm"}})) == ["correction:own-networks"]
 
 
 def test_a_job_inherits_the_replacement(tmp_path):

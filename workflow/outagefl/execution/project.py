@@ -217,6 +217,7 @@ class Project:
             specs = (run.spec for run in plan.runs.values() if run.spec["study"] == name)
             yield from published_notes(name, study.content, specs)
             yield from replacement_notes(name, study.content, read_study(self.shelf.study(name)))
+        yield from plugins.replaced_component_notes()
         yield from plugin_notes()
         if not plan.runs:
             yield f"no experiment runs at scale {self.scale}"

@@ -119,13 +119,20 @@ def stub_plugins(plan: Plan) -> Iterator[None]:
             options.update(dict.fromkeys(key for key in settings if key != "kind"))
     with ExitStack() as stack:
         for family, kinds in used.items():
-            absent = kinds.keys() - components.signatures(family).keys()
+            absent = [kind for kind, options in kinds.items() if _is_absent(family, kind, options)]
             has_modules = components.FAMILIES[family][1] is not None
             if absent and has_modules:
                 stack.enter_context(
                     components.defined(family, [_stub_component(family, kind, kinds[kind]) for kind in absent])
                 )
         yield
+
+
+def _is_absent(family: str, kind: str, options: Iterable[str]) -> bool:
+    """Return whether a stored component is unknown, or has only its name in common with a packaged one."""
+    if kind not in components.signatures(family):
+        return True
+    return not set(options) <= components.options_of(family, kind).keys() and components.is_free_name(family, kind)
 
 
 def _stub_component(family: str, kind: str, options: Iterable[str]) -> Callable[..., None]:

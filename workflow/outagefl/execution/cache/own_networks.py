@@ -15,7 +15,7 @@ from pathlib import Path
 
 from outagefl import components
 from outagefl.execution.cache.fingerprint import source_of
-from outagefl.execution.cache.revisions import CORRECTION, own_code, table
+from outagefl.execution.cache.revisions import CORRECTION, own_code
 from outagefl.files import checksum
 from outagefl.plugins import PACKAGE, folders, parse_module
 from outagefl.study.typed_run import Spec
@@ -58,7 +58,7 @@ def _checksum(file: Path, _modified: int) -> str:
 @cache
 def _may_have_been_wrong(module: str, _plugins: tuple[Path, ...]) -> bool:
     """Return whether a plug-in's network, or a plug-in module that it imports, uses anything that was mishandled."""
-    files = [source_of(name) for name in own_code([module]) if name not in table("current")]
+    files = [source_of(name) for name in own_code([module])]
     return any(
         _is_affected(node)
         for file in files
