@@ -7,6 +7,7 @@ import pytest
 from outagefl import components
 from outagefl.analysis import measures
 from outagefl.errors import DataError
+from tests.support.fleet_runs import write_run
 
 
 @pytest.fixture
@@ -63,3 +64,49 @@ def test_two_evaluations_have_no_area_and_no_jumps(run):
         measures.area(run, 0.1, metric="accuracy")
     with pytest.raises(measures.InsufficientDataError, match="jumps need 4 evaluations"):
         measures.jumps(run, 0.1, metric="accuracy", apart=2)
+
+
+def measured(folder, **measure):
+    function, options = components.load("measure", measure)
+    return function(folder, 0.1, **options)
+
+
+@pytest.mark.parametrize(
+    ("measure", "value"),
+    [
+        ({"kind": "time_to_accuracy", "target": 60}, 40),  # round 4, although the accuracy falls again
+        ({"kind": "time_to_accuracy", "target": 71}, np.inf),
+        ({"kind": "bytes_to_accuracy", "target": 60}, 8),
+        ({"kind": "bytes_to_accuracy", "target": 71}, np.inf),
+        ({"kind": "accuracy_at", "seconds": 59}, 60),
+        ({"kind": "accuracy_at", "seconds": 60}, 50),
+        ({"kind": "accuracy_at", "seconds": 80}, 70),
+        ({"kind": "total_time"}, 80),
+        ({"kind": "total_bytes"}, 16),
+        ({"kind": "wasted_share"}, 25),
+        ({"kind": "final", "metric": "worst_tenth_accuracy"}, 35),
+    ],
+)
+def test_a_measure_of_a_run_with_rounds_of_ten_seconds(tmp_path, measure, value):
+    assert measured(write_run(tmp_path / "run", [30, 60, 50, 70]), **measure) == pytest.approx(value)
+
+
+@pytest.mark.parametrize(
+    ("seconds", "message"), [(41, "ends after 40 s.*41 s.*rounds"), (19, "20 s.*evaluation.every")]
+)
+def test_the_accuracy_outside_the_evaluated_time_is_not_guessed(tmp_path, seconds, message):
+    with pytest.raises(measures.InsufficientDataError, match=message):
+        measured(write_run(tmp_path / "run", [30, 60]), kind="accuracy_at", seconds=seconds)
+
+
+@pytest.mark.parametrize(
+    ("measure", "key"),
+    [
+        ({"kind": "time_to_accuracy", "target": 10}, "'devices'"),
+        ({"kind": "total_bytes"}, "'cohort' or 'clock'"),
+        ({"kind": "final", "metric": "worst_tenth_accuracy"}, "by_client: true"),
+    ],
+)
+def test_a_measure_of_fleets_names_the_key_that_a_plain_run_lacks(tmp_path, measure, key):
+    with pytest.raises(DataError, match=key):
+        measured(write_run(tmp_path / "run", [30, 60], None, fleet=False), **measure)

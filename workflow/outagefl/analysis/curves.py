@@ -13,12 +13,15 @@ from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
+from matplotlib.ticker import MaxNLocator
 
 from outagefl.analysis import drawing
-from outagefl.analysis.runs import level_names
+from outagefl.analysis.runs import DEVICE_TIME, level_names
 from outagefl.analysis.stats.effects import over_seeds
 from outagefl.analysis.styles import SEPARATOR, line_style, symbol
+from outagefl.analysis.text.units import TIME_UNITS, readable_unit
 
+GRID = 200  # points at which seeds with different times are averaged
 FEW = 12  # points that are marked one by one
 SPREAD = 0.2  # the part of a class over which methods stand side by side, so that their intervals are told apart
 SPREAD_WITH_SEEDS = 0.6  # the same where the dots of seeds stand between them
@@ -107,8 +110,50 @@ def _line(axes: Axes, places: np.ndarray, means: np.ndarray, style: Mapping[str,
 
 def draw_over_time(values: pd.DataFrame, ylabel: str, **more: Any) -> tuple[Figure, dict[str, Axes]]:
     """``draw_panels`` of values ``over_time``: over virtual seconds or, where every round takes one, over rounds."""
+    if DEVICE_TIME in values:
+        return _draw_over_device_time(values, ylabel, **more)
     is_round = (values["time"] == values["round"]).all()
     return draw_panels(values, "time", "round" if is_round else "virtual seconds", ylabel, **more)
+
+
+def _draw_over_device_time(values: pd.DataFrame, ylabel: str, **more: Any) -> tuple[Figure, dict[str, Axes]]:
+    """Draw curves whose times differ between runs. The axis is in seconds, and only its labels have a larger unit."""
+    values = on_common_times(values)
+    last = values["time"].max()
+    unit, size = readable_unit(last, TIME_UNITS)
+    figure, panels = draw_panels(values, "time", f"simulated time ({unit})", ylabel, **more)
+    locator = MaxNLocator(5, steps=[1, 2, 5, 10])
+    ticks = [tick for tick in locator.tick_values(0, last / size) if 0 <= tick <= last / size]
+    for axes in panels.values():
+        axes.set_xticks([tick * size for tick in ticks], [f"{tick:g}" for tick in ticks])
+    return figure, panels
+
+
+def on_common_times(values: pd.DataFrame) -> pd.DataFrame:
+    """Interpolate the seeds of each method and setting linearly at the same times, so that they can be averaged.
+
+    The times cover only the span in which every seed has evaluations. Beyond it, the mean would be that of the slower
+    seeds alone, and would jump whenever one of them ends. If there is no such span, as with a single evaluation, each
+    round is placed at its mean time.
+
+    Args:
+        values: Curves with the columns setting, method, seed, round, time and value.
+
+    Returns:
+        Curves with the columns setting, method, seed, time and value.
+    """
+    parts = []
+    for (setting, method), own in values.groupby(["setting", "method"], sort=False):
+        seeds = own.groupby("seed", sort=False)
+        start, end = seeds["time"].min().max(), seeds["time"].max().min()
+        if start >= end or seeds.ngroups == 1:
+            parts.append(own.assign(time=own.groupby("round")["time"].transform("mean")))
+            continue
+        times = np.linspace(start, end, max(GRID, seeds.size().max()))
+        for seed, curve in seeds:
+            interpolated = pd.DataFrame({"time": times, "value": np.interp(times, curve["time"], curve["value"])})
+            parts.append(interpolated.assign(setting=setting, method=method, seed=seed))
+    return pd.concat(parts, ignore_index=True)[["setting", "method", "seed", "time", "value"]]
 
 
 # Factors whose levels are numbers, such as the weight k of the global model

@@ -2,16 +2,20 @@
 
 ``config/claims.yaml`` may name every function here as the ``kind`` of a measure. All take the same two positional
 arguments: ``folder`` is the run's folder, and ``tail`` is the share of last rounds that count as the end of the run or,
-above 1, their number. The options of a measure are keyword-only. Results are in the metric's unit, and accuracies are
-in %.
+above 1, their number. The options of a measure are keyword-only. Results are in the metric's unit, accuracies and
+shares are in %, times in simulated seconds, and traffic in megabytes.
 """
 
+import math
 from pathlib import Path
 
-from outagefl.analysis import runs
+import pandas as pd
+
+from outagefl.analysis import requirements, runs
 from outagefl.errors import DataError
 
 AREA_EVALUATIONS = 5  # with fewer, an area says little more than the final value
+MEGABYTE = 1e6  # bytes
 
 
 class InsufficientDataError(DataError):
@@ -67,3 +71,68 @@ def jumps(folder: Path, tail: float, *, metric: str, apart: int) -> float:
             f"jumps need {apart + 2} evaluations in a run's second half, not {len(second_half)}"
         )
     return float(second_half.diff(apart).std())
+
+
+def time_to_accuracy(folder: Path, tail: float, *, target: float) -> float:
+    """The simulated seconds until the first evaluation with a test accuracy of at least ``target`` (%).
+
+    The result is infinite for a run that ends without reaching the target.
+    """
+    curve = _accuracy_over_seconds(folder)
+    return _at_round(curve, "time", runs.first_round(curve, target))
+
+
+def bytes_to_accuracy(folder: Path, tail: float, *, target: float) -> float:
+    """The megabytes sent in both directions until the first evaluation with a test accuracy of at least ``target`` (%).
+
+    The result is infinite for a run that ends without reaching the target.
+    """
+    return _at_round(runs.curve(folder, "bytes_sent"), "value", first_round(folder, tail, target=target)) / MEGABYTE
+
+
+def accuracy_at(folder: Path, tail: float, *, seconds: float) -> float:
+    """The test accuracy of the last evaluation within so many simulated seconds.
+
+    Raises:
+        InsufficientDataError: If the run ends earlier or is first evaluated later, since its accuracy is then unknown.
+    """
+    curve = _accuracy_over_seconds(folder)
+    first, last = curve["time"].min(), curve["time"].max()
+    if seconds > last:
+        raise InsufficientDataError(f"a run ends after {last:g} s, before the {seconds:g} s; it needs more rounds")
+    if seconds < first:
+        raise InsufficientDataError(
+            f"a run is first evaluated after {first:g} s, later than the {seconds:g} s; lower evaluation.every"
+        )
+    return _at_round(curve, "value", curve.loc[curve["time"] <= seconds, "round"].max())
+
+
+def total_time(folder: Path, tail: float) -> float:
+    """The simulated seconds that the whole run takes."""
+    return float(_accuracy_over_seconds(folder)["time"].max())
+
+
+def total_bytes(folder: Path, tail: float) -> float:
+    """The megabytes sent in both directions during the whole run."""
+    return largest(folder, tail, metric="bytes_sent") / MEGABYTE
+
+
+def wasted_share(folder: Path, tail: float) -> float:
+    """The share of the clients' training (% of the samples processed) whose update never reached the server.
+
+    It is 0 for a run in which no client trained.
+    """
+    work = largest(folder, tail, metric="work")
+    return 100 * largest(folder, tail, metric="wasted_work") / work if work else 0.0
+
+
+def _accuracy_over_seconds(folder: Path) -> pd.DataFrame:
+    """Read a run's test accuracy. Raise DataError if its column ``time`` only counts rounds."""
+    if not requirements.SECONDS.is_met(runs.read_record(folder, "spec")):
+        raise DataError(f"{folder}: a measure of time needs {requirements.SECONDS.expected}")
+    return runs.curve(folder, "accuracy")
+
+
+def _at_round(curve: pd.DataFrame, column: str, round_: float) -> float:
+    """Return a column of a curve in one of its rounds, or infinity if the round is infinite."""
+    return math.inf if math.isinf(round_) else float(curve.loc[curve["round"] == round_, column].iloc[0])

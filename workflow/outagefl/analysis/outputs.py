@@ -17,6 +17,7 @@ from typing import Any
 from outagefl import packaged
 from outagefl.analysis.claims import registry
 from outagefl.analysis.claims.registry import ClaimEntries
+from outagefl.analysis.preflight import require_recorded_metrics
 from outagefl.analysis.recorded.files import shipped_checksums
 from outagefl.analysis.report import template_files
 from outagefl.analysis.styles import counted, describe_runs
@@ -64,11 +65,14 @@ def result_steps(settings: Settings, plan: Plan, folder: Path) -> dict[str, Step
         folder: The configuration folder, normally ``config/``.
 
     Raises:
-        ConfigError: A theory check or a claim is invalid.
+        ConfigError: A theory check or a claim is invalid, or a claim, table or figure needs what the runs will not
+            record.
     """
     checks = declared_checks(settings)
     full = {study: read_study(StudyLocator.of(settings.content, folder).study(study)) for study in settings.studies}
-    return Results(settings, plan, checks, registry.declared_claims(settings, folder), full).steps()
+    claims = registry.declared_claims(settings, folder)
+    require_recorded_metrics(plan, claims, settings.scale)
+    return Results(settings, plan, checks, claims, full).steps()
 
 
 @dataclass(frozen=True)

@@ -17,6 +17,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from outagefl.analysis import requirements
 from outagefl.analysis.styles import SEPARATOR, label, labels, symbol
 from outagefl.analysis.text.cells import unescape_formulas
 from outagefl.data.notes import JoinedNotes, Note, notes_from_record
@@ -31,6 +32,8 @@ from outagefl.study.lookup import get_dotted  # noqa: F401 (released under this 
 
 AREA = "AUC"  # the area under the curve of the test accuracy
 FINALS = {"train": "train_accuracy", "test": "accuracy", "loss": "loss", AREA: "accuracy"}  # table name → metric
+
+DEVICE_TIME = "device_time"  # the column that marks curves over the seconds of simulated devices
 
 TIMES = ("seconds", "seconds_before", "packed_runs")  # the keys of a run's record that give its elapsed time
 
@@ -110,8 +113,21 @@ def has_metric(folder: Path, name: str) -> bool:
     return name in means(folder)["metric"].to_numpy()
 
 
+def require_metric(folder: Path, name: str) -> None:
+    """Raise DataError, naming the key to set, if a run lacks a metric that only runs with certain keys record."""
+    if name in requirements.OF_METRICS and not has_metric(folder, name):
+        expected = requirements.OF_METRICS[name].expected
+        raise DataError(f"{folder}/metrics.parquet: holds no metric {name!r}, which needs {expected}")
+
+
+def has_devices(folder: Path) -> bool:
+    """Return whether a run's times come from simulated devices, so that they differ between seeds and methods."""
+    return has_metric(folder, "bytes_sent") and requirements.has_devices(read_record(folder, "spec"))
+
+
 def curve(folder: Path, metric: str) -> pd.DataFrame:
     """Read a run's metric, averaged over clients, with the columns round, time (virtual seconds) and value."""
+    require_metric(folder, metric)
     return metrics(folder, [metric], mean=True)
 
 
@@ -170,8 +186,16 @@ def require_indexed(folder: Path, expected: str) -> None:
 
 
 def over_time(index: pd.DataFrame, root: Path, metric: str) -> pd.DataFrame:
-    """Read a metric of all runs, averaged over clients, with columns setting, method, seed, round, time, value."""
-    return collect(index, root, lambda folder: curve(folder, metric))
+    """Read a metric of all runs, averaged over clients, with columns setting, method, seed, round, time, value.
+
+    If all runs have simulated devices, the result also has the column ``DEVICE_TIME``, which is true. If only some
+    have, seconds and rounds would share a column, so the time of every run is its round.
+    """
+    values = collect(index, root, lambda folder: curve(folder, metric))
+    with_devices = [has_devices(Path(root) / run) for run in index["run"]]
+    if all(with_devices):
+        return values.assign(**{DEVICE_TIME: True})
+    return values.assign(time=values["round"].astype(float)) if any(with_devices) else values
 
 
 def scores(index: pd.DataFrame, root: Path, tail: float = 0.1) -> pd.DataFrame:

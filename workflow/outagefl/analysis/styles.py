@@ -14,6 +14,7 @@ from outagefl.study.styles import level_key, packaged_styles, style_of
 SEPARATOR = " · "  # between the factors' labels in the name of a setting
 # The symbols of factors, by the last part of the factor's dotted name.
 SYMBOLS = {"alpha": "α", "beta": "β", "gamma": "γ", "loss": "packet loss", "probability": "p", "tau": "τ"}
+FACTOR_NAMES = {"cohort.size": "cohort size", "clock.share": "share of stragglers"}  # whose last part says too little
 UNITS = {
     "clients": "clients",
     "rounds": "rounds",
@@ -90,14 +91,14 @@ def line_style(method: str) -> dict[str, Any]:
 def symbol(factor: str) -> str:
     """Return a short name for a factor such as ``rule.k``: its last part, or the Greek letter for that part."""
     name = factor.rpartition(".")[2]
-    return SYMBOLS.get(name, name.replace("_", " "))
+    return FACTOR_NAMES.get(factor) or SYMBOLS.get(name, name.replace("_", " "))
 
 
 def describe_runs(specs: Iterable[Mapping[str, Any]]) -> str:
     """List the distinct data sets and sizes of some runs: ``EMNIST; 20 clients; 40 rounds``.
 
     For asynchronous runs, a phrase such as ``3 batches at a time`` says how much a client trains each time it is
-    active.
+    active. Server runs with cohorts or simulated devices say so.
     """
     specs = list(specs)
     training = [spec["training"] for spec in specs if "horizon" in spec]
@@ -105,7 +106,15 @@ def describe_runs(specs: Iterable[Mapping[str, Any]]) -> str:
     data = ", ".join(dict.fromkeys(label(spec["dataset"]["kind"]) for spec in specs))
     values = {key: ", ".join(dict.fromkeys(str(spec[key]) for spec in specs if key in spec)) for key in UNITS}
     sizes = [counted(values[key], unit) for key, unit in UNITS.items() if values[key]]
-    return "; ".join([data, *sizes, *work])
+    return "; ".join([data, *sizes, *work, *_describe_fleet(specs)])
+
+
+def _describe_fleet(specs: list[Mapping[str, Any]]) -> list[str]:
+    """Return phrases for the cohort sizes and the devices of some runs, if they have any."""
+    cohorts = [spec["cohort"] for spec in specs if spec.get("cohort")]
+    sizes = ", ".join(dict.fromkeys(str(cohort["size"]) for cohort in cohorts if isinstance(cohort.get("size"), int)))
+    phrases = [f"cohorts of {sizes}"] if sizes else []
+    return [*phrases, "simulated devices"] if any(spec.get("devices") for spec in specs) else phrases
 
 
 def counted(number: str, units: str) -> str:

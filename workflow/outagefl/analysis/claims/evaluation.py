@@ -17,7 +17,9 @@ from outagefl.analysis.claims.judgement import Analysis, Judgement, decide
 from outagefl.analysis.claims.samples import Sample
 from outagefl.analysis.claims.selection import Experiment
 from outagefl.analysis.claims.verdicts import COLUMNS, ClaimResult
+from outagefl.analysis.contrasts import Contrasts
 from outagefl.analysis.measures import InsufficientDataError
+from outagefl.analysis.stats import censoring
 from outagefl.analysis.stats.effects import ALPHA
 from outagefl.analysis.stats.searches import searches
 from outagefl.analysis.styles import label
@@ -240,12 +242,23 @@ def _analyse(
     parts = [runs[runs["seed"].isin(seeds)] for seeds in design.complete(runs["seed"].tolist())]
     analyses = []
     for part in parts:
-        compared = evidence.comparisons(claim, evidence.contrasts(claim, experiment.values(part, claim.measure)))
+        compared = evidence.comparisons(claim, _contrasts(claim, experiment, part))
         assessed = evidence.assess_evidence(claim, compared, experiment.margin)
         if result.verdict in verdicts.WITHHELD:  # the published size belongs to another experiment
             assessed = replace(assessed, size=None)
         analyses.append(Analysis(assessed, design))
     return _AnalysedClaim(claim, result, experiment, analyses, parts)
+
+
+def _contrasts(claim: Claim, experiment: Experiment, runs: pd.DataFrame) -> list[tuple[str, Contrasts]]:
+    """Measure the runs and return ``evidence.contrasts``, with NaN where a run ended too early to decide its pair."""
+    values = experiment.values(runs, claim.measure)
+    by_level = list(evidence.contrasts(claim, values))
+    if spent := censoring.SPENT.get(claim.measure["kind"]):
+        bounds = censoring.lower_bounds(values, experiment.values(runs, {"kind": spent}))
+        for (_, named), (_, of_bounds) in zip(by_level, evidence.contrasts(claim, bounds), strict=True):
+            named.update({name: censoring.without_undecided(named[name], of_bounds[name]) for name in named})
+    return by_level
 
 
 def _check_preconditions(

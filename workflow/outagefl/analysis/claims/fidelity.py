@@ -38,6 +38,7 @@ COVERAGE = "of the claim's"  # part of the text that says how many of a claim's 
 OWN_SETTINGS = "the source gives no settings, so the full ones are our own"
 
 ROUNDING = ("training.precision",)  # keys that only affect floating-point rounding
+RECORDING = ("evaluation.by_client",)  # keys that only decide whether further metrics are recorded
 LENGTHS = ("rounds", "horizon")
 # Options that describe the format of an input file. A study may leave them to the user who supplies the file.
 OF_FILES = re.compile(
@@ -62,6 +63,13 @@ NAMES = {
     "model": "network",
     "horizon": "simulated seconds",
     "chunk": "parameters in a packet",
+    "slot_minutes": "minutes in a slot of availability",
+    "clock.share": "share of stragglers",
+    "clock.late": "handling of late clients",
+    "devices.samples_per_second": "samples a second",
+    "devices.download_mbps": "download Mbit/s",
+    "devices.upload_mbps": "upload Mbit/s",
+    "evaluation.by_client": "evaluation by client",
     "training.order": "order of batches",
     "training.steps": "local steps",
     "partition.test_images": "test images of a client",
@@ -266,7 +274,7 @@ def _differences(ours: Any, full: Any, key: str = "") -> Iterator[Difference]:
             yield from _differences(ours.get(name), full.get(name), f"{key}.{name}" if key else name)
         return
     level = DEMONSTRATION
-    if key in ROUNDING:
+    if key in (*ROUNDING, *RECORDING):
         level = AS_PUBLISHED
     elif key in REDUCTIONS:
         level = REDUCED

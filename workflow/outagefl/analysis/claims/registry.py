@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from outagefl import components, packaged
+from outagefl.analysis.requirements import TOTALS
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.errors import ConfigError, require_known
 from outagefl.study.config import read_study, read_yaml
@@ -25,6 +26,14 @@ from outagefl.study.validation.declarations import declared_constant
 ClaimEntries = dict[str, dict[str, Any]]  # study → id → the validated entry of a claim, as it is hashed and recorded
 
 UNITS = {"loss": "nats", "train_loss": "nats", "consensus_error": "square norm", "consensus_distance": "square norm"}
+MEASURE_UNITS = {  # of the measures whose unit does not depend on a metric
+    "first_round": "rounds",
+    "time_to_accuracy": "s",
+    "total_time": "s",
+    "bytes_to_accuracy": "MB",
+    "total_bytes": "MB",
+}
+PERCENT_MEASURES = ("accuracy_at", "wasted_share")
 
 
 @accepts_mappings(config=Settings)
@@ -141,6 +150,11 @@ def check_claim(claim: Claim, study: Study, scales: Iterable[str], where: str) -
     if "metric" in claim.measure:
         recorded = declared_constant("engine", study.engine, "METRICS", ())
         require_known("metric", [claim.measure["metric"]], recorded, f"{where}.measure.metric")
+        if claim.measure["kind"] == "final" and claim.measure["metric"] in TOTALS:
+            raise ConfigError(
+                f"{where}.measure: {claim.measure['metric']!r} is a running total, so its mean over the last rounds is "
+                "not the run's total; expected the kind total_bytes, wasted_share or largest"
+            )
     require_known(f"method of {claim.experiment}", claim.methods, experiment.methods, f"{where}.statistic")
     _reject_self_comparison(claim, f"{where}.statistic")
     baselines = study.calibration.baselines if study.calibration else []
@@ -182,8 +196,8 @@ def _expected_unit(claim: Claim) -> str:
     if any(components.added_by(family, getattr(claim, family)["kind"]) for family in components.OF_CLAIMS):
         return claim.unit  # only its author knows what a plug-in computes
     metric = measure.get("metric", "")
-    if not metric.endswith("accuracy"):
-        return "rounds" if measure["kind"] == "first_round" else UNITS.get(metric, metric)
+    if not metric.endswith("accuracy") and measure["kind"] not in PERCENT_MEASURES:
+        return MEASURE_UNITS.get(measure["kind"]) or UNITS.get(metric, metric)
     if measure["kind"] == "area":
         return "% · s"
     return "%" if claim.statistic["kind"] == "value" and measure["kind"] != "jumps" else "points"

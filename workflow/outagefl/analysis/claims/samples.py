@@ -45,7 +45,10 @@ def sample_from_contrast(name: str, contrast: Contrast) -> Sample:
     """
     values = effects.seed_means(contrast.to_numpy(float), contrast.index.get_level_values("seed"))
     if not np.isfinite(values).all():
-        return Median(name, values, "some runs never get there: the median is shown, and the sign test counts seeds")
+        note = "some runs never get there: the median is shown, and the sign test counts seeds"
+        if undecided := int(np.isnan(values).sum()):
+            note += f", of which {undecided} of {len(values)} favour neither side"
+        return Median(name, values, note)
     if len(values) > 1 and np.ptp(values) == 0 and values[0]:
         return Median(name, values, "the same for every seed: the sign test counts seeds")
     return Mean(name, values)

@@ -11,7 +11,7 @@ from matplotlib.lines import Line2D
 from outagefl.analysis import styles
 from outagefl.analysis.curves import draw_over_time
 from outagefl.analysis.published import curves_beside, published_beside
-from outagefl.analysis.runs import over_time
+from outagefl.analysis.runs import DEVICE_TIME, over_time
 from outagefl.analysis.stats.effects import PERCENT
 
 THIN: dict[str, Any] = {"linewidth": 0.7, "marker": "o", "markersize": 3.5, "markerfacecolor": "white", "zorder": 1.9}
@@ -41,11 +41,18 @@ def draw(
     if len(marks):
         more.append(Line2D([], [], label="published first round", color="#777777", **MARK))
     figure, panels = draw_over_time(accuracy, f"{score} (%)", possible=PERCENT, more=more)
-    times = accuracy.groupby("round")["time"].mean()
     for where, axes in panels.items():
         for method, curve in paper[paper["setting"] == where].groupby("method", sort=False):
             axes.plot(curve["time"], curve["accuracy"], color=styles.line_style(str(method))["color"], **THIN)
         for method, own in marks[marks["setting"] == where].groupby("method", sort=False):
+            times = _times_of_rounds(accuracy, where, str(method))
             places = np.interp(own["published_mean"].to_numpy(float), [0, *times.index], [0, *times])
             axes.plot(places, own["target"], color=styles.line_style(str(method))["color"], **MARK)
     return figure
+
+
+def _times_of_rounds(accuracy: pd.DataFrame, setting: str, method: str) -> pd.Series:
+    """Return the mean time of each evaluated round. With simulated devices it depends on the setting and method."""
+    if DEVICE_TIME in accuracy:
+        accuracy = accuracy[(accuracy["setting"] == setting) & (accuracy["method"] == method)]
+    return accuracy.groupby("round")["time"].mean()

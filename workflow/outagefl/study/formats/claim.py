@@ -78,6 +78,7 @@ class Measure(TypedDict, total=False):
     kind: Required[str]
     metric: Annotated[str, Field(description="a metric that the runs record")]
     target: Annotated[float, Field(gt=0, le=100, description="an accuracy in %")]
+    seconds: Annotated[float, Field(gt=0, description="a number of simulated seconds, above 0")]
     client: Index
     apart: Annotated[Count, Field(description="a number of evaluations, 1 or more")]
 

@@ -1,0 +1,68 @@
+"""Refuse, before anything is trained, a claim, table or figure that needs what the planned runs will not record."""
+
+from collections.abc import Iterable, Iterator
+
+from outagefl.analysis import requirements
+from outagefl.analysis.claims.registry import ClaimEntries
+from outagefl.analysis.requirements import Requirement
+from outagefl.analysis.runs import AREA
+from outagefl.errors import ConfigError
+from outagefl.execution.cache.plan import Experiment, Plan
+from outagefl.study.expand import ExperimentRun
+from outagefl.study.formats.claim import Claim
+
+
+def require_recorded_metrics(plan: Plan, claims: ClaimEntries, scale: str) -> None:
+    """Check the tables, figures and claims of a scale against the settings of its runs.
+
+    Args:
+        plan: The runs and experiments of the scale.
+        claims: Maps a study to its claims by id.
+        scale: The name of the scale. Claims that belong to another scale are not checked.
+
+    Raises:
+        ConfigError: If the runs lack a key. The message names it.
+    """
+    for experiment in plan.experiments.values():
+        where = f"studies.{experiment.study}.experiments.{experiment.name}.analysis"
+        for what, requirement, runs in _needs_of_outputs(experiment):
+            _require(requirement, runs, f"{where}.{what}")
+    for study, entries in claims.items():
+        for name, entry in entries.items():
+            claim = Claim(**entry)
+            tested_on = plan.experiments.get(f"{study}/{claim.experiment}")
+            if tested_on is None or claim.scale not in ("", scale):
+                continue
+            runs = [run for _, run in tested_on.members if _is_about(claim, run)]
+            measured = " of ".join(repr(claim.measure[key]) for key in ("kind", "metric") if key in claim.measure)
+            for requirement in requirements.of_measure(claim.measure):
+                _require(requirement, runs, f"claims: {study}.{name}.measure: {measured}")
+
+
+def _needs_of_outputs(experiment: Experiment) -> Iterator[tuple[str, Requirement, list[ExperimentRun]]]:
+    """Yield each table or figure that has a requirement, with that requirement and the runs that must meet it."""
+    runs = [run for _, run in experiment.members]
+    tables = experiment.analysis.get("tables", [])
+    figures = experiment.analysis.get("figures", [])
+    # The table has dashes for methods that lack a metric, so one suitable run is enough.
+    if "fleet" in tables and not any(requirements.ANY_FLEET_METRIC.is_met(run.spec) for run in runs):
+        yield "tables: 'fleet'", requirements.ANY_FLEET_METRIC, runs
+    if "accuracy_by_availability" in figures:
+        yield "figures: 'accuracy_by_availability'", requirements.BY_CLIENT, runs
+    if "window_ends" in figures:
+        yield "figures: 'window_ends'", requirements.EQUAL_TIMES, runs
+    if "accuracy_table" in tables and AREA in experiment.analysis.get("metrics", []):
+        yield f"metrics: {AREA!r}", requirements.EQUAL_TIMES, runs
+
+
+def _is_about(claim: Claim, run: ExperimentRun) -> bool:
+    """Return whether a claim measures a run."""
+    restrictions = claim.restrictions.items()
+    return run.method in claim.methods and all(run.factors.get(factor) in levels for factor, levels in restrictions)
+
+
+def _require(requirement: Requirement, runs: Iterable[ExperimentRun], what: str) -> None:
+    for run in runs:
+        if not requirement.is_met(run.spec):
+            levels = "".join(f", {factor} {level}" for factor, level in run.factors.items())
+            raise ConfigError(f"{what} needs {requirement.expected} (not met by the method {run.method}{levels})")

@@ -1,0 +1,241 @@
+"""Table: the time, traffic and wasted work of each method, and its accuracy on the clients that fare worst."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+import pandas as pd
+
+from outagefl import components
+from outagefl.analysis import requirements, runs
+from outagefl.analysis.claims.samples import Median, Sample, sample_from_contrast
+from outagefl.analysis.layout import signed, spread, stars
+from outagefl.analysis.measures import InsufficientDataError
+from outagefl.analysis.stats import censoring, effects
+from outagefl.analysis.stats.effects import Contrast
+from outagefl.analysis.styles import labels
+from outagefl.analysis.text.units import BYTE_UNITS, TIME_UNITS, readable_unit
+from outagefl.analysis.writers import DASH, NO_BREAK, Table
+from outagefl.errors import DataError
+
+INTERVAL_SEEDS = 3  # with two seeds, an interval would extend twelve standard errors to either side
+CLIENT_ACCURACIES = {
+    "worst_tenth_accuracy": "accuracy of the worst tenth of clients",
+    "rarely_online_accuracy": "accuracy of the quarter least online",
+    "often_online_accuracy": "accuracy of the quarter most online",
+}
+COLUMNS = [
+    *("setting", "measure", "unit", "at", "method", "n", "reached", "value", "value_low", "value_high"),
+    *("baseline", "pairs", "difference", "low", "high", "test", "p"),
+]
+
+
+@dataclass(frozen=True)
+class _Row:
+    """One row of the table: its heading, the unit of its values, and its measure's kind and options."""
+
+    heading: str
+    unit: str
+    measure: Mapping[str, Any]
+
+    @property
+    def name(self) -> str:
+        """The row's name in the CSV file."""
+        return str(self.measure.get("metric", self.measure["kind"]))
+
+
+def tabulate(
+    index: pd.DataFrame, root: Path, *, tail: float, baseline: Sequence[str], target: float | None = None
+) -> Table:
+    """Compare the methods by every measure of fleets that their runs have recorded.
+
+    Args:
+        index: The runs of the experiment.
+        root: The results folder.
+        tail: The share of last rounds over which accuracies are averaged or, above 1, their number.
+        baseline: The methods that the others are compared with.
+        target: The accuracy in % for the time and the traffic to a target. Without it, these rows are left out.
+
+    Returns:
+        A table with a row per setting and measure. Its tidy form, which ``docs/results.md`` describes, has a row per
+        setting, measure, method and baseline.
+
+    Raises:
+        DataError: If no run has a cohort, a clock or an evaluation by client.
+    """
+    specs = [runs.read_record(Path(root) / run, "spec") for run in index["run"]]
+    if not any(map(requirements.ANY_FLEET_METRIC.is_met, specs)):
+        raise DataError(f"the table fleet needs {requirements.ANY_FLEET_METRIC.expected}")
+    for run, checksum in zip(index["run"], index["checksum"], strict=True):
+        runs.means(Path(root) / run)  # reports a missing or damaged file before its checksum is compared
+        runs.require_indexed(Path(root) / run, checksum)
+    members = index[["method", "seed"]].assign(folder=[Path(root) / run for run in index["run"]], spec=specs)
+    records = []
+    for setting, of_setting in members.groupby(runs.setting(index), sort=False):
+        for row in _rows(of_setting, tail, target):
+            at = row.measure.get("target", row.measure.get("seconds", np.nan))
+            about = {"setting": setting, "measure": row.name, "heading": row.heading, "unit": row.unit, "at": at}
+            records += [about | each for each in _compare(of_setting, row, tail, baseline)]
+    tidy = pd.DataFrame(records, columns=[*COLUMNS, "heading"]).astype({"p": float})
+    tidy["p_holm"] = tidy.groupby(["measure", "baseline"])["p"].transform(effects.holm)
+    caption = _caption(tidy, tail, baseline, runs.divergence_note(index, root))
+    return Table(tidy.drop(columns="heading"), _shown(tidy, list(index["method"].unique())), caption)
+
+
+def _rows(members: pd.DataFrame, tail: float, target: float | None) -> Iterator[_Row]:
+    """Yield the rows that the table may have for the runs of one setting."""
+    yield _Row("final accuracy", "%", {"kind": "final", "metric": "accuracy"})
+    if len(durations := _values(members, {"kind": "total_time"}, tail)):
+        seconds = float(durations["value"].min())
+        unit, size = readable_unit(seconds, TIME_UNITS)
+        yield _Row(f"accuracy after {seconds / size:.3g} {unit}", "%", {"kind": "accuracy_at", "seconds": seconds})
+    if target is not None:
+        yield _Row(f"time to {target:g} % accuracy", "s", {"kind": "time_to_accuracy", "target": target})
+        yield _Row(f"traffic to {target:g} % accuracy", "MB", {"kind": "bytes_to_accuracy", "target": target})
+    yield _Row("total time", "s", {"kind": "total_time"})
+    yield _Row("total traffic", "MB", {"kind": "total_bytes"})
+    yield _Row("wasted work", "%", {"kind": "wasted_share"})
+    for metric, heading in CLIENT_ACCURACIES.items():
+        yield _Row(heading, "%", {"kind": "final", "metric": metric})
+
+
+def _values(members: pd.DataFrame, measure: Mapping[str, Any], tail: float) -> pd.DataFrame:
+    """Measure the runs of one setting, as columns method, seed and value.
+
+    A method is left out as a whole if any of its runs lacks the measure, so that no mean is over a selection of seeds.
+    """
+    function, options = components.load("measure", measure)
+    needed = requirements.of_measure(measure)
+
+    def of_run(folder: Path, spec: Mapping[str, Any]) -> float:
+        if not all(requirement.is_met(spec) for requirement in needed):
+            return np.nan
+        try:
+            return float(function(folder, tail, **options))
+        except InsufficientDataError:
+            return np.nan
+
+    values = members[["method", "seed"]].assign(value=list(map(of_run, members["folder"], members["spec"])))
+    return values[~values["method"].isin(values.loc[values["value"].isna(), "method"])]
+
+
+def _compare(members: pd.DataFrame, row: _Row, tail: float, baselines: Sequence[str]) -> Iterator[dict[str, Any]]:
+    """Yield, for one measure and setting, each method's value with its difference to each baseline."""
+    values = bounds = _values(members, row.measure, tail)
+    if spent := censoring.SPENT.get(row.measure["kind"]):
+        bounds = censoring.lower_bounds(values, _values(members, {"kind": spent}, tail))
+    methods = list(values["method"].unique())
+    largest = 100 if row.unit == "%" else np.inf
+    for method in methods:
+        own = effects.method_values(values, method)
+        sample = sample_from_contrast(method, own)
+        low, high = _interval(sample, 0, largest)
+        summary = {"method": method, "n": len(own), "value": sample.value, "value_low": low, "value_high": high}
+        summary["reached"] = np.isfinite(own).sum() if spent else np.nan
+        for baseline in baselines:
+            difference = {}
+            if baseline != method and baseline in methods:
+                gains = (effects.gain(each, method, baseline) for each in (values, bounds))
+                difference = _test(censoring.without_undecided(*gains), largest)
+            yield {**summary, "baseline": baseline, **difference}
+
+
+def _test(differences: Contrast, largest: float) -> dict[str, Any]:
+    """Estimate and test paired differences as a claim does. No difference can exceed ``largest``."""
+    sample = sample_from_contrast("", differences)
+    low, high = _interval(sample, -largest, largest)
+    return {
+        "pairs": differences.count(),
+        "difference": sample.value,
+        "low": low,
+        "high": high,
+        "test": "sign" if isinstance(sample, Median) else "t",
+        "p": effects.two_sided(min(sample.above(0), sample.below(0))),
+    }
+
+
+def _interval(sample: Sample, smallest: float, largest: float) -> tuple[float, float]:
+    if sample.n < INTERVAL_SEEDS:
+        return np.nan, np.nan
+    low, high = np.clip(sample.interval(effects.LEVEL), smallest, largest)
+    return float(low), float(high)
+
+
+def _shown(tidy: pd.DataFrame, methods: Sequence[str]) -> pd.DataFrame:
+    """Lay out a row per setting and measure. Each method has a column for its value and one for each baseline."""
+    printed = labels(methods)
+    baselines = list(tidy["baseline"].unique())
+    rows: dict[tuple[str, str], dict[tuple[str, str], str]] = {}
+    for entry in tidy.to_dict("records"):
+        unit, size, digits = _format_of(tidy[tidy["measure"] == entry["measure"]])
+        cells = rows.setdefault((entry["setting"], f"{entry['heading']} ({unit})"), {})
+        method = printed[entry["method"]]
+        cells[method, "value"] = _value_text(entry, size, digits)
+        cells[method, f"Δ to {printed[entry['baseline']]}"] = _difference_text(entry, size, digits)
+    columns = [
+        (printed[method], heading)
+        for method in methods
+        for heading in ("value", *(f"Δ to {printed[each]}" for each in baselines if each != method))
+    ]
+    texts = [[cells.get(column, DASH) for column in columns] for cells in rows.values()]
+    shown = pd.DataFrame(texts, pd.MultiIndex.from_tuples(list(rows)), pd.MultiIndex.from_tuples(columns))
+    return shown if tidy["setting"].nunique() > 1 else shown.droplevel(0)
+
+
+def _format_of(entries: pd.DataFrame) -> tuple[str, float, int]:
+    """Choose how a measure is shown in all settings: a unit, its size in the measure's own unit, and the decimals."""
+    unit = entries["unit"].iloc[0]
+    if unit == "%":
+        return unit, 1.0, 1
+    finite = entries.loc[entries["value"].between(0, np.inf, inclusive="neither"), "value"]
+    smallest = float(finite.min()) if len(finite) else 1.0
+    unit, size = readable_unit(smallest, TIME_UNITS if unit == "s" else BYTE_UNITS)
+    return unit, size, max(0, 2 - int(np.floor(np.log10(smallest / size))))  # three significant digits or more
+
+
+def _value_text(entry: Mapping[Any, Any], size: float, digits: int) -> str:
+    value = entry["value"] / size
+    if entry["reached"] < entry["n"]:
+        median = "not reached" if np.isinf(value) else f"{value:.{digits}f}"
+        return f"{median} ({entry['reached']:.0f} of {entry['n']} runs reach it)" if entry["reached"] else median
+    half_width = np.maximum(entry["value_high"] - entry["value"], entry["value"] - entry["value_low"])
+    return spread(value, half_width / size, digits)
+
+
+def _difference_text(entry: Mapping[Any, Any], size: float, digits: int) -> str:
+    if pd.isna(entry["pairs"]):
+        return DASH
+    if not entry["pairs"]:
+        return "unknown"
+    difference, low, high = (
+        "unknown" if np.isnan(entry[key]) else signed(entry[key] / size, digits).replace("inf", "∞")
+        for key in ("difference", "low", "high")
+    )
+    text = difference + stars(entry["p_holm"])
+    if not np.isnan(entry["low"]):
+        text += f" [{low},{NO_BREAK}{high}]"
+    if entry["pairs"] < entry["n"]:
+        text += f" ({entry['pairs']:.0f} of {entry['n']} pairs)"
+    return text
+
+
+def _caption(tidy: pd.DataFrame, tail: float, baselines: Sequence[str], diverged: str) -> str:
+    parts = [
+        "mean ± half the 95 % t interval over seeds. Δ: the paired difference to "
+        f"{' and to '.join(labels(baselines).values())} with its 95 % interval; paired t-test, Holm-corrected for each "
+        "measure: * p < .05, ** p < .01, *** p < .001. Intervals need three seeds. Final accuracies and those of "
+        f"clients are means over the {runs.last_rounds(tail)}."
+    ]
+    if (tidy["reached"] < tidy["n"]).any():
+        parts.append(
+            "Where some runs end without reaching the target, their cost counts as infinite, and the median and the "
+            "sign test are used. A pair counts for neither method if neither run reaches the target, or if one ends "
+            "before it has spent what the other needed."
+        )
+    if ((tidy["test"] == "sign") & tidy["reached"].isna()).any():
+        parts.append("A difference that is the same for every seed has the sign test.")
+    if diverged:
+        parts.append(f"Runs whose training diverged, and which count as guessing from then on: {diverged}.")
+    return " ".join(parts)
