@@ -103,7 +103,7 @@ def test_the_accuracy_outside_the_evaluated_time_is_not_guessed(tmp_path, second
     ("measure", "key"),
     [
         ({"kind": "time_to_accuracy", "target": 10}, "'devices'"),
-        ({"kind": "total_bytes"}, "'cohort' or 'clock'"),
+        ({"kind": "total_bytes"}, "'cohort', 'devices' or 'clock'"),
         ({"kind": "final", "metric": "worst_tenth_accuracy"}, "by_client: true"),
     ],
 )

@@ -152,7 +152,7 @@ def on_common_times(values: pd.DataFrame) -> pd.DataFrame:
         times = np.linspace(start, end, max(GRID, seeds.size().max()))
         for seed, curve in seeds:
             interpolated = pd.DataFrame({"time": times, "value": np.interp(times, curve["time"], curve["value"])})
-            parts.append(interpolated.assign(setting=setting, method=method, seed=seed))
+            parts.append(interpolated.assign(setting=str(setting), method=str(method), seed=seed))
     return pd.concat(parts, ignore_index=True)[["setting", "method", "seed", "time", "value"]]
 
 

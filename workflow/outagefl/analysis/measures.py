@@ -134,5 +134,5 @@ def _accuracy_over_seconds(folder: Path) -> pd.DataFrame:
 
 
 def _at_round(curve: pd.DataFrame, column: str, round_: float) -> float:
-    """Return a column of a curve in one of its rounds, or infinity if the round is infinite."""
-    return math.inf if math.isinf(round_) else float(curve.loc[curve["round"] == round_, column].iloc[0])
+    """Return a column of a curve as last recorded up to a round, or infinity if the round is infinite."""
+    return math.inf if math.isinf(round_) else float(curve.loc[curve["round"] <= round_, column].iloc[-1])

@@ -28,24 +28,24 @@ def has_devices(spec: Spec) -> bool:
     return bool(spec.get("devices"))
 
 
-def _has_cohort_or_clock(spec: Spec) -> bool:
-    return bool(spec.get("cohort") or spec.get("clock"))
+def _has_fleet(spec: Spec) -> bool:
+    return any(spec.get(key) for key in ("cohort", "devices", "clock"))
 
 
 def _evaluates_by_client(spec: Spec) -> bool:
     by_client = spec.get("evaluation", {}).get("by_client")
-    return _has_cohort_or_clock(spec) if by_client is None else bool(by_client)
+    return _has_fleet(spec) if by_client is None else bool(by_client)
 
 
 SECONDS = Requirement(
     lambda spec: has_devices(spec) or "horizon" in spec,
     "simulated seconds, which a server run has with the key 'devices'",
 )
-COSTS = Requirement(_has_cohort_or_clock, "a server run with the key 'cohort' or 'clock'")
+COSTS = Requirement(_has_fleet, "a server run with the key 'cohort', 'devices' or 'clock'")
 BY_CLIENT = Requirement(_evaluates_by_client, "a server run with 'evaluation: {by_client: true}'")
 ANY_FLEET_METRIC = Requirement(
     lambda spec: COSTS.is_met(spec) or BY_CLIENT.is_met(spec),
-    "a server run with the key 'cohort' or 'clock', or with 'evaluation: {by_client: true}'",
+    f"{COSTS.expected}, or with 'evaluation: {{by_client: true}}'",
 )
 EQUAL_TIMES = Requirement(
     lambda spec: not has_devices(spec), "runs without the key 'devices', whose rounds all take the same time"

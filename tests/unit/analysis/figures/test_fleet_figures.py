@@ -41,7 +41,9 @@ def test_seconds_and_rounds_never_share_an_axis(tmp_path):
     assert [list(line.get_xdata()) for line in axes.lines] == [[2, 4], [2, 4]]
 
 
-@pytest.mark.parametrize(("clients", "groups", "dots"), [(10, 4, 30), (100_000, 10, 600)])
+@pytest.mark.parametrize(
+    ("clients", "groups", "dots"), [(10, 4, 30), pytest.param(100_000, 10, 600, marks=pytest.mark.slow)]
+)
 def test_accuracy_by_availability_groups_small_and_large_fleets(tmp_path, clients, groups, dots):
     runs = {"only": [{"accuracy": [50], "shares": np.linspace(0, 1, clients)}] * 3}
     axes = drawn(accuracy_by_availability, tmp_path, runs)

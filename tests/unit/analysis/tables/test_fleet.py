@@ -30,7 +30,7 @@ def test_values_and_paired_differences_are_those_worked_out_on_paper(tmp_path):
     )
     assert list(table.shown.loc["time to 60 % accuracy (s)"]) == [
         "44.0\xa0±\xa09.9",
-        "20.0\xa0±\xa00.0",
+        "20.0",
         "−24.0** [−33.9,\xa0−14.1]",
     ]
     assert entry(table, "wasted_share", "fast")["difference"] == 25
@@ -59,7 +59,7 @@ def test_a_run_that_ends_before_its_partner_reaches_the_target_is_not_called_slo
 def test_a_method_without_a_cohort_has_dashes_and_each_baseline_a_column(tmp_path):
     plain = [{"accuracy": RISING, "seconds": None, "fleet": False}] * 3
     table = fleet(tmp_path, {"slow": SLOW, "plain": plain}, baseline=["slow", "plain"], target=None)
-    assert list(table.shown.loc["total traffic (MB)"]) == ["16.0\xa0±\xa00.0", DASH, DASH, DASH]
+    assert list(table.shown.loc["total traffic (MB)"]) == ["16.0", DASH, DASH, DASH]
     assert not any("60 %" in heading for heading in table.shown.index)
 
 
@@ -70,5 +70,5 @@ def test_two_seeds_give_no_interval_and_long_times_are_in_hours(tmp_path):
 
 
 def test_runs_without_any_metric_of_fleets_are_refused(tmp_path):
-    with pytest.raises(DataError, match=r"fleet needs.*'cohort' or 'clock'"):
+    with pytest.raises(DataError, match=r"fleet needs.*'cohort', 'devices' or 'clock'"):
         fleet(tmp_path, {"slow": [{"accuracy": RISING, "seconds": None, "fleet": False}]})

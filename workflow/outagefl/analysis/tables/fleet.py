@@ -19,6 +19,8 @@ from outagefl.analysis.styles import labels
 from outagefl.analysis.text.units import BYTE_UNITS, TIME_UNITS, readable_unit
 from outagefl.analysis.writers import DASH, NO_BREAK, Table
 from outagefl.errors import DataError
+from outagefl.simulation.scores import means
+from outagefl.study.typed_run import Spec
 
 INTERVAL_SEEDS = 3  # with two seeds, an interval would extend twelve standard errors to either side
 CLIENT_ACCURACIES = {
@@ -63,13 +65,13 @@ def tabulate(
         setting, measure, method and baseline.
 
     Raises:
-        DataError: If no run has a cohort, a clock or an evaluation by client.
+        DataError: If no run has a cohort, devices, a clock or an evaluation by client.
     """
     specs = [runs.read_record(Path(root) / run, "spec") for run in index["run"]]
     if not any(map(requirements.ANY_FLEET_METRIC.is_met, specs)):
         raise DataError(f"the table fleet needs {requirements.ANY_FLEET_METRIC.expected}")
     for run, checksum in zip(index["run"], index["checksum"], strict=True):
-        runs.means(Path(root) / run)  # reports a missing or damaged file before its checksum is compared
+        means(Path(root) / run)  # reports a missing or damaged file before its checksum is compared
         runs.require_indexed(Path(root) / run, checksum)
     members = index[["method", "seed"]].assign(folder=[Path(root) / run for run in index["run"]], spec=specs)
     records = []
@@ -109,7 +111,7 @@ def _values(members: pd.DataFrame, measure: Mapping[str, Any], tail: float) -> p
     function, options = components.load("measure", measure)
     needed = requirements.of_measure(measure)
 
-    def of_run(folder: Path, spec: Mapping[str, Any]) -> float:
+    def of_run(folder: Path, spec: Spec) -> float:
         if not all(requirement.is_met(spec) for requirement in needed):
             return np.nan
         try:
@@ -238,4 +240,5 @@ def _caption(tidy: pd.DataFrame, tail: float, baselines: Sequence[str], diverged
         parts.append("A difference that is the same for every seed has the sign test.")
     if diverged:
         parts.append(f"Runs whose training diverged, and which count as guessing from then on: {diverged}.")
+        parts.append("Their traffic and work are counted only until they diverged.")
     return " ".join(parts)
