@@ -8,7 +8,9 @@ setting:
   clients: 30
   rounds: 24
   partition: {kind: dirichlet_common_test, alpha: 0.2}
-  availability: {kind: independent, probability: {kind: stationary, base: {kind: two_groups, often: 0.9, rarely: 0.2}}}
+  availability:
+    kind: independent
+    probability: {kind: stationary, base: {kind: label_mix, labels: realised}}
   model: {kind: cnn, channels: [], hidden: [16]}
   training: {steps: 5, batch_size: 16, learning_rate: 0.2}
   evaluation: {every: 2}
