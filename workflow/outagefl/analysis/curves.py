@@ -47,6 +47,7 @@ def draw_panels(
     styles: Callable[[str], Mapping[str, Any]] = line_style,
     more: Sequence[Artist] = (),
     seeds: bool = False,
+    at_ends: bool = False,
 ) -> tuple[Figure, dict[str, Axes]]:
     """Draw ``over_seeds(values, x)``: the figure, and the panel of every setting with a line for every method.
 
@@ -55,7 +56,8 @@ def draw_panels(
 
     ``possible``: the range of the values. ``settings``: the panels, if not those with values; ``columns``: panels in a
     row; ``styles``: colour and line of a method; ``more``: further entries of the legend; ``seeds``: whether
-    each seed's value is a dot beside the mean of its class.
+    each seed's value is a dot beside the mean of its class; ``at_ends``: whether the interval is drawn on a curve's last
+    point, which suits curves that end at different places.
     """
     # A metric may be missing in some rounds of some seeds.
     table = over_seeds(values, x, possible=possible).sort_values(x, kind="stable")
@@ -74,7 +76,7 @@ def draw_panels(
                 beside = room / max(len(methods), 3) * (0.2 + 0.5 * drawing.lanes(own["seed"]))
                 drawing.seed_dots(axes, own[x] + shift + beside, own["value"], style["color"])
             ends = (curve if classes else curve.tail(1)).dropna(subset="low")
-            points = ends[x] + shift + (0 if classes else 0.105 * last)
+            points = ends[x] if at_ends else ends[x] + shift + (0 if classes else 0.105 * last)
             if not classes:
                 axes.scatter(points, ends["mean"], s=12, color=style["color"])
             axes.vlines(points, ends["low"], ends["high"], style["color"], linewidth=1.5)
@@ -121,7 +123,7 @@ def _draw_over_device_time(values: pd.DataFrame, ylabel: str, **more: Any) -> tu
     values = on_common_times(values)
     last = values["time"].max()
     unit, size = readable_unit(last, TIME_UNITS)
-    figure, panels = draw_panels(values, "time", f"simulated time ({unit})", ylabel, **more)
+    figure, panels = draw_panels(values, "time", f"simulated time ({unit})", ylabel, at_ends=True, **more)
     locator = MaxNLocator(5, steps=[1, 2, 5, 10])
     ticks = [tick for tick in locator.tick_values(0, last / size) if 0 <= tick <= last / size]
     for axes in panels.values():

@@ -6,9 +6,10 @@ The studies define the labels, colours and dashes; see ``study.styles``.
 import re
 import zlib
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
+from outagefl.study.lookup import get_dotted
 from outagefl.study.styles import level_key, packaged_styles, style_of
 
 SEPARATOR = " · "  # between the factors' labels in the name of a setting
@@ -20,6 +21,12 @@ UNITS = {
     "rounds": "rounds",
     "horizon": "simulated seconds",
 }  # the units of the fields that give a run's size
+FLEET_PHRASES = {
+    "cohort.size": "cohorts of {}",
+    "clock.deadline": "deadline {} s",
+    "clock.buffer": "buffer of {}",
+    "clock.share": "share of stragglers {}",
+}
 
 Dash = str | tuple[int, tuple[float, ...]]
 
@@ -98,7 +105,7 @@ def describe_runs(specs: Iterable[Mapping[str, Any]]) -> str:
     """List the distinct data sets and sizes of some runs: ``EMNIST; 20 clients; 40 rounds``.
 
     For asynchronous runs, a phrase such as ``3 batches at a time`` says how much a client trains each time it is
-    active. Server runs with cohorts or simulated devices say so.
+    active. Server runs also list their cohorts, clocks and devices.
     """
     specs = list(specs)
     training = [spec["training"] for spec in specs if "horizon" in spec]
@@ -109,12 +116,14 @@ def describe_runs(specs: Iterable[Mapping[str, Any]]) -> str:
     return "; ".join([data, *sizes, *work, *_describe_fleet(specs)])
 
 
-def _describe_fleet(specs: list[Mapping[str, Any]]) -> list[str]:
-    """Return phrases for the cohort sizes and the devices of some runs, if they have any."""
-    cohorts = [spec["cohort"] for spec in specs if spec.get("cohort")]
-    sizes = ", ".join(dict.fromkeys(str(cohort["size"]) for cohort in cohorts if isinstance(cohort.get("size"), int)))
-    phrases = [f"cohorts of {sizes}"] if sizes else []
-    return [*phrases, "simulated devices"] if any(spec.get("devices") for spec in specs) else phrases
+def _describe_fleet(specs: list[Mapping[str, Any]]) -> Iterator[str]:
+    """Yield phrases for the cohorts, clocks and devices of some runs, if they have any."""
+    for key, phrase in FLEET_PHRASES.items():
+        values = [get_dotted(spec, key) for spec in specs]
+        if numbers := dict.fromkeys(str(value) for value in values if isinstance(value, int | float)):
+            yield phrase.format(", ".join(numbers))
+    if any(spec.get("devices") for spec in specs):
+        yield "simulated devices"
 
 
 def counted(number: str, units: str) -> str:

@@ -67,6 +67,8 @@ NAMES = {
     "clock.share": "share of stragglers",
     "clock.late": "handling of late clients",
     "devices.samples_per_second": "samples a second",
+    "devices.compute_spread": "spread of compute speeds",
+    "devices.bandwidth_spread": "spread of bandwidths",
     "devices.download_mbps": "download Mbit/s",
     "devices.upload_mbps": "upload Mbit/s",
     "evaluation.by_client": "evaluation by client",

@@ -169,9 +169,10 @@ def _shown(tidy: pd.DataFrame, methods: Sequence[str]) -> pd.DataFrame:
     """Lay out a row per setting and measure. Each method has a column for its value and one for each baseline."""
     printed = labels(methods)
     baselines = list(tidy["baseline"].unique())
+    formats = {measure: _format_of(entries) for measure, entries in tidy.groupby("measure")}
     rows: dict[tuple[str, str], dict[tuple[str, str], str]] = {}
     for entry in tidy.to_dict("records"):
-        unit, size, digits = _format_of(tidy[tidy["measure"] == entry["measure"]])
+        unit, size, digits = formats[entry["measure"]]
         cells = rows.setdefault((entry["setting"], f"{entry['heading']} ({unit})"), {})
         method = printed[entry["method"]]
         cells[method, "value"] = _value_text(entry, size, digits)
