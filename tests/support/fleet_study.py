@@ -21,7 +21,7 @@ methods:
   deadline: {rule: {kind: fedavg_active}, clock: {kind: synchronous, deadline: 50}}
   buffered: {rule: {kind: fedavg_active}, clock: {kind: buffered, buffer: 2}, rounds: 80}
 seeds: 3
-analysis: {baseline: wait, target: 50, tables: [fleet], figures: [accuracy_over_time, accuracy_by_availability]}
+analysis: {baseline: wait, target: 50, tables: [fleet], figures: [accuracy_over_time, accuracy_by_client]}
 experiments:
   clocks:
     title: Three clocks

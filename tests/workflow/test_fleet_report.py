@@ -30,5 +30,10 @@ def test_a_study_of_clocks_gets_its_table_figures_and_claims(tmp_path):
     assert claims.loc["T1", "ours"] > 1
     assert claims.loc["T2", "ours"] == pytest.approx(table.loc[("wasted_share", "deadline"), "difference"])
     page = (results / "report.html").read_text(encoding="utf-8")
-    for text in ("cohorts of 6", "interpolated at common times", "Accuracy by availability", "wasted work"):
+    for text in (
+        "cohorts of 6; deadline 50 s; buffer of 2",
+        "interpolated at common times",
+        "Accuracy by client",
+        "wasted work",
+    ):
         assert text in page

@@ -38,7 +38,7 @@ def plan_results(setting, analysis=None, measure=None, unit="points"):
     ("setting", "analysis", "message"),
     [
         (PLAIN, {"tables": ["fleet"]}, r"clocks.analysis.tables: 'fleet' needs .*'cohort'"),
-        (PLAIN, {"figures": ["accuracy_by_availability"]}, r"'accuracy_by_availability' needs .*by_client: true"),
+        (PLAIN, {"figures": ["accuracy_by_client"]}, r"'accuracy_by_client' needs .*by_client: true"),
         ({}, {"tables": ["accuracy_table"], "metrics": ["AUC"]}, r"'AUC' needs .*without the key 'devices'"),
     ],
 )
@@ -65,5 +65,5 @@ def test_a_claim_names_what_its_measure_needs(setting, measure, unit, message):
 
 
 def test_evaluation_by_client_is_enough_for_the_accuracies_of_clients():
-    analysis = {"tables": ["fleet"], "figures": ["accuracy_by_availability"]}
+    analysis = {"tables": ["fleet"], "figures": ["accuracy_by_client"]}
     assert plan_results(PLAIN | {"evaluation": {"by_client": True}}, analysis, WORST)

@@ -56,8 +56,8 @@ def draw_panels(
 
     ``possible``: the range of the values. ``settings``: the panels, if not those with values; ``columns``: panels in a
     row; ``styles``: colour and line of a method; ``more``: further entries of the legend; ``seeds``: whether
-    each seed's value is a dot beside the mean of its class; ``at_ends``: whether the interval is drawn on a curve's last
-    point, which suits curves that end at different places.
+    each seed's value is a dot beside the mean of its class; ``at_ends``: whether the interval is drawn on a curve's
+    last point, which suits curves that end at different places.
     """
     # A metric may be missing in some rounds of some seeds.
     table = over_seeds(values, x, possible=possible).sort_values(x, kind="stable")

@@ -47,8 +47,8 @@ def _needs_of_outputs(experiment: Experiment) -> Iterator[tuple[str, Requirement
     # The table has dashes for methods that lack a metric, so one suitable run is enough.
     if "fleet" in tables and not any(requirements.ANY_FLEET_METRIC.is_met(run.spec) for run in runs):
         yield "tables: 'fleet'", requirements.ANY_FLEET_METRIC, runs
-    if "accuracy_by_availability" in figures:
-        yield "figures: 'accuracy_by_availability'", requirements.BY_CLIENT, runs
+    if "accuracy_by_client" in figures:
+        yield "figures: 'accuracy_by_client'", requirements.BY_CLIENT, runs
     if "window_ends" in figures:
         yield "figures: 'window_ends'", requirements.EQUAL_TIMES, runs
     if "accuracy_table" in tables and AREA in experiment.analysis.get("metrics", []):

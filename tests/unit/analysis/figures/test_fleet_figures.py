@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 
 from outagefl.analysis import drawing
-from outagefl.analysis.figures import accuracy_by_availability, accuracy_over_time
+from outagefl.analysis.figures import accuracy_by_client, accuracy_over_time
 from outagefl.errors import DataError
 from tests.support.drawing import assert_nothing_is_cut_off_or_overlaps
 from tests.support.fleet_runs import write_experiment
@@ -44,9 +44,9 @@ def test_seconds_and_rounds_never_share_an_axis(tmp_path):
 @pytest.mark.parametrize(
     ("clients", "groups", "dots"), [(10, 4, 30), pytest.param(100_000, 10, 600, marks=pytest.mark.slow)]
 )
-def test_accuracy_by_availability_groups_small_and_large_fleets(tmp_path, clients, groups, dots):
+def test_accuracy_by_client_groups_small_and_large_fleets(tmp_path, clients, groups, dots):
     runs = {"only": [{"accuracy": [50], "shares": np.linspace(0, 1, clients)}] * 3}
-    axes = drawn(accuracy_by_availability, tmp_path, runs)
+    axes = drawn(accuracy_by_client, tmp_path, runs)
     shares, accuracies = axes.lines[0].get_data()
     assert len(shares) == groups
     assert accuracies == pytest.approx(shares / 2)
@@ -54,10 +54,10 @@ def test_accuracy_by_availability_groups_small_and_large_fleets(tmp_path, client
 
 
 def test_clients_that_are_equally_often_online_form_one_group(tmp_path):
-    axes = drawn(accuracy_by_availability, tmp_path, {"only": [{"accuracy": [50], "shares": [1.0] * 20}]})
+    axes = drawn(accuracy_by_client, tmp_path, {"only": [{"accuracy": [50], "shares": [1.0] * 20}]})
     assert axes.lines[0].get_xydata().tolist() == [[100, 50]]
 
 
-def test_accuracy_by_availability_names_the_key_that_the_runs_lack(tmp_path):
+def test_accuracy_by_client_names_the_key_that_the_runs_lack(tmp_path):
     with pytest.raises(DataError, match="by_client: true"):
-        drawn(accuracy_by_availability, tmp_path, {"plain": [{"accuracy": [50], "fleet": False}]})
+        drawn(accuracy_by_client, tmp_path, {"plain": [{"accuracy": [50], "fleet": False}]})
