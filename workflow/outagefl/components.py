@@ -56,6 +56,8 @@ FALLBACKS = {"dataset": "data/torchvision_sets"}
 # Options that every kind of a family accepts. The caller applies them, unless the component's signature has them.
 COMMON_OPTIONS = {"dataset": ("image_size",), "cohort": ("size",)}
 OF_CLAIMS = ("measure", "statistic")  # plug-ins add to these in analysis/*_measures.py and analysis/*_contrasts.py
+# Measures that were added when plug-ins could already have used their names. A plug-in's function takes precedence.
+NEWER_MEASURES = ("time_to_accuracy", "bytes_to_accuracy", "accuracy_at", "total_time", "total_bytes", "wasted_share")
 
 _defined: dict[str, dict[str, dict[str, bool]]] = {}  # family → the signatures that ``defined`` has registered
 
@@ -144,11 +146,11 @@ def _parse_signatures(declared: tuple[str, str | None, int], roots: tuple[Path, 
     place, function, given = declared
     if function:
         files = [path for root in roots for folder in places(root, place) for path in folder.glob("*.py")]
-        files = [path for path in files if path not in replacements(roots)]
+        files = sorted(path for path in files if path not in replacements(roots))
     else:
-        files = [PACKAGE / f"{place}.py", *set(_plugin_functions(place, roots).values())]
+        files = [PACKAGE / f"{place}.py", *sorted(set(_plugin_functions(place, roots).values()))]
     options = {}
-    for path in sorted(files):
+    for path in files:
         for node in parse_module(path).body:
             if isinstance(node, ast.FunctionDef) and (node.name == function if function else node.name[0] != "_"):
                 positional = [*node.args.posonlyargs, *node.args.args]
@@ -171,7 +173,7 @@ def _plugin_functions(place: str, roots: tuple[Path, ...]) -> dict[str, Path]:
     for file in (ours, *theirs):
         for node in parse_module(file).body:
             is_public = isinstance(node, ast.FunctionDef) and (name := node.name)[0] != "_"
-            if is_public and owners.setdefault(name, file) != file:
+            if is_public and not (file == ours and name in NEWER_MEASURES) and owners.setdefault(name, file) != file:
                 raise ConfigError(f"{file}: {owners[name]} has a function {name!r}, too; expected another name")
     return {name: file for name, file in owners.items() if file != ours}
 

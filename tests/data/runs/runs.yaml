@@ -178,8 +178,12 @@ components:
     clock: {kind: synchronous, deadline: 30, over_selection: 1.3, late: stale}
     slot_minutes: 1
     slots: 5
+  cohort_oort: {<<: *timed, cohort: {kind: oort, size: 3, exploration: 0.4}, clock: {kind: synchronous}, rule: {kind: fedavgm}}
+  fedadam: {<<: *dense_server, rule: {kind: fedadam}, server_learning_rate: 0.01}
+  fedyogi: {<<: *dense_server, rule: {kind: fedyogi}, server_learning_rate: 0.01}
   clock_buffered:
     <<: *timed
+    rule: {kind: fedbuff}
     cohort: {kind: uniform, size: 4}
     devices: {kind: table, device_table: {kind: device_table}}
     clock: {kind: buffered, buffer: 2}

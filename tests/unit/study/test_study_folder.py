@@ -155,6 +155,15 @@ def test_a_measure_may_not_hide_one_of_the_library(folder):
         planned()
 
 
+def test_a_measure_keeps_working_when_a_release_adds_one_of_its_name(folder):
+    (folder / "analysis").mkdir()
+    (folder / "analysis/old_measures.py").write_text("def time_to_accuracy(folder, tail, *, goal):\n    return goal\n")
+    planned()
+    assert components.options_of("measure", "time_to_accuracy") == {"goal": True}
+    function, options = components.load("measure", {"kind": "time_to_accuracy", "goal": 7})
+    assert function(folder, 0.1, **options) == 7
+
+
 def test_the_study_names_the_protocols_that_decide():
     index = pd.DataFrame({"protocol": ["code", "paper", "text"]})
     experiment = selection.Experiment(index, Path(), 1, 1, protocols=["text", "code"])

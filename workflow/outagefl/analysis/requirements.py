@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from outagefl import components
 from outagefl.study.typed_run import Spec
 
 
@@ -66,5 +67,7 @@ OF_MEASURES = {
 
 def of_measure(measure: Mapping[str, Any]) -> list[Requirement]:
     """Return what a measure, given by its kind and options, requires of each run."""
+    if components.added_by("measure", measure["kind"]):
+        return []  # only its author knows what a plug-in reads
     found = (OF_MEASURES.get(measure["kind"]), OF_METRICS.get(measure.get("metric", "")))
     return [requirement for requirement in found if requirement]

@@ -11,6 +11,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from outagefl import components
 from outagefl.analysis.claims import calibration, evidence, selection, verdicts
 from outagefl.analysis.claims.fidelity import AS_PUBLISHED, DEMONSTRATION, REDUCED, Fidelity
 from outagefl.analysis.claims.judgement import Analysis, Judgement, decide
@@ -254,7 +255,8 @@ def _contrasts(claim: Claim, experiment: Experiment, runs: pd.DataFrame) -> list
     """Measure the runs and return ``evidence.contrasts``, with NaN where a run ended too early to decide its pair."""
     values = experiment.values(runs, claim.measure)
     by_level = list(evidence.contrasts(claim, values))
-    if spent := censoring.SPENT.get(claim.measure["kind"]):
+    kind = claim.measure["kind"]
+    if (spent := censoring.SPENT.get(kind)) and not components.added_by("measure", kind):
         bounds = censoring.lower_bounds(values, experiment.values(runs, {"kind": spent}))
         for (_, named), (_, of_bounds) in zip(by_level, evidence.contrasts(claim, bounds), strict=True):
             named.update({name: censoring.without_undecided(named[name], of_bounds[name]) for name in named})

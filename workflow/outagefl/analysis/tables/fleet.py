@@ -8,8 +8,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from outagefl import components
-from outagefl.analysis import requirements, runs
+from outagefl.analysis import measures, requirements, runs
 from outagefl.analysis.claims.samples import Median, Sample, sample_from_contrast
 from outagefl.analysis.layout import signed, spread, stars
 from outagefl.analysis.measures import InsufficientDataError
@@ -108,7 +107,8 @@ def _values(members: pd.DataFrame, measure: Mapping[str, Any], tail: float) -> p
 
     A method is left out as a whole if any of its runs lacks the measure, so that no mean is over a selection of seeds.
     """
-    function, options = components.load("measure", measure)
+    function = getattr(measures, measure["kind"])  # the packaged one, even if a plug-in has a measure of this name
+    options = {key: value for key, value in measure.items() if key != "kind"}
     needed = requirements.of_measure(measure)
 
     def of_run(folder: Path, spec: Spec) -> float:
