@@ -8,7 +8,7 @@ setting:
 seeds: 12
 analysis:
   equivalence_margin: 0.5
-  tables: [ranking]
+  tables: [ranking, outage_cost]   # without outage_cost, no run is trained on a fleet that is always online
   figures: [accuracy_over_time, paired_differences]
 experiments:
   rules:

@@ -1,35 +1,42 @@
-"""Tune and rank the aggregation rules under your availability trace.
+"""Tune and rank the aggregation rules under your availability trace, and recommend one.
 
 Every rule gets the same tuning budget, and is then compared on seeds that tuning has not seen. Runs are cached: the
 same command goes on after an interruption, and more seeds or another rule train only what is new.
 """
 
 import argparse
-import math
 import re
 import textwrap
-from contextlib import suppress
+from collections.abc import Iterable, Mapping
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 
 from anyascii import anyascii
 
-from outagefl import components, plugins
+from outagefl import plugins
 from outagefl.analysis.claims.answers import WIDTH
 from outagefl.analysis.outputs import describe_experiment
-from outagefl.analysis.stats import ranking
+from outagefl.analysis.stats import advice, ranking
+from outagefl.analysis.stats.seeds_needed import too_few_seeds
 from outagefl.analysis.tables.ranking import for_readers
-from outagefl.commands.common import file_options
+from outagefl.commands.common import file_options, rank_flags
 from outagefl.commands.common.arguments import RESULTS, add_cores, show
 from outagefl.commands.common.launch import Launch, default_options
+from outagefl.commands.common.rank_flags import positive
 from outagefl.commands.estimate import count_cores
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.keys import short_hash
+from outagefl.execution.cache.plan import Experiment, Plan
 from outagefl.execution.project import SNAPSHOTS, Project, main_settings
 from outagefl.execution.provenance import input_summaries
 from outagefl.execution.provenance.records import require_readable
+from outagefl.execution.rank import always_online
+from outagefl.execution.rank.description import describe_fleet
 from outagefl.execution.rank.fleet import read_fleet
-from outagefl.execution.rank.fleet_study import STUDY, fleet_study, plugin_rules
+from outagefl.execution.rank.fleet_study import STUDY, fleet_study
+from outagefl.execution.rank.own_code import use_rule
+from outagefl.execution.training.trial_inputs import TrialInputs
 from outagefl.files import replacing
 from outagefl.study.config import merge, parse_scalars, read_yaml
 from outagefl.study.validation.checks import check
@@ -45,30 +52,23 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add = parser.add_argument
     add("--trace", type=Path, required=True, metavar="FILE", help="a table of intervals, events or states")
     add("--format", metavar="KIND", help="the kind of trace, such as fedscale; default: by its content")
-    add("--slot-minutes", type=_positive, metavar="M", help="the time that a round takes; default: 30")
+    add("--slot-minutes", type=positive, metavar="M", help="the time that a round takes; default: 30")
     add("--gossip", action="store_true", help="rank the gossip rules in place of the server rules")
     add("--images", type=Path, metavar="PATH", help="class folders, an archive of them, or an .npz; default: digits")
     file_options.add_options(parser)
+    rank_flags.add_flags(parser)
     add("--rule", type=Path, action="append", default=[], metavar="FILE", help="a rule of yours; may be repeated")
     add("--methods", metavar="A,B", default="", help="only these, beside those of --rule")
     add("--clients", type=_several, metavar="N", help="clients, each following a device; default: 50")
     add("--rounds", type=_several, metavar="N", help="default: one for each slot of the trace")
     add("--seeds", type=_several, metavar="N", help="paired runs of each tuned rule; default: 12")
-    add("--target", type=_positive, metavar="PERCENT", help="the accuracy to reach; default: 0.9 times the best")
+    add("--target", type=positive, metavar="PERCENT", help="the accuracy to reach; default: 0.9 times the best")
     add("--changes", type=Path, metavar="FILE", help="keys of a study, in YAML: network, search space, graph …")
     add("--name", help="results go to results/rank-NAME; default: after the trace's file")
     add("--device", choices=["auto", "cpu", "cuda"], help="where to train")
     add("--profile", metavar="FOLDER", help="a Snakemake profile, such as that of `outagefl init`")
     add_cores(parser)
     parser.set_defaults(creates_directory=True)
-
-
-def _positive(text: str) -> float:
-    with suppress(ValueError):
-        number = float(text)
-        if 0 < number < math.inf:
-            return int(number) if number.is_integer() else number  # 30.0 would have another cache key than 30
-    raise argparse.ArgumentTypeError(f"{text}: expected a number above 0")
 
 
 def _several(text: str) -> int:
@@ -78,23 +78,56 @@ def _several(text: str) -> int:
 
 
 def execute(arguments: argparse.Namespace) -> int:
-    """Train what is missing, write the report and print the ranking; returns the exit status of Snakemake."""
+    """Train what is missing, write the report, and print the ranking and the advice; returns the exit status."""
     require_readable(RESULTS)
     cores = count_cores(arguments.cores)
     project = project_of(arguments)
     plan = project.plan()
+    rankings = {name: each for name, each in plan.experiments.items() if "ranking" in each.analysis_settings.tables}
+    for warning in dict.fromkeys(filter(None, map(_seed_warning, rankings.values()))):
+        _show_paragraphs([f"warning: {warning}"])
+    if any(vars(arguments).get(flag) for flag in ("data", "model", "speeds")):
+        _try_tiny_rounds(plan)
     profile = ["--profile", arguments.profile] if arguments.profile else []
     if status := Launch(project, cores, [*default_options(cores), *profile]).run(plan):
         return status
-    for name, experiment in plan.experiments.items():
-        if "ranking" in experiment.analysis_settings.tables:
-            tidy = ranking.read_ranking(project.results / name / "tables/ranking.csv")
-            show(f"\n{experiment.title} ({describe_experiment(experiment)})\n\n{for_readers(tidy).to_string()}\n")
-            show("\n".join(textwrap.fill(line, WIDTH) for line in ranking.describe_ranking(tidy)))
-    show(f"\n{project.results / 'report.html'}: the ranking, learning curves and tuning on one page")
+    for name, experiment in rankings.items():
+        tidy = ranking.read_ranking(project.results / name / "tables/ranking.csv")
+        show(f"\n{experiment.title} ({describe_experiment(experiment)})\n\n{for_readers(tidy).to_string()}\n")
+        _show_paragraphs(ranking.describe_ranking(tidy))
+    show(f"\n{project.results / 'report.html'}: the advice, ranking, learning curves and tuning on one page")
     for warning in input_summaries.warnings(plan, RESULTS):
         show(warning)
+    for name, experiment in rankings.items():
+        has_cost = always_online.TABLE in experiment.analysis_settings.tables
+        if len(rankings) > 1:
+            show(f"\n{experiment.title}")
+        for paragraph in advice.read_advice(project.results / name / "tables", has_cost=has_cost):
+            _show_paragraphs(["", paragraph])
     return 0
+
+
+def _show_paragraphs(paragraphs: Iterable[str]) -> None:
+    show("\n".join(textwrap.fill(text, WIDTH, break_on_hyphens=False) for text in paragraphs))
+
+
+def _seed_warning(experiment: Experiment) -> str:
+    seeds = {member.seed for _, member in experiment.members}
+    methods = {member.method for _, member in experiment.members} - {always_online.ALWAYS_ONLINE}
+    return too_few_seeds(len(seeds), len(methods))
+
+
+def _try_tiny_rounds(plan: Plan) -> None:
+    """Raise ConfigError if the user's network, data or devices cannot train, before every job fails for that reason."""
+    from outagefl.execution.training.trials import Trials  # noqa: PLC0415 (other calls start without PyTorch)
+
+    with TemporaryDirectory() as scratch:
+        trials = Trials(TrialInputs(RESULTS, Path(scratch)))
+        trials.try_plan(plan)
+    if trials.mistakes:
+        raise ConfigError("\n".join(trials.mistakes))
+    for warning in trials.warnings:
+        show(f"warning: {warning}")
 
 
 def project_of(arguments: argparse.Namespace) -> Project:
@@ -103,26 +136,28 @@ def project_of(arguments: argparse.Namespace) -> Project:
     main = parse_scalars(main_settings({"device": arguments.device} if arguments.device else {}))
     check(main, "config", "config")
     plugins.use(main["plugins"])
-    folders = [_use_rule(file, engine) for file in dict.fromkeys(arguments.rule)]
+    folders = [use_rule(file, engine) for file in dict.fromkeys(arguments.rule)]
+    flags = rank_flags.read_flags(arguments)
     options = file_options.trace_options(arguments)
     fleet = read_fleet(arguments.trace, arguments.format, arguments.slot_minutes, options)
-    facts = f"{fleet.devices:,} devices, online in {100 * fleet.online:.1f} % of {fleet.slots:,} slots"
-    title = f"{engine.capitalize()} rules under {input_summaries.file_name(arguments.trace)}: {facts}"
+    title = f"{engine.capitalize()} rules under {input_summaries.file_name(arguments.trace)}: {describe_fleet(fleet)}"
     only = arguments.methods.replace(",", " ").split()
     if only:
         only += [file.stem for file in arguments.rule]
-    study = fleet_study(fleet, engine, {"title": title} | _changes(arguments), only, str(arguments.changes or "rank"))
+    changes = {"title": title} | _changes(arguments, flags.setting)
+    study = fleet_study(fleet, engine, changes, only, str(arguments.changes or "rank"), flags.defaults)
     show(title)
+    _show_paragraphs([study["caveats"]])
 
     scale = _scale(arguments)
     folder = SNAPSHOTS / f"rank-{short_hash(study)}"
     for path, content in {f"studies/{STUDY}.yaml": study, f"scales/{scale}.yaml": SCALE}.items():
         with replacing(folder / path) as new:
             new.write_text(dump(content), encoding="utf-8")
-    local = main["local"] | {fleet.source: str(arguments.trace.absolute())}
+    local = main["local"] | {fleet.source: str(arguments.trace.absolute())} | flags.local
     if arguments.images:
         local["own_images"] = str(arguments.images.absolute())
-    own = {"scale": scale, "studies": [STUDY], "local": local, "plugins": [*main["plugins"], *folders]}
+    own = {"scale": scale, "studies": [STUDY], "local": local, "plugins": [*main["plugins"], *folders, *flags.plugins]}
     return Project.resolve(main | own | {"overrides": {}, "describe": []}, folder)
 
 
@@ -133,10 +168,11 @@ def _scale(arguments: argparse.Namespace) -> str:
     return f"rank-{plain}" if len(plain) <= LONGEST_NAME else f"rank-{plain[:LONGEST_NAME]}-{short_hash(plain)}"
 
 
-def _changes(arguments: argparse.Namespace) -> dict[str, Any]:
-    """What the file of changes and, over it, the flags lay over the study."""
+def _changes(arguments: argparse.Namespace, setting: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the file of changes, overridden by the flags. ``setting`` has the keys that ``rank_flags`` has read."""
     changes = read_yaml(arguments.changes, may_be_empty=True) if arguments.changes else {}
     flags = [
+        (setting or None, {"setting": setting}),
         (arguments.clients, {"setting": {"clients": arguments.clients}}),
         (arguments.rounds, {"setting": {"rounds": arguments.rounds}}),
         (arguments.images, {"setting": {"dataset": file_options.dataset(arguments)}}),
@@ -147,21 +183,3 @@ def _changes(arguments: argparse.Namespace) -> dict[str, Any]:
         if value is not None:
             changes = merge(changes, overlay)
     return changes
-
-
-def _use_rule(file: Path, engine: str) -> str:
-    """Make a plug-in of a rule's file and put it to use; returns its folder."""
-    if not file.is_file() or file.suffix != ".py" or not file.stem.isidentifier():
-        raise ConfigError(f"--rule {file}: expected an existing Python file with a name such as my_rule.py")
-    if file.stem in components.signatures(f"{engine} rule"):
-        raise ConfigError(f"--rule {file}: the {engine} rule {file.stem!r} exists already; expected another name")
-    plugins.check_names(file, plugins.parse_module(file))
-    place, function, _ = components.FAMILIES[f"{engine} rule"]
-    code = file.read_text(encoding="utf-8")
-    folder = SNAPSHOTS / f"rule-{short_hash([engine, file.name, code])}"
-    with replacing(folder / place / file.name) as new:
-        new.write_text(code, encoding="utf-8")
-    plugins.use([str(folder)])
-    if file.stem not in plugin_rules(engine):
-        raise ConfigError(f"--rule {file}: no {engine} rule; expected a function {function!r}")
-    return str(folder)

@@ -19,10 +19,11 @@ from outagefl.analysis.recorded.quote import recorded_beside
 from outagefl.analysis.report import TEMPLATES, sections
 from outagefl.analysis.report.sources import what_was_read
 from outagefl.analysis.runs import read_index
-from outagefl.analysis.stats import ranking
+from outagefl.analysis.stats import advice, ranking
 from outagefl.analysis.styles import counted, label
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.execution.provenance.records import RUNS, Record, Records
+from outagefl.execution.rank import always_online
 from outagefl.files import replacing
 from outagefl.study.config import read_yaml
 from outagefl.study.formats.claim import ERRATA
@@ -53,20 +54,35 @@ def write_results(
     studies = sections.of_studies(tree, configuration, shown, checks)
     overview = _overview(tree, configuration, studies)
     overview["notices"] = [*notes, *overview["notices"]]
-    overview["rankings"] = {
-        name: ranking.describe_ranking(ranking.read_ranking(results / scale / name / "tables/ranking.csv"))
-        for name, kinds in shown.items()
-        if "ranking" in kinds["tables"]
-    }
+    overview["rankings"] = [
+        _take_ranking(study, group, results / scale / group.anchor / "tables")
+        for study in studies
+        for group in study.groups
+        if "ranking" in shown.get(group.anchor, {}).get("tables", ())
+    ]
     decided: dict[str, list[dict[str, Any]]] = {}
     for row in overview["rows"]:
         if row["verdict"] != NOT_RUN:
             decided.setdefault(row["group"], []).append(row)
-    title = "What these runs measured"
+    title = "Which rule to use?" if overview["rankings"] else "What these runs measured"
     if overview["papers"] and QUESTIONS[0] in overview["headings"]:
         title = "Does this paper hold?" if len(studies) == 1 else "Do these papers hold?"
     lead = f"Federated learning with unreliable devices. Scale: {scale}. Points are points of test accuracy."
     _write(target, title, lead, scale=scale, sections=studies, overview=overview, decided=decided)
+
+
+def _take_ranking(study: sections.Section, group: sections.Group, tables: Path) -> dict[str, Any]:
+    """Return what the top of the page shows of a ranked experiment, and remove these tables from its group."""
+    anchors = [f"{group.anchor}/tables/{kind}" for kind in ("ranking", always_online.TABLE)]
+    items = [each for anchor in anchors for each in group.items if each.anchor == anchor]
+    group.items[:] = [each for each in group.items if each.anchor not in anchors]
+    return {
+        "study": study,
+        "group": group,
+        "advice": advice.read_advice(tables, has_cost=len(items) > 1),
+        "findings": ranking.describe_ranking(ranking.read_ranking(tables / "ranking.csv")),
+        "tables": items,
+    }
 
 
 def write_descriptions(

@@ -3,7 +3,8 @@
 - ``effects`` pairs runs by seed. It has the tests (t-test, TOST, sign test, Wilcoxon), the confidence intervals and the
   Holm correction that tables and claims share.
 - ``comparisons`` compares every method of an experiment with each baseline.
-- ``ranking`` ranks the methods of one setting, for ``outagefl rank``.
+- ``ranking`` ranks the methods of one setting, for ``outagefl rank``. ``seeds_needed`` says how many seeds that
+  takes, ``outage_cost`` compares them with a fleet that is always online, and ``advice`` recommends one.
 - ``searches`` reads which hyperparameters tuning tried, and whether the best trial lies on the edge of the search.
 
 The tests of published claims are in ``analysis.claims``.

@@ -1,16 +1,22 @@
 """Rank the methods of one setting by final accuracy, and find those that are not significantly behind the best."""
 
+import ast
 import math
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from pathlib import Path
+from typing import Any
 
 import numpy as np
 import pandas as pd
 
+from outagefl import components, plugins
 from outagefl.analysis import runs
-from outagefl.analysis.stats.effects import ALPHA, p_above, t_interval
+from outagefl.analysis.layout import signed
+from outagefl.analysis.stats.effects import ALPHA, POINTS, p_above, t_interval
 from outagefl.analysis.stats.searches import key_name, searches, value_name
+from outagefl.analysis.stats.seeds_needed import fewest_seeds, simultaneous_level
 from outagefl.analysis.styles import counted, label
+from outagefl.execution.rank.always_online import ALWAYS_ONLINE
 from outagefl.study import tuning
 
 TARGET = 0.9  # the default target accuracy, as a share of the best final accuracy
@@ -18,6 +24,8 @@ BYTES = 4  # per model parameter
 TEXTS = ("setting", "method", "label", "tuned", "edge", "left_out")  # the columns that hold no numbers
 
 STEEP = 2.0  # a late gain above this many points is mentioned even if it is not significant
+WIDEST = 100  # points; a wider interval covers more than the range of accuracies, and is not shown
+NOT_INFORMATIVE = "not informative"
 
 
 def against_best(scores: pd.DataFrame) -> pd.DataFrame:
@@ -34,13 +42,29 @@ def against_best(scores: pd.DataFrame) -> pd.DataFrame:
             high), tied (whether the method is not significantly behind), accuracy and n.
     """
     means = scores.mean().sort_values(ascending=False, kind="stable")
-    pairs = max(1, math.comb(len(means), 2))
     rows = {}
     for method in means.index:
         differences = (scores[method] - scores[means.index[0]]).to_numpy()
-        low, high = t_interval(differences, 1 - ALPHA / pairs)
+        low, high = t_interval(differences, simultaneous_level(len(means)))
         rows[method] = {"difference": differences.mean(), "low": low, "high": high, "tied": not high < 0}
     return pd.DataFrame.from_dict(rows, orient="index").assign(accuracy=means, n=len(scores))
+
+
+def is_informative(low: Any, high: Any) -> Any:
+    """Return whether an interval of points is narrow enough to be shown. The ends are numbers or columns."""
+    return high - low <= WIDEST
+
+
+def format_interval(low: float, high: float) -> str:
+    """Format an interval of a difference in points, within the possible range, or say that it is not informative."""
+    if not is_informative(low, high):
+        return NOT_INFORMATIVE
+    return " … ".join(signed(end) for end in np.clip([low, high], *POINTS))
+
+
+def default_target(best_accuracy: float) -> float:
+    """Return the accuracy in % whose first round is reported if the user names none."""
+    return math.floor(TARGET * best_accuracy)
 
 
 def late_gain(curve: pd.DataFrame, tail: float) -> float:
@@ -63,7 +87,7 @@ def late_gain(curve: pd.DataFrame, tail: float) -> float:
 
 
 def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: float | None) -> pd.DataFrame:
-    """Rank the methods of one setting.
+    """Rank the methods of one setting. The reference method that is always online does not compete.
 
     Args:
         index: The runs of the setting.
@@ -75,9 +99,10 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
     Returns:
         One row per method, with the columns that ``docs/rank.md`` lists.
     """
+    index = index[index["method"] != ALWAYS_ONLINE]
     table = against_best(runs.scores(index, root, tail).pivot_table("value", "seed", "method", sort=False))
     if target is None:
-        target = math.floor(TARGET * table["accuracy"].max())
+        target = default_target(table["accuracy"].max())
     curves = runs.mean_accuracy(index, root)
     is_tuned = tuning.FACTOR in index and (index[tuning.FACTOR] == tuning.TUNED).all()
     search_of = {search.method: search for search in searches(index, root)} if is_tuned else {}
@@ -86,6 +111,9 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
         folders = [Path(root) / run for run in index["run"][index["method"] == method]]
         gains = np.array([late_gain(runs.curve(folder, "accuracy"), tail) for folder in folders])
         chosen = search_of[method].chosen if search_of else {}
+        spec = runs.read_record(folders[0], "spec")
+        options = [key for key, value in spec["rule"].items() if key != "kind" and value is not None]
+        untuned = [key for key in options if f"rule.{key}" not in chosen] if search_of else []
         rows.append(
             {
                 "label": label(method),
@@ -101,9 +129,26 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
                 "enclosed": not search_of[method].edges if search_of else None,
                 "trials": len(search_of[method].trials) if search_of else math.nan,
                 "budget": (search_of[method].budget or len(search_of[method].trials)) if search_of else math.nan,
+                "untuned": ", ".join(map(key_name, untuned)),
+                "options": len(options),
+                "changes_training": _changes_training(spec),
+                "duration": _duration(folders) if spec.get("devices") else math.nan,
+                "dataset": spec["dataset"]["kind"],
+                "margin": margin,
             }
         )
     return table.join(pd.DataFrame(rows, index=table.index)).reset_index(names="method")
+
+
+def _changes_training(spec: Mapping[str, Any]) -> bool:
+    """Return whether a run's rule adds a term to the clients' gradients. False if its plug-in is no longer there."""
+    file = components.source_file(f"{spec['engine']} rule", spec["rule"]["kind"])
+    body = plugins.parse_module(file).body if file else []
+    return any(isinstance(node, ast.FunctionDef) and node.name == "gradient_term" for node in body)
+
+
+def _duration(folders: list[Path]) -> float:
+    return float(np.mean([runs.curve(folder, "accuracy")["time"].max() for folder in folders]))
 
 
 def _peak_bytes(folder: Path, metric: str) -> float:
@@ -112,7 +157,8 @@ def _peak_bytes(folder: Path, metric: str) -> float:
 
 def read_ranking(file: Path) -> pd.DataFrame:
     """Read the CSV file of the table ``ranking``."""
-    return runs.read_table(file, "a ranking", TEXTS, texts=TEXTS).fillna(dict.fromkeys(TEXTS, ""))
+    texts = (*TEXTS, "untuned", "dataset")  # earlier releases did not write these two
+    return runs.read_table(file, "a ranking", TEXTS, texts=texts).fillna(dict.fromkeys(texts, ""))
 
 
 def describe_ranking(tidy: pd.DataFrame) -> list[str]:
@@ -137,36 +183,46 @@ def _describe_leader(rows: pd.DataFrame) -> str:
     text = f"{best['label']} has the highest mean accuracy{tuned}, {best['accuracy']:.1f} %."
     is_complete = (rows["edge"] == "").all()
     if not is_complete:
-        unenclosed = _join_labels(rows[rows["edge"] != ""])
+        unenclosed = join_labels(rows[rows["edge"] != ""])
         text = f"No winner is declared, because tuning has not enclosed the best values of {unenclosed}. {text}"
         if best["edge"]:
             return text
         others = others[others["edge"] == ""]
     is_tied = others["tied"].astype(bool)
     if is_tied.any():
-        text += f" {counted(str(int(best['n'])), 'seeds')} cannot tell it from {_join_labels(others[is_tied])}."
+        text += f" {counted(str(int(best['n'])), 'seeds')} cannot tell it from {join_labels(others[is_tied])}."
     if not is_tied.all():
-        behind = "every other rule" if is_complete and not is_tied.any() else _join_labels(others[~is_tied])
+        behind = "every other rule" if is_complete and not is_tied.any() else join_labels(others[~is_tied])
         text += f" It is significantly ahead of {behind}."
     return text
 
 
 def _warnings(rows: pd.DataFrame) -> Iterator[str]:
+    if "low" in rows and len(vague := rows.iloc[1:][~is_informative(rows["low"], rows["high"]).iloc[1:]]):
+        whose = "any rule" if len(vague) == len(rows) - 1 else join_labels(vague)
+        seeds = int(rows["n"].iloc[0])
+        enough = fewest_seeds(len(rows)) if seeds < fewest_seeds(len(rows)) else 2 * seeds
+        yield (
+            f"No interval is shown for {whose}: one that is over {WIDEST} points wide is {NOT_INFORMATIVE}. "
+            f"Use {enough} seeds or more."
+        )
     rising = rows[rows["rising"].astype(bool)]
     if len(rising):
-        whose = "every rule" if len(rising) == len(rows) else _join_labels(rising)
+        whose = "every rule" if len(rising) == len(rows) else join_labels(rising)
         yield f"Accuracy is still rising for {whose}, so more rounds may change the order."
     if len(doubtful := rows[(rows["late_gain"] > STEEP) & ~rows["rising"].astype(bool)]):
-        yield f"Accuracy may still be rising for {_join_labels(doubtful)}; the seeds are too few to tell."
+        yield f"Accuracy may still be rising for {join_labels(doubtful)}; the seeds are too few to tell."
     for edge, at_edge in rows[rows["edge"] != ""].groupby("edge", sort=False):
         advice = "more trials or a wider search may do better"
-        yield f"The best trial of {_join_labels(at_edge)} is not enclosed ({edge}), so {advice}."
-    if (rows["tuned"] != "").any():
-        yield "Only the values in the column “tuned” were searched. A rule far behind may need its others tuned, too."
+        yield f"The best trial of {join_labels(at_edge)} is not enclosed ({edge}), so {advice}."
+    if "untuned" in rows and len(partly_tuned := rows[rows["untuned"] != ""]):
+        named = partly_tuned.assign(label=partly_tuned["label"] + " [" + partly_tuned["untuned"] + "]")
+        yield f"Options were left untuned in {join_labels(named)}, so a low rank is no verdict on such a rule."
     if len(diverged := rows[rows["diverged"] > 0]):
-        yield f"Some runs of {_join_labels(diverged)} diverged, and count as guessing."
+        yield f"Some runs of {join_labels(diverged)} diverged, and count as guessing."
 
 
-def _join_labels(rows: pd.DataFrame) -> str:
+def join_labels(rows: pd.DataFrame) -> str:
+    """List the labels of some rows of a ranking, as in ``A, B and C``."""
     *others, last = rows["label"]
     return f"{', '.join(others)} and {last}" if others else str(last)

@@ -8,7 +8,7 @@ import pandas as pd
 
 from outagefl.analysis.layout import signed
 from outagefl.analysis.runs import last_rounds, setting
-from outagefl.analysis.stats import ranking
+from outagefl.analysis.stats import advice, ranking
 from outagefl.analysis.styles import label
 from outagefl.analysis.writers import BOLD, DASH, NEVER, Table
 
@@ -31,39 +31,46 @@ def tabulate(
     absent = [{"method": name, "label": label(name), "left_out": why} for name, why in (left_out or {}).items()]
     shown = for_readers(ranked)
     marks = pd.DataFrame("", index=shown.index, columns=shown.columns)
-    is_open = (ranked["edge"] != "").groupby(ranked["setting"]).transform("any")
-    marks["accuracy (%)"] = [BOLD if leads else "" for leads in ranked["tied"] & ~is_open]
+    choices = [advice.recommend(rows) for _, rows in ranked.groupby("setting", sort=False)]
+    recommended = [choice.rule.name for choice in choices if choice.is_supported]
+    marks["accuracy (%)"] = [BOLD if row in recommended else "" for row in ranked.index]
     caption = (
         f"accuracy over the {last_rounds(tail)}, and the paired difference to the best in points, with simultaneous "
-        f"95 % intervals. Bold: not significantly behind the best. {NEVER}: the target is never reached."
+        "95 % intervals."
     )
-    if is_open.any():
-        caption += " Where tuning has not enclosed every method's best values, none is bold and there is no winner."
+    if recommended:
+        caption += " Bold: the simplest rule that is not significantly behind the best."
+    if (shown == NEVER).any(axis=None):
+        caption += f" {NEVER}: the target is never reached."
     return Table(pd.DataFrame([*ranked.to_dict("records"), *absent]), shown, caption, marks)
 
 
 def for_readers(tidy: pd.DataFrame) -> pd.DataFrame:
     """The ranked methods as text, without columns that say nothing."""
     ranked = tidy[tidy["left_out"] == ""]
-    names = ranked.set_index(["setting", "label"] if ranked["setting"].nunique() > 1 else "label").index
     is_best = ~ranked["setting"].duplicated()
     rows = [_cells(row, is_best=first) for (_, row), first in zip(ranked.iterrows(), is_best, strict=True)]
-    shown = pd.DataFrame(rows, index=names.set_names([None] * names.nlevels)).fillna(DASH)
+    shown = pd.DataFrame(rows, index=row_names(ranked)).fillna(DASH)
     return shown.loc[:, (shown != DASH).any()]
 
 
+def row_names(tidy: pd.DataFrame) -> pd.Index:
+    """Name the rows of a table by their labels, and also by their settings if there are several."""
+    names = tidy.set_index(["setting", "label"] if tidy["setting"].nunique() > 1 else "label").index
+    return names.set_names([None] * names.nlevels)
+
+
 def _cells(row: pd.Series, *, is_best: bool) -> dict[str, str]:
+    """Format one method. Its tuned values would make the table too wide, and are in the table ``tuned_values``."""
     has_interval = not is_best and not math.isnan(row["low"])
     return {
         "accuracy (%)": f"{row['accuracy']:.2f}",
         "Δ to best": DASH if is_best else signed(row["difference"]),
-        "95 % interval": f"{signed(row['low'])} … {signed(row['high'])}" if has_interval else DASH,
+        "95 % interval": ranking.format_interval(row["low"], row["high"]) if has_interval else DASH,
         f"rounds to {row['target']:g} %": NEVER if math.isinf(row["rounds"]) else f"{row['rounds']:.0f}",
-        "server kB": _kilobytes(row["server_bytes"]),
+        "own training": "yes" if row.get("changes_training") else DASH,
         "client kB": _kilobytes(row["client_bytes"]),
-        "trials": DASH if math.isnan(row.get("trials", math.nan)) else f"{row['trials']:.0f} of {row['budget']:.0f}",
-        "enclosed": DASH if not row["tuned"] else "no" if row["edge"] else "yes",
-        "tuned": row["tuned"] or DASH,
+        "server kB": _kilobytes(row["server_bytes"]),
     }
 
 

@@ -30,6 +30,8 @@ class Fleet:
         day: The number of slots in a day.
         devices: The number of devices that are online at least once.
         online: The fraction of the time that these devices are online.
+        all_devices: The number of devices in the whole trace.
+        all_slots: The number of slots in the whole trace.
     """
 
     availability: dict[str, Any]
@@ -37,6 +39,8 @@ class Fleet:
     day: int
     devices: int
     online: float
+    all_devices: int = 0
+    all_slots: int = 0
 
     @property
     def source(self) -> str:
@@ -91,7 +95,8 @@ def read_fleet(
     slots = int(np.flatnonzero(online.any(axis=1))[-1]) + 1
     replayed = online[:slots, online.any(axis=0)]
     availability = {"kind": "trace", "trace": settings, "start_slot": start}
-    return Fleet(availability, slots, day, replayed.shape[1], float(replayed.mean()))
+    all_slots, all_devices = trace.state.shape
+    return Fleet(availability, slots, day, replayed.shape[1], float(replayed.mean()), all_devices, all_slots)
 
 
 def _detect_kind(file: Path, options: Mapping[str, Any]) -> str:

@@ -5,8 +5,10 @@ from typing import Any
 
 from outagefl import components, packaged, plugins
 from outagefl.errors import ConfigError, require_known
+from outagefl.execution.rank.always_online import with_always_online
+from outagefl.execution.rank.description import describe_setting
 from outagefl.execution.rank.fleet import Fleet
-from outagefl.execution.rank.search_space import with_search
+from outagefl.execution.rank.search_space import SERVER_RATE, with_search
 from outagefl.study.config import merge, read_yaml
 from outagefl.study.defaults import with_defaults
 from outagefl.study.resolve import assemble
@@ -21,7 +23,12 @@ EVALUATIONS = 8  # within the scored window
 
 
 def fleet_study(
-    fleet: Fleet, engine: str, changes: Mapping[str, Any], only: Sequence[str] = (), where: str = "rank"
+    fleet: Fleet,
+    engine: str,
+    changes: Mapping[str, Any],
+    only: Sequence[str] = (),
+    where: str = "rank",
+    defaults: Mapping[str, Any] | None = None,
 ) -> dict[str, Any]:
     """Build the study that ranks an engine's packaged rules and those of plug-ins.
 
@@ -33,16 +40,19 @@ def fleet_study(
         changes: Keys that are merged over the packaged study. They must include the study's title.
         only: The names of the methods to keep. If empty, all are kept.
         where: The origin of the changes, for error messages.
+        defaults: Keys of the setting that replace the packaged ones before the changes are merged.
     """
-    common, of_engine = (read_yaml(packaged.find(f"config/rank/{name}.yaml")) for name in ("common", engine))
-    study = merge(common, of_engine)
+    study = merge(packaged_study(engine), {"setting": defaults or {}})
     study["setting"] |= {"availability": fleet.availability, "rounds": _rounds(fleet)}
     study["methods"] |= {kind: {"rule": {"kind": kind}} for kind in plugin_rules(engine)}
     study = coerce_study(merge(study, changes, where))
     search = read_yaml(packaged.find("config/rank/search.yaml"))[engine]
     check(study, "study", where, partial=True)
     _check_changes(with_search(study, search, {}), where)
+    _check_server(study["setting"])
     _fill_size_defaults(study, fleet)
+    _yield_to_factors(study)
+    study.setdefault("caveats", describe_setting(fleet, study["setting"]))
     require_known("method", only, study["methods"], "--methods")
     needs = {name: _describe_unmet_needs(study, name, where) for name in only or study["methods"]}
     left_out = {name: reason for name, reason in needs.items() if reason}
@@ -54,8 +64,32 @@ def fleet_study(
     study = with_search(study, search, study["methods"])
     for experiment in study["experiments"].values():
         experiment.setdefault("methods", list(study["methods"]))
+    study = with_always_online(study)
     check_study(with_defaults(study), where)
     return study
+
+
+def packaged_study(engine: str) -> dict[str, Any]:
+    """Read the study that ``config/rank`` has for an engine. It lacks the title and all that the trace determines."""
+    common, of_engine = (read_yaml(packaged.find(f"config/rank/{name}.yaml")) for name in ("common", engine))
+    return merge(common, of_engine)
+
+
+def _check_server(setting: Mapping[str, Any]) -> None:
+    """Raise ConfigError for a cohort or deadline that does not fit the setting, in the terms of the command's flags."""
+    size = value_at(setting, "cohort.size")
+    if isinstance(size, int) and size > setting["clients"]:
+        raise ConfigError(f"--cohort: {size} is more than the {setting['clients']} clients; expected more --clients")
+    if value_at(setting, "clock.deadline") and "devices" not in setting:
+        raise ConfigError("--deadline: the devices have no speeds; expected --speeds beside it, such as --speeds 50")
+
+
+def _yield_to_factors(study: dict[str, Any]) -> None:
+    """Remove the server learning rates that packaged methods start from, if a factor sets that rate."""
+    if any(SERVER_RATE in experiment.get("factors", {}) for experiment in study["experiments"].values()):
+        for name, method in packaged_study(study["engine"])["methods"].items():
+            if SERVER_RATE in method and study["methods"].get(name, {}).get(SERVER_RATE) == method[SERVER_RATE]:
+                del study["methods"][name][SERVER_RATE]
 
 
 def _check_changes(study: Mapping[str, Any], where: str) -> None:

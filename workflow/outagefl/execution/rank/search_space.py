@@ -8,6 +8,7 @@ from outagefl.study.validation.declarations import declared_constant
 
 EXPERIMENT = "rules"
 RATE = "training.learning_rate"
+SERVER_RATE = "server_learning_rate"
 # If the user's changes list values and give no range, the search is a fixed grid. This is its default.
 GRID = [0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30]
 SPREAD = 4  # the initial range of a plug-in's option extends by this factor below and above its value
@@ -19,7 +20,8 @@ def with_search(study: Mapping[str, Any], defaults: Mapping[str, Any], methods: 
     Args:
         study: The study with the user's changes.
         defaults: The key ``search`` of ``config/rank``. ``space`` has the ranges that all rules share, and ``options``
-            has the range of the main option of each kind of rule.
+            has the range of the main option of each kind of rule. ``server_rates`` has the range of the server learning
+            rate for the kinds of rules that need another one than that in ``space``.
         methods: The methods that are ranked, by name.
     """
     experiment = study.get("experiments", {}).get(EXPERIMENT)
@@ -38,7 +40,10 @@ def with_search(study: Mapping[str, Any], defaults: Mapping[str, Any], methods: 
         taken = {*factors, *tune.get("space", {})}
         base = {"space": {key: each for key, each in defaults["space"].items() if key not in factors}}
         for name in experiment.get("methods", methods):
-            option = _main_option(methods.get(name, {}).get("rule"), study["engine"], defaults["options"])
+            rule = methods.get(name, {}).get("rule")
+            option = _main_option(rule, study["engine"], defaults["options"])
+            if isinstance(rule, Mapping) and (rate := defaults.get("server_rates", {}).get(rule.get("kind"))):
+                option[SERVER_RATE] = rate
             if space := {key: each for key, each in option.items() if key not in taken}:
                 base.setdefault("method_spaces", {})[name] = space
     return {**study, "experiments": {**study["experiments"], EXPERIMENT: {**experiment, "tune": merge(base, tune)}}}

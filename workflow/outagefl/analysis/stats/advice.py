@@ -1,0 +1,162 @@
+"""Turn a ranking into advice: the simplest rule that cannot be told from the best, its risk, and what to try next."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+import pandas as pd
+
+from outagefl.analysis.stats import outage_cost, ranking, seeds_needed
+from outagefl.data.input_summary import format_duration
+from outagefl.data.trace import DAY
+
+# A rule is simpler if it has the smaller value in the first of these columns in which two rules differ.
+SIMPLICITY = ["changes_training", "client_bytes", "server_bytes", "options"]
+LARGEST_LOSS = 5  # points; a rule whose interval allows a larger loss is not recommended
+NOTABLE_COST = 2  # points; outages that surely cost more than this get advice of their own
+
+
+@dataclass(frozen=True)
+class Recommendation:
+    """The simplest rule of a ranking that is not significantly behind the best.
+
+    Attributes:
+        rule: Its row of the ranking.
+        best: The row of the rule with the highest mean accuracy.
+        methods: The number of ranked rules.
+        loss: The most points by which the intervals allow it to trail the best. If it is the best, this is the most by
+            which they allow another rule to lead it.
+        is_supported: Whether the intervals are narrow enough to recommend it.
+    """
+
+    rule: pd.Series
+    best: pd.Series
+    methods: int
+    loss: float
+    is_supported: bool
+
+    @property
+    def is_best(self) -> bool:
+        """Whether the rule also has the highest mean accuracy."""
+        return bool(self.rule["method"] == self.best["method"])
+
+
+def recommend(rows: pd.DataFrame) -> Recommendation:
+    """Choose a rule from the rows of one setting, which are ordered from best to worst.
+
+    Of equally simple rules, the more accurate one is chosen.
+    """
+    best = rows.iloc[0]
+    tied = rows[rows["tied"].astype(bool)]
+    rule = rows.loc[tied.reindex(columns=SIMPLICITY).astype(float).fillna(0).sort_values(SIMPLICITY).index[0]]
+    assert isinstance(rule, pd.Series)
+    is_informative = ranking.is_informative(rows["low"], rows["high"])
+    if rule["method"] == best["method"]:
+        loss = min(rows["high"].max(), 100 - best["accuracy"])
+        is_narrow = is_informative.all() or best["n"] >= seeds_needed.fewest_seeds(len(rows))
+    else:
+        loss, is_narrow = -rule["low"], True
+    return Recommendation(rule, best, len(rows), loss, bool(is_narrow and loss <= LARGEST_LOSS))
+
+
+def read_advice(tables: Path, *, has_cost: bool) -> list[str]:
+    """Return the advice for an experiment, from the folder of its tables.
+
+    Args:
+        tables: The folder with ``ranking.csv``.
+        has_cost: Whether the experiment has the table ``outage_cost``. A file alone may be left from an earlier call.
+    """
+    costs = outage_cost.read_outage_cost(tables / "outage_cost.csv") if has_cost else None
+    return advise(ranking.read_ranking(tables / "ranking.csv"), costs)
+
+
+def advise(tidy: pd.DataFrame, costs: pd.DataFrame | None = None) -> list[str]:
+    """Return three paragraphs for each setting: the cost of outages if known, the recommendation, and the next steps.
+
+    Args:
+        tidy: The table ``ranking``.
+        costs: The table ``outage_cost``.
+    """
+    settings = tidy[tidy["left_out"] == ""].groupby("setting", sort=False)
+    lines = []
+    for name, rows in settings:
+        choice = recommend(rows)
+        own_costs = None if costs is None else costs[costs["setting"] == name]
+        paragraphs = [" ".join(_recommendation(choice, rows))]
+        if own_costs is not None:
+            method = choice.rule["method"] if choice.is_supported else None
+            paragraphs.append(outage_cost.describe_cost(own_costs, method))
+        if steps := list(_next_steps(choice, rows, own_costs)):
+            paragraphs.append(" ".join(["What to try next:", *steps]))
+        lines += [f"{name}: {text}" for text in paragraphs] if settings.ngroups > 1 else paragraphs
+    return lines
+
+
+def _recommendation(choice: Recommendation, rows: pd.DataFrame) -> Iterator[str]:
+    rule, best, seeds = choice.rule, choice.best, int(choice.best["n"])
+    if not choice.is_supported:
+        yield f"No recommendation: {seeds} seeds cannot tell which rule to use."
+        if not choice.is_best and ranking.is_informative(rule["low"], rule["high"]):
+            yield (
+                f"{rule['label']} is the simplest rule that is not significantly behind {best['label']}, but its "
+                f"interval allows a loss of {choice.loss:.1f} points."
+            )
+        else:
+            yield f"{best['label']} has the highest mean accuracy, but the intervals are too wide to rely on that."
+        return
+    heading = "Provisional recommendation" if (rows["edge"] != "").any() else "Recommendation"
+    yield f"{heading}: use {rule['label']}" + (f", with {rule['tuned']}." if rule["tuned"] else ".")
+    if not choice.is_best:
+        yield (
+            f"It is the simplest rule that {seeds} seeds cannot tell from the best, {best['label']} "
+            f"({rule['accuracy']:.1f} % against {best['accuracy']:.1f} %). That does not prove them equal: the "
+            f"interval allows a loss of up to {choice.loss:.1f} points."
+        )
+    elif choice.loss > 0:
+        yield (
+            f"It has the highest mean accuracy, {rule['accuracy']:.1f} %, and no simpler rule is tied with it. The "
+            f"intervals allow another rule to be up to {choice.loss:.1f} points better."
+        )
+    else:
+        yield f"It reaches {rule['accuracy']:.1f} %, and no other rule is better within the intervals."
+
+
+def _next_steps(choice: Recommendation, rows: pd.DataFrame, costs: pd.DataFrame | None) -> Iterator[str]:
+    rule, best = choice.rule, choice.best
+    yield from _more_seeds(choice)
+    if len(unenclosed := rows[rows["edge"] != ""]):
+        yield f"Tune {ranking.join_labels(unenclosed)} with more trials or wider ranges (--changes)."
+    if rule["rising"] or best["rising"]:
+        whose = rule if rule["rising"] else best
+        yield f"Train longer (--rounds), since the accuracy of {whose['label']} is still rising."
+    if rule.get("duration", DAY) < DAY:
+        yield (
+            f"The runs last {format_duration(rule['duration'])} of simulated time, so they miss the trace's daily "
+            "cycle. Check the ranking with more --rounds, or without --speeds, where a round takes a whole slot."
+        )
+    if costs is not None and (costs.loc[costs["method"] == best["method"], "cost_low"] > NOTABLE_COST).any():
+        yield "No rule makes up for the outages, so try to have more clients in a round (--clients, --cohort)."
+    if rule.get("dataset") == "digits":
+        yield "These runs classify 8×8 digits, so confirm the choice on your task with --data and --model."
+
+
+def _more_seeds(choice: Recommendation) -> Iterator[str]:
+    """Say how many seeds would settle the comparison with the best, if the present spread and difference persist."""
+    rule, seeds = choice.rule, int(choice.rule["n"])
+    fewest = seeds_needed.fewest_seeds(choice.methods)
+    if seeds < fewest:  # so few seeds do not estimate the spread either
+        yield f"Run again with --seeds {fewest} or more; finished runs are reused."
+    elif choice.is_best:
+        if not choice.is_supported:
+            yield f"Run again with --seeds {2 * seeds}, and only the leading rules (--methods)."
+    elif choice.loss > (margin := rule.get("margin", 0)):
+        deviation = (rule["high"] - rule["low"]) / 2 / seeds_needed.half_width(seeds, choice.methods)
+        # The comparison is settled when the interval excludes either 0 or all losses above the margin.
+        gap = max(-rule["difference"], margin + rule["difference"])
+        pair = f"{rule['method']},{choice.best['method']}"
+        needed = seeds_needed.seeds_for(gap / deviation, 2) if deviation > 0 else None
+        if needed is None:
+            yield f"If that loss matters, use {choice.best['label']}: no affordable number of seeds would rule it out."
+        else:
+            # The pair was picked from these seeds, so at least as many fresh ones must enter the comparison.
+            yield f"If that loss matters, compare the two alone: --methods {pair} --seeds {max(needed, 2 * seeds)}."

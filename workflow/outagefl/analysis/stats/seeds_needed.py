@@ -1,0 +1,43 @@
+"""How the width of a ranking's simultaneous intervals depends on the number of seeds."""
+
+import math
+
+import numpy as np
+
+from outagefl.analysis.stats.effects import ALPHA, t_half_width
+
+MOST_SEEDS = 1000  # the most that a study may have
+WIDEST = 2  # seeds are too few if an interval extends further than this many standard deviations to each side
+
+
+def simultaneous_level(methods: int) -> float:
+    """Return the confidence level at which the intervals of all pairs of methods hold together (Bonferroni)."""
+    return 1 - ALPHA / max(1, math.comb(methods, 2))
+
+
+def half_width(seeds: int, methods: int) -> float:
+    """Return the half-width of an interval, in standard deviations of the paired differences."""
+    return float(t_half_width(1, seeds, simultaneous_level(methods)))
+
+
+def seeds_for(deviations: float, methods: int) -> int | None:
+    """Return the fewest seeds whose half-width is at most so many standard deviations, or None if too many are needed."""
+    seeds = np.arange(2, MOST_SEEDS + 1)
+    enough = seeds[t_half_width(1, seeds, simultaneous_level(methods)) <= deviations]
+    return int(enough[0]) if len(enough) else None
+
+
+def fewest_seeds(methods: int) -> int:
+    """Return the fewest seeds with which a ranking of so many methods is worth its training."""
+    return seeds_for(WIDEST, methods) or MOST_SEEDS
+
+
+def too_few_seeds(seeds: int, methods: int) -> str:
+    """Return a warning for the time before training, or an empty text if the seeds are enough."""
+    fewest = fewest_seeds(methods)
+    if seeds >= fewest:
+        return ""
+    return (
+        f"{seeds} seeds are too few to rank {methods} rules, so the result may not tell good rules from bad ones. Use "
+        f"--seeds {fewest} or more. Tuning takes the same time with any number of seeds, and finished runs are reused."
+    )

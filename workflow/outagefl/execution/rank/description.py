@@ -1,0 +1,40 @@
+"""Describe the setting of a ranking, and what in it may mislead."""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from outagefl.execution.rank.fleet import Fleet
+
+
+def describe_fleet(fleet: Fleet) -> str:
+    """Summarise the part of the trace that runs replay, such as ``500 of 723 devices, online in 10.5 % of 193 slots``."""
+    devices = f"{fleet.devices:,}" + (f" of {fleet.all_devices:,}" if fleet.all_devices > fleet.devices else "")
+    return f"{devices} devices, online in {100 * fleet.online:.1f} % of {fleet.slots:,} slots"
+
+
+def describe_setting(fleet: Fleet, setting: Mapping[str, Any]) -> str:
+    """Explain in a paragraph which devices the runs follow, and how many clients take part in a round."""
+    return " ".join([*_followed_devices(fleet), *_rounds(fleet, setting)])
+
+
+def _followed_devices(fleet: Fleet) -> Iterator[str]:
+    if fleet.all_devices > fleet.devices or fleet.all_slots > fleet.slots:
+        first = fleet.availability["start_slot"]
+        yield (
+            f"The whole trace has {fleet.all_devices:,} devices and {fleet.all_slots:,} slots. The ranking uses slots "
+            f"{first:,} to {first + fleet.slots - 1:,} and the {fleet.devices:,} devices that are ever online in them, "
+            "so its online share differs from that of the whole trace."
+        )
+
+
+def _rounds(fleet: Fleet, setting: Mapping[str, Any]) -> Iterator[str]:
+    if setting.get("availability") != fleet.availability:
+        return
+    online = fleet.online * setting["clients"]
+    yield f"On average {online:,.1f} of the {setting['clients']:,} clients are online."
+    cohort = setting.get("cohort")
+    size = cohort.get("size") if isinstance(cohort, Mapping) else None
+    if size and size > online:
+        yield f"That is fewer than the cohort of {size:,}, so the server often selects them all; raise --clients."
+    if "devices" in setting:
+        yield "A round lasts as long as its clients need, and the trace is followed in simulated seconds."
