@@ -10,6 +10,11 @@ server:
     fedau: {longest_interval: {low: 3, high: 200, step: 4}}
     f3ast: {beta: {low: 0.001, high: 0.1, step: 4}}
     fedswe: {k: {low: 1, high: 200, step: 4}}
+    fedavgm: {momentum: {low: 0, high: 0.9, step: 0.3, max: 0.9}}
+    fedbuff: {exponent: {low: 0.25, high: 1}}
+  server_rates:     # an adaptive step moves each parameter by about the server learning rate, so that must be small
+    fedadam: {low: 0.005, high: 0.08}
+    fedyogi: {low: 0.005, high: 0.08}
 gossip:
   space:
     training.learning_rate: {low: 0.025, high: 1.6}

@@ -7,6 +7,7 @@ setting:
 methods:
   fedavg_active: {rule: {kind: fedavg_active}}
   fedavg_all: {rule: {kind: fedavg_all}}
+  fedavg_weighted: {rule: {kind: fedavg_weighted}}
   fedavg_known: {rule: {kind: fedavg_known}}
   fedprox: {rule: {kind: fedprox, mu: 0.1}}
   scaffold: {rule: {kind: scaffold}}
@@ -17,4 +18,17 @@ methods:
   fedvarp: {rule: {kind: fedvarp}}
   fedswe_k0: {rule: {kind: fedswe, k: 0, innovation_clip: null}}
   fedswe_km: {rule: {kind: fedswe, innovation_clip: null}}
+  # These are in no packaged study. Their options are spelled out so that the ranking can name those left untuned.
+  fedavgm: {rule: {kind: fedavgm, momentum: 0.5}}
+  fedadam: {rule: {kind: fedadam, beta1: 0.9, beta2: 0.99, tau: 0.001}, server_learning_rate: 0.02}
+  fedyogi: {rule: {kind: fedyogi, beta1: 0.9, beta2: 0.99, tau: 0.001}, server_learning_rate: 0.02}
+  fedbuff: {rule: {kind: fedbuff, exponent: 0.5}}   # ranked only where updates can be stale
+styles:
+  fedavg_weighted: {label: FedAvg (weighted), colour: "#332288", dash: "-"}
+  fedavgm: {label: FedAvgM, colour: "#332288", dash: "--"}
+  fedadam: {label: FedAdam, colour: "#aa4499", dash: "-"}
+  fedyogi: {label: FedYogi, colour: "#aa4499", dash: "--"}
+  fedbuff: {label: FedBuff, colour: "#882255", dash: "-."}
+  fedprox: {colour: "#999933"}    # these two are black in the study fedswe, like FedAvg
+  scaffold: {colour: "#ee7733", dash: "-"}
 analysis: {score: test accuracy}

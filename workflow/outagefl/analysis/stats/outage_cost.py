@@ -68,7 +68,7 @@ def outage_cost(index: pd.DataFrame, root: Path, tail: float, target: float | No
 
 
 def _mean_with_interval(name: str, differences: pd.Series) -> dict[str, float]:
-    """Return the mean and its t interval. All are NaN if a seed has no value, since the others would be a biased pick."""
+    """Return the mean and its t interval. All are NaN if a seed has no value, since the rest would be biased."""
     values = differences.to_numpy(float)
     low, high = t_interval(values)
     return {name: float(np.mean(values)), f"{name}_low": low, f"{name}_high": high}

@@ -21,7 +21,7 @@ def half_width(seeds: int, methods: int) -> float:
 
 
 def seeds_for(deviations: float, methods: int) -> int | None:
-    """Return the fewest seeds whose half-width is at most so many standard deviations, or None if too many are needed."""
+    """Return the fewest seeds whose half-width is at most so many standard deviations, or None beyond MOST_SEEDS."""
     seeds = np.arange(2, MOST_SEEDS + 1)
     enough = seeds[t_half_width(1, seeds, simultaneous_level(methods)) <= deviations]
     return int(enough[0]) if len(enough) else None

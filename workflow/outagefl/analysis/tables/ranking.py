@@ -68,7 +68,7 @@ def _cells(row: pd.Series, *, is_best: bool) -> dict[str, str]:
         "Δ to best": DASH if is_best else signed(row["difference"]),
         "95 % interval": ranking.format_interval(row["low"], row["high"]) if has_interval else DASH,
         f"rounds to {row['target']:g} %": NEVER if math.isinf(row["rounds"]) else f"{row['rounds']:.0f}",
-        "own training": "yes" if row.get("changes_training") else DASH,
+        "alters training": "yes" if row.get("changes_training") else DASH,
         "client kB": _kilobytes(row["client_bytes"]),
         "server kB": _kilobytes(row["server_bytes"]),
     }

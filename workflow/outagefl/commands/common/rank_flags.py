@@ -95,7 +95,7 @@ def _add_server(arguments: argparse.Namespace, flags: FlagSettings) -> None:
     if not given.get("speeds"):
         return
     if Path(arguments.speeds).is_file():
-        devices: dict[str, Any] = {"kind": "table", "table": "device_table"}
+        devices: dict[str, Any] = {"kind": "table"}
         flags.local["device_table"] = str(Path(arguments.speeds).absolute())
     else:
         try:

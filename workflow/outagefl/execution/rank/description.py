@@ -7,7 +7,7 @@ from outagefl.execution.rank.fleet import Fleet
 
 
 def describe_fleet(fleet: Fleet) -> str:
-    """Summarise the part of the trace that runs replay, such as ``500 of 723 devices, online in 10.5 % of 193 slots``."""
+    """Summarise the replayed part of the trace, such as ``500 of 723 devices, online in 10.5 % of 193 slots``."""
     devices = f"{fleet.devices:,}" + (f" of {fleet.all_devices:,}" if fleet.all_devices > fleet.devices else "")
     return f"{devices} devices, online in {100 * fleet.online:.1f} % of {fleet.slots:,} slots"
 
@@ -37,4 +37,7 @@ def _rounds(fleet: Fleet, setting: Mapping[str, Any]) -> Iterator[str]:
     if size and size > online:
         yield f"That is fewer than the cohort of {size:,}, so the server often selects them all; raise --clients."
     if "devices" in setting:
-        yield "A round lasts as long as its clients need, and the trace is followed in simulated seconds."
+        yield (
+            "A round lasts as long as its clients need, and the trace is followed in simulated seconds, so "
+            f"{setting['rounds']:,} short rounds see only its first slots."
+        )

@@ -129,6 +129,11 @@ def _fill_size_defaults(study: dict[str, Any], fleet: Fleet) -> None:
             method["rule"] = sized.get(rule.get("kind", ""), {}) | rule
 
 
+def _varies_clock(study: Mapping[str, Any]) -> bool:
+    factors = (key for experiment in study["experiments"].values() for key in experiment.get("factors", {}))
+    return any(key.partition(".")[0] == "clock" for key in factors)
+
+
 def _describe_unmet_needs(study: Mapping[str, Any], method: str, where: str) -> str:
     """Describe the requirements of a method that the setting does not meet. Empty if it meets them all."""
     setting = merge(with_defaults(study)["setting"], study["methods"][method])
@@ -136,5 +141,8 @@ def _describe_unmet_needs(study: Mapping[str, Any], method: str, where: str) -> 
         fields, _ = assemble(study, setting, {}, f"{where}: methods.{method}")
     except ConfigError as error:
         raise ConfigError(f"{error}; --changes sets keys of the study, and --methods picks its rules") from None
+    is_asynchronous = value_at(fields, "clock.kind") == "buffered" or value_at(fields, "clock.late") == "stale"
+    if method == "fedbuff" and not is_asynchronous and not _varies_clock(study):
+        return "needs stale updates (clock.kind: buffered, or clock.late: stale), and otherwise equals FedAvg (active)"
     needs = unmet_needs({"engine": study["engine"], **fields})
     return "; ".join(f"needs {key}: {expected}" for key, expected in needs)
