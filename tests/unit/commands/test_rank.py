@@ -14,7 +14,7 @@ from scipy import stats
 from outagefl import components, plugins
 from outagefl.__main__ import command_line
 from outagefl.analysis.stats import ranking
-from outagefl.commands.rank import project_of
+from outagefl.commands.rank import execute, project_of
 from outagefl.errors import OutageflError
 from outagefl.execution.rank.fleet import read_fleet
 from outagefl.packaged import ROOT
@@ -25,6 +25,7 @@ from tests.workflow import warm
 @pytest.fixture(autouse=True)
 def _folder_with_a_trace(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv(plugins.VARIABLE, "")  # restored afterwards, so that other tests do not see a test's plug-ins
     Path("my.csv").write_text("device,start,end\na,0,864000\nb,0,432000\nnever,0,0\n")
 
 
@@ -34,12 +35,12 @@ def project(*flags):
 
 def test_runs_follow_the_whole_trace_and_are_scored_on_its_last_day():
     study = project("--clients", "7").settings["study_settings"]["fleet"]
-    assert study["title"].endswith("2 devices, online in 75.0 % of 480 slots")
+    assert study["title"].endswith("2 of 3 devices, online in 75.0 % of 480 slots")
     assert (study["setting"]["rounds"], study["analysis"]["last_rounds"]) == (480, 48)
     assert [study["methods"][name]["rule"]["k"] for name in ("fedswe_k0", "fedswe_km")] == [0, 7]
 
 
-@pytest.mark.parametrize(("flags", "left_out"), [([], {"fedavg_known"}), (["--gossip"], set())])
+@pytest.mark.parametrize(("flags", "left_out"), [([], {"fedavg_known", "fedbuff"}), (["--gossip"], set())])
 def test_every_rule_is_ranked_or_left_out(flags, left_out):
     plan = project("--seeds", "2", *flags).plan()
     specs = [run.spec for run in plan.runs.values()]
@@ -54,8 +55,7 @@ def searched_keys(*flags):
     return {member.method: set(tuning.tuned_keys(member.spec)) for _, member in experiment.members}
 
 
-def test_both_rates_and_each_rules_main_option_are_tuned(monkeypatch):
-    monkeypatch.setenv(plugins.VARIABLE, "")  # restored afterwards, so that other tests do not see the rule
+def test_both_rates_and_each_rules_main_option_are_tuned():
     Path("mine.py").write_text(components.source_file("server rule", "fedprox").read_text())
     Path("mu.yaml").write_text("methods: {mine: {rule: {kind: mine, mu: 0.5}}}")
     keys = searched_keys("--rule", "mine.py", "--changes", "mu.yaml")
@@ -67,6 +67,7 @@ def test_both_rates_and_each_rules_main_option_are_tuned(monkeypatch):
         "fedau": {"rule.longest_interval"},
         "f3ast": {"rule.beta"},
         "fedswe_km": {"rule.k"},
+        "fedavgm": {"rule.momentum"},
         "mine": {"rule.mu"},
     }
 
@@ -82,6 +83,124 @@ def test_changes_with_lists_alone_ask_for_a_grid():
 def test_a_factor_is_not_tuned():
     Path("factor.yaml").write_text("experiments: {rules: {factors: {server_learning_rate: [1, 2]}}}")
     assert searched_keys("--changes", "factor.yaml", "--methods", "mifa,fedvarp")["mifa"] == {"training.learning_rate"}
+
+
+def test_adaptive_servers_search_small_server_rates_unless_a_factor_sets_that_rate():
+    members = project("--methods", "fedadam,fedyogi").plan().experiments["fleet/rules"].members
+    assert {member.spec["server_learning_rate"] for _, member in members} == {0.02}
+    Path("factor.yaml").write_text("experiments: {rules: {factors: {server_learning_rate: [1, 2]}}}")
+    assert searched_keys("--changes", "factor.yaml", "--methods", "mifa,fedadam")["fedadam"] == {
+        "training.learning_rate"
+    }
+
+
+def first_specs(*flags):
+    experiment = project("--seeds", "2", *flags).plan().experiments["fleet/rules"]
+    return {member.method: member.spec for _, member in experiment.members if member.seed == 100}
+
+
+@pytest.mark.parametrize(
+    ("flags", "original"),
+    [
+        ("--methods mifa,fedavg_active", "fedavg_active"),
+        ("--methods fedprox,mifa", "fedprox"),
+        ("--gossip --methods sfg,dfedavg", "dfedavg"),
+    ],
+)
+def test_the_always_online_reference_differs_from_its_original_in_availability_alone(flags, original):
+    specs = first_specs(*flags.split())
+    assert specs["always_online"] == specs[original] | {"availability": {"kind": "always"}}
+
+
+def test_no_reference_is_trained_without_the_table_of_outage_costs():
+    Path("plain.yaml").write_text("analysis: {tables: [ranking]}")
+    assert list(first_specs("--changes", "plain.yaml", "--methods", "mifa,fedau")) == ["mifa", "fedau"]
+
+
+def test_the_difference_between_the_whole_trace_and_its_followed_part_is_explained(capsys):
+    caveats = project("--methods", "mifa,fedau", "--cohort", "45").settings["study_settings"]["fleet"]["caveats"]
+    assert re.search(r"whole trace has 3 devices.* 2 devices that are ever online", caveats)
+    assert re.search(r"37\.5 of the 50 clients.*cohort of 45", caveats)
+    assert caveats in " ".join(capsys.readouterr().out.split())
+
+
+def test_cohort_deadline_and_speeds_reach_every_run():
+    flags = "--methods mifa,fedau --cohort 5 --deadline 30 --speeds 40 --speeds-option upload_mbps=2"
+    for spec in first_specs(*flags.split()).values():
+        assert spec["cohort"] == {"kind": "uniform", "size": 5}
+        assert spec["clock"] == {"kind": "synchronous", "deadline": 30}
+        assert (spec["devices"]["samples_per_second"], spec["devices"]["upload_mbps"]) == (40, 2)
+
+
+def test_flags_keep_the_other_keys_of_a_cohort_and_clock_in_the_changes():
+    Path("late.yaml").write_text("setting: {cohort: {kind: by_samples, size: 9}, clock: {late: stale}}")
+    Path("speeds.csv").write_text("samples_per_second,download_mbps,upload_mbps\n50,20,5\n")
+    flags = "--methods mifa,fedbuff --changes late.yaml --cohort 5 --deadline 30 --speeds speeds.csv"
+    spec = first_specs(*flags.split())["fedbuff"]
+    assert spec["cohort"] == {"kind": "by_samples", "size": 5}
+    assert spec["clock"] == {"kind": "synchronous", "deadline": 30, "late": "stale"}
+    assert spec["devices"]["kind"] == "table"
+
+
+def write_sensors():
+    rng = np.random.default_rng(0)
+    table = pd.DataFrame(rng.normal(size=(240, 3)), columns=["tilt", "pressure", "pulse"])
+    table.assign(subject=np.repeat(list("abcdef"), 40), activity=np.where(table["tilt"] > 0, "up", "down")).to_csv(
+        "sensors.csv", index=False
+    )
+    return "--data sensors.csv --data-option label_column=activity"
+
+
+def test_data_with_users_get_a_client_for_each_user():
+    flags = f"{write_sensors()} --methods mifa,fedau"
+    by_user = first_specs(*flags.split(), "--data-option", "user_column=subject")["mifa"]
+    assert (by_user["partition"]["kind"], by_user["clients"]) == ("by_user", 6)
+    pooled = first_specs(*flags.split(), "--data-option", "ignore_columns=subject")["mifa"]
+    assert (pooled["partition"]["kind"], pooled["clients"]) == ("dirichlet_common_test", 50)
+
+
+def test_texts_get_a_network_that_takes_tokens():
+    Path("texts.csv").write_text("text,label\n" + "".join(f"word {i},{'ab'[i % 2]}\n" for i in range(40)))
+    flags = "--data texts.csv --data-option text_column=text --methods mifa,fedau"
+    assert first_specs(*flags.split())["mifa"]["model"]["kind"] == "lstm"
+
+
+NETWORK = """from torch import nn
+
+def build(sample_shape, classes, *, width=4):
+    return nn.Sequential(nn.Linear(sample_shape[0], width), nn.Tanh(), nn.Linear(width, classes))
+"""
+
+
+@pytest.mark.parametrize(
+    ("flags", "model"),
+    [
+        ("--model mlp", {"kind": "mlp", "hidden": [64]}),
+        ("--model mlp --model-option hidden=32,16", {"kind": "mlp", "hidden": [32, 16]}),
+        ("--model mlp --model-option hidden=[]", {"kind": "mlp", "hidden": []}),
+        ("--model cnn.py --model-option width=8", {"kind": "own_cnn", "width": 8}),
+    ],
+)
+def test_a_chosen_network_trains_without_gradient_clipping(flags, model):
+    Path("cnn.py").write_text(NETWORK)
+    spec = first_specs("--methods", "mifa,fedau", *flags.split())["mifa"]
+    assert (spec["model"], spec["training"]["clip_norm"]) == (model, None)
+
+
+def test_changes_can_clip_the_gradients_of_a_chosen_network():
+    Path("clip.yaml").write_text("setting: {training: {clip_norm: 2}}")
+    spec = first_specs("--methods", "mifa,fedau", "--model", "mlp", "--changes", "clip.yaml")["mifa"]
+    assert spec["training"]["clip_norm"] == 2
+
+
+@pytest.mark.slow
+def test_few_seeds_and_a_network_that_does_not_fit_the_data_are_named_before_training(capsys):
+    Path("net.py").write_text(NETWORK)
+    line = "rank --trace my.csv --model net.py --methods mifa,fedau --seeds 2 --rounds 4 --cores 1"
+    with pytest.raises(OutageflError, match=r"model 'net' on digits"):
+        execute(command_line().parse_args(line.split()))
+    assert re.search(r"2 seeds are too few.*--seeds\s4", capsys.readouterr().out, re.DOTALL)
+    assert not Path("results/runs").exists()
 
 
 def test_the_documented_changes_work_and_more_seeds_or_rules_keep_all_runs():
@@ -124,6 +243,23 @@ def test_other_formats_are_recognised():
         ("--methods mifa,fedvar", "", "did you mean 'fedvarp'"),
         ("--methods mifa,fedavg_known", "", "two or more to rank.*fedavg_known needs"),
         ("--rule bad", "", "expected an existing Python file"),
+        ("--gossip --cohort 5", "", "--cohort .*server.*--gossip"),
+        ("--gossip --speeds 50", "", "--speeds .*server.*--gossip"),
+        ("--gossip --deadline 9", "", "--deadline .*server.*--gossip"),
+        ("--cohort 51", "", "--cohort: 51 .* 50 clients"),
+        ("--deadline 30", "", "--deadline.*expected --speeds"),
+        ("--speeds none.csv", "", "--speeds none.csv: expected a number.* table"),
+        ("--speeds 0", "", "--speeds 0: expected a number"),
+        ("--speeds 50 --speeds-option upload=2", "", "did you mean 'upload_mbps'"),
+        ("--speeds 50 --speeds-option upload_mbps=-2", "", "--speeds-option.*upload_mbps: -2"),
+        ("--speeds-option upload_mbps=2", "", "expected --speeds"),
+        ("--data bad --images bad", "", "--data and --images"),
+        ("--data none.csv", "", "--data none.csv: no such file"),
+        ("--data bad", "a,b\n1,2\n", "label_column"),
+        ("--data bad --data-option label_colum=b", "", "did you mean 'label_column'"),
+        ("--model mpl", "", "did you mean 'mlp'"),
+        ("--model none.py", "", "--model none.py: expected an existing Python file"),
+        ("--model mlp --model-option hidden=wide", "", "--model.*hidden.*wide"),
         ("--target 101", "", "analysis.target: 101"),
         ("--changes bad", "setting: {round: 3}", "bad: setting: unknown key 'round'"),
         ("--changes bad", "setting: {rounds: null}", "bad: .*rounds"),
@@ -206,6 +342,11 @@ def test_a_rule_of_ones_own_is_ranked_and_the_stored_results_open_without_it():
         assert finding in printed
         assert finding in page
     assert 'id="fleet/rules/figures/sensitivity"' in page
+    advice = ["ecommendation:", "Cost of the outages", "What to try next"]
+    assert [printed.index(each) for each in advice] == sorted(printed.index(each) for each in advice)
+    assert printed.index("report.html") < printed.index(advice[0])
+    on_page = [*advice, 'id="fleet/rules/tables/ranking"', 'id="fleet/rules/tables/outage_cost"', 'id="run"']
+    assert [page.index(each) for each in on_page] == sorted(page.index(each) for each in on_page)
     table = ranking.read_ranking(Path("results/rank-my/fleet/rules/tables/ranking.csv")).set_index("method")
     parameters = 65 * 64 + 65 * 10
     assert table.loc["mine", "server_bytes"] == 4 * parameters * (1 + 4)

@@ -13,6 +13,8 @@ from outagefl.errors import ConfigError
 from outagefl.execution.rank.fleet_study import packaged_study
 from outagefl.execution.rank.own_code import use_network
 from outagefl.execution.rank.own_data import setting_for
+from outagefl.study.resolve import component
+from outagefl.study.validation.checks import check
 
 # What ``--speeds NUMBER`` assumes besides the median speed.
 LOGNORMAL = {"compute_spread": 0.5, "download_mbps": 20, "upload_mbps": 5, "bandwidth_spread": 0.5}
@@ -104,7 +106,7 @@ def _add_server(arguments: argparse.Namespace, flags: FlagSettings) -> None:
             expected = "a number of samples per second above 0, or an existing table of devices"
             raise ConfigError(f"--speeds {arguments.speeds}: expected {expected}") from None
     flags.setting["devices"] = devices | options
-    components.check("devices", flags.setting["devices"], "--speeds-option")
+    check(component(flags.setting["devices"], "devices", {}, "--speeds-option"), "Devices", "--speeds-option")
 
 
 def _add_network(arguments: argparse.Namespace, flags: FlagSettings) -> None:
@@ -120,6 +122,7 @@ def _add_network(arguments: argparse.Namespace, flags: FlagSettings) -> None:
         flags.plugins.append(folder)
     flags.setting["model"] = {"kind": kind, **options}
     components.check("model", flags.setting["model"], "--model")
+    check(flags.setting["model"], "Model", "--model-option")
     # The packaged limit suits the default network. It would turn every step of a network with larger gradients into a
     # normalised step, which is not how the user's clients train.
     flags.defaults["training"] = {"clip_norm": None}
