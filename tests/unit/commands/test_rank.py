@@ -68,6 +68,8 @@ def test_both_rates_and_each_rules_main_option_are_tuned():
         "f3ast": {"rule.beta"},
         "fedswe_km": {"rule.k"},
         "fedavgm": {"rule.momentum"},
+        "fedadam": {"rule.beta1"},
+        "fedyogi": {"rule.beta1"},
         "mine": {"rule.mu"},
     }
 
@@ -90,7 +92,8 @@ def test_adaptive_servers_search_small_server_rates_unless_a_factor_sets_that_ra
     assert {member.spec["server_learning_rate"] for _, member in members} == {0.02}
     Path("factor.yaml").write_text("experiments: {rules: {factors: {server_learning_rate: [1, 2]}}}")
     assert searched_keys("--changes", "factor.yaml", "--methods", "mifa,fedadam")["fedadam"] == {
-        "training.learning_rate"
+        "training.learning_rate",
+        "rule.beta1",
     }
 
 
