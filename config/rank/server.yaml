@@ -18,7 +18,7 @@ methods:
   fedvarp: {rule: {kind: fedvarp}}
   fedswe_k0: {rule: {kind: fedswe, k: 0, innovation_clip: null}}
   fedswe_km: {rule: {kind: fedswe, innovation_clip: null}}
-  # These are in no packaged study. Their options are spelled out so that the ranking can name those left untuned.
+  # These are in no packaged study.
   fedavgm: {rule: {kind: fedavgm, momentum: 0.5}}
   fedadam: {rule: {kind: fedadam, beta1: 0.9, beta2: 0.99, tau: 0.001}, server_learning_rate: 0.02}
   fedyogi: {rule: {kind: fedyogi, beta1: 0.9, beta2: 0.99, tau: 0.001}, server_learning_rate: 0.02}

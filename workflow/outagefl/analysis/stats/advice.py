@@ -7,6 +7,7 @@ from pathlib import Path
 import pandas as pd
 
 from outagefl.analysis.stats import outage_cost, ranking, seeds_needed
+from outagefl.analysis.styles import counted
 from outagefl.data.input_summary import format_duration
 from outagefl.data.trace import DAY
 
@@ -95,7 +96,7 @@ def advise(tidy: pd.DataFrame, costs: pd.DataFrame | None = None) -> list[str]:
 def _recommendation(choice: Recommendation, rows: pd.DataFrame) -> Iterator[str]:
     rule, best, seeds = choice.rule, choice.best, int(choice.best["n"])
     if not choice.is_supported:
-        yield f"No recommendation: {seeds} seeds cannot tell which rule to use."
+        yield f"No recommendation: {counted(str(seeds), 'seeds')} cannot tell which rule to use."
         if not choice.is_best and ranking.is_informative(rule["low"], rule["high"]):
             yield (
                 f"{rule['label']} is the simplest rule that is not significantly behind {best['label']}, but its "

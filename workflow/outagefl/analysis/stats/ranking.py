@@ -112,7 +112,7 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
         gains = np.array([late_gain(runs.curve(folder, "accuracy"), tail) for folder in folders])
         chosen = search_of[method].chosen if search_of else {}
         spec = runs.read_record(folders[0], "spec")
-        options = [key for key, value in spec["rule"].items() if key != "kind" and value is not None]
+        options = _options(spec)
         untuned = [key for key in options if f"rule.{key}" not in chosen] if search_of else []
         rows.append(
             {
@@ -138,6 +138,13 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
             }
         )
     return table.join(pd.DataFrame(rows, index=table.index)).reset_index(names="method")
+
+
+def _options(spec: Mapping[str, Any]) -> list[str]:
+    """Return the options of a run's rule, including those left at their defaults, but not those that null disables."""
+    rule = spec["rule"]
+    declared = components.signatures(f"{spec['engine']} rule").get(rule["kind"], {})
+    return [key for key in {**declared, **rule} if key != "kind" and rule.get(key, "default") is not None]
 
 
 def _changes_training(spec: Mapping[str, Any]) -> bool:
@@ -198,7 +205,7 @@ def _describe_leader(rows: pd.DataFrame) -> str:
 
 
 def _warnings(rows: pd.DataFrame) -> Iterator[str]:
-    if "low" in rows and len(vague := rows.iloc[1:][~is_informative(rows["low"], rows["high"]).iloc[1:]]):
+    if "low" in rows and len(vague := rows[rows["high"] - rows["low"] > WIDEST]):
         whose = "any rule" if len(vague) == len(rows) - 1 else join_labels(vague)
         seeds = int(rows["n"].iloc[0])
         enough = fewest_seeds(len(rows)) if seeds < fewest_seeds(len(rows)) else 2 * seeds
