@@ -171,7 +171,7 @@ def _scale(arguments: argparse.Namespace) -> str:
 def _changes(arguments: argparse.Namespace, setting: Mapping[str, Any]) -> dict[str, Any]:
     """Return the file of changes, overridden by the flags. ``setting`` has the keys that ``rank_flags`` has read."""
     changes = read_yaml(arguments.changes, may_be_empty=True) if arguments.changes else {}
-    flags = [
+    flags: list[tuple[Any, dict[str, Any]]] = [
         (setting or None, {"setting": setting}),
         (arguments.clients, {"setting": {"clients": arguments.clients}}),
         (arguments.rounds, {"setting": {"rounds": arguments.rounds}}),

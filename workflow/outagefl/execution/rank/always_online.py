@@ -10,14 +10,14 @@ PLAIN_RULES = ("fedavg_active", "dfedavg")
 STYLE = {"label": "Always online", "colour": "#bbbbbb", "dash": [1, 1]}
 
 
-def with_always_online(study: Mapping[str, Any]) -> dict[str, Any]:
+def with_always_online(ranked_study: Mapping[str, Any]) -> dict[str, Any]:
     """Return the study with the reference method in every experiment that shows the cost of outages.
 
     The reference is a copy of plain averaging if that is ranked, and otherwise of the first method. It has the same
     search space and budget as the original. Only one rule is copied, because a round in which all clients train takes
     several times as long as a round under outages.
     """
-    study = deepcopy(dict(study))
+    study = deepcopy(dict(ranked_study))
     shared_tables = study["analysis"].get("tables", [])
     experiments = [
         experiment
