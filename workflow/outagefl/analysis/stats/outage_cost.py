@@ -10,7 +10,7 @@ import pandas as pd
 from outagefl.analysis import runs
 from outagefl.analysis.stats import ranking
 from outagefl.analysis.stats.effects import t_interval
-from outagefl.analysis.styles import label
+from outagefl.analysis.styles import counted, label
 from outagefl.data.input_summary import format_duration
 from outagefl.errors import DataError
 from outagefl.execution.rank.always_online import ALWAYS_ONLINE
@@ -81,7 +81,9 @@ def read_outage_cost(file: Path) -> pd.DataFrame:
 
 def format_time(amount: float, unit: str) -> str:
     """Format a number of simulated seconds or of rounds, such as ``3.5 minutes`` or ``−12 rounds``."""
-    text = format_duration(abs(amount)) if unit == SECONDS else f"{abs(amount):,.0f} rounds"
+    text = (
+        format_duration(abs(amount)) if unit == SECONDS else counted(f"{abs(amount):,.1f}".removesuffix(".0"), "rounds")
+    )
     return f"−{text}" if amount < 0 else text
 
 
