@@ -58,6 +58,7 @@ if TYPE_CHECKING:
     from outagefl.simulation.rules.server_round import combine as combine
     from outagefl.simulation.scenario.graphs import Edges as Edges
     from outagefl.simulation.scenario.partitions import Partition as Partition
+    from outagefl.simulation.training.proximal import proximal_term as proximal_term
 else:
     __all__ = list(api_exports())
 

@@ -126,9 +126,9 @@ def published_images(plan: Plan, spec: Spec) -> ImageFacts:
         ConfigError: The catalog does not describe the images.
     """
     source = plan.sources[spec["dataset"]["kind"]]
-    if "images" not in source.entry and "local_only" in source.entry:
+    if "images" not in source.entry and not source.downloads:
         raise ConfigError(
-            f"dataset {source.name}: time and memory cannot be estimated for your own files, whose size the catalog "
+            f"dataset {source.name}: time and memory cannot be estimated for your own data, whose size the catalog "
             "does not know; run `outagefl reproduce` with few rounds, which shows the time that is left"
         )
     if "images" not in source.entry:

@@ -452,6 +452,8 @@ class Clock(_Component, total=False):
     """share of the cohort's size whose updates end the round"""
     over_selection: Annotated[float, Field(ge=1, le=100)]
     """factor by which more clients are selected than the cohort's size"""
+    interval: NotNegative
+    """seconds from one selection to the next at the least"""
     late: Literal["drop", "partial", "stale"]
     """whether late clients are dropped, send the steps that they have completed, or report in a later round"""
     buffer: Count

@@ -97,6 +97,11 @@ def test_a_stale_update_joins_the_round_in_which_it_arrives():
     assert played[-1]["wasted_work"] == 0
 
 
+def test_an_interval_delays_the_next_selection_but_not_the_end_of_a_round():
+    assert column(rounds_of([13, 23], synchronous(interval=100), rounds=3), "end") == [23, 123, 223]
+    assert column(rounds_of([13, 23], synchronous(interval=20), rounds=3), "end") == [23, 46, 69]
+
+
 def test_a_quorum_ends_the_round_with_its_last_update():
     [round_] = rounds_of([13, 23, 53, 43], synchronous(quorum=0.5))
     assert (round_["end"], round_["clients"]) == (23, [0, 1])

@@ -3,11 +3,14 @@
 from collections.abc import Mapping
 from typing import Any
 
+from outagefl import components
+from outagefl.plugins import PACKAGE
 from outagefl.study.config import merge
 from outagefl.study.validation.declarations import declared_constant
 
 EXPERIMENT = "rules"
 RATE = "training.learning_rate"
+SERVER_RATE = "server_learning_rate"
 # If the user's changes list values and give no range, the search is a fixed grid. This is its default.
 GRID = [0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30]
 SPREAD = 4  # the initial range of a plug-in's option extends by this factor below and above its value
@@ -19,7 +22,8 @@ def with_search(study: Mapping[str, Any], defaults: Mapping[str, Any], methods: 
     Args:
         study: The study with the user's changes.
         defaults: The key ``search`` of ``config/rank``. ``space`` has the ranges that all rules share, and ``options``
-            has the range of the main option of each kind of rule.
+            has the range of the main option of each kind of rule. ``server_rates`` has the range of the server learning
+            rate for the kinds of rules that need another one than that in ``space``.
         methods: The methods that are ranked, by name.
     """
     experiment = study.get("experiments", {}).get(EXPERIMENT)
@@ -38,7 +42,10 @@ def with_search(study: Mapping[str, Any], defaults: Mapping[str, Any], methods: 
         taken = {*factors, *tune.get("space", {})}
         base = {"space": {key: each for key, each in defaults["space"].items() if key not in factors}}
         for name in experiment.get("methods", methods):
-            option = _main_option(methods.get(name, {}).get("rule"), study["engine"], defaults["options"])
+            rule = methods.get(name, {}).get("rule")
+            option = _main_option(rule, study["engine"], defaults["options"])
+            if _is_packaged(rule, study["engine"]) and (rate := defaults.get("server_rates", {}).get(rule["kind"])):
+                option[SERVER_RATE] = rate
             if space := {key: each for key, each in option.items() if key not in taken}:
                 base.setdefault("method_spaces", {})[name] = space
     return {**study, "experiments": {**study["experiments"], EXPERIMENT: {**experiment, "tune": merge(base, tune)}}}
@@ -48,8 +55,14 @@ def _main_option(rule: Any, engine: str, options: Mapping[str, Any]) -> dict[str
     """Return the range of a rule's main option by dotted key. Empty if there is none, or the value 0 disables it."""
     if not isinstance(rule, Mapping) or "kind" not in rule:
         return {}
-    ranges = options.get(rule["kind"]) or _declared_option(rule, engine)
+    ranges = (_is_packaged(rule, engine) and options.get(rule["kind"])) or _declared_option(rule, engine)
     return {f"rule.{option}": each for option, each in ranges.items() if rule.get(option) != 0}
+
+
+def _is_packaged(rule: Any, engine: str) -> bool:
+    """Return whether a rule is one of ours, and not a plug-in that may have the same name but other options."""
+    file = components.source_file(f"{engine} rule", str(rule.get("kind"))) if isinstance(rule, Mapping) else None
+    return file is not None and PACKAGE in file.parents
 
 
 def _declared_option(rule: Mapping[str, Any], engine: str) -> dict[str, Any]:

@@ -13,7 +13,13 @@ ROUNDING = 1e-9  # 1.1 × 10 is 11.000000000000002, which must not be rounded up
 
 
 def play(
-    fleet: Fleet, *, deadline: float | None = None, quorum: float = 1, over_selection: float = 1, late: str = "drop"
+    fleet: Fleet,
+    *,
+    deadline: float | None = None,
+    quorum: float = 1,
+    over_selection: float = 1,
+    late: str = "drop",
+    interval: float = 0,
 ) -> None:
     """Select a cohort as soon as any client is free, and wait for its updates.
 
@@ -29,9 +35,12 @@ def play(
         late: ``drop`` cancels the clients that are still training at the round's end. With ``partial`` clients take
             only as many steps as fit before the deadline. With ``stale`` they go on, and their updates join the round
             in which they arrive.
+        interval: The shortest time from one round's selection to the next, in seconds.
     """
+    if fleet.number:
+        fleet.run_until(max(fleet.state.time, fleet.state.last_selection + interval))
     fleet.wait_for_clients()
-    began = fleet.state.time
+    began = fleet.state.last_selection = fleet.state.time
     cohort = fleet.select(math.ceil(fleet.size * over_selection - ROUNDING))
     is_cut = late == "partial" and deadline is not None
     tasks = fleet.start(cohort, _steps_within(deadline, fleet.workload, cohort) if deadline and is_cut else None)

@@ -49,6 +49,7 @@ class FleetState:
     Attributes:
         history: What the server knows about its clients.
         time: Simulated seconds since the start.
+        last_selection: The time at which a synchronous server last selected a cohort.
         running: The tasks that have not ended, as a heap.
         bytes_sent: The bytes sent so far in both directions, including messages that were cut off.
         work: The training samples processed so far.
@@ -57,6 +58,7 @@ class FleetState:
 
     history: History
     time: float = 0.0
+    last_selection: float = 0.0
     running: list[Task] = field(default_factory=list)
     bytes_sent: float = 0.0
     work: float = 0.0

@@ -2,8 +2,9 @@
 
 from torch import Tensor
 
-from outagefl.simulation.rules.server import fedavg_active, fedavg_weighted
+from outagefl.simulation.rules.server import fedavg_active
 from outagefl.simulation.rules.server_round import Memory, ServerRound, nothing
+from outagefl.simulation.rules.server_steps import sample_weights
 from outagefl.simulation.training.proximal import proximal_term
 
 memory = nothing
@@ -24,4 +25,4 @@ OPTION_SCHEMA = {
 
 def step(view: ServerRound, memory: Memory, *, mu: float, weighted: bool = False) -> Tensor:
     """Average the updates with equal weights or, if ``weighted``, by the clients' numbers of training samples."""
-    return fedavg_weighted.step(view, memory) if weighted else fedavg_active.step(view, memory)
+    return view.descend(sample_weights(view)) if weighted else fedavg_active.step(view, memory)
