@@ -11,8 +11,8 @@ server:
     f3ast: {beta: {low: 0.001, high: 0.1, step: 4}}
     fedswe: {k: {low: 1, high: 200, step: 4}}
     fedavgm: {momentum: {low: 0, high: 0.9, step: 0.3, max: 0.9}}
-    fedadam: {beta1: {low: 0.1, high: 0.9}}
-    fedyogi: {beta1: {low: 0.1, high: 0.9}}
+    fedadam: {beta1: {low: 0.1, high: 0.9, min: 0.1}}    # smaller values all act like no momentum, and waste trials
+    fedyogi: {beta1: {low: 0.1, high: 0.9, min: 0.1}}
     fedbuff: {exponent: {low: 0.25, high: 1}}
   server_rates:     # an adaptive step moves each parameter by about the server learning rate, so that must be small
     fedadam: {low: 0.005, high: 0.08}
