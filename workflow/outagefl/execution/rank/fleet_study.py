@@ -76,12 +76,13 @@ def packaged_study(engine: str) -> dict[str, Any]:
 
 
 def _check_server(setting: Mapping[str, Any]) -> None:
-    """Raise ConfigError for a cohort or deadline that does not fit the setting, in the terms of the command's flags."""
+    """Raise ConfigError for a cohort or clock that does not fit the setting, in the terms of the command's flags."""
     size = value_at(setting, "cohort.size")
     if isinstance(size, int) and size > setting["clients"]:
         raise ConfigError(f"--cohort: {size} is more than the {setting['clients']} clients; expected more --clients")
-    if value_at(setting, "clock.deadline") and "devices" not in setting:
-        raise ConfigError("--deadline: the devices have no speeds; expected --speeds beside it, such as --speeds 50")
+    for flag in ("deadline", "interval"):
+        if value_at(setting, f"clock.{flag}") and "devices" not in setting:
+            raise ConfigError(f"--{flag}: the devices have no speeds; expected --speeds beside it, such as --speeds 50")
 
 
 def _yield_to_factors(study: dict[str, Any]) -> None:
