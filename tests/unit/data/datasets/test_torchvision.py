@@ -87,7 +87,7 @@ def test_archives_that_torchvision_has_unpacked_are_read(tmp_path, kind, folder)
     [
         (None, r"has no t10k-labels-idx1-ubyte\.gz"),
         (b"<html>", "t10k-labels.*damaged"),
-        (gzip.compress(b"x"), "damaged"),
+        (gzip.compress(b"x", mtime=0), "damaged"),
     ],
 )
 def test_a_missing_or_damaged_official_file_is_reported(tmp_path, content, message):
