@@ -74,6 +74,12 @@ def test_both_rates_and_each_rules_main_option_are_tuned():
     }
 
 
+def test_a_rule_of_ones_own_may_have_the_name_of_a_newer_packaged_rule():
+    Path("fedadam.py").write_text(components.source_file("server rule", "mifa").read_text())
+    keys = searched_keys("--rule", "fedadam.py", "--methods", "fedau")
+    assert keys["fedadam"] == {"training.learning_rate", "server_learning_rate"}
+
+
 def test_changes_with_lists_alone_ask_for_a_grid():
     tune = "{space: {server_learning_rate: [0.3, 1, 3], rule.mu: [0.01, 0.1]}, trials: 16}"
     Path("grid.yaml").write_text(f"experiments: {{rules: {{tune: {tune}}}}}")
