@@ -1,4 +1,4 @@
-"""The cases in which the cache key of a local data set or trace depends on what earlier releases did with the file.
+"""The cases in which the cache key of an input depends on what earlier releases did with its file or values.
 
 A correction in ``releases/corrections.yaml`` selects runs by code and settings, so it would retrain the runs of every
 file. Here only the files that were really misread get new keys, and all other files keep theirs.
@@ -16,6 +16,16 @@ from outagefl.files import replacing
 from outagefl.study.expand import canonical_json
 
 MARK = " read anew"  # appended to the identity of a misread file, which changes its key
+
+# Below this concentration NumPy draws Dirichlet shares by breaking a stick, which can leave a client none at all.
+TINY_ALPHA = 0.1
+
+
+def probability_mark(spec: Mapping[str, Any]) -> str:
+    """Return what sets the key of a run's probabilities apart, if earlier releases may have made some of them NaN."""
+    partition = spec.get("partition", {})
+    is_tiny = partition.get("kind") == "dirichlet_over_clients" and partition["alpha"] < TINY_ALPHA
+    return "finite label mixes" if is_tiny and spec["probability"]["base"].get("labels") == "drawn" else ""
 
 
 def source_path(planned: Input, source: Source, already_planned: Container[str], results: Path) -> str:

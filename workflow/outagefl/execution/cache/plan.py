@@ -10,7 +10,7 @@ from outagefl.conversion import accepts_mappings, as_model
 from outagefl.data.catalog import Source
 from outagefl.errors import ConfigError, unknown
 from outagefl.execution.cache.keys import HOLDOUT_MODULE, INPUTS, Input, Run, choice_path, input_path, run_path
-from outagefl.execution.cache.legacy_keys import source_path
+from outagefl.execution.cache.legacy_keys import probability_mark, source_path
 from outagefl.study import expand, sequential
 from outagefl.study.resolve import HOLDOUT, choice_of, nested_components, validation_specs, with_value
 from outagefl.study.settings import ExperimentAnalysis, Settings
@@ -188,7 +188,10 @@ class Plan:
                 raise ConfigError(f"config/sources.yaml: {unknown('source', source, self.catalog)}")
             self.sources[source] = self.catalog[source]
         planned = Input(what, {what: spec[what], **{key: spec[key] for key in INPUTS[what].fields}}, needs, source)
-        path = source_path(planned, self.sources[source], self.inputs, RESULTS) if source else input_path(planned)
+        if source:
+            path = source_path(planned, self.sources[source], self.inputs, RESULTS)
+        else:
+            path = input_path(planned, probability_mark(spec) if what == "probability" else "")
         self.inputs[path] = planned
         return path
 

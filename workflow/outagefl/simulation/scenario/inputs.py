@@ -28,6 +28,7 @@ from numpy.typing import NDArray
 
 from outagefl import components
 from outagefl.data import image_data, storage
+from outagefl.errors import InputError
 from outagefl.randomness import generator
 from outagefl.simulation.scenario.partitions import Partition
 
@@ -116,7 +117,9 @@ def create_communities(spec: Spec, needs: Files, target: Path) -> None:
 def create_probability(spec: Spec, needs: Files, target: Path) -> None:
     """Compute every client's probability of being online over the rounds."""
     matrix, options = components.load("probability", spec["probability"])
-    save_array(target, matrix(spec["rounds"], **{**options, "base": base_probabilities(spec, needs)}))
+    probabilities = matrix(spec["rounds"], **{**options, "base": base_probabilities(spec, needs)})
+    _require_finite(probabilities, f"availability.probability {spec['probability']['kind']!r}")
+    save_array(target, probabilities)
 
 
 def base_probabilities(spec: Spec, needs: Files) -> NDArray[np.float64]:
@@ -124,7 +127,15 @@ def base_probabilities(spec: Spec, needs: Files) -> NDArray[np.float64]:
     base, options = components.load("base", spec["probability"]["base"])
     partition = load_partition(needs["partition"]) if needs else None
     probabilities: NDArray[np.float64] = base(spec["clients"], partition, spec["seed"], **options)
+    _require_finite(probabilities, f"availability.probability.base {spec['probability']['base']['kind']!r}")
     return probabilities
+
+
+def _require_finite(probabilities: NDArray[np.float64], origin: str) -> None:
+    """Raise InputError for a probability that is not a finite number, since its client would never be online."""
+    if len(wrong := np.argwhere(~np.isfinite(probabilities))):
+        value = np.asarray(probabilities)[tuple(wrong[0])]
+        raise InputError(f"{origin}: client {wrong[0][-1]} has the probability {value}, expected a number from 0 to 1")
 
 
 def create_availability(spec: Spec, needs: Files, target: Path) -> None:

@@ -22,6 +22,13 @@ class Partition:
     mix: Floats | None = None  # (clients, classes), rows sum to 1: the label mix each client drew
     held: NDArray[np.int64] | None = None  # (clients, classes): how many training images of each class it has
 
+    def drawn_mix(self) -> Floats | None:
+        """Each client's drawn label mix, (clients, classes), or its realised one if all its draws were zero."""
+        realised = self.realised_mix()
+        if self.mix is None or realised is None:
+            return self.mix
+        return np.where(self.mix.sum(axis=1, keepdims=True) > 0, self.mix, realised)  # false for NaN, too
+
     def realised_mix(self) -> Floats | None:
         """Each client's label mix as far as whole images allow, (clients, classes)."""
         return None if self.held is None else self.held / self.held.sum(axis=1, keepdims=True)
@@ -72,8 +79,8 @@ def label_counts(indices: Sequence[Indices], labels: NDArray[np.int64], classes:
 def without_tests(data: ImageData, images: Sequence[Indices], mix: Floats | None = None) -> Partition:
     """The partition of these training ``images``, one array a client, who have no test images of their own.
 
-    ``mix``: the label mixes that the clients drew; where they drew none, those of their images. Raises InputError for
-    more clients than images.
+    ``mix``: the label mixes that the clients drew. A client that drew none, or whose row is NaN or 0, gets that of its
+    images. Raises InputError for more clients than images.
     """
     train = tuple(np.sort(each) for each in images)
     if not all(map(len, train)):
@@ -82,7 +89,7 @@ def without_tests(data: ImageData, images: Sequence[Indices], mix: Floats | None
         )
     nothing = (np.zeros(0, dtype=np.int64),) * len(train)
     partition = Partition(train, nothing, mix, label_counts(train, data.y_train, len(data.classes)))
-    return partition if mix is not None else replace(partition, mix=partition.realised_mix())
+    return replace(partition, mix=partition.realised_mix() if mix is None else partition.drawn_mix())
 
 
 def with_tests(data: ImageData, partition: Partition, test_images: int | None, rng: np.random.Generator) -> Partition:

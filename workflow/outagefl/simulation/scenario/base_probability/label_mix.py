@@ -18,7 +18,7 @@ def probabilities(clients: int, partition: Partition, seed: int, *, labels: str)
 
     Raises InputError for a partition that has no label mixes, such as one by writers.
     """
-    mix = partition.mix if labels == "drawn" else partition.realised_mix()
+    mix = partition.drawn_mix() if labels == "drawn" else partition.realised_mix()
     if mix is None:
         raise InputError(f"availability.probability.base.labels: the partition knows no {labels} label mixes")
     return mix @ class_contributions(mix.shape[1], seed)

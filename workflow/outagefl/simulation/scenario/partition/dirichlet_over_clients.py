@@ -13,6 +13,8 @@ def split(data: ImageData, clients: int, rng: np.random.Generator, *, alpha: flo
     (the released code gives it a random one). Raises InputError for more clients than images.
     """
     shares = rng.dirichlet(np.full(clients, alpha), size=len(data.classes)).T
+    shares[:, ~shares.any(axis=0)] = 1 / clients  # all are 0 for a huge α, whose limit is equal shares
     parts = divide(data.y_train, shares, rng)
     feed_empty(parts, np.arange(clients))
-    return without_tests(data, parts, shares / shares.sum(axis=1, keepdims=True))
+    with np.errstate(invalid="ignore"):  # for a tiny α, all shares of a client can be 0
+        return without_tests(data, parts, shares / shares.sum(axis=1, keepdims=True))
