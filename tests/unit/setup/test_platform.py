@@ -26,12 +26,18 @@ CHECK = runpy.run_path(str(ROOT / "envs" / "check_platform.py"))
         (("Linux", "ppc64le", "2.34", "3.12.0", True), "this is Linux on ppc64le"),
         (("Darwin", "x86_64", "15.1", "3.12.0", True), "this is macOS on x86_64"),
         (("Darwin", "arm64", "13.6.1", "3.12.0", True), "this is macOS 13.6.1"),
-        (("Linux", "x86_64", "2.28", "3.6.8", True), "this is Python 3.6.8; expected 3.11 or newer"),
+        (("Linux", "x86_64", "2.28", "3.6.8", True), "this is Python 3.6.8; the pinned packages need 3.11 to 3.14"),
+        (("Linux", "x86_64", "2.41", "3.15.0", True), "this is Python 3.15.0; the pinned packages need 3.11 to 3.14"),
         (("Linux", "x86_64", "2.41", "3.14.0", False), "with Python 3.14.0, the package immutables needs a C compiler"),
     ],
 )
 def test_what_stands_in_the_way_is_named(system, reason):
     assert CHECK["obstacle"](*system).partition(". ")[0] == reason
+
+
+@pytest.mark.parametrize(("python", "is_unusual"), [("3.15.1", False), ("3.13.2", True)])
+def test_a_python_without_wheels_is_refused_with_the_way_out(python, is_unusual):
+    assert "make PYTHON=python3.12" in CHECK["obstacle"]("Linux", "x86_64", "2.41", python, True, is_unusual)
 
 
 def test_the_system_that_runs_these_tests_is_supported():
