@@ -30,6 +30,7 @@ from outagefl.commands import (
 )
 from outagefl.commands.common.arguments import enter, with_study_flags
 from outagefl.errors import OutageflError
+from outagefl.execution.orchestration.job_log import format_error
 from outagefl.terminal import allow_any_file_name, print_any_text
 
 COMMANDS = (
@@ -112,8 +113,10 @@ def main() -> int:
         if "directory" in arguments:
             enter(arguments.directory, create="creates_directory" in arguments)
         status: int = arguments.execute(arguments)
-    except (OutageflError, OSError) as error:  # OSError: the machine's, such as a full disk
+    except OutageflError as error:
         sys.exit(f"outagefl: {error}")
+    except OSError as error:  # the machine's, such as a full disk
+        sys.exit(f"outagefl: {format_error(error)}")
     return status
 
 

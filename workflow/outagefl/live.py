@@ -49,11 +49,13 @@ def follow(
     view: View,
     *,
     stdout: bool = False,
+    if_killed: str = "",
 ) -> int:
     """Run a command and draw ``lines()`` until it ends; returns its exit status.
 
     ``read``: takes each line of its stderr, and of its ``stdout``, and says whether that line is of use. If the command
-    fails, all lines after the last such one are printed.
+    fails, all lines after the last such one are printed. ``if_killed``: a last line for the case that a signal ends it,
+    with ``{}`` in place of the signal's name.
     """
     end, start = os.pipe()
     process = subprocess.Popen(command, stdout=start if stdout else None, stderr=start)
@@ -90,4 +92,6 @@ def follow(
     for number, handler in before.items():
         signal.signal(number, handler)
     view.say("\n".join(rest) if status else "")
+    if status < 0 and if_killed:
+        view.say(if_killed.format(signal.Signals(-status).name))
     return abs(status)

@@ -15,6 +15,7 @@ from outagefl.analysis.outputs import result_steps
 from outagefl.commands.common.arguments import with_study_flags
 from outagefl.errors import ConfigError
 from outagefl.execution.project import Project, merge_layers
+from outagefl.study.folders import name_of
 from outagefl.study.formats.claim import Claim
 from outagefl.study.styles import use_styles
 from outagefl.study.validation.options import option_schemas
@@ -200,3 +201,17 @@ def test_check_names_files_that_would_not_be_read(outagefl, folder):
     (folder / "scales/quick.yaml").rename(folder / "scales/quick.yml")
     status, told = outagefl("check", str(folder))
     assert (status, str(told).count("is not read; did you mean")) == (1, 2)
+
+
+@pytest.mark.parametrize(
+    ("written", "name"),
+    [("My Study", "my_study"), ("Études (2)", "etudes_2"), ("2026-trial", "study_2026-trial"), ("a__b-", "a__b-")],
+)
+def test_any_folder_name_gives_a_name_for_paths_and_keys(written, name):
+    assert name_of(written) == name
+
+
+@pytest.mark.parametrize("written", ["???", "Describe"])
+def test_a_folder_name_that_gives_no_usable_name_is_refused(written):
+    with pytest.raises(ConfigError, match="cannot name a study"):
+        name_of(written)

@@ -1,13 +1,16 @@
 """Refuse, before anything is trained, a claim, table or figure that needs what the planned runs will not record."""
 
 from collections.abc import Iterable, Iterator
+from functools import partial
 
+from outagefl import components
 from outagefl.analysis import requirements
 from outagefl.analysis.claims.registry import ClaimEntries
 from outagefl.analysis.requirements import Requirement
 from outagefl.analysis.runs import AREA
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import Experiment, Plan
+from outagefl.plugins import PACKAGE
 from outagefl.study.expand import ExperimentRun
 from outagefl.study.formats.claim import Claim
 
@@ -27,6 +30,7 @@ def require_recorded_metrics(plan: Plan, claims: ClaimEntries, scale: str) -> No
         where = f"studies.{experiment.study}.experiments.{experiment.name}.analysis"
         for what, requirement, runs in _needs_of_outputs(experiment):
             _require(requirement, runs, f"{where}.{what}")
+        _require_reference_runs(experiment, where)
     for study, entries in claims.items():
         for name, entry in entries.items():
             claim = Claim(**entry)
@@ -42,17 +46,34 @@ def require_recorded_metrics(plan: Plan, claims: ClaimEntries, scale: str) -> No
 def _needs_of_outputs(experiment: Experiment) -> Iterator[tuple[str, Requirement, list[ExperimentRun]]]:
     """Yield each table or figure that has a requirement, with that requirement and the runs that must meet it."""
     runs = [run for _, run in experiment.members]
-    tables = experiment.analysis.get("tables", [])
-    figures = experiment.analysis.get("figures", [])
-    # The table has dashes for methods that lack a metric, so one suitable run is enough.
-    if "fleet" in tables and not any(requirements.ANY_FLEET_METRIC.is_met(run.spec) for run in runs):
-        yield "tables: 'fleet'", requirements.ANY_FLEET_METRIC, runs
-    if "accuracy_by_client" in figures:
-        yield "figures: 'accuracy_by_client'", requirements.BY_CLIENT, runs
-    if "window_ends" in figures:
-        yield "figures: 'window_ends'", requirements.EQUAL_TIMES, runs
-    if "accuracy_table" in tables and AREA in experiment.analysis.get("metrics", []):
+    analysis = experiment.analysis
+    for key, family in (("tables", "table"), ("figures", "figure")):
+        for kind in filter(partial(_is_packaged, family), analysis.get(key, [])):
+            for requirement in requirements.of_output(kind, analysis):
+                yield f"{key}: {kind!r}", requirement, runs
+            if (of_some := requirements.OF_SOME_RUNS.get(kind)) and not any(of_some.is_met(run.spec) for run in runs):
+                yield f"{key}: {kind!r}", of_some, runs
+    if "accuracy_table" in analysis.get("tables", []) and AREA in analysis.get("metrics", []):
         yield f"metrics: {AREA!r}", requirements.EQUAL_TIMES, runs
+
+
+def _require_reference_runs(experiment: Experiment, where: str) -> None:
+    """Raise ConfigError if a table compares with a method or a level that the experiment does not have."""
+    runs = [run for _, run in experiment.members]
+    methods = {run.method for run in runs}
+    tables = [kind for kind in experiment.analysis.get("tables", []) if _is_packaged("table", kind)]
+    references = {"audit": experiment.analysis.get("control"), "outage_cost": "always_online"}
+    for kind in tables:
+        if kind in references and references[kind] not in methods:
+            raise ConfigError(f"{where}.tables: {kind!r} needs the method {references[kind]!r} in the experiment")
+    if "audit" in tables and not any(run.factors.get("protocol") == "paper" for run in runs):
+        raise ConfigError(f"{where}.tables: 'audit' needs the factor protocol with the level paper")
+
+
+def _is_packaged(family: str, kind: str) -> bool:
+    """Return whether a table or figure is ours. Only its author knows what a plug-in reads."""
+    file = components.source_file(family, kind)
+    return file is not None and PACKAGE in file.parents
 
 
 def _is_about(claim: Claim, run: ExperimentRun) -> bool:

@@ -3,11 +3,15 @@
 An engine's ``METRICS`` lists everything that its runs can record. The metrics here are recorded only with certain keys.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
 from outagefl import components
+from outagefl.plugins import PACKAGE
+from outagefl.simulation.engines.common import due
+from outagefl.study.lookup import get_dotted
+from outagefl.study.resolve import chosen_option
 from outagefl.study.typed_run import Spec
 
 
@@ -63,6 +67,63 @@ OF_MEASURES = {
     **dict.fromkeys(("bytes_to_accuracy", "total_bytes", "wasted_share"), COSTS),
     "area": EQUAL_TIMES,  # a slower run would have the larger area
 }
+
+
+def _keeps_client_models(spec: Spec) -> bool:
+    """Return whether a run records how far apart its clients' models are. A plug-in's rule is taken to do so."""
+    if spec["engine"] != "server":
+        return bool(spec["engine"] == "events")
+    file = components.source_file("server rule", spec["rule"]["kind"])
+    return file is None or PACKAGE not in file.parents or spec["rule"]["kind"] == "fedswe"
+
+
+def _evaluated_multiples(spec: Spec, step: int) -> Iterator[int]:
+    """Yield the evaluated rounds of a run that are multiples of ``step``."""
+    evaluation = spec["evaluation"]
+    if "horizon" in spec:  # every evaluation counts as a round
+        return iter(range(step, int(spec["horizon"] // evaluation["every"]) + 1, step))
+    schedule = {key: evaluation[key] for key in ("every", "last", "last_every") if key in evaluation}
+    return (number for number in range(step, spec["rounds"] + 1, step) if due(number, spec["rounds"], **schedule))
+
+
+def _evaluates_every_turn(spec: Spec) -> bool:
+    window, groups = (get_dotted(spec, f"availability.probability.{name}") for name in ("window", "groups"))
+    if window is None or groups is None:
+        return False
+    return bool(len({number // window % groups for number in _evaluated_multiples(spec, window)}) == groups)
+
+
+GOSSIP = Requirement(lambda spec: spec["engine"] == "gossip", "the engine gossip")
+TURNS = Requirement(
+    _evaluates_every_turn,
+    "probabilities of the kind periodic, and an evaluation at the end of each group's window",
+)
+# What every run of an experiment must have for a table or figure, and what at least one of them must have.
+OF_ALL_RUNS = {
+    "accuracy_by_client": [BY_CLIENT],
+    "effective_lag": [GOSSIP],
+    "self_weight": [GOSSIP],
+    "window_ends": [EQUAL_TIMES, TURNS],
+}
+OF_SOME_RUNS = {
+    "fleet": ANY_FLEET_METRIC,
+    "consensus_over_time": Requirement(
+        _keeps_client_models, "the engine events, or a server rule such as fedswe whose clients keep their own models"
+    ),
+    "chosen_values": Requirement(lambda spec: bool(chosen_option(spec)), "a rule with an option of the kind best_mean"),
+}
+
+
+def of_output(kind: str, analysis: Mapping[str, Any]) -> list[Requirement]:
+    """Return what a packaged table or figure requires of every run, given the experiment's analysis."""
+    if kind != "rounds_to_target":
+        return OF_ALL_RUNS.get(kind, [])
+
+    def is_evaluated(spec: Spec) -> bool:
+        targets = analysis["targets"].get(spec["dataset"]["kind"])
+        return targets is None or any(_evaluated_multiples(spec, targets["every"]))
+
+    return [Requirement(is_evaluated, "an evaluated round that is a multiple of 'every' in analysis.targets")]
 
 
 def of_measure(measure: Mapping[str, Any]) -> list[Requirement]:

@@ -20,7 +20,9 @@ from outagefl.commands.common.arguments import CONFIG, RESULTS, add_config, give
 from outagefl.commands.common.mistakes import Mistakes
 from outagefl.data.trace_summary import summarise
 from outagefl.errors import ConfigError, DataError
+from outagefl.execution.cache.jobs import require_sources
 from outagefl.execution.cache.plan import Plan
+from outagefl.execution.gpu.room import require_room
 from outagefl.execution.project import Project, main_settings
 from outagefl.execution.provenance import input_summaries
 from outagefl.execution.rank.fleet import read_trace
@@ -114,9 +116,20 @@ def _check_studies(
                 plan = project.plan()
                 result_steps(project.resolved, plan, project.folder)  # raises for invalid claims and theory checks
                 _check_published_tables(plan, valid_tables)
+                if scale == main["scale"]:  # the other scales may be meant for another machine
+                    _check_machine(project, plan)
                 yield from _describe_plan(project, plan)
                 yield from _describe_local_data(plan, inputs, described, mistakes)
                 plans.append(plan)
+
+
+def _check_machine(project: Project, plan: Plan) -> None:
+    """Raise the errors with which ``reproduce`` would refuse to start here: missing data, or too little memory."""
+    settings = project.resolved
+    if settings.offline:
+        require_sources(plan, RESULTS)
+    if settings.device != "cpu":
+        require_room(plan, RESULTS, settings.jobs_per_gpu)
 
 
 def _try_plans(plans: list[Plan], inputs: TrialInputs, mistakes: Mistakes) -> Iterator[str]:

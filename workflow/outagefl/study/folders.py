@@ -12,6 +12,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Self
 
+from anyascii import anyascii
+
 from outagefl import packaged
 from outagefl.errors import ConfigError, unknown
 from outagefl.plugins import STUDY
@@ -27,14 +29,20 @@ def is_study(folder: str | Path) -> bool:
 
 
 def name_of(folder: str | Path) -> str:
-    """Return the name of the study in a folder. Raise ConfigError if the folder's name is not a valid study name."""
-    name = Path(os.path.expanduser(folder)).resolve().name
-    if not re.fullmatch("[a-z][a-z0-9_-]*", name) or name in RESERVED:
+    """Return the name of the study in a folder, which is used in paths and keys: ``My Study`` gives ``my_study``.
+
+    Raises:
+        ConfigError: The folder's name has no letter or digit, or is reserved.
+    """
+    written = name = Path(os.path.expanduser(folder)).resolve().name
+    if not re.fullmatch("[a-z][a-z0-9_-]*", name):
+        name = re.sub("[^a-z0-9-]+", "_", anyascii(written).lower()).strip("_-")
+    if not name or name in RESERVED:
         raise ConfigError(
-            f"{folder}: {name!r} cannot name a study; expected a folder's name of lower-case letters, digits, _ and -, "
-            f"beginning with a letter, other than {' and '.join(RESERVED)}"
+            f"{folder}: {written!r} cannot name a study; expected a folder's name with a letter or digit, "
+            f"other than {' and '.join(RESERVED)}"
         )
-    return name
+    return name if name[0].isalpha() else f"study_{name}"
 
 
 def replace_paths_by_names(config: Mapping[str, Any]) -> dict[str, Any]:

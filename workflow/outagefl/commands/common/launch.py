@@ -29,6 +29,11 @@ WITHOUT_JOBS = (
     *("touch", "delete_all_output", "delete_temp_output", "unlock"),
 )
 
+KILLED = (
+    "outagefl: Snakemake was killed by {}, and its jobs may still be running. Finished runs are kept; start the same "
+    "command again to continue."
+)
+
 
 def add_launch(parser: argparse.ArgumentParser) -> None:
     """Declare the arguments of every command that starts Snakemake."""
@@ -69,7 +74,8 @@ class Launch:
         progress = Progress(job_seconds(self.project.resolved, plan, self.cores), self.cores)
         os.environ[events.VARIABLE] = "1"
         with display(lambda: progress.share) as view:
-            return follow(self.command(*targets), partial(progress.read, view=view), progress.lines, view)
+            read = partial(progress.read, view=view)
+            return follow(self.command(*targets), read, progress.lines, view, if_killed=KILLED)
 
 
 def pending(project: Project, *targets: str) -> list[events.Event]:

@@ -67,12 +67,22 @@ def jobs_per_device(visible: dict[str, str], jobs: JobsPerGpu) -> dict[str, int]
         visible: Maps CUDA's name of each GPU to its UUID, or to a prefix of the UUID.
         jobs: The configured ``jobs_per_gpu``.
     """
+    return {entry: card.places(jobs) for entry, card in cards_of(visible).items()}
+
+
+def cards_of(visible: dict[str, str]) -> dict[str, Card]:
+    """Return the card behind each of CUDA's names. ``visible`` is as for ``jobs_per_device``."""
     known = cards()
-    found = {}
-    for entry, start in visible.items():
-        card = next((card for uuid, card in known.items() if uuid.startswith(start)), Card())
-        found[entry] = card.places(jobs)
-    return found
+    return {
+        entry: next((card for uuid, card in known.items() if uuid.startswith(start)), Card())
+        for entry, start in visible.items()
+    }
+
+
+def bytes_of_share(total: int, jobs: int) -> float:
+    """Return the memory that each of so many jobs may allocate on a GPU with ``total`` bytes."""
+    part = total / jobs
+    return part - min(RESERVE_MB * MIB, part / 4)
 
 
 def limit_memory(jobs: int) -> None:
@@ -82,6 +92,5 @@ def limit_memory(jobs: int) -> None:
     if jobs == 1:
         return
     total = torch.cuda.get_device_properties().total_memory
-    part = total / jobs
-    share = part - min(RESERVE_MB * MIB, part / 4)
+    share = bytes_of_share(total, jobs)
     torch.cuda.set_per_process_memory_fraction(min(share / total, torch.cuda.get_per_process_memory_fraction()))

@@ -133,7 +133,11 @@ def _format_os_error(error: OSError) -> str:
     free.
     """
     free = {}
-    for place in ("results", os.path.abspath(".snakemake"), os.environ.get("TMPDIR", "/tmp")):
+    for place in (
+        "results" if os.path.exists("results") else os.getcwd(),
+        os.path.abspath(".snakemake"),
+        os.environ.get("TMPDIR", "/tmp"),
+    ):
         with suppress(OSError):
             free[place] = shutil.disk_usage(place).free
     is_scarce = min(free.values(), default=SCARCE) < SCARCE
