@@ -1,6 +1,7 @@
 """The study and the selection of docs/fleets.md, exactly as the page prints them."""
 
 import json
+import re
 
 import pandas as pd
 import pytest
@@ -46,10 +47,16 @@ def test_a_study_with_measured_devices_and_its_own_selection_reaches_its_report(
     assert len({json.dumps(record["inputs"]) for record in records}) == 3  # one scenario for each seed
 
 
+def test_check_says_how_long_rounds_take(project, study):
+    checked = outagefl(project, "check", "--study", "./buffering", "--scale", "quick")
+    assert checked.returncode == 0, checked.stdout
+    assert re.search(r"9\.8 kB, and a client needs .* s for a round.*; \d+ % of the devices meet", checked.stdout)
+
+
 def test_check_names_a_deadline_that_no_device_can_meet_and_a_faulty_selection(project, study):
     def spoil(content):
         content["methods"]["fedavg"]["clock"]["deadline"] = 0.5
-        content["methods"]["fedbuff"]["cohort"] = {"kind": "longest_waiting", "size": 1}
+        content["methods"]["fedbuff"]["cohort"] = {"kind": "longest_waiting", "size": 20}
 
     edit(study, spoil)
     selection = study / "simulation" / "cohorts" / "longest_waiting.py"
@@ -58,5 +65,5 @@ def test_check_names_a_deadline_that_no_device_can_meet_and_a_faulty_selection(p
     assert checked.returncode == 1
     output = checked.stdout + checked.stderr
     assert "methods.fedavg: clock.deadline: 0.5 s, which no device can meet" in output
-    assert "longest_waiting.py): selection in round 1: expected at most view.count = 1 clients" in output
+    assert "longest_waiting.py): selection in round 1: expected at most view.count = 3 clients" in output
     assert not list(project.root.glob("results/runs/*/*"))

@@ -54,6 +54,7 @@ FAMILIES: dict[str, tuple[str, str | None, int]] = {
 # Family → a module whose public functions are further components. A component's own file takes precedence over them.
 FALLBACKS = {"dataset": "data/torchvision_sets"}
 # Options that every kind of a family accepts. The caller applies them, unless the component's signature has them.
+# Only a cohort's are required.
 COMMON_OPTIONS = {"dataset": ("image_size",), "cohort": ("size",)}
 OF_CLAIMS = ("measure", "statistic")  # plug-ins add to these in analysis/*_measures.py and analysis/*_contrasts.py
 # Measures that were added when plug-ins could already have used their names. A plug-in's function takes precedence.
@@ -127,7 +128,7 @@ def is_fallback(family: str, kind: str) -> bool:
 def options_of(family: str, kind: str) -> dict[str, bool]:
     """Return a component's own options and then those of its whole family, each with whether it is required."""
     own = signatures(family)[kind]
-    return own | {option: False for option in COMMON_OPTIONS.get(family, ()) if option not in own}
+    return own | {option: family == "cohort" for option in COMMON_OPTIONS.get(family, ()) if option not in own}
 
 
 def _old_style_signatures(family: str) -> dict[str, dict[str, bool]]:

@@ -137,7 +137,7 @@ def test_cohort_deadline_and_speeds_reach_every_run():
     flags = "--methods mifa,fedau --cohort 5 --deadline 30 --speeds 40 --speeds-option upload_mbps=2"
     for spec in first_specs(*flags.split()).values():
         assert spec["cohort"] == {"kind": "uniform", "size": 5}
-        assert spec["clock"] == {"kind": "synchronous", "deadline": 30}
+        assert spec["clock"] == {"kind": "synchronous", "deadline": 30, "interval": 1800}
         assert (spec["devices"]["samples_per_second"], spec["devices"]["upload_mbps"]) == (40, 2)
 
 
@@ -147,7 +147,7 @@ def test_flags_keep_the_other_keys_of_a_cohort_and_clock_in_the_changes():
     flags = "--methods mifa,fedbuff --changes late.yaml --cohort 5 --deadline 30 --speeds speeds.csv"
     spec = first_specs(*flags.split())["fedbuff"]
     assert spec["cohort"] == {"kind": "by_samples", "size": 5}
-    assert spec["clock"] == {"kind": "synchronous", "deadline": 30, "late": "stale"}
+    assert spec["clock"] == {"kind": "synchronous", "deadline": 30, "late": "stale", "interval": 1800}
     assert spec["devices"]["kind"] == "table"
 
 

@@ -318,6 +318,19 @@ def data_notes(index: pd.DataFrame, root: Path) -> JoinedNotes:
     return JoinedNotes(note for notes in by_run for note in notes)
 
 
+def has_no_update(folder: Path) -> bool:
+    """Return whether a run with a cohort or clock never received an update, so that it kept its initial model."""
+    return has_metric(folder, "updates") and not curve(folder, "updates")["value"].any()
+
+
+def no_update_note(index: pd.DataFrame, root: Path) -> str:
+    """Name the runs that never received an update, by method and seed. Empty if there are none."""
+    runs = index.drop_duplicates("run")
+    idle = runs[[has_no_update(Path(root) / run) for run in runs["run"]]]
+    seeds = idle.groupby("method", sort=False)["seed"].unique()
+    return ", ".join(f"{label(str(method))} (seed {', '.join(map(str, each))})" for method, each in seeds.items())
+
+
 def divergence_note(index: pd.DataFrame, root: Path) -> str:
     """List the methods that have diverged runs, each with the number of such runs. Empty if there are none."""
     runs = index.drop_duplicates("run")

@@ -150,6 +150,7 @@ def _try_plans(plans: list[Plan], inputs: TrialInputs, mistakes: Mistakes) -> It
     for consequence, names in not_downloaded.items():
         if names:
             yield f"  note: {', '.join(sorted(names))}: not downloaded yet, so {consequence}"
+    yield from (f"  note: {note}" for note in trials.notes)
     yield from (f"  warning: {warning}" for warning in trials.warnings)
 
 

@@ -19,7 +19,8 @@ from outagefl.analysis.claims.registry import declared_claims
 from outagefl.analysis.claims.selection import select_runs
 from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import ClaimResult, from_table
-from outagefl.analysis.runs import elapsed_seconds
+from outagefl.analysis.requirements import COSTS
+from outagefl.analysis.runs import elapsed_seconds, no_update_note
 from outagefl.analysis.styles import counted
 from outagefl.commands.common.arguments import RESULTS, show
 from outagefl.commands.common.launch import add_launch, pending, prepare
@@ -95,9 +96,17 @@ def execute(arguments: argparse.Namespace) -> int:
         plan = following
     if not status:
         show_results(project.results)
-        for warning in input_summaries.warnings(plan, RESULTS):
+        for warning in (*input_summaries.warnings(plan, RESULTS), *_runs_without_updates(plan)):
             show(warning)
     return status
+
+
+def _runs_without_updates(plan: Plan) -> Iterator[str]:
+    """Yield a warning for each experiment in which a server never received an update."""
+    for name, experiment in plan.experiments.items():
+        members = [(path, member) for path, member in experiment.members if COSTS.is_met(member.spec)]
+        if members and (idle := no_update_note(pd.DataFrame(experiment.rows(members)), RESULTS)):
+            yield f"warning: {name}: no update ever arrived in the runs of {idle}; check the cohort, deadline and trace"
 
 
 @accepts_mappings(settings=Settings)

@@ -35,6 +35,13 @@ def test_the_simplest_tied_rule_is_recommended_with_the_loss_that_its_interval_a
     assert int(re.search(r"--methods b,a --seeds (\d+)", steps)[1]) >= 24
 
 
+def test_nothing_is_recommended_from_runs_that_received_no_update():
+    tidy = ranked({"a": 90, "b": 70}).assign(updates=1.2, lost=40, without_updates=[0, 1])
+    recommendation, participation, *_ = advice.advise(tidy)
+    assert re.search("^No recommendation: in 1 run no update.*--deadline", recommendation)
+    assert re.search(r"1\.2 updates.*40 % were late", participation)
+
+
 @pytest.mark.parametrize(
     ("of_a", "of_b", "simplest"),
     [

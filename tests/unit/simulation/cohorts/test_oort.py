@@ -47,6 +47,11 @@ def frequencies(losses, count=1, **arguments):
     return np.bincount(np.concatenate(cohorts), minlength=len(losses)) / len(cohorts)
 
 
+def test_a_client_that_was_late_is_not_explored_again():
+    shares = frequencies([1, 1, NAN], durations=[1, 1, 50], last_selected=[9, 9, 9], options={"exploration": 1})
+    assert shares[2] < 0.01
+
+
 def test_the_utility_is_the_sample_count_times_the_loss():
     assert select([1, 4, 2, 3], 2) == [1, 3]
     assert select([1, 4, 2, 3], 2, sizes=[50, 10, 30, 10]) == [0, 2]

@@ -183,6 +183,16 @@ def test_time_passes_when_a_selection_takes_nobody(speeds):
     assert values(table, "updates") == [0] * ROUNDS
 
 
+def test_a_rule_can_read_what_the_selection_keeps():
+    def counting(view):
+        view.memory["calls"] = view.number + 1
+        return view.candidates[:1]
+
+    with components.defined("cohort", [counting]):
+        views = views_of(cohort={"kind": "counting", "size": 1})
+    assert views[-1].selection_memory == {"calls": ROUNDS}
+
+
 def test_a_diverged_run_has_rising_times_and_guesses_for_every_client():
     table = play(speeds=UNEQUAL, training=BASE["training"] | {"learning_rate": 1e30})
     assert values(table, "diverged") == [1] * 4

@@ -14,6 +14,7 @@ from outagefl.data.trace import DAY
 # A rule is simpler if it has the smaller value in the first of these columns in which two rules differ.
 SIMPLICITY = ["changes_training", "client_bytes", "server_bytes", "options"]
 LARGEST_LOSS = 5  # points; a rule whose interval allows a larger loss is not recommended
+NOTABLE_LOST = 1  # % of the selected clients
 NOTABLE_COST = 2  # points; outages that surely cost more than this get advice of their own
 
 
@@ -57,7 +58,12 @@ def recommend(rows: pd.DataFrame) -> Recommendation:
         is_narrow = is_informative.all() or best["n"] >= seeds_needed.fewest_seeds(len(rows))
     else:
         loss, is_narrow = -rule["low"], True
-    return Recommendation(rule, best, len(rows), loss, bool(is_narrow and loss <= LARGEST_LOSS))
+    is_supported = is_narrow and loss <= LARGEST_LOSS and not _runs_without_updates(rows)
+    return Recommendation(rule, best, len(rows), loss, bool(is_supported))
+
+
+def _runs_without_updates(rows: pd.DataFrame) -> int:
+    return int(rows["without_updates"].sum()) if "without_updates" in rows else 0
 
 
 def read_advice(tables: Path, *, has_cost: bool) -> list[str]:
@@ -87,6 +93,11 @@ def advise(tidy: pd.DataFrame, costs: pd.DataFrame | None = None) -> list[str]:
         if own_costs is not None:
             method = choice.rule["method"] if choice.is_supported else None
             paragraphs.append(outage_cost.describe_cost(own_costs, method))
+        if choice.rule.get("lost", 0) >= NOTABLE_LOST:
+            paragraphs.append(
+                f"A round had {choice.rule['updates']:.1f} updates on average. Of the selected clients, "
+                f"{choice.rule['lost']:.0f} % were late or went offline."
+            )
         if steps := list(_next_steps(choice, rows, own_costs)):
             paragraphs.append(" ".join(["What to try next:", *steps]))
         lines += [f"{name}: {text}" for text in paragraphs] if settings.ngroups > 1 else paragraphs
@@ -95,6 +106,12 @@ def advise(tidy: pd.DataFrame, costs: pd.DataFrame | None = None) -> list[str]:
 
 def _recommendation(choice: Recommendation, rows: pd.DataFrame) -> Iterator[str]:
     rule, best, seeds = choice.rule, choice.best, int(choice.best["n"])
+    if idle := _runs_without_updates(rows):
+        yield (
+            f"No recommendation: in {counted(str(idle), 'runs')} no update ever arrived, so the accuracies say little "
+            "about the rules. Use more --clients or --rounds, a longer --deadline or a longer --interval."
+        )
+        return
     if not choice.is_supported:
         yield f"No recommendation: {counted(str(seeds), 'seeds')} cannot tell which rule to use."
         if not choice.is_best and ranking.is_informative(rule["low"], rule["high"]):
@@ -107,6 +124,8 @@ def _recommendation(choice: Recommendation, rows: pd.DataFrame) -> Iterator[str]
         return
     heading = "Provisional recommendation" if (rows["edge"] != "").any() else "Recommendation"
     yield f"{heading}: use {rule['label']}" + (f", with {rule['tuned']}." if rule["tuned"] else ".")
+    if rule["tuned"] and rule.get("training"):
+        yield f"These values belong to {rule['training']}; tune them again for another task."
     if not choice.is_best:
         yield (
             f"It is the simplest rule that {seeds} seeds cannot tell from the best, {best['label']} "
@@ -160,4 +179,5 @@ def _more_seeds(choice: Recommendation) -> Iterator[str]:
             yield f"If that loss matters, use {choice.best['label']}: no affordable number of seeds would rule it out."
         else:
             # The pair was picked from these seeds, so at least as many fresh ones must enter the comparison.
-            yield f"If that loss matters, compare the two alone: --methods {pair} --seeds {max(needed, 2 * seeds)}."
+            how = f"compare the two alone: --methods {pair}" if choice.methods > 2 else "run again with"
+            yield f"If that loss matters, {how} --seeds {max(needed, 2 * seeds)}."

@@ -133,6 +133,8 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
                 "options": len(options),
                 "changes_training": _changes_training(spec),
                 "duration": _duration(folders) if spec.get("devices") else math.nan,
+                **(_participation(folders) if runs.has_metric(folders[0], "updates") else {}),
+                "training": _describe_training(spec["training"]) if "training" in spec else "",
                 "dataset": spec["dataset"]["kind"],
                 "margin": margin,
             }
@@ -154,6 +156,25 @@ def _changes_training(spec: Mapping[str, Any]) -> bool:
     return any(isinstance(node, ast.FunctionDef) and node.name == "gradient_term" for node in body)
 
 
+def _participation(folders: list[Path]) -> dict[str, float]:
+    """Return the updates in a round, the % of selected clients that were lost, and the runs without any update."""
+    updates, selected = (
+        np.mean([runs.curve(folder, metric)["value"].mean() for folder in folders])
+        for metric in ("updates", "selected")
+    )
+    lost = 100 * (1 - updates / selected) if selected else math.nan
+    return {"updates": updates, "lost": lost, "without_updates": sum(map(runs.has_no_update, folders))}
+
+
+def _describe_training(training: Mapping[str, Any]) -> str:
+    """Describe the local training that a tuned learning rate belongs to."""
+    unit = "epochs" if training.get("unit") == "epochs" else "steps"
+    decay = (
+        ", and a rate that is divided by √(t/10 + 1) in round t" if training.get("schedule") == "inverse_sqrt" else ""
+    )
+    return f"{training['steps']} local {unit} with batches of {training['batch_size']}{decay}"
+
+
 def _duration(folders: list[Path]) -> float:
     return float(np.mean([runs.curve(folder, "accuracy")["time"].max() for folder in folders]))
 
@@ -164,7 +185,7 @@ def _peak_bytes(folder: Path, metric: str) -> float:
 
 def read_ranking(file: Path) -> pd.DataFrame:
     """Read the CSV file of the table ``ranking``."""
-    texts = (*TEXTS, "untuned", "dataset")  # earlier releases did not write these two
+    texts = (*TEXTS, "untuned", "dataset", "training")  # earlier releases did not write these three
     return runs.read_table(file, "a ranking", TEXTS, texts=texts).fillna(dict.fromkeys(texts, ""))
 
 

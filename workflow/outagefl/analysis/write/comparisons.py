@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from pathlib import Path
 
-from outagefl.analysis.runs import data_note, divergence_note, read_index, scores
+from outagefl.analysis.runs import data_note, divergence_note, no_update_note, read_index, scores
 from outagefl.analysis.stats.comparisons import comparison_table, comparisons
 from outagefl.analysis.styles import label
 from outagefl.analysis.writers import write_csv, write_html, write_latex
@@ -40,6 +40,8 @@ def write_comparisons(
     )
     if diverged := divergence_note(index, root):
         caption += f" Runs whose training diverged, and which count as guessing from then on: {diverged}."
+    if idle := no_update_note(index, root):
+        caption += f" Runs in which no update ever arrived, and which kept their initial model: {idle}."
     if note := data_note(index, root):
         caption += f" Data: {note}."
     write_csv(table, output["comparisons"])

@@ -47,7 +47,7 @@ def add_flags(parser: argparse.ArgumentParser) -> None:
     add("--cohort", type=_count, metavar="N", help="clients that the server selects in a round; default: all online")
     add("--speeds", metavar="NUMBER|FILE", help="the devices' median training samples per second, or a table")
     add("--deadline", type=positive, metavar="SECONDS", help="when a round drops its late clients; needs --speeds")
-    add("--interval", type=positive, metavar="SECONDS", help="the least time between rounds' starts; needs --speeds")
+    add("--interval", type=positive, metavar="SECONDS", help="the least time between rounds' starts; default: a slot")
     file_options.add_options(parser, ("data", "model", "speeds"))
 
 

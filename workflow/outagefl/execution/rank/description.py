@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from outagefl.execution.rank.fleet import Fleet
+from outagefl.study.lookup import get_dotted
 
 
 def describe_fleet(fleet: Fleet) -> str:
@@ -37,7 +38,7 @@ def _rounds(fleet: Fleet, setting: Mapping[str, Any]) -> Iterator[str]:
     if size and size > online:
         yield f"That is fewer than the cohort of {size:,}, so the server often selects them all; raise --clients."
     if "devices" in setting:
-        yield (
-            "A round lasts as long as its clients need, and the trace is followed in simulated seconds, so "
-            f"{setting['rounds']:,} short rounds see only its first slots."
-        )
+        if interval := get_dotted(setting, "clock.interval"):
+            yield f"The trace is followed in simulated seconds, and a round starts at most every {interval:,g} s."
+        else:
+            yield "The trace is followed in simulated seconds, so short rounds see only its first slots."

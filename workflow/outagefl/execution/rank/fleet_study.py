@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from outagefl import components, packaged, plugins
+from outagefl.data.trace import DAY
 from outagefl.errors import ConfigError, require_known
 from outagefl.execution.rank.always_online import with_always_online
 from outagefl.execution.rank.description import describe_setting
@@ -120,6 +121,12 @@ def _fill_size_defaults(study: dict[str, Any], fleet: Fleet) -> None:
     Scores are averaged over a day, because availability has a daily cycle.
     """
     setting = study["setting"]
+    if setting.get("devices") and not _varies_clock(study):
+        clock = setting.setdefault("clock", {"kind": "synchronous"})
+        if (
+            isinstance(clock, dict) and clock.get("kind") == "synchronous"
+        ):  # short rounds would see only the first slots
+            clock.setdefault("interval", round(DAY / fleet.day))
     window = max(1, min(fleet.day, setting["rounds"] // 4))
     setting.setdefault("evaluation", {}).setdefault("every", max(1, window // EVALUATIONS))
     if "tail" not in study["analysis"]:

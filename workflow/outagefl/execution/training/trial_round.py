@@ -17,6 +17,8 @@ from outagefl.study.typed_run import Spec, typed_run
 
 SAMPLES = 4  # of a client, at most
 OFFLINE_EVERY = 3  # every third client is offline
+COHORT = 3
+SELECTIONS = 6
 LOSS_RATE = 0.1  # of every link
 EVALUATIONS = {
     "gossip": {"every": 1},
@@ -60,12 +62,16 @@ def random_images(shape: tuple[int, ...], classes: int) -> ImageData:
 
 
 def shrunk(spec: Spec, clients: int) -> Spec:
-    """Return a spec with one round of one step, one evaluation, and so many clients. It must not be a tuned spec."""
+    """Return a spec with one round of one step, one evaluation, and so many clients. It must not be a tuned spec.
+
+    A run with a cohort gets several rounds, because its selection depends on the earlier ones.
+    """
     training = spec["training"] | {"steps": 1, "batch_size": min(spec["training"]["batch_size"], SAMPLES)}
     duration = {"horizon" if spec["engine"] == "events" else "rounds": 1}
     small = {key: value for key, value in spec.items() if key not in FLEET}
     if cohort := spec.get("cohort"):  # a selection may be a plug-in; devices and clocks are checked at their real size
-        small["cohort"] = cohort | {"size": min(cohort["size"], clients)}
+        small["cohort"] = cohort | {"size": min(cohort["size"], COHORT, clients)}
+        duration = {"rounds": SELECTIONS}
     return small | duration | {"clients": clients, "training": training, "evaluation": EVALUATIONS[spec["engine"]]}
 
 
@@ -88,8 +94,11 @@ def play(spec: Spec, tiny: TinyData, *, has_probability: bool, edges: NDArray[np
         inputs["topology"] = np.array([*complete], dtype=np.int64).reshape(-1, 2) if edges is None else edges
     if "availability" in spec:
         inputs["availability"] = np.arange(1, clients + 1)[None] % OFFLINE_EVERY > 0
+    if "cohort" in spec:
+        # At first only the later half is online, so that no place among the candidates is a candidate's number.
+        inputs["availability"] = np.array([np.roll(np.arange(clients) >= clients // 2, k) for k in range(SELECTIONS)])
     if has_probability:
-        inputs["probability"] = np.full((1, clients), 1 - 1 / OFFLINE_EVERY)
+        inputs["probability"] = np.full((len(inputs["availability"]), clients), 1 - 1 / OFFLINE_EVERY)
     if "links" in spec:
         inputs["links"] = np.full(len(inputs["topology"]), LOSS_RATE)
         inputs["speeds"] = np.full(clients, 2.0)  # longer than the horizon, so every node is active once

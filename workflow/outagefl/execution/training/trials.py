@@ -22,6 +22,7 @@ from outagefl.execution.cache.keys import Run
 from outagefl.execution.cache.plan import Plan, with_needs
 from outagefl.execution.training.trial_inputs import TrialInputs, line_in_plugin, quietly
 from outagefl.execution.training.trial_round import TinyData, few_samples, play, random_images, shrunk
+from outagefl.simulation.fleet.feasibility import describe_durations
 from outagefl.simulation.fleet.scheduler import timing_of
 from outagefl.simulation.scenario.inputs import load_array, load_partition
 from outagefl.simulation.scenario.partitions import check_partition
@@ -34,6 +35,7 @@ from outagefl.study.typed_run import Spec, typed_run
 from outagefl.study.validation.determinism_lint import ADVICE
 
 CLIENTS = 3
+POPULATION = 12  # of a run with a cohort, so that there are more candidates than it takes
 MOST_NUMBERS = 50_000_000  # in the models of all clients, when a rule that failed is tried again at its real size
 PLAIN_RULES = {"gossip": "dfedavg", "server": "fedavg_active", "events": "swift_adaptive"}
 LINEAR_NETWORK = {"kind": "mlp", "hidden": []}
@@ -50,6 +52,7 @@ class Trials:
         counts: How many data sets, scenarios, networks and rules were tried, by these plural nouns.
         mistakes: One line for each cause of a failure.
         warnings: One line for each round that diverged, or that gave other numbers when it was repeated.
+        notes: One line for each setting with devices, on how long its rounds take.
         untrained: The networks that were tried with random weights, because their own are not downloaded yet.
     """
 
@@ -61,6 +64,7 @@ class Trials:
         self.counts = Counter(dict.fromkeys(("data sets", "scenarios", "networks", "rules"), 0))
         self.mistakes: list[str] = []
         self.warnings: list[str] = []
+        self.notes: list[str] = []
         self.untrained: set[str] = set()
 
     def try_plan(self, plan: Plan) -> None:
@@ -174,7 +178,10 @@ class Trials:
             except (Exception, SystemExit):  # the network's own trial has reported this
                 return
             sizes = np.array([len(part) for part in load_partition(partition).train])
-            timing_of(spec, load_array(availability), load_array(devices), sizes, len(trainer.network.state))
+            numbers = len(trainer.network.state)
+            _, workload = timing_of(spec, load_array(availability), load_array(devices), sizes, numbers)
+            note = f"{spec.study}: {describe_durations(workload, spec.clock.get('deadline') if spec.clock else None)}"
+            self.notes += [note] if note not in self.notes else []
 
     def _try_rule(self, plan: Plan, run: Run, tiny: TinyData | None) -> None:
         spec, has_probability = run.spec, "probability" in run.inputs
@@ -185,7 +192,7 @@ class Trials:
         place = f"studies.{spec['study']}.methods.{run.method}: rule {kind!r}"
         if cohort := spec.get("cohort"):
             place += f" with cohort {cohort['kind']!r}"
-        small = shrunk(spec | {"model": LINEAR_NETWORK}, CLIENTS)
+        small = shrunk(spec | {"model": LINEAR_NETWORK}, POPULATION if cohort else CLIENTS)
         play_round = partial(play, small, _linear_data(), has_probability=has_probability)
         with self._noted(place):
             try:
@@ -245,7 +252,7 @@ class Trials:
 def _with_plain_rule(spec: Spec) -> Spec:
     """Return a spec that averages the models of all online clients."""
     others = {key: value for key, value in spec.items() if key != "cohort"}
-    return others | {"rule": {"kind": PLAIN_RULES[spec["engine"]]}}
+    return others | {"rule": {"kind": PLAIN_RULES[spec["engine"]]}} | ({"rounds": 1} if "rounds" in spec else {})
 
 
 def _linear_data() -> TinyData:

@@ -6,6 +6,7 @@ the pacer raises when the utility has stopped changing. The differences from tha
 
 - A client's losses are those of the model that it received, not those seen during its local training.
 - A device's duration is unknown until it has been selected. Until then it is not penalised.
+- A client that has only ever been late counts as tried, with the mean loss of the others.
 - Untried clients are drawn among all of them, not among the five times as many with the most samples.
 - The number of explored clients is rounded at random, so that selections of a single client also exploit.
 - Places that untried clients cannot fill go to the most useful clients, not to random ones.
@@ -68,7 +69,7 @@ def select(
     """
     quantile = min(duration_quantile + pacer_step * _pacer_steps(view, pacer_window), 1.0)
     speed_factors = _speed_factors(view, quantile, penalty)
-    is_tried = np.isfinite(view.rms_losses[view.candidates])
+    is_tried = np.isfinite(view.rms_losses[view.candidates]) | np.isfinite(view.durations[view.candidates])
     tried, untried = view.candidates[is_tried], view.candidates[~is_tried]
 
     share = max(exploration * exploration_decay ** (view.number + 1), min(min_exploration, exploration))
@@ -87,7 +88,11 @@ def select(
 
 def _utilities(view: CohortView, clients: Clients) -> Values:
     """Return the statistical utilities of clients that have been tried."""
-    return view.sizes[clients] * view.rms_losses[clients]
+    losses = view.rms_losses[clients]
+    if np.isnan(losses).any():  # these clients have only ever been late
+        known = view.rms_losses[np.isfinite(view.rms_losses)]
+        losses = np.nan_to_num(losses, nan=known.mean() if len(known) else 1.0)
+    return view.sizes[clients] * losses
 
 
 def _scores(view: CohortView, tried: Clients, clip_quantile: float) -> Values:

@@ -18,6 +18,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 from importlib import import_module
+from types import MappingProxyType
 
 import numpy as np
 import pandas as pd
@@ -308,6 +309,7 @@ def _advance_fleet(
         online=fleet.timeline.availability[fleet.row],
         selected=fleet.clients_of(fleet.started),
         staleness=fleet.staleness(),
+        selection_memory=MappingProxyType(fleet.state.history.memory),
     )
     _aggregate(state, step, view, updates.buffers)
 
@@ -327,7 +329,8 @@ def _train(
     terms = None
     if term is not None:
         terms = [checked_term(term, *pair, state.memory) for pair in zip(starts, clients.tolist(), strict=True)]
-    sums = trainer.train(rows.unbind(), clients, state.round + 1, state.trained[clients], terms=terms, steps=steps)
+    train = trainer.train if steps is None else partial(trainer.train, steps=steps)  # older trainers take no steps
+    sums = train(rows.unbind(), clients, state.round + 1, state.trained[clients], terms=terms)
     state.trained[clients] += 1
     trained, buffers = rows[:, : len(state.model)].contiguous(), rows[:, len(state.model) :]
     innovations = torch.sub(starts, trained, out=trained)  # in place: there may be hundreds of large models

@@ -58,7 +58,7 @@ def checked_cohort(returned: object, view: CohortView) -> Clients:
     clients = np.asarray(list(returned) if isinstance(returned, set) else returned)
     where = f"selection in round {view.number + 1}"
     if clients.ndim != 1 or (len(clients) and clients.dtype.kind not in "iu"):
-        found = f"{type(returned).__name__} with {clients.dtype} of shape {clients.shape}"
+        found = type(returned).__name__ + (f" with {clients.dtype} of shape {clients.shape}" if clients.ndim else "")
         raise SelectionError(f"{where}: expected a list or array of client numbers, found {found}")
     clients = np.sort(clients).astype(np.int64)
     if len(clients) > view.count:

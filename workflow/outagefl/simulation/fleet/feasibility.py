@@ -3,6 +3,8 @@
 from collections.abc import Mapping
 from typing import Any
 
+import numpy as np
+
 from outagefl.errors import InputError
 from outagefl.simulation.fleet.timeline import TOLERANCE, Timeline
 from outagefl.simulation.fleet.workload import Workload
@@ -38,3 +40,15 @@ def require_feasible(clock: Mapping[str, Any], timeline: Timeline, load: Workloa
             f"what the fastest needs for {task}: {load.download[fastest]:.3g} s to download, {compute[fastest]:.3g} s "
             f"to train and {load.upload[fastest]:.3g} s to upload)"
         )
+
+
+def describe_durations(load: Workload, deadline: float | None) -> str:
+    """Say how long a round takes on the devices, which shows a speed or a deadline in the wrong unit."""
+    seconds = load.download + load.compute + load.upload
+    text = (
+        f"a message has {load.message_bytes / 1e3:,.1f} kB, and a client needs {seconds.min():,.4g} to "
+        f"{seconds.max():,.4g} s for a round (median {np.median(seconds):,.4g} s)"
+    )
+    if deadline is None:
+        return text
+    return f"{text}; {100 * (seconds <= deadline).mean():.0f} % of the devices meet the deadline of {deadline:,g} s"

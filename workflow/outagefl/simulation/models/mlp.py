@@ -1,4 +1,4 @@
-"""The multi-layer perceptron of the DFL-AA paper (its section VI)."""
+"""A multi-layer perceptron with layer normalisation, as in the DFL-AA paper (its section VI)."""
 
 from math import prod
 

@@ -15,9 +15,10 @@ the innovation of client i's local steps, η_g the global learning rate.
 """
 
 import math
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from functools import partial
+from typing import Any
 
 import numpy as np
 import torch
@@ -59,6 +60,7 @@ class ServerRound:
         online: Whether each client was online when the round began, bool (m,).
         selected: Whether each client was selected in this round, bool (m,).
         staleness: For each update, the number of rounds since its client started, (|A^t|,).
+        selection_memory: What the selection of the cohort keeps in its ``memory``, such as weights for the updates.
     """
 
     number: int
@@ -73,6 +75,7 @@ class ServerRound:
     online: NDArray[np.bool_] | None = None
     selected: NDArray[np.bool_] | None = None
     staleness: NDArray[np.int64] | None = None
+    selection_memory: Mapping[str, Any] | None = None
 
     @property
     def clients(self) -> NDArray[np.int64]:
