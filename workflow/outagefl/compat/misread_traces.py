@@ -1,4 +1,4 @@
-"""Whether releases 93484b3 and a1b42fe made another trace of a table than today's reader does."""
+"""Finds out whether an earlier release made another trace of a table than today's reader does."""
 
 import csv
 import zlib
@@ -9,16 +9,36 @@ from zipfile import is_zipfile
 
 import numpy as np
 
+from outagefl import components
 from outagefl.data import storage
+from outagefl.data.tables.table import VALUES_ON_TOP
 from outagefl.data.trace import DAY, States, by_device, number, require_room, rows, whole_slots
+from outagefl.data.trace_tables.devices import LOOK_ALIKES
+from outagefl.data.trace_tables.intervals import DURATIONS_OF_SAMPLES
+from outagefl.data.trace_tables.logs import OVERLAPS, REPEATED_CHANGES
+from outagefl.data.trace_tables.steps import SKIPPED_CELLS
 from outagefl.data.traces import custom
 from outagefl.errors import DataError, OutageflError, faults_named
 
 REFUSED = (OutageflError, OSError, EOFError, ValueError, TypeError, csv.Error, zlib.error)
+# A peculiarity that today's reader counts, and the option that reads it as fff6f82 did. A later entry wins.
+OLD_READINGS = {
+    SKIPPED_CELLS: {"empty_cells": "unknown"},
+    OVERLAPS: {"rows": "changes"},
+    REPEATED_CHANGES: {"rows": "samples"},
+}
 
 
 def misread(settings: Mapping[str, Any], source: Path) -> bool:
-    """False for what they read rightly, and for what they refused."""
+    """Return whether an earlier release misread a table.
+
+    Args:
+        settings: The trace's kind and options. With ``release: fff6f82`` the question is about that release, and
+            otherwise about 93484b3 and a1b42fe, for which the answer is False if they refused the table.
+        source: The table's file.
+    """
+    if settings.get("release") == "fff6f82":
+        return _guessed_wrongly({key: value for key, value in settings.items() if key != "release"}, source)
     if settings["kind"] != "custom" or settings.keys() != {"kind", "slot_minutes", "days"}:
         return False
     slot_minutes = settings["slot_minutes"]
@@ -37,6 +57,32 @@ def misread(settings: Mapping[str, Any], source: Path) -> bool:
     except REFUSED:
         return False
     return trace is None or not np.array_equal(before, trace.state)
+
+
+def _guessed_wrongly(settings: Mapping[str, Any], source: Path) -> bool:
+    """Return whether fff6f82 guessed what today's reader reads otherwise or asks about.
+
+    The reader counts each peculiarity that fff6f82 overlooked. Where an option gives the old reading, the two matrices
+    are compared. A table that is refused today needs a new key, too, or its stored trace would hide the question.
+    """
+    if settings["kind"] != "custom" or settings.keys() & {"rows", "empty_cells"}:  # fff6f82 lacked these options
+        return False
+    read, options = components.load("trace", settings)
+    try:
+        with faults_named(source):
+            trace = read(source, **options)
+            if trace.counts.keys() & {VALUES_ON_TOP, LOOK_ALIKES}:
+                return True
+            old: dict[str, str] = {}
+            for peculiarity, option in OLD_READINGS.items():
+                old |= option if peculiarity in trace.counts else {}
+            if DURATIONS_OF_SAMPLES in trace.counts:
+                old = {"layout": "intervals"}
+            return bool(old) and not np.array_equal(read(source, **options | old).state, trace.state)
+    except DataError:
+        return True
+    except REFUSED:  # a mistake in the options, which fff6f82 refused as well
+        return False
 
 
 def as_released(source: Path, slot_minutes: float, days: float) -> States:

@@ -310,6 +310,10 @@ class Trace(_Component, total=False):
     """values that mean offline, beside the usual ones"""
     intervals: Literal["online", "offline"]
     """what a device is during its intervals; between them it is the other"""
+    rows: Literal["samples", "changes", "overlapping"]
+    """what the rows of a log are: periodic samples, changes of state, or starts and ends of intervals that overlap"""
+    empty_cells: Literal["unknown", "skip"]
+    """whether an empty cell is an unknown state, or is skipped so that the state before it holds"""
     unit: TimeUnit
     """the unit of times that are numbers"""
     duration_unit: TimeUnit

@@ -411,7 +411,7 @@ def test_the_states_before_between_and_after_rows(read, content, options, states
         ("device,start,end\na,0,240\nb,1700,2880\n", "48 minutes of 2 days"),
         ("device,start,end\na,0,240\nb,1700,2880\n", "read as seconds"),
         ("device,start,end,wifi\na,0,172800,0\n", "not read: 'wifi' (0)"),
-        ("device,start,end,state\na,0,172800,Texas\n", "not read: 'state' (Texas)"),
+        ("device,start,end,state\n" + 2 * "a,0,172800,Texas\nb,0,9,Ohio\n", "not read: 'state' (Texas, Ohio)"),
         ("device,start,end,state\na,0,172800,\n", "not read: 'state' (empty)"),
         ("round,a,Remarks\n0,1,checked\n", "not read: 'Remarks' (checked)"),
         ("device,start,end,state\na,0,172800,up\na,0,3600,down\n", "both online and offline, taken as offline: 1"),

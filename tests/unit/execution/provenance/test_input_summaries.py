@@ -135,6 +135,16 @@ def test_only_traces_that_were_misread_get_new_keys(text, key, was_right):
     assert (path == f"inputs/trace/custom-30-2-{key}.npz") == was_right
 
 
+def test_a_trace_that_two_releases_misread_differently_gets_a_third_key(monkeypatch):
+    source = saved("device,start,end,state\nKim's,0,9000,online\nKim’s,9000,20000,offline\n")
+    plan, path = planned("trace", SETTINGS, source)
+    assert misreading(plan.inputs[path], plan) == "earlier releases misread my.csv"
+    monkeypatch.setattr("outagefl.execution.cache.legacy_keys._was_guessed_wrongly", lambda *_: False)
+    of_fff6f82 = planned("trace", SETTINGS, source)[1]
+    monkeypatch.setattr("outagefl.execution.cache.legacy_keys.MARK", "")
+    assert len({path, of_fff6f82, planned("trace", SETTINGS, source)[1]}) == 3
+
+
 @pytest.mark.parametrize("blue", [0, 1])
 def test_only_images_that_were_misread_get_new_keys(monkeypatch, blue):
     source = images(blue)

@@ -1,8 +1,8 @@
 """A table in a file: its header, and its rows without titles, comments and totals."""
 
 import re
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
 from pathlib import Path
 from statistics import mode
 
@@ -25,13 +25,15 @@ TOTAL = re.compile(
 COMMENT = r"^(#|//|```|[-=+ ]{3,}$)"
 RULE = re.compile(r"[-=:+ ]*")  # a line drawn under the header
 NUMBER = re.compile(r"[-+]?[\d.,]+(e[-+]?\d+)?|nan|true|false|", re.IGNORECASE)
+VALUES_ON_TOP = "first rows that hold values although they could be names"  # a key of Table.counts
 
 
 @dataclass(frozen=True)
 class Table:
     """``names`` are empty where there is no header. ``decimal``: the mark that is usual in such a file, if one is.
 
-    Whoever reads on adds to ``notes`` what was converted or assumed, and to ``warnings`` what looks wrong.
+    Whoever reads on adds to ``notes`` what was converted or assumed, to ``warnings`` what looks wrong, and to
+    ``counts`` how often a peculiarity occurs.
     """
 
     source: Path
@@ -41,6 +43,7 @@ class Table:
     titles: list[str]  # of the file, of the sheet, and above the header
     notes: list[str]
     warnings: list[str]
+    counts: dict[str, int] = field(default_factory=dict)
 
     def place(self, row: int) -> str:
         """File and line of a row."""
@@ -77,6 +80,7 @@ def read_table(
     sheet: str | None = None,
     content: bytes | None = None,
     section: str = "trace",
+    holds_values: Callable[[Sequence[str]], bool] | None = None,
 ) -> Table:
     """Read a table of any format.
 
@@ -87,6 +91,7 @@ def read_table(
         sheet: The sheet of a workbook, or None to take the only one that fits.
         content: The unpacked content of the file, if the caller has read it already.
         section: The part of the settings whose options the messages name, ``trace`` or ``dataset``.
+        holds_values: Recognises a row that cannot be the header, although it has words in it.
     """
     notes: list[str] = []
     warnings: list[str] = []
@@ -114,7 +119,8 @@ def read_table(
     if not is_filled.any():
         raise DataError(f"{source}: is empty; expected a table")
     grid = grid[is_filled]
-    names, rows = _header_and_rows(grid, score, notes)
+    counts: dict[str, int] = {}
+    names, rows = _header_and_rows(grid, score, holds_values or (lambda _: False), notes, counts)
     above = [cell for row in range(len(grid) - len(rows) - 1) for cell in grid.row(row)]
     if may_number_rows and _has_row_numbers(rows, len(names)):
         names = ["", *names]
@@ -129,10 +135,13 @@ def read_table(
         [source.name, grid.title, *above],
         notes,
         warnings,
+        counts,
     )
 
 
-def _header_and_rows(grid: Grid, score: Score, notes: list[str]) -> tuple[list[str], Grid]:
+def _header_and_rows(
+    grid: Grid, score: Score, holds_values: Callable[[Sequence[str]], bool], notes: list[str], counts: dict[str, int]
+) -> tuple[list[str], Grid]:
     if grid.has_names:
         return grid.row(0), grid[1:]
     top = [grid.row(row) for row in range(len(grid[:TOP]))]
@@ -141,15 +150,20 @@ def _header_and_rows(grid: Grid, score: Score, notes: list[str]) -> tuple[list[s
 
     def fit(row: int) -> tuple[int, bool]:
         is_full = filled[row] + (not top[row][0]) >= usual  # the corner of a matrix may be empty
-        named = score(top[row])
+        named = 0 if holds_values(top[row]) else score(top[row])
         return (named if is_full or named > 1 else 0), is_full and not top[row][0].startswith("#")
 
     header = max(range(len(top)), key=fit)
     if _is_data(top[0]):
         header = header if fit(header)[0] else 0
+    is_values = holds_values(top[header])
+    if is_values and not _is_data(top[header]):
+        counts[VALUES_ON_TOP] = 1
+        while header and holds_values(top[header - 1]):  # a row with an empty cell is no title
+            header -= 1
     if header:
         notes.append(f"what stands above {grid.counts} {grid.number[header]} is skipped")
-    if _is_data(top[header]):
+    if is_values or _is_data(top[header]):
         notes.append(f"{grid.counts} {grid.number[header]} is read as values, not as a header")
         return [""] * len(top[header]), grid[header:]
     return top[header], grid[header + 1 :]

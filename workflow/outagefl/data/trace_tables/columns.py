@@ -10,6 +10,7 @@ from outagefl.data.tables.cells import plain
 from outagefl.data.tables.table import Table
 from outagefl.data.trace import OFFLINE, ONLINE
 from outagefl.data.trace_tables import states
+from outagefl.data.trace_tables.headers import TIME_ROLES, is_time, numbers_its_columns
 from outagefl.data.trace_tables.names import FILLERS, UNITS, is_index, role_of, words
 from outagefl.data.trace_tables.options import Options
 from outagefl.errors import DataError, unknown
@@ -49,6 +50,7 @@ class Columns:
     def __init__(self, table: Table, options: Options) -> None:
         self.table = table
         self.options = options
+        self._found_states = False
         ignored = {column for name in options.ignore_columns for column in self._named("ignore_columns", name)}
         self.left = {
             column
@@ -78,14 +80,7 @@ class Columns:
     def take(self, role: str) -> int:
         """The column of a role; DataError unless there is just one."""
         if role not in self:
-            advice = f"trace.{role}_column gives a column of another name"
-            if not any(self.table.names) or any(name[:1].isdigit() for name in self.table.names):
-                advice = "If the first row holds values, add a header above it"
-            found = f"in {','.join(self.table.names)[:200]!r}" if any(self.table.names) else "and no header"
-            raise DataError(
-                f"{self.table.source}: no column {role!r} {found}; expected device,start,end or device,start,duration "
-                f"or device,time,state or a matrix. {advice}"
-            )
+            raise self._missing(role)
         column, *others = self.candidates[role]
         if others:
             both = f"{self.table.label(column)!r} and {self.table.label(others[0])!r}"
@@ -93,9 +88,8 @@ class Columns:
                 f"{self.table.source}: the columns {both} may both be the {role}; rename one, or list it in "
                 "trace.ignore_columns"
             )
-        name = self.table.names[column]
-        if role in ("start", "end", "duration", "time") and name[:1].isdigit() and name != str(column):
-            raise DataError(f"{self.table.source}: the first row has the value {name!r}; expected a header above it")
+        if role in TIME_ROLES:
+            self._require_header(column)
         self.table.require_width(column)
         self.left.discard(column)
         return column
@@ -118,13 +112,14 @@ class Columns:
 
     def has_states(self) -> bool:
         """Look for the column of states by its values, too: a ``state`` may be Texas, and a ``type`` offline."""
-        if "state" in self.options.columns:
+        if "state" in self.options.columns or self._found_states:
             return True
         speaking = list(filter(self._speaks, sorted(self.left)))
         unnamed = [column for column in speaking if EARLIER.isdisjoint(words(self.table.names[column]))]
         for columns in [self._new_state(speaking), *self._state_like[:1], unnamed, *self._state_like[1:]]:
             if fitting := list(filter(self.holds_states, columns)):
                 self.candidates["state"] = fitting
+                self._found_states = True
                 return True
         return bool(self.options.online or self.options.offline)
 
@@ -152,6 +147,46 @@ class Columns:
                 f"trace.state_column{events}; if it tells devices apart, trace.device_column, as in site+device; "
                 f"{midnight}else list them in trace.ignore_columns"
             )
+
+    def _missing(self, role: str) -> DataError:
+        """Return the error for a role without a column. It names the options for all that the table still lacks."""
+        names = self.table.names
+        found = f"in {','.join(names)[:200]!r}" if any(names) else "and no header"
+        advice = [] if "device" in self else [f"Name the devices with {self._option('device')}"]
+        if not (self.of_roles("time", "start") and self.of_roles("end", "duration")) and role != "state":
+            events = "trace.layout: events" if "time" in self else "trace.time_column"
+            intervals = (
+                f"If rows are intervals, set {self._option('start', 'start', 'begin', 'from')} and "
+                f"{self._option('end', 'end', 'stop', 'until', 'to')}, or trace.duration_column for the latter. "
+                f"If they are events, set {events}" + ("" if "state" in self else " and trace.state_column")
+            )
+            advice += [] if role == "device" and "time" in self else [intervals]
+        if role == "state" or not advice:
+            advice.append(f"{self._option(role)} gives a column of another name")
+        if not self.of_roles("device", *TIME_ROLES) or any(map(is_time, names)):
+            advice.append("If the first row holds values, add a header above it, or give places such as 'column 1'")
+        return DataError(
+            f"{self.table.source}: no column {role!r} {found}; expected device,start,end or device,start,duration "
+            f"or device,time,state or a matrix. {'. '.join(advice)}"
+        )
+
+    def _option(self, role: str, *hints: str) -> str:
+        """Return the option of a role, with a column's name if just one has a word among the ``hints``."""
+        names = [name for name in self.table.names if set(hints).intersection(words(name))]
+        return f"trace.{role}_column" + (f": {names[0]}" if len(names) == 1 else "")
+
+    def _require_header(self, column: int) -> None:
+        """Raise DataError if the name of a column of times is itself a time."""
+        table = self.table
+        name = table.names[column]
+        if not is_time(name):
+            return
+        if not numbers_its_columns(table.names):
+            raise DataError(f"{table.source}: the first row has the value {name!r}; expected a header above it")
+        warning = f"the first row, {','.join(table.names)[:40]}, is read as a header; if it holds values, add one above"
+        may_be_values = not table.rows.has_names and all(map(is_time, table.rows.row(0)))
+        if may_be_values and warning not in table.warnings:
+            table.warnings.append(warning)
 
     def _speaks(self, column: int) -> bool:
         return states.speaks_of_availability(self.table.cells(column))

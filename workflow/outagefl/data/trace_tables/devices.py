@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import re
+import unicodedata
+
 import numpy as np
 import pandas as pd
 
@@ -11,6 +14,20 @@ from outagefl.data.tables.table import TOTAL, Table
 from outagefl.data.trace_tables.columns import Columns
 
 SUMMARY = f"(.* )?(?:{TOTAL.pattern})|(totals?|all|any|overall)([ _].*)?"
+LOOK_ALIKES = "names that differ only in punctuation or letters that look alike"  # a key of Trace.counts
+# A character, and those that look like it. Phones and word processors put in the punctuation unasked.
+ALIKE = {
+    "'": "‘’‚‛ʼʻʹ′´`ꞌ",
+    '"': "“”„‟″",
+    "-": "‐‑‒–—―−⁃",
+    "/": "⁄∕",
+    ":": "∶꞉",
+}
+LATIN = "ABCEHIJKMOPSTXYaceijopsxyABEHIKMNOPTXYZo"
+CYRILLIC_AND_GREEK = "АВСЕНІЈКМОРЅТХУасеіјорѕхуΑΒΕΗΙΚΜΝΟΡΤΧΥΖο"
+FOLDED = str.maketrans(CYRILLIC_AND_GREEK, LATIN) | {
+    ord(other): ord(usual) for usual, others in ALIKE.items() for other in others
+}
 
 
 def devices(cells: Cells, table: Table) -> Indices:
@@ -22,10 +39,13 @@ def devices(cells: Cells, table: Table) -> Indices:
     looks = names.mask(is_odd, names[is_odd].map(plain)) if is_odd.any() else names
     if looks.str.endswith(".0").any():  # numbers that have been floats in a part of the file
         looks = looks.str.replace(r"^(\d+)\.0$", r"\1", regex=True)
-    number, _ = pd.factorize(looks)
+    is_odd |= names.str.contains("`", regex=False)
+    number, shapes = pd.factorize(looks.mask(is_odd, names[is_odd].map(_shape)) if is_odd.any() else looks)
+    if merged := looks.nunique() - len(shapes):
+        table.counts[LOOK_ALIKES] = merged
     if pair := _two_alike(names, number):
         table.notes.append(f"names that look alike are one device, such as {pair[0]!a} and {pair[1]!a}")
-        looks = looks.drop_duplicates()
+        looks = looks[~pd.Series(number).duplicated()]
     commented = looks[looks.str.startswith("#")]
     if 0 < len(commented) < len(looks):
         table.warnings.append(f"{commented.iloc[0]!r} is read as a device; delete its rows if they are comments")
@@ -45,6 +65,13 @@ def of_rows(columns: Columns) -> Indices:
     for other in others:
         _, device = np.unique(device * (other.max() + 1) + other, return_inverse=True)
     return device
+
+
+def _shape(name: str) -> str:
+    """Return one spelling for all names that look alike on a screen."""
+    visible = (each for each in name if unicodedata.category(each) != "Cf" and not "\ufe00" <= each <= "\ufe0f")
+    folded = plain("".join(visible).translate(FOLDED)).translate(FOLDED)
+    return re.sub(r"^(\d+)\.0$", r"\1", folded)
 
 
 def _two_alike(names: pd.Series[str], codes: Indices) -> list[str]:

@@ -1,19 +1,21 @@
 """A row for each change or sample of a state: device, time and state. Without states, each is a sign of life."""
 
 import re
+from collections.abc import Callable
 from dataclasses import replace
 
 import numpy as np
 
 from outagefl.data.input_summary import format_duration
-from outagefl.data.tables.grid import Mask
+from outagefl.data.tables.grid import Indices, Mask
 from outagefl.data.tables.table import Table
 from outagefl.data.trace import OFFLINE, ONLINE, UNKNOWN, Seconds, States
-from outagefl.data.trace_tables import devices, times
+from outagefl.data.trace_tables import devices, doubts, logs, times
 from outagefl.data.trace_tables.columns import Columns, some
 from outagefl.data.trace_tables.options import Options
 from outagefl.data.trace_tables.spans import Spans
 from outagefl.data.trace_tables.states import are_bounds, is_of_outages, of_column, warn_of_outages
+from outagefl.data.trace_tables.steps import skips_empty_cells
 from outagefl.errors import DataError
 
 SEVERAL = r"\[.*\]|.*[,;|].*|\d+( \d+)+"
@@ -32,32 +34,58 @@ def read(columns: Columns) -> Spans:
     cells = table.cells(columns.take("time"))
     cells.refuse(np.isnan(told.seconds), "is not a time")
     told = from_slot_zero(told, table, options)
-    state, longest = _states(columns, told)
+    state, longest = _states(columns, told, device)
 
     start = told.seconds[:, 0]
     is_newest_first = start[0] > start[-1] and (np.diff(start) <= 0).all()
     row = np.arange(len(start))
     order = np.lexsort((-row if is_newest_first else row, start, device))
-    device = device[order]
-    start = start[order]
-    state = state[order]
-    follows = device[1:] == device[:-1]
-    steps = np.diff(start)
-    if (is_tied := follows & (steps == 0) & (state[1:] != state[:-1])).any():
+    of_states = table.cells(columns.take("state")) if "state" in columns else None
+    log = logs.Log(device[order], start[order], state[order], order, of_states)
+    if of_states is not None and UNKNOWN in state:
+        is_empty = of_states.missing()[order] & (log.state == UNKNOWN)
+        if skips_empty_cells(table, options, log.device, log.start, is_empty):
+            log = without(log, is_empty)
+    return spans_of(log, longest, told, lambda row: f"{cells.place(row)} {cells.text.iloc[row]}", columns)
+
+
+def without(log: logs.Log, is_empty: Mask) -> logs.Log:
+    """Return a log without its empty states. A device's first row stays, since nothing is known before a sample."""
+    return log[~is_empty | log.is_first]
+
+
+def spans_of(log: logs.Log, longest: float, told: times.Times, quote: Callable[[int], str], columns: Columns) -> Spans:
+    """Return the spans for which the rows of a log hold.
+
+    Args:
+        log: The rows.
+        longest: The seconds for which a row holds at most, or 0 for no limit.
+        told: The times as the file names them.
+        quote: Gives the place and text of one of those times, for messages.
+        columns: The table's columns. Without a role ``state``, each row is a sign of life.
+    """
+    table = columns.table
+    options = columns.options
+    log_as_written = log
+    log, is_sampled = logs.interpreted(log, table, options)
+    if not is_sampled:
+        logs.require_state_before(log_as_written, table, options)
+    device, start, state = log.device, log.start, log.state
+    follows = ~log.is_first[1:]
+    is_tied = follows & ~log.advances & (state[1:] != state[:-1])
+    if is_tied.any():
         table.warnings.append(
             f"times at which a device has two states, of which the later row holds: {is_tied.sum():,}, "
-            f"first in {table.rows.counts} {table.rows.number[order[1:][is_tied].min()]}"
+            f"first in {table.rows.counts} {table.rows.number[log.row[1:][is_tied].min()]}"
         )
     end = np.append(np.where(follows, start[1:], np.inf), np.inf)
-    advances = follows & (steps > 0)
-    is_sampled = _are_samples(steps[advances], (state[1:] == state[:-1])[advances])
     if is_sampled and not longest:
-        end = np.where(np.isinf(end), start + usual_step(steps[advances], table, options), end)
+        end = np.where(np.isinf(end), start + usual_step(log.steps, table, options), end)
     held = np.minimum(end, start + longest) if longest else end
     if still := np.count_nonzero(np.isinf(held) & (state == ONLINE)):
         table.notes.append(f"devices that stay online from their last row to the end of the trace: {still:,}")
 
-    is_first = np.append(True, ~follows) & (state != ONLINE)
+    is_first = log.is_first & (state != ONLINE)
     lists_outages = options.intervals == "offline"
     before = np.where(lists_outages & (state[is_first] == OFFLINE), ONLINE, UNKNOWN)
     is_gap = (held < end) & np.isfinite(end) & ("state" in columns)
@@ -67,7 +95,7 @@ def read(columns: Columns) -> Spans:
         np.concatenate([held, start[is_first], end[is_gap]]),
         np.concatenate([state, before, np.full(is_gap.sum(), UNKNOWN)], dtype=np.int8),
         told,
-        lambda row: f"{cells.place(row)} {cells.text.iloc[row]}",
+        quote,
         {"events": len(start)},
         ONLINE if lists_outages and "state" not in columns else OFFLINE,
     )
@@ -96,14 +124,7 @@ def usual_step(steps: Seconds, table: Table, options: Options) -> float:
     return step
 
 
-def _are_samples(steps: Seconds, repeats: Mask) -> bool:
-    """A log of changes rarely repeats a state. Samples do, and come at a steady pace."""
-    if np.count_nonzero(repeats) < 2:
-        return False
-    return bool(repeats.mean() > 0.5 or np.isclose(steps, np.median(steps), rtol=0.1).mean() > 0.9)
-
-
-def _states(columns: Columns, told: times.Times) -> tuple[States, float]:
+def _states(columns: Columns, told: times.Times, device: Indices) -> tuple[States, float]:
     """The state of each row, and the seconds for which it holds at most; 0 for no limit."""
     table = columns.table
     options = columns.options
@@ -119,11 +140,13 @@ def _states(columns: Columns, told: times.Times) -> tuple[States, float]:
             f"{table.source}: a matrix with a row for each device and day; expected one for each device, or the "
             "columns device,date,time,state, which pandas.melt and a spreadsheet's Unpivot make"
         )
+    doubts.require_no_unread_states(columns, device)
     if not longest and (told.unit != "slots" or columns.left):
         others = some([repr(table.label(column)) for column in sorted(columns.left)]) or "none"
         raise DataError(
             f"{table.source}: no column of states, ends or durations (other columns: {others}); set "
-            "trace.state_column or, if each row is a sign of life, trace.longest_gap_minutes"
+            "trace.state_column, with its values in trace.online and trace.offline; or trace.end_column or "
+            "trace.duration_column; or, if each row is a sign of life, trace.longest_gap_minutes"
         )
     names = table.cells(*columns.take_devices())
     names.refuse(names.match(SEVERAL), "seems to be a list; expected a row for each device")

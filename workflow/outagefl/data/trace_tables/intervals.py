@@ -7,16 +7,19 @@ import numpy as np
 from outagefl.data.tables.grid import Indices
 from outagefl.data.tables.table import Table
 from outagefl.data.trace import OFFLINE, ONLINE, Seconds, States
-from outagefl.data.trace_tables import devices, times
+from outagefl.data.trace_tables import devices, doubts, events, times
 from outagefl.data.trace_tables.columns import Columns
 from outagefl.data.trace_tables.spans import Spans
 from outagefl.data.trace_tables.states import is_of_outages, of_column, warn_of_outages
 from outagefl.errors import DataError
 
+DURATIONS_OF_SAMPLES = "durations that are the time since the last sample"  # a key of Trace.counts
+
 
 def read(columns: Columns) -> Spans:
     """A row without an end lasts to the end of the trace. One without any time only names its device."""
     table = columns.table
+    notes, warnings = table.notes.copy(), table.warnings.copy()
     device = devices.of_rows(columns)
     opening = "time" if "time" in columns and "start" not in columns else "start"
     closing = "duration" if "duration" in columns and "end" not in columns else "end"
@@ -39,6 +42,15 @@ def read(columns: Columns) -> Spans:
         ends = np.round(told.seconds[:, 0] + times.durations(columns, told), times.DIGITS)
         told = replace(told, seconds=np.column_stack([np.round(told.seconds, times.DIGITS), ends]))
     start, end = told.seconds.T.copy()
+    if doubts.may_be_samples(columns) and _are_samples(columns, device, start, end):
+        table.notes[:] = [
+            *notes,
+            f"rows are samples, since {table.label(taken[1])!r} is the time since the row before (trace.layout)",
+        ]
+        table.warnings[:] = warnings
+        table.counts[DURATIONS_OF_SAMPLES] = len(start)
+        return events.read(columns)
+    doubts.require_several_devices(columns, start, end)
     counts = {"intervals": len(start)}
     advice = ", or trace.intervals: offline for outages" if ends_offline else ""
     if (is_blank := np.isnan(start)).any():
@@ -50,9 +62,17 @@ def read(columns: Columns) -> Spans:
         raise DataError(f"{quote(int(is_backward.argmax()))}; expected an end that is not before the start{advice}")
     if np.isnan(end).any():
         counts["intervals without an end"] = _leave_open(table, taken[1], device, start, end)
-    state = _states(columns, taken)
+    state = _states(columns, taken, device)
     otherwise = ONLINE if columns.options.intervals == "offline" else OFFLINE
     return Spans(device, start, end, state, told, quote, counts, otherwise)
+
+
+def _are_samples(columns: Columns, device: Indices, start: Seconds, end: Seconds) -> bool:
+    has_both_states = False
+    if columns.has_states():
+        state = of_column(columns.table, columns.take("state"), columns.options)
+        has_both_states = ONLINE in state and OFFLINE in state
+    return doubts.are_samples(columns, device, start, end, has_both_states=has_both_states)
 
 
 def _end_by_durations(columns: Columns, told: times.Times) -> None:
@@ -76,7 +96,7 @@ def _leave_open(table: Table, column: int, device: Indices, start: Seconds, end:
     return int(is_open.sum())
 
 
-def _states(columns: Columns, taken: list[int]) -> States:
+def _states(columns: Columns, taken: list[int], device: Indices) -> States:
     table = columns.table
     meaning = columns.options.intervals
     if columns.has_states():
@@ -93,5 +113,6 @@ def _states(columns: Columns, taken: list[int]) -> States:
                 f"{table.source}: the column {name!r} suggests that rows are outages; set trace.intervals to offline "
                 "if so, else to online"
             )
+    doubts.require_no_unread_states(columns, device)
     warn_of_outages(table, columns.options)
     return np.full(len(table.rows), OFFLINE if meaning == "offline" else ONLINE, dtype=np.int8)

@@ -7,9 +7,9 @@ import numpy as np
 
 from outagefl.data.tables.cells import Cells
 from outagefl.data.tables.delimited import TOP
-from outagefl.data.trace_tables import events, intervals, matrices, times
+from outagefl.data.trace_tables import doubts, events, intervals, matrices, times
 from outagefl.data.trace_tables.columns import PARTS, Columns
-from outagefl.data.trace_tables.names import is_index, role_of
+from outagefl.data.trace_tables.names import is_index, is_vague_id, role_of
 from outagefl.data.trace_tables.spans import Spans
 from outagefl.data.trace_tables.states import NO_STATE, looked_up
 from outagefl.errors import DataError
@@ -31,6 +31,12 @@ def read_spans(columns: Columns) -> Spans:
     options = columns.options
     if layout in LABELS and options.intervals == "offline":
         raise _unused(columns, layout, "intervals", options.intervals)
+    if options.rows and (layout == "intervals" or (layout in LABELS and options.rows == "overlapping")):
+        raise _unused(columns, layout, "rows", options.rows)
+    if options.empty_cells and layout == "intervals":
+        raise _unused(columns, layout, "empty_cells", options.empty_cells)
+    if layout not in LABELS:
+        doubts.require_device_column(columns, layout)
     spans = READERS[layout](columns)
     if layout == "intervals" and options.longest_gap_minutes:
         raise _unused(columns, layout, "longest_gap_minutes", options.longest_gap_minutes)
@@ -53,6 +59,8 @@ def _layout(columns: Columns) -> str:
         return "events"
     if columns.candidates.keys() == {"device", "start", "state"} and len(columns.left) == 3:  # a state since then
         columns.candidates["time"] = columns.candidates.pop("start")
+    if doubts.may_be_samples(columns) and (columns.options.longest_gap_minutes or columns.options.rows):
+        return "events"
     if any(role in columns for role in ("start", "end", "duration")):
         return "intervals"
     of_times = columns.of_roles("time", "zone", *PARTS)
@@ -62,6 +70,10 @@ def _layout(columns: Columns) -> str:
         is_matrix = "device" not in columns or (len(others) > 1 and _share_of_states(columns, others) == 1)
         is_matrix &= "state" not in columns and _may_be_states(columns, others)
         return "times_by_devices" if is_matrix else "events"
+    return _layout_without_times(columns)
+
+
+def _layout_without_times(columns: Columns) -> str:
     has_labels = _has_labels(columns)
     others = columns.of_matrix()[has_labels:]
     if "state" in columns or _share_of_states(columns, others) <= 0.5:
@@ -69,6 +81,13 @@ def _layout(columns: Columns) -> str:
     across = _kind(matrices.header(columns.table, others))
     down = _kind(columns.table.cells(min(columns.left))) if has_labels else None
     if has_labels and columns.candidates.get("device") == [min(columns.left)]:
+        name = columns.table.names[min(columns.left)]
+        if across == "device" and down != "device" and is_vague_id(name) and "device" not in columns.options.columns:
+            raise DataError(
+                f"{columns.table.source}: the column {name!r} may number slots or devices. If each row is a slot, set "
+                "trace.layout: times_by_devices and trace.unit: slots. If it is a device, set trace.layout: "
+                "devices_by_times"
+            )
         return "devices_by_times"
     if across == down:
         raise DataError(

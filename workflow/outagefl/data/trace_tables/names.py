@@ -92,6 +92,17 @@ def is_index(name: str) -> bool:
     return name.lower() in ("", "index", "unnamed: 0")
 
 
+def is_vague_id(name: str) -> bool:
+    """Return whether a name says that its column identifies something, but not that this is a device."""
+    return bool(re.fullmatch(f"id|name|[ug]?uid|serial( number)?|(instance|entity){_ID}", " ".join(words(name))))
+
+
+def identifies(name: str) -> bool:
+    """Return whether a name suggests devices, or ends like ``monitor_id``."""
+    role = role_of(name)
+    return role[0] == "device" if role else bool(re.search(r"\b(id|uuid|name|key|url)$", " ".join(words(name))))
+
+
 @lru_cache(maxsize=4096)
 def role_of(name: str) -> tuple[str, int] | None:
     """The role that a name suggests, and its rank among names of that role: the lower the surer."""

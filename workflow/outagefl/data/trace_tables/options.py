@@ -26,3 +26,5 @@ class Options:
     time_zone: str | None
     start: str | None
     crop: bool
+    rows: str | None = None
+    empty_cells: str | None = None

@@ -54,7 +54,8 @@ def in_slots(spans: Spans, table: Table, options: Options) -> Trace:
             f"check their unit, or lower trace.slot_minutes from {options.slot_minutes:g}"
         )
     notes = tuple(dict.fromkeys(table.notes))
-    return Trace(state, options.slot_minutes, spans.times.start, spans.counts, notes, tuple(table.warnings))
+    counts = spans.counts | table.counts
+    return Trace(state, options.slot_minutes, spans.times.start, counts, notes, tuple(table.warnings))
 
 
 def _states(spans: Spans, first: Indices, after: Indices, shape: tuple[int, int], table: Table) -> States:

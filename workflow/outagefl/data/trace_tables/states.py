@@ -15,6 +15,7 @@ from outagefl.data.trace_tables.options import Options, Value
 from outagefl.errors import InputError
 
 NO_STATE = 2
+MOST_LISTED = 12  # distinct values in a message
 # Online, then offline. Truth values answer the name of their column; the other words speak for themselves.
 TRUTH = "1/0 true/false t/f yes/no y/n on/off wahr/falsch vrai/faux ja/nein ✓/✗ ✔/✘ ✅/❌"
 BOUNDS = "start/end begin/stop"  # of a time online, unless the table lists outages
@@ -52,9 +53,18 @@ def _meanings(pairs: str, *, inverted: bool = False) -> dict[str, int]:
 def states(cells: Cells, options: Options, column: str = "") -> States:
     """The states in the cells of a ``column``, or of a matrix; DataError for a cell that holds none."""
     found = looked_up(cells, options, column)
-    advice = "list the values that mean each in trace.online and trace.offline, or use trace.ignore_columns"
-    cells.refuse(found == NO_STATE, f"is neither online nor offline; {advice}")
+    if (is_unknown := found == NO_STATE).any():
+        advice = f"list the values that mean each ({listed(cells[is_unknown])}) in trace.online and trace.offline"
+        if column and not options.intervals:
+            advice += ", with trace.intervals: offline if the rows list faults of devices that are otherwise online"
+        cells.refuse(is_unknown, f"is neither online nor offline; {advice}; or use trace.ignore_columns")
     return found
+
+
+def listed(cells: Cells) -> str:
+    """Return the first distinct values of some cells, for a message."""
+    values = cells.text.unique()
+    return ", ".join(repr(value[:40]) for value in values[:MOST_LISTED]) + (", …" if len(values) > MOST_LISTED else "")
 
 
 def of_column(table: Table, column: int, options: Options) -> States:

@@ -11,6 +11,7 @@ from pathlib import Path
 from outagefl.data.tables.table import read_table
 from outagefl.data.trace import Trace
 from outagefl.data.trace_tables.columns import Columns, header_score, with_units
+from outagefl.data.trace_tables.headers import holds_values, require_row_per_session
 from outagefl.data.trace_tables.layouts import read_spans
 from outagefl.data.trace_tables.options import Options, Value
 from outagefl.data.trace_tables.spans import in_slots
@@ -45,6 +46,8 @@ def read(
     crop: bool = False,
     encoding: str | None = None,
     sheet: str | int | None = None,
+    rows: str | None = None,
+    empty_cells: str | None = None,
 ) -> Trace:
     """Read ``source`` into the slots of so many ``days``, or of as many as it needs; devices are sorted by name.
 
@@ -76,9 +79,14 @@ def read(
         time_zone=time_zone,
         start=start,
         crop=crop,
+        rows=rows,
+        empty_cells=empty_cells,
     )
     sheet = None if sheet is None else str(sheet)
-    table = with_units(read_table(source, partial(header_score, options=options), encoding=encoding, sheet=sheet))
+    score = partial(header_score, options=options)
+    is_values = partial(holds_values, options=options)
+    table = with_units(read_table(source, score, encoding=encoding, sheet=sheet, holds_values=is_values))
+    require_row_per_session(table, options)
     if not len(table.rows):
         raise DataError(f"{source}: holds no device or no slot: no row follows {','.join(table.names)[:200]!r}")
     return in_slots(read_spans(Columns(table, options)), table, options)

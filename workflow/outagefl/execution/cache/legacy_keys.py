@@ -16,6 +16,7 @@ from outagefl.files import replacing
 from outagefl.study.expand import canonical_json
 
 MARK = " read anew"  # appended to the identity of a misread file, which changes its key
+TRACE_MARK = " read anew after fff6f82"  # a trace may have had MARK in that release already
 
 
 def source_path(planned: Input, source: Source, already_planned: Container[str], results: Path) -> str:
@@ -30,6 +31,8 @@ def source_path(planned: Input, source: Source, already_planned: Container[str],
         already_planned: The paths of the inputs planned so far, which save searching the stored records again.
         results: The results folder.
     """
+    if _was_guessed_wrongly(source, planned.what, planned.spec[planned.what]):
+        return input_path(planned, source.identity + TRACE_MARK)
     if was_misread(source, planned.what, planned.spec[planned.what]):
         return input_path(planned, source.identity + MARK)
     own = input_path(planned, source.identity)
@@ -60,6 +63,17 @@ def was_misread(source: Source, what: str, settings: Mapping[str, Any]) -> bool:
         return False
     if what == "device_table" or source.name == "torchvision" or components.is_fallback(what, source.name):
         return False  # earlier releases did not have these readers, and asking would import PyTorch
+    return _was_guessed_wrongly(source, what, settings) or _cached_answer(source, what, settings)
+
+
+def _was_guessed_wrongly(source: Source, what: str, settings: Mapping[str, Any]) -> bool:
+    """Return whether release fff6f82 misread a trace. Its cached answers are about the releases before it."""
+    is_own_trace = what == "trace" and source.name == "custom" and bool(source.local)
+    return is_own_trace and _cached_answer(source, what, {**settings, "release": "fff6f82"})
+
+
+def _cached_answer(source: Source, what: str, settings: Mapping[str, Any]) -> bool:
+    assert source.local
     question = [MARK, source.identity, settings if what == "trace" else source.name]
     cached = CACHE / hashlib.sha256(canonical_json(question).encode()).hexdigest()
     if not cached.exists():
