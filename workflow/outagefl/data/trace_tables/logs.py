@@ -83,8 +83,9 @@ def interpreted(log: Log, table: Table, options: Options) -> tuple[Log, bool]:
     if options.rows in ("samples", "changes"):
         return log, options.rows == "samples"
     repeats = (log.state[1:] == log.state[:-1])[log.advances]
-    is_periodic = np.count_nonzero(repeats) > 1 and is_steady(log.steps)
-    seem_samples = is_periodic or (np.count_nonzero(repeats) > 1 and bool(repeats.mean() > 0.5))
+    has_repeats = bool(np.count_nonzero(repeats) > 1)
+    is_periodic = has_repeats and is_steady(log.steps)
+    seem_samples = is_periodic or (has_repeats and bool(repeats.mean() > 0.5))
     if log.cells is None and not options.rows:
         return log, seem_samples
     said = _opening_state(log)
