@@ -182,6 +182,13 @@ def test_a_duration_beside_samples_does_not_make_intervals(file, name, length):
     assert file.states(*advice(file.question(), "layout")) == RIGHT
 
 
+def test_monitors_may_each_have_their_own_pace(file):
+    beats = [("a", 3600, hour) for hour in range(HOURS)] + [("b", 1800, half / 2) for half in range(2 * HOURS)]
+    rows = [(name, 3600 * hour, STATES[name][int(hour)], pace * bool(hour)) for name, pace, hour in beats]
+    file.holds("device,time,status,duration", *rows)
+    assert file.states() == RIGHT
+
+
 FAULTS = [("a", 2, 0), ("a", 4, 1), ("b", 4, 0), ("b", 6, 1)]
 OVERLAPPING = [("a", 2, 0), ("a", 2.25, 0), ("a", 3, 1), ("a", 4, 1), ("b", 4, 0), ("b", 6, 1)]
 WORDS = [("fault_start", "fault_end"), ("broke", "repaired"), ("ALARM", "CLEAR"), ("down", "up"), ("0", "1")]
@@ -216,6 +223,13 @@ def test_a_device_that_first_goes_offline_among_others_is_warned_of(file):
 def test_a_log_of_faults_is_recognised_if_one_began_before_it(file):
     listed = log(file, [*FAULTS, ("c", 1, 1)], WORDS[0])
     assert file.states(*listed, *advice(file.question(*listed), "intervals")) == [*RIGHT, "01111111"]
+
+
+def test_columns_that_bound_faults_are_no_times_online(file):
+    file.holds("node,fault_start,fault_end", "a,7200,14400", "b,14400,21600")
+    options = advice(file.question(), "start_column", "end_column", "intervals")
+    assert file.states(*options) == RIGHT
+    assert "rows are outages" in file.question(*options[:2])
 
 
 def test_sessions_that_overlap_last_until_the_last_logout(file):
@@ -276,6 +290,11 @@ def test_a_last_sample_that_is_seconds_late_adds_no_day(file):
     assert read_trace(file.path, {"longest_gap_minutes": 60})[0]["days"] == 1
 
 
+def test_a_day_that_only_the_last_sample_of_a_log_reaches_is_warned_of(file):
+    file.holds("device,time,up", *[("a", 3600 * hour + 5 * bool(hour), 1) for hour in range(24)])
+    assert advice("".join(read_trace(file.path, {})[1].warnings), "days") == ["days=1"]
+
+
 def test_a_matrix_may_list_only_changes(file):
     file.holds("hour,a,b", "0,1,1", "2,0,", "4,1,0", "6,,1")
     assert file.states("empty_cells=skip") == RIGHT
@@ -325,6 +344,7 @@ def test_unknown_names_of_starts_and_ends_are_offered_with_their_options(file, s
         ["device,start,end", "a,0,7200,14400,28800", "b,0,14400"],
         ["device,start1,end1,start2,end2", "a,0,7200,14400,28800", "b,0,14400,,"],
         ["device,start,end,start.1,end.1", "a,0,7200,14400,28800"],
+        ["a\t2\t0\t7200\t14400\t28800", "b\t1\t7200\t28800", "c\t0"],
         ["a,08:00,09:00,10:00,11:00", "b,08:00,12:00"],
     ],
 )
@@ -335,7 +355,12 @@ def test_a_row_with_several_sessions_is_told_to_give_each_its_own(file, rows):
 
 @pytest.mark.parametrize(
     ("name", "words"),
-    [("status", ("FAIL", "OK")), ("state", ("kaputt", "gut")), ("result", ("503", "200")), ("link", ("down", "up"))],
+    [
+        ("status", ("FAIL", "OK")),
+        ("state", ("kaputt", "gut")),
+        ("status_code", ("503", "200")),
+        ("link", ("down", "up")),
+    ],
 )
 @pytest.mark.parametrize("header", ["device,start,end", "device,time,end_of_check"])
 def test_rows_with_unknown_state_words_do_not_count_as_online(file, name, words, header):

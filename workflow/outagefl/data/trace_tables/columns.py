@@ -157,7 +157,8 @@ class Columns:
             events = "trace.layout: events" if "time" in self else "trace.time_column"
             intervals = (
                 f"If rows are intervals, set {self._option('start', 'start', 'begin', 'from')} and "
-                f"{self._option('end', 'end', 'stop', 'until', 'to')}, or trace.duration_column for the latter. "
+                f"{self._option('end', 'end', 'stop', 'until', 'to')}, or trace.duration_column for the latter, "
+                "with trace.intervals: offline if they are outages. "
                 f"If they are events, set {events}" + ("" if "state" in self else " and trace.state_column")
             )
             advice += [] if role == "device" and "time" in self else [intervals]

@@ -10,16 +10,25 @@ from outagefl.data.trace import OFFLINE, Seconds
 from outagefl.data.trace_tables import states
 from outagefl.data.trace_tables.columns import EARLIER, Columns
 from outagefl.data.trace_tables.names import identifies, is_index, is_vague_id, role_of, words
-from outagefl.data.trace_tables.steps import is_steady
+from outagefl.data.trace_tables.steps import is_steady, paces
 from outagefl.errors import DataError
 
 NEARLY_ALL = 0.9
 SERIAL = r"[\d.:/T Z+-]+|\D{0,12}\d+|[0-9a-fA-F-]{16,}|[0-9A-Z]{26}"  # counters, timestamps, UUIDs, hashes and ULIDs
-STATE_NAMES = {"state", "status", "health", "healthy", "result", "outcome", "condition", "success", "ok", "failed"}
+STATE_NAMES = {
+    "state",
+    "status",
+    "health",
+    "healthy",
+    "result",
+    "outcome",
+    "condition",
+    "success",
+    "ok",
+    "passed",
+    "failed",
+}
 SUCCESS = ("ok", "success", "successful", "completed", "healthy")
-FAILURE = re.compile(
-    r"fail(s|ed|ure|ing)?|faulty?|errors?|timeout|crash(ed)?|broken|lost|unhealthy|critical|outage|nok|ko|bad"
-)
 
 
 def require_device_column(columns: Columns, layout: str) -> None:
@@ -144,7 +153,7 @@ def are_samples(columns: Columns, device: Indices, start: Seconds, end: Seconds,
     to_next = np.isclose(lengths[:-1][follows], steps, rtol=0.02, atol=1).mean()
     since_last = np.isclose(lengths[1:][follows], steps, rtol=0.02, atol=1).mean()
     looks_back = since_last > max(to_next, 0.5) and len(steps) > 1
-    is_periodic = len(steps) > 2 and is_steady(steps)
+    is_periodic = len(steps) > 2 and is_steady(paces(steps, device[order][1:][follows]))
     if looks_back and is_periodic and has_both_states:
         return True
     overlaps = is_periodic and np.mean(lengths[:-1][follows] > 1.5 * steps) > 0.5
@@ -162,7 +171,7 @@ def are_samples(columns: Columns, device: Indices, start: Seconds, end: Seconds,
 
 def require_no_unread_states(columns: Columns, device: Indices) -> None:
     """Raise DataError if rows would count as online although an unread column may say that some are not."""
-    if columns.options.intervals:
+    if columns.options.intervals == "offline":
         return
     table = columns.table
     for column in sorted(columns.left - columns.of_roles("remark")):
@@ -187,11 +196,11 @@ def _may_hold_states(columns: Columns, column: int, device: Indices) -> bool:
     if len(distinct.text) <= states.MOST_LISTED:  # more are free text, or names
         is_offline = states.looked_up(distinct, columns.options) == OFFLINE
         is_truth = distinct.text.str.lower().isin(re.split("[ /]", states.TRUTH)).to_numpy()
-        has_failure = any(FAILURE.fullmatch(word) for text in distinct.text for word in words(text))
+        has_failure = any(map(states.speaks_of_failure, distinct.text))
         if has_failure or (is_offline & ~is_truth & ~distinct.match(r"[\d.,]+")).any():
             return True
     role = role_of(name)
-    if not (role and role[0] == "state") and STATE_NAMES.isdisjoint(words(name)[-1:]):
+    if not (role and role[0] == "state") and STATE_NAMES.isdisjoint(words(name)):
         return False
     if distinct.text.str.lower().isin(SUCCESS).all():
         return False

@@ -55,7 +55,7 @@ def _lists_times_without_names(table: Table, options: Options) -> bool:
     rows = [list(filter(None, table.rows.row(row))) for row in range(len(table.rows[:TOP]))]
     names = list(filter(None, table.names))
     if len(names) == 1:  # no separator was found, since no two rows have the same length
-        names, *rows = (re.split(r"\s*[,;|\t]\s*", " ".join(row)) for row in (names, *rows))
+        names, *rows = (re.split(r"[,;|\s]+", re.sub(r" (?=\d\d:)", "T", " ".join(row))) for row in (names, *rows))
     if all(map(is_time, names[1:])):
         rows += [names] if names else []
     elif max(map(len, rows), default=0) < max(len(names), len(table.names)) + 2:

@@ -10,7 +10,7 @@ from outagefl.data.trace import OFFLINE, ONLINE, Seconds, States
 from outagefl.data.trace_tables import devices, doubts, events, times
 from outagefl.data.trace_tables.columns import Columns
 from outagefl.data.trace_tables.spans import Spans
-from outagefl.data.trace_tables.states import is_of_outages, of_column, warn_of_outages
+from outagefl.data.trace_tables.states import is_of_outages, of_column, speaks_of_failure, warn_of_outages
 from outagefl.errors import DataError
 
 DURATIONS_OF_SAMPLES = "durations that are the time since the last sample"  # a key of Trace.counts
@@ -108,7 +108,7 @@ def _states(columns: Columns, taken: list[int], device: Indices) -> States:
         return state
     telling = taken[:1] if "end" in columns else taken  # an interval online may well end at offline_at
     for name in (table.names[column] for column in telling):
-        if is_of_outages(name) and not meaning:
+        if (is_of_outages(name) or speaks_of_failure(name)) and not meaning:
             raise DataError(
                 f"{table.source}: the column {name!r} suggests that rows are outages; set trace.intervals to offline "
                 "if so, else to online"

@@ -13,7 +13,7 @@ from outagefl.data.trace import OFFLINE, ONLINE, UNKNOWN, Seconds, States
 from outagefl.data.trace_tables.names import words
 from outagefl.data.trace_tables.options import Options
 from outagefl.data.trace_tables.states import looked_up
-from outagefl.data.trace_tables.steps import is_steady
+from outagefl.data.trace_tables.steps import is_steady, paces
 from outagefl.errors import DataError
 
 # Words that name a change, which a periodic sample would not use.
@@ -108,7 +108,7 @@ def interpreted(log: Log, table: Table, options: Options) -> tuple[Log, bool]:
             table.counts[REPEATED_CHANGES] = int(repeats.sum())
         return log, False
     if seem_samples and not options.longest_gap_minutes:
-        is_even = is_steady(log.steps, tolerance=0.25, share=0.5)
+        is_even = is_steady(paces(log.steps, log.device[1:][log.advances]), tolerance=0.25, share=0.5)
         matters = is_paired or (log.state[log.is_last] == ONLINE).any()
         if matters and not is_even and repeats.mean() <= MOSTLY_REPEATS:
             found = "rows repeat states as samples do, but come at uneven times as changes do"

@@ -47,6 +47,10 @@ def in_slots(spans: Spans, table: Table, options: Options) -> Trace:
     after = np.searchsorted(at, spans.end)
     state = _states(spans, first, after, shape, table)
     _warn_of_extent(spans, table, last, days)
+    if not options.days and days > 1 and np.nanmax(spans.times.seconds) < (days - 1) * DAY:
+        table.warnings.append(
+            f"the last day has no row, only the rest of an earlier sample; trace.days: {days - 1} leaves it out"
+        )
     is_online = (spans.state == ONLINE) & (spans.start < spans.end) & (spans.end > 0) & (spans.start < days * DAY)
     if is_online.any() and (unseen := np.mean(first[is_online] == after[is_online])) > 0.75:
         table.warnings.append(

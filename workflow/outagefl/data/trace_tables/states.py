@@ -43,6 +43,9 @@ NEUTRAL = {
 }
 NEGATIONS = {"not", "no", "without"}
 FAULTS = {"lost", "error", "fault", "dropped", "dropout", "missing", "dead", "asleep", "airplane", "timeout"}
+FAILURE = re.compile(
+    r"fail(s|ed|ure|ing)?|fault[sy]?|errors?|timeout|crash(ed)?|broken|lost|stopped|unhealthy|critical|outage|nok|ko|bad"
+)
 
 
 def _meanings(pairs: str, *, inverted: bool = False) -> dict[str, int]:
@@ -133,6 +136,11 @@ def is_of_outages(column: str) -> bool:
     if "not" in told:
         return not is_of_outages(" ".join(word for word in told if word != "not"))
     return any(re.fullmatch(OUTAGE, word) for word in told) and not {"online", "up"}.intersection(told)
+
+
+def speaks_of_failure(text: str) -> bool:
+    """Return whether a text has a word such as ``fault``. That is a reason to ask, but too little to read a state."""
+    return any(map(FAILURE.fullmatch, words(text)))
 
 
 def _is_negative(column: str) -> bool:

@@ -17,6 +17,13 @@ def is_steady(steps: Seconds, *, tolerance: float = 0.1, share: float = 0.9) -> 
     return not len(steps) or bool(np.isclose(steps, np.median(steps), rtol=tolerance).mean() > share)
 
 
+def paces(steps: Seconds, device: Indices) -> Seconds:
+    """Return each step relative to its device's median, if devices have enough steps to have a pace of their own."""
+    if len(steps) < 5 * len(np.unique(device)):
+        return steps
+    return np.asarray(steps / pd.Series(steps).groupby(device).transform("median"))
+
+
 def skips_empty_cells(table: Table, options: Options, device: Indices, start: Seconds, is_empty: Mask) -> bool:
     """Return whether a sample holds across the empty cells after it. Otherwise they are unknown states.
 
