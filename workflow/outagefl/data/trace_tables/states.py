@@ -15,6 +15,7 @@ from outagefl.data.trace_tables.options import Options, Value
 from outagefl.errors import InputError
 
 NO_STATE = 2
+MOST_LISTED = 12  # distinct values in a message
 # Online, then offline. Truth values answer the name of their column; the other words speak for themselves.
 TRUTH = "1/0 true/false t/f yes/no y/n on/off wahr/falsch vrai/faux ja/nein ✓/✗ ✔/✘ ✅/❌"
 BOUNDS = "start/end begin/stop"  # of a time online, unless the table lists outages
@@ -42,6 +43,9 @@ NEUTRAL = {
 }
 NEGATIONS = {"not", "no", "without"}
 FAULTS = {"lost", "error", "fault", "dropped", "dropout", "missing", "dead", "asleep", "airplane", "timeout"}
+FAILURE = re.compile(
+    r"fail(s|ed|ure|ing)?|fault[sy]?|errors?|timeout|crash(ed)?|broken|lost|stopped|unhealthy|critical|outage|nok|ko|bad"
+)
 
 
 def _meanings(pairs: str, *, inverted: bool = False) -> dict[str, int]:
@@ -52,9 +56,18 @@ def _meanings(pairs: str, *, inverted: bool = False) -> dict[str, int]:
 def states(cells: Cells, options: Options, column: str = "") -> States:
     """The states in the cells of a ``column``, or of a matrix; DataError for a cell that holds none."""
     found = looked_up(cells, options, column)
-    advice = "list the values that mean each in trace.online and trace.offline, or use trace.ignore_columns"
-    cells.refuse(found == NO_STATE, f"is neither online nor offline; {advice}")
+    if (is_unknown := found == NO_STATE).any():
+        advice = f"list the values that mean each ({listed(cells[is_unknown])}) in trace.online and trace.offline"
+        if column and not options.intervals:
+            advice += ", with trace.intervals: offline if the rows list faults of devices that are otherwise online"
+        cells.refuse(is_unknown, f"is neither online nor offline; {advice}; or use trace.ignore_columns")
     return found
+
+
+def listed(cells: Cells) -> str:
+    """Return the first distinct values of some cells, for a message."""
+    values = cells.text.unique()
+    return ", ".join(repr(value[:40]) for value in values[:MOST_LISTED]) + (", …" if len(values) > MOST_LISTED else "")
 
 
 def of_column(table: Table, column: int, options: Options) -> States:
@@ -123,6 +136,11 @@ def is_of_outages(column: str) -> bool:
     if "not" in told:
         return not is_of_outages(" ".join(word for word in told if word != "not"))
     return any(re.fullmatch(OUTAGE, word) for word in told) and not {"online", "up"}.intersection(told)
+
+
+def speaks_of_failure(text: str) -> bool:
+    """Return whether a text has a word such as ``fault``. That is a reason to ask, but too little to read a state."""
+    return any(map(FAILURE.fullmatch, words(text)))
 
 
 def _is_negative(column: str) -> bool:
