@@ -4,7 +4,7 @@ The library calls these hooks and never imports ``outagefl.compat``, which imple
 connects the two. So old names and formats are known in one folder only.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 from types import ModuleType
 from typing import Any, Protocol
@@ -38,6 +38,29 @@ class Compatibility(Protocol):
 
     def old_format_advice(self, content: Any, kind: str) -> str:
         """Return the text to append to a file's error if the file has an old format, or else an empty string."""
+
+    def superseded_release(self, folder: Path, name: str) -> str:
+        """Return the release of which a user's file is an unedited copy, if the packaged file is to be used instead.
+
+        Args:
+            folder: The user's configuration folder.
+            name: The file's path in it, such as ``studies/sfg.yaml``.
+
+        Returns:
+            The name of the release, or an empty string if the user's file is to be used.
+        """
+
+    def old_output_names(self, family: str, kind: str) -> list[str]:
+        """Return the earlier names of a ``figure`` or ``table``, except those that a plug-in has taken."""
+
+    def old_outputs_in(self, layers: Iterable[Any], experiment: str) -> set[str]:
+        """Return the earlier names of figures and tables that unvalidated layers of a study list for an experiment."""
+
+    def load_output(self, family: str, settings: Mapping[str, Any]) -> tuple[Callable[..., Any], dict[str, Any]]:
+        """Load a ``figure`` or ``table`` like ``components.load``. Under an earlier name it has its earlier cells."""
+
+    def removed_result_advice(self, target: str) -> str:
+        """Return a sentence that names the successor of a removed experiment or result file; empty for any other."""
 
     def was_misread(self, family: str, settings: Mapping[str, Any], path: Path) -> bool:
         """Return whether an earlier release parsed this local ``dataset`` or ``trace`` incorrectly."""

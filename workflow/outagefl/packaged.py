@@ -1,8 +1,12 @@
-"""Find the files that ship with outagefl. A user's file of the same name overrides a packaged one."""
+"""Find the files that ship with outagefl. A user's file of the same name overrides a packaged one.
+
+An unedited copy of an earlier release's configuration file does not, so that the packaged corrections apply.
+"""
 
 import os
 from pathlib import Path
 
+from outagefl import hooks
 from outagefl.errors import ConfigError, unknown
 
 ROOT = Path(__file__).resolve().parents[2]  # a checkout, or the folder of an installed wheel, which has the same layout
@@ -17,7 +21,22 @@ def find(path: Path | str) -> Path:
     """
     path = Path(path)
     is_packaged = any(map(path.is_relative_to, FOLDERS)) and (ROOT / path).exists()
-    return ROOT / path if is_packaged and not os.path.lexists(path) else path
+    if not is_packaged:
+        return path
+    folder, *inside = path.parts
+    is_old_copy = folder == CONFIG.name and is_superseded(Path(folder), "/".join(inside))
+    return ROOT / path if is_old_copy or not os.path.lexists(path) else path
+
+
+def is_superseded(folder: Path, name: str) -> bool:
+    """Return whether the user's file ``folder / name`` is an unedited copy that gives way to the packaged file."""
+    return bool(hooks.compatibility().superseded_release(folder, name))
+
+
+def superseded_files(folder: Path) -> list[str]:
+    """Return the names of all files in the user's configuration folder that give way to the packaged ones."""
+    names = sorted(file.relative_to(CONFIG).as_posix() for file in CONFIG.rglob("*"))
+    return [name for name in names if is_superseded(folder, name)]
 
 
 def portable(path: str) -> str:
@@ -35,6 +54,8 @@ def config_file(folder: Path, name: str) -> Path:
     Raises ConfigError if neither exists.
     """
     own = folder / name
+    if is_superseded(folder, name):
+        return CONFIG / name
     for file in (own, CONFIG / name):
         if os.path.lexists(file):
             return file

@@ -1,9 +1,10 @@
 # Turns the configuration into a plan of runs and results, and defines the functions with which the rules look them up.
 # A mistake in the configuration stops the workflow here with a one-line message, before Snakemake builds the DAG.
 import gc
+import os
 import re
 
-from outagefl.analysis.outputs import result_steps
+from outagefl.analysis.outputs import refuse_removed_results, result_steps
 from outagefl.execution.cache import jobs
 from outagefl.execution.orchestration import patches, startup
 from outagefl.execution.orchestration.pipeline import Pipeline, SharedPipeline
@@ -29,6 +30,7 @@ with startup.exit_on_user_error():
         PLAN = PROJECT.plan()
         if SETTINGS.get("offline", False):
             jobs.require_sources(PLAN, RESULTS)
+        TARGETS = [os.path.relpath(target) for target in workflow.dag_settings.targets]
         PIPELINE = Pipeline(
             PLAN,
             jobs.plan_jobs(
@@ -37,8 +39,9 @@ with startup.exit_on_user_error():
                 jobs.size_of_jobs(PROJECT.resolved),
                 jobs.seconds_of_runs(PROJECT.resolved, PLAN),
             ),
-            result_steps(PROJECT.resolved, PLAN, PROJECT.folder),
+            result_steps(PROJECT.resolved, PLAN, PROJECT.folder, TARGETS),
         )
+        refuse_removed_results(TARGETS, PIPELINE.files())
         startup.start(workflow, PROJECT, PIPELINE)
 
 # Patterns for wildcard constraints.

@@ -8,13 +8,13 @@ Theory checks need no runs. Descriptions of data and scenarios are made only on 
 its own. ``tests/workflow/test_rules.py`` checks that the two agree.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from outagefl import packaged
+from outagefl import hooks, packaged
 from outagefl.analysis.claims import registry
 from outagefl.analysis.claims.registry import ClaimEntries
 from outagefl.analysis.preflight import require_recorded_metrics
@@ -23,13 +23,14 @@ from outagefl.analysis.report import template_files
 from outagefl.analysis.styles import counted, describe_runs
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.data.catalog import without_paths
+from outagefl.errors import ConfigError
 from outagefl.execution.cache.fingerprint import step_code
 from outagefl.execution.cache.jobs import metrics_file
 from outagefl.execution.cache.keys import short_hash
 from outagefl.execution.cache.plan import Experiment, Plan, to_describe
 from outagefl.execution.provenance.input_summaries import local_names
 from outagefl.execution.provenance.steps import Step
-from outagefl.study.config import read_study
+from outagefl.study.config import read_study, read_yaml
 from outagefl.study.expand import StudyContent, output_options
 from outagefl.study.folders import StudyLocator
 from outagefl.study.settings import Settings
@@ -55,14 +56,19 @@ def describe_experiment(experiment: Experiment) -> str:
     return "; ".join([settings, counted(str(len(seeds)), "seeds"), counted(f"{len(runs):,}", "runs")])
 
 
+def _caption(experiment: Experiment) -> dict[str, Any]:
+    return {"title": experiment.title, "ran": describe_experiment(experiment)}
+
+
 @accepts_mappings(settings=Settings)
-def result_steps(settings: Settings, plan: Plan, folder: Path) -> dict[str, Step]:
+def result_steps(settings: Settings, plan: Plan, folder: Path, targets: Collection[str] = ()) -> dict[str, Step]:
     """Return the steps that write all results of a scale, by name.
 
     Args:
         settings: The resolved configuration.
         plan: The runs and experiments that the configuration asks for.
         folder: The configuration folder, normally ``config/``.
+        targets: The files that the user asks for. One with an earlier name of a figure or table gets a step, too.
 
     Raises:
         ConfigError: A theory check or a claim is invalid, or a claim, table or figure needs what the runs will not
@@ -72,7 +78,33 @@ def result_steps(settings: Settings, plan: Plan, folder: Path) -> dict[str, Step
     full = {study: read_study(StudyLocator.of(settings.content, folder).study(study)) for study in settings.studies}
     claims = registry.declared_claims(settings, folder)
     require_recorded_metrics(plan, claims, settings.scale)
-    return Results(settings, plan, checks, claims, full).steps()
+    layers = {study: _layers_of(study, settings, folder) for study in settings.studies}
+    return Results(settings, plan, checks, claims, full, layers, targets).steps()
+
+
+def refuse_removed_results(targets: Iterable[str], planned: Collection[str]) -> None:
+    """Raise ConfigError, naming the successor, for a target that only an earlier release could make.
+
+    Args:
+        targets: Paths of results, or names of experiments such as ``sfg/outages``.
+        planned: The targets that the configuration asks for. A user's own result may have a removed name.
+    """
+    for target in targets:
+        if target not in planned and (advice := hooks.compatibility().removed_result_advice(target)):
+            raise ConfigError(f"{target}: {advice}")
+
+
+def _layers_of(study: str, settings: Settings, folder: Path) -> list[Any]:
+    """Return the layers of a study as the user has written them, before earlier names are replaced by today's."""
+    locator = StudyLocator.of(settings.content, folder)
+    files = [locator.study(study), locator.own(study, f"scales/{settings.scale}.yaml")]
+    # The scripts beside a superseded copy still read the paths that it names.
+    if packaged.is_superseded(folder, name := f"studies/{study}.yaml"):
+        files.append(folder / name)
+    overlays = [read_yaml(locator.scale(settings.scale)).get("studies"), settings.content.get("overrides")]
+    return [read_yaml(file, may_be_empty=True) for file in files if file] + [
+        each.get(study) for each in overlays if each
+    ]
 
 
 @dataclass(frozen=True)
@@ -85,6 +117,9 @@ class Results:
         checks: The settings of the theory checks, by ``<study>/<check>``.
         registry: The declared claims.
         full: The studies as their files declare them, before any scale or override is applied.
+        layers: The layers of each study as they were written. A figure or table that they list under an earlier name
+            is also written under that name.
+        targets: The files that the user asks for, which may have such names too.
     """
 
     settings: Settings
@@ -92,6 +127,8 @@ class Results:
     checks: Mapping[str, Mapping[str, Any]]
     registry: ClaimEntries
     full: Mapping[str, StudyContent]
+    layers: Mapping[str, list[Any]] = field(default_factory=dict)
+    targets: Collection[str] = ()
 
     def __post_init__(self) -> None:
         given: object = self.settings
@@ -125,6 +162,7 @@ class Results:
             configuration["local_names"] = names
         steps.append(self._step("config", {"config": f"{self.folder}/config.yaml"}, {}, settings=configuration))
         steps += [self._report_step(steps), *self._description_steps()]
+        steps += [step for name in self.plan.experiments for step in self._targeted_old_steps(name)]
         return {step.name: step for step in steps}
 
     def _step(
@@ -157,7 +195,7 @@ class Results:
     def _experiment_steps(self, name: str) -> Iterator[Step]:
         """Yield the steps for the index, comparison, tables and figures of the experiment ``<study>/<experiment>``."""
         experiment, folder = self.plan.experiments[name], f"{self.folder}/{name}"
-        analysis, caption = experiment.analysis, {"title": experiment.title, "ran": describe_experiment(experiment)}
+        analysis, caption = experiment.analysis, _caption(experiment)
         index = {"index": f"{folder}/runs.csv"}
         yield self._index_step(name, experiment.rows(experiment.members))
         comparison = {suffix: f"{folder}/comparison.{suffix}" for suffix in ("tex", "html")}
@@ -169,21 +207,44 @@ class Results:
             wildcards={"experiment": name},
             **caption,
         )
-        for family, suffixes in FORMATS.items():
+        listed = hooks.compatibility().old_outputs_in(self.layers.get(experiment.study, ()), experiment.name)
+        for family in FORMATS:
             for kind in analysis.get(f"{family}s", []):
-                options = output_options(analysis, family, kind)
-                published = {
-                    key: str(packaged.find(options[key])) for key in ("published", "curves") if options.get(key)
-                }
-                yield self._step(
-                    f"{family}/{name}/{kind}",
-                    {suffix: f"{folder}/{family}s/{kind}.{suffix}" for suffix in suffixes},
-                    index | published,
-                    [f"outagefl.analysis.{family}s.{kind}"],
-                    options=options,
-                    wildcards={"experiment": name, family: kind},
-                    **caption,
-                )
+                old_names = [old for old in hooks.compatibility().old_output_names(family, kind) if old in listed]
+                yield from (self._output_step(name, family, kind, stem, caption) for stem in (kind, *old_names))
+
+    def _targeted_old_steps(self, name: str) -> Iterator[Step]:
+        """Yield the steps for those ``targets`` in an experiment that have an earlier name of a table or figure."""
+        experiment = self.plan.experiments[name]
+        stems = {target.rpartition(".")[0] for target in self.targets}
+        for family in FORMATS if stems else ():
+            for kind in experiment.analysis.get(f"{family}s", []):
+                for old in hooks.compatibility().old_output_names(family, kind):
+                    if f"{self.folder}/{name}/{family}s/{old}" in stems:
+                        yield self._output_step(name, family, kind, old, _caption(experiment))
+
+    def _output_step(self, name: str, family: str, kind: str, stem: str, caption: Mapping[str, Any]) -> Step:
+        """Return the step for a table or figure.
+
+        Args:
+            name: The experiment, as ``<study>/<experiment>``.
+            family: ``table`` or ``figure``.
+            kind: The component that makes it.
+            stem: The name of its files, which is ``kind`` or an earlier name of that component.
+            caption: The experiment's title and the summary of its runs.
+        """
+        folder = f"{self.folder}/{name}"
+        options = output_options(self.plan.experiments[name].analysis, family, kind)
+        published = {key: str(packaged.find(options[key])) for key in ("published", "curves") if options.get(key)}
+        return self._step(
+            f"{family}/{name}/{stem}",
+            {suffix: f"{folder}/{family}s/{stem}.{suffix}" for suffix in FORMATS[family]},
+            {"index": f"{folder}/runs.csv"} | published,
+            [f"outagefl.analysis.{family}s.{kind}"],
+            options=options,
+            wildcards={"experiment": name, family: stem},
+            **caption,
+        )
 
     def _index_step(self, name: str, rows: list[dict[str, Any]]) -> Step:
         runs = list(dict.fromkeys(metrics_file(row["run"]) for row in rows))

@@ -12,7 +12,8 @@ import argparse
 import json
 import os
 import sys
-from collections.abc import Mapping, Sequence
+from collections import Counter
+from collections.abc import Hashable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
@@ -23,7 +24,7 @@ import pandas as pd
 from outagefl.commands.common.arguments import RESULTS, add_config, add_cores, format_bytes, given_settings, show
 from outagefl.conversion import accepts_mappings
 from outagefl.errors import ConfigError
-from outagefl.execution.cache.jobs import runs_by_job, seconds_of_runs, size_of_jobs
+from outagefl.execution.cache.jobs import input_jobs, runs_by_job, seconds_of_runs, size_of_jobs
 from outagefl.execution.cache.plan import Plan, is_finished
 from outagefl.execution.costs import (
     COSTS,
@@ -38,9 +39,13 @@ from outagefl.execution.costs import (
     published_images,
     recorded_costs,
 )
+from outagefl.execution.disk_use import input_bytes, run_bytes
 from outagefl.execution.project import Project
 from outagefl.execution.training.search_job import progress
 from outagefl.study.settings import Settings
+
+JOBS_PER_EXPERIMENT = 2  # its index and its comparisons
+JOBS_PER_SCALE = 5  # the configuration, the index of all runs, the findings, the claims and the report
 
 # With the names of the cost model, which programs also import from here.
 __all__ = [
@@ -126,15 +131,24 @@ def estimate(settings: Settings, plan: Plan, cores: int) -> str:
 
 @accepts_mappings(settings=Settings)
 def summary(settings: Settings, plan: Plan, cores: int) -> dict[str, Any]:
-    """The estimate as JSON. Times are by device, and null for the one that they were not estimated for."""
+    """Return the estimate as JSON.
+
+    ``missing`` and ``everything`` have a part for each study, one for the ``other jobs``, which train nothing, and the
+    total ``in all``. Times are by device, and null for the device that they were not estimated for. ``at_most_runs``
+    counts the tuning trials that are included although their search may end before them.
+    """
     costs = _costs_of_all(plan, settings.device)
     missing, everything = _missing_and_everything(settings, plan, costs)
 
-    def parts(table: pd.DataFrame) -> dict[Any, Any]:
-        rows = table.rename(index={"all": "in all"}).to_dict("index")
+    def parts(table: pd.DataFrame, *, only_missing: bool) -> dict[Any, Any]:
+        rows = table.to_dict("index")
+        training = rows.pop("all")
+        other = dict.fromkeys(training, 0) | _other_jobs(settings, plan, costs, only_missing=only_missing)
+        total = {key: (max if key == "longest" else sum)((training[key], other[key])) for key in training}
+        rows |= {"other jobs": other, "in all": total}
         for row in rows.values():
             for key in ("seconds", "longest"):
-                row[key] = {"cpu": None, "cuda": None, costs.device: row[key]}
+                row[key] = {"cpu": None, "cuda": None, costs.device: float(row[key])}
             row["memory_mb"] = round(row["memory_mb"])
         return rows
 
@@ -142,11 +156,38 @@ def summary(settings: Settings, plan: Plan, cores: int) -> dict[str, Any]:
         "scale": settings.scale,
         "downloads": missing_downloads(plan),
         "recorded": {costs.device: f"{costs.section['device']} ({costs.file})"},
-        "missing": parts(missing),
-        "everything": parts(everything),
+        "missing": parts(missing, only_missing=True),
+        "everything": parts(everything, only_missing=False),
         "device": costs.device,
         "cores": cores,
     }
+
+
+def _other_jobs(settings: Settings, plan: Plan, costs: Costs, *, only_missing: bool) -> dict[Hashable, Any]:
+    """Return the costs of the jobs for inputs, theory, tables and figures. Only the start of each job is timed."""
+
+    def counts(path: str) -> bool:
+        return not only_missing or not (RESULTS / path).exists()
+
+    scale = settings.scale
+    experiments = [
+        experiment
+        for name, experiment in plan.experiments.items()
+        if counts(f"{scale}/{name}/comparisons.csv") or any(counts(run) for run, _ in experiment.members)
+    ]
+    outputs = sum(len(each.analysis.get(key, [])) for each in experiments for key in ("figures", "tables"))
+    checks = [f"{name}/theory/{check}" for name, study in settings.study_settings.items() for check in study.theory]
+    jobs = (
+        sum(any(map(counts, paths)) for paths in input_jobs(plan).values())
+        + sum(map(counts, plan.choices))
+        + sum(counts(f"{scale}/{check}.csv") for check in checks)
+        + outputs
+        + JOBS_PER_EXPERIMENT * len(experiments)
+        + JOBS_PER_SCALE * (bool(experiments) or counts(f"{scale}/report.html"))
+    )
+    start = costs.section["job_s"]
+    disk = sum(input_bytes(plan, path) for path in plan.inputs if counts(path))
+    return {"jobs": jobs, "seconds": jobs * start, "longest": start if jobs else 0, "disk_bytes": disk}
 
 
 def _costs_of_all(plan: Plan, device: str) -> Costs:
@@ -169,15 +210,20 @@ def _missing_and_everything(settings: Settings, plan: Plan, costs: Costs) -> lis
     all_jobs = runs_by_job(plan, plan.runs, size_of_jobs(settings), seconds)
     # A search with ranges is one job. Its first run stands in for each of its runs, most of which are not known yet.
     runs = dict(plan.runs)
+    uncertain: Counter[str] = Counter()  # by study, the runs of trials that a search may not need
     for path, search in plan.searches.items():
         state = progress(path, search, RESULTS)
         runs[path] = search.first[0]
+        uncertain.update(dict.fromkeys((runs[path].spec["study"], "all"), state.further))
         all_jobs.append([path] * (len(state.runs) + state.further))
         if left := state.left(RESULTS):
             missing_jobs.append([path] * left)
     run_costs = {path: costs.run(run.settings, published_images(plan, run.spec)) for path, run in runs.items()}
     with_trials = replace(plan, runs=runs)
-    return [totals(with_trials, jobs, run_costs, costs.section["job_s"]) for jobs in (missing_jobs, all_jobs)]
+    for path, run in runs.items():
+        run_costs[path]["disk_bytes"] = run_bytes(run.settings)
+    tables = [totals(with_trials, jobs, run_costs, costs.section["job_s"]) for jobs in (missing_jobs, all_jobs)]
+    return [table.assign(at_most_runs=[uncertain[name] for name in table.index]) for table in tables]
 
 
 def totals(
@@ -194,6 +240,7 @@ def totals(
             "seconds": start * len(own_jobs) + sum(run["seconds"] for run in runs),
             "longest": max((start + sum(run_costs[path]["seconds"] for path in job) for job in own_jobs), default=0),
             "memory_mb": max((run["memory_mb"] for run in runs), default=0),
+            "disk_bytes": sum(run.get("disk_bytes", 0) for run in runs),
         }
     return pd.DataFrame.from_dict(rows, orient="index")
 

@@ -6,7 +6,7 @@ from collections.abc import Collection
 from pathlib import Path
 from typing import Any
 
-from outagefl.analysis.outputs import RULES, result_steps
+from outagefl.analysis.outputs import RULES, refuse_removed_results, result_steps
 from outagefl.commands.common.arguments import RESULTS, add_config, given_settings, show
 from outagefl.commands.common.launch import pending
 from outagefl.errors import ConfigError, DataError, unknown
@@ -34,7 +34,8 @@ def execute(arguments: argparse.Namespace) -> int:
     """Print the jobs of Snakemake's dry run by their reasons."""
     project = Project.resolve(given_settings(arguments))
     plan = project.plan()
-    steps = result_steps(project.resolved, plan, project.folder)
+    targets = [arguments.target.removeprefix("./")] if arguments.target else []
+    steps = result_steps(project.resolved, plan, project.folder, targets)
     files = [path for step in steps.values() for path in step.output.values()]
     reasons: dict[str, list[str]] = {}
     jobs = pending(project, *_files_of(arguments.target, plan, project.scale, files))
@@ -114,6 +115,7 @@ def _files_of(target: str | None, plan: Plan, scale: str, files: Collection[str]
     if (run := path.removeprefix("results/")) in plan.runs:
         return [metrics_file(run)]
     if path not in files:
+        refuse_removed_results([path], files)
         what, valid = ("file", files) if path.startswith("results/") else ("experiment", plan.experiments)
         nearest = unknown(what, path, valid, list_valid=False)  # there may be hundreds
         raise ConfigError(f"{target}: {nearest}")

@@ -35,7 +35,80 @@ FUNCTIONS = {
 
 # --- Python. The longest entry that a name begins with counts. ---
 
+_FIGURES, _TABLES, _SOURCES, _SIMULATION, _THEORY = (
+    f"compat.first_release.{module}" for module in ("figures", "tables", "sources", "simulation", "theory")
+)
+# Part of MOVED: names that were missing from some releases, and so are in none of the cache keys that these made.
+RESTORED = {
+    # 93484b3: figures and tables
+    "analysis.audit": "analysis.tables.audit",
+    **_moved("analysis.audit", _TABLES, "CELL leads parts published_leads quirk_name summary"),
+    "analysis.comparison_table": "analysis.layout",
+    **_moved("analysis.curves", _FIGURES, "logarithmic sides_of"),
+    "analysis.finals": _TABLES,
+    "analysis.first_round": _TABLES,
+    "analysis.first_round.mean_accuracy": "analysis.runs.mean_accuracy",
+    "analysis.level_panels": _FIGURES,
+    "analysis.levels": _FIGURES,
+    "analysis.levels.levels_of": "analysis.curves.levels_of",
+    "analysis.looks": "analysis.styles",
+    "analysis.looks.label": f"{_FIGURES}.label",
+    "analysis.looks.of_levels": "analysis.drawing.level_styles",
+    "analysis.published_curves": "analysis.published",
+    "analysis.run_curve": _TABLES,
+    "analysis.statistics.sides_of_seeds": "analysis.stats.effects.count_wins_and_losses",
+    "analysis.style": "analysis.drawing",
+    **_moved("analysis.style", _FIGURES, "legend panels"),
+    "analysis.verdicts.decide": f"{_TABLES}.decide",
+    "runs": "study",
+    "runs.choices": "study.resolve",
+    # 93484b3: theory checks
+    **_moved("analysis.theory.aggregation", _THEORY, "class_weights overtaken random_lags simulate"),
+    "analysis.theory.algorithm": _THEORY,
+    **_moved("analysis.theory.mixing", _THEORY, "sampled_square second_eigenvalue"),
+    "analysis.theory.neighbourhood": "analysis.theory.aggregation",
+    **_moved("analysis.theory.neighbourhood", _THEORY, "errors with_receiver"),
+    "analysis.theory.options": _THEORY,
+    "analysis.theory.push_sum": _THEORY,
+    # 93484b3: data sets and traces
+    "datasets.array_file.split": f"{_SOURCES}.split",
+    "datasets.cifar_batches": _SOURCES,
+    "datasets.cifar_batches.form": f"{_SOURCES}.cifar_form",
+    "datasets.decoding.shape_of": f"{_SOURCES}.shape_of",
+    "datasets.image_folder.SPLITS": "data.image_sources.PARTS",
+    "datasets.published.Reading": f"{_SOURCES}.Reading",
+    **{f"sources.{module}": _SOURCES for module in ("archive", "idx", "mat", "npy", "plain", "unpickle")},
+    **{f"sources.{module}.load": f"{_SOURCES}.load_{module}" for module in ("idx", "mat", "npy")},
+    "sources.unpickle.load": f"{_SOURCES}.load_pickle",
+    **_moved("traces.slots", _SOURCES, "MOST_DAYS all_of begun"),
+    # 93484b3: scenarios, rules and engines
+    "inputs.graphs.adjacency": "simulation.engines.gossip.adjacency",
+    "inputs.label_skew.split_by_mix": f"{_SIMULATION}.split_by_mix",
+    "inputs.networks.require_connected": f"{_SIMULATION}.require_connected",
+    "rules.local_fill": "simulation.engines.messages",
+    "rules.local_fill.fill": f"{_SIMULATION}.fill",
+    **{f"engines.{module}": "simulation.engines.common" for module in ("checkpoint", "checks", "metrics", "schedule")},
+    "engines.mixing": "simulation.engines.gossip",
+    "training.initial": "simulation.training.initialisation",
+    # a1b42fe
+    "analysis.claims.COLUMNS": "analysis.claims.verdicts.COLUMNS",
+    "analysis.runs.dotted": f"{_TABLES}.dotted",
+    "analysis.answers.HEADINGS": "compat.constants.HEADINGS",
+    "commands.archive.OTHER_RESULTS": "compat.constants.OTHER_RESULTS",
+    "commands.progress.START_SECONDS": "compat.constants.START_SECONDS",
+    "data.datasets.own_images.OF_WINDOWS": "compat.constants.OF_WINDOWS",
+    "data.image_sources.KINDS": "data.images.decoding.KINDS",
+    "data.readers.Entries": "compat.constants.Entries",
+    "execution.job_log.TERMINATED": "compat.constants.TERMINATED",
+    "execution.plan.HALVING": "compat.constants.HALVING",
+    "execution.steps.ADDRESSED": "compat.constants.ADDRESSED",
+    "simulation.training.local_trainer.NUMBERS_AT_ONCE": "compat.constants.NUMBERS_AT_ONCE",
+    "simulation.training.stacked.Item": "simulation.training.backends.stacked.Item",
+    "simulation.training.stacked.log": "compat.constants.log",
+    "study.checks.COMPONENT": "study.formats.study.COMPONENT",
+}
 MOVED = {
+    **RESTORED,
     # 93484b3
     **{old.replace("/", "."): new.replace("/", ".") for old, new in FOLDERS.items()},
     "config": "study.config",
@@ -344,35 +417,58 @@ MOVED = {
 REPLACED = {
     # 93484b3
     "rules.gossip_view.read_age": "simulation.rules.gossip_view.GossipView.age",
-    "rules.local_fill": "simulation.engines.messages",
     "inputs.communities.fluid": "simulation.scenario.communities.fluid",
-    "inputs.label_skew.split_by_mix": "simulation.scenario.partition.dirichlet_common_test.split",
-    "datasets.cifar_batches": "data.datasets.cifar10",
-    "datasets.published.Form": "data.image_sources.official_files",
-    "datasets.published.Reading": "data.image_sources.official_files",
-    **{f"sources.{name}": "data.readers" for name in ("archive", "idx", "mat", "plain", "unpickle")},
-    "sources.npy": "data.storage.read",
-    "traces.slots.begun": "data.trace.first_instants",
-    "analysis.looks": "analysis.styles",
-    "analysis.style": "analysis.drawing",
-    "analysis.levels": "analysis.curves",
-    "analysis.level_panels": "analysis.curves",
+    # 93484b3: only statistics of claims and engines used these, and plug-ins of these kinds are not read
+    "analysis.contrast": "analysis.contrasts",
+    "engines.checks.check_availability": "simulation.engines.common.check_array",
+    "engines.checks.check_probability": "simulation.engines.common.check_array",
+    "engines.checks.check_partition": "simulation.scenario.partitions.check_partition",
+    "engines.event_simulation": "simulation.engines.events",
+    "training.stacked.trainer_class": "simulation.training.stacked.trainer_class",
+    # 93484b3: the bootstrap interval was too narrow for few seeds
     "analysis.statistics.bootstrap_interval": "analysis.stats.effects.t_half_width",
     # a1b42fe: gradients by hand became compiled code
     "simulation.training.closed_form": "simulation.training.backends.compiled",
+    # a1b42fe: Snakemake now decides what is out of date, and passes each job its work
+    "commands.reproduce.run": "commands.common.launch.Launch",
+    "commands.why.jobs_for": "commands.common.launch.pending",
+    "execution.steps.out_of_date": "commands.common.launch.pending",
+    "execution.steps.run_steps": "execution.provenance.steps.script_step",
+    "execution.jobs.marker": "execution.cache.jobs.manifest",
+    "execution.jobs.forget_jobs": "execution.orchestration.pipeline.remove_leftovers",
+    **{
+        f"execution.jobs.{name}": "execution.orchestration.pipeline.Pipeline"
+        for name in ("job_file", "read_runs", "read_steps", "write_jobs")
+    },
+    # a1b42fe: these have no object of the same meaning today
+    "analysis.claims.Experiment": "analysis.claims.selection.Experiment",
+    "data.datasets.own_images.FORM": "data.image_sources.class_folders",
+    "study.checks.SCHEMAS": "study.formats.json_schema.schema",
     # fff6f82: errors have kinds, so no pattern of their wording is needed
     **dict.fromkeys(("study.mistakes.RUN", "study.mistakes.ABSENT"), "errors.Mistake"),
     # fff6f82: convolutions joined the compiled round
     "simulation.training.backends.image_layers": "simulation.training.backends.convolutions",
     "simulation.training.backends.pooled_convolution": "simulation.training.backends.convolutions",
     # a1b42fe: the rule for verdicts was corrected
-    **_moved("analysis.verdicts", "analysis.claims.judgement", "decide judge seeds_needed"),
+    **_moved("analysis.verdicts", "analysis.claims.judgement", "judge seeds_needed"),
     "analysis.verdicts.Estimate": "analysis.claims.evidence.Evidence",
     "analysis.verdicts.allowed": "analysis.claims.evidence.bounds",
     "analysis.verdicts.evidence": "analysis.claims.evidence.assess_evidence",
     "analysis.verdicts.estimate": "analysis.claims.evidence.assess_evidence",
     "analysis.verdicts.wins": "analysis.claims.samples.Wins",
     "analysis.claims.estimate": "analysis.claims.evidence.assess_evidence",
+}
+# Functions of today that took other arguments in an earlier release, each with its adapter in ``compat.calls``.
+CHANGED_CALLS = {
+    "analysis.curves.draw_panels": "draw_panels",
+    "analysis.curves.over_seeds": "over_seeds",
+    "analysis.layout.spread": "spread",
+    "commands.common.progress.job_seconds": "job_seconds",
+    "execution.cache.jobs.plan_jobs": "plan_jobs",
+    **{
+        f"analysis.claims.answers.{name}": "of_claim_result"
+        for name in ("answer", "conditions", "describe_value", "verdict_label")
+    },
 }
 # Attributes of views, as plug-ins spell them.
 REMOVED_ATTRIBUTES = {"view.trains": "view.age, read before training"}
@@ -410,6 +506,7 @@ WITHDRAWN = {
         "aggregation_error": "the theory check 'aggregation_bound'",
     },
 }
+WITHDRAWN_FROM = {"close_comparisons": "sfg", "reception_rate": "dflaa"}  # the study of each withdrawn experiment
 # Kind of file → keys that only its format at 93484b3 had, and what to do about such a file.
 OLD_FORMATS = {
     "claims": ({"pairs"}, "delete it to use the packaged claims"),

@@ -2,17 +2,19 @@
 
 import pkgutil
 from collections.abc import Callable, Mapping, Sequence
+from functools import wraps
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from importlib.util import find_spec
 from types import ModuleType
 from typing import Any
 
-from outagefl.compat.aliases import GUIDE, MOVED, REPLACED
+from outagefl.compat import calls
+from outagefl.compat.aliases import CHANGED_CALLS, GUIDE, MOVED, REPLACED, RESTORED
 
 PREFIX = "outagefl."
 _ALL = MOVED | REPLACED
-_WITH_OLD_NAMES = {name.rpartition(".")[0] for name in _ALL}
+_WITH_OLD_NAMES = {name.rpartition(".")[0] for name in (*_ALL, *CHANGED_CALLS)}
 
 
 def current(name: str) -> str:
@@ -30,7 +32,9 @@ def reached(name: str) -> set[str]:
     if today == name:
         return {name}
     inside = name.removeprefix(PREFIX).removesuffix(".*")
-    return {today, *(PREFIX + new for old, new in MOVED.items() if old.rpartition(".")[0] == inside)}
+    # The result enters the cache keys of plug-ins, which must not change when a module gets one of its names back.
+    parts = [old for old in MOVED.keys() - RESTORED.keys() if old.rpartition(".")[0] == inside]
+    return {today, *(PREFIX + MOVED[old] for old in parts)}
 
 
 def _entry(name: str, table: Mapping[str, str]) -> str:
@@ -95,8 +99,22 @@ class OldModules:
 
 
 class _LoaderWithOldModules(SourceFileLoader):
-    """Executes a module's source file, and then adds the ``__getattr__`` that finds its old names."""
+    """Executes a module's source file, and then adds what serves its old names and old calls."""
 
     def exec_module(self, module: ModuleType) -> None:
         super().exec_module(module)
         vars(module).setdefault("__getattr__", old_names(module.__name__))
+        for function, adapter in CHANGED_CALLS.items():
+            inside, _, name = function.rpartition(".")
+            if PREFIX + inside == module.__name__:
+                setattr(module, name, _adapted(getattr(module, name), getattr(calls, adapter)))
+
+
+def _adapted(function: Callable[..., Any], adapter: Callable[..., Any]) -> Callable[..., Any]:
+    """Return a function with the same name and signature, whose calls go through an adapter of ``compat.calls``."""
+
+    @wraps(function)
+    def call(*arguments: Any, **keywords: Any) -> Any:
+        return adapter(function, *arguments, **keywords)
+
+    return call

@@ -5,7 +5,7 @@ Every process imports this module, so each method imports what it needs only whe
 
 # ruff: noqa: PLC0415
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from pathlib import Path
 from types import ModuleType
@@ -57,6 +57,36 @@ class EarlierReleases:
         from outagefl.compat.settings import advice
 
         return advice(content, kind)
+
+    def superseded_release(self, folder: Path, name: str) -> str:
+        """Compare the file with those in ``compat.config_copies``."""
+        from outagefl.compat.config_copies import superseded_release
+
+        return superseded_release(folder, name)
+
+    def old_output_names(self, family: str, kind: str) -> list[str]:
+        """Apply ``compat.outputs.old_names``."""
+        from outagefl.compat.outputs import old_names
+
+        return old_names(family, kind)
+
+    def old_outputs_in(self, layers: Iterable[Any], experiment: str) -> set[str]:
+        """Apply ``compat.outputs.listed_in``."""
+        from outagefl.compat.outputs import listed_in
+
+        return listed_in(layers, experiment)
+
+    def load_output(self, family: str, settings: Mapping[str, Any]) -> tuple[Callable[..., Any], dict[str, Any]]:
+        """Apply ``compat.outputs.load``."""
+        from outagefl.compat.outputs import load
+
+        return load(family, settings)
+
+    def removed_result_advice(self, target: str) -> str:
+        """Apply ``compat.outputs.advice``."""
+        from outagefl.compat.outputs import advice
+
+        return advice(target)
 
     def was_misread(self, family: str, settings: Mapping[str, Any], path: Path) -> bool:
         """Read the file as the earlier releases did, and compare the result with today's."""

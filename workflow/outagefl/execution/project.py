@@ -80,7 +80,7 @@ def main_settings(
         module: The ``config`` from a workflow that uses this one as a Snakemake module. It replaces the folder's
             ``config.yaml``.
     """
-    own = _read_layer(folder / "config.yaml") if module is None else module
+    own = _read_layer(packaged.config_file(folder, "config.yaml")) if module is None else module
     defaults = _read_layer(packaged.CONFIG / "config.yaml")
     main = merge_layers(defaults, own, _read_layer(folder / LOCAL), given)
     emptied = {key: empty for key, empty in defaults.items() if empty in ([], {}) and main[key] is None}
@@ -202,6 +202,11 @@ class Project:
 
     def notes(self, plan: Plan) -> Iterator[str]:
         """Yield a note for each setting that has less effect than its author may expect, or a different effect."""
+        if copies := packaged.superseded_files(self.folder):
+            yield (
+                f"{self.folder}: the packaged files are used instead of these unedited copies from an earlier release: "
+                f"{', '.join(copies)}; delete them, or add a comment to one that you want to keep using"
+            )
         has_packaged = any(study not in self.shelf.folders for study in self.config.studies)
         for source in self.resolved.without if has_packaged else ():
             yield (

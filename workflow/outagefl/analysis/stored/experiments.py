@@ -52,6 +52,10 @@ class Stored:
         """The stored configuration as a typed value."""
         return as_model(RecordedSettings, self.settings)
 
+    def layers(self, study: str) -> list[Any]:
+        """Return the stored settings and overrides of a study, which may have earlier names of figures and tables."""
+        return [self.settings["study_settings"][study], (self.settings.get("overrides") or {}).get(study)]
+
     def _verified_file(self, path: str) -> Path:
         """Return the location of a file. Raise DataError if it is missing or does not match its record."""
         file = self.records.at(path)

@@ -42,7 +42,8 @@ def remake(folder: Path, project: Path) -> list[str]:
     with faults_named(folder):
         stored = Stored(folder.absolute())
         plan, checks = stored.plan(project), stored.checks()
-        results = Results(stored.resolved, plan, checks, {}, full_studies(stored))
+        layers = {study: stored.layers(study) for study in stored.resolved.study_settings}
+        results = Results(stored.resolved, plan, checks, {}, full_studies(stored), layers)
         trainers = " and ".join(trained_by(stored.copy_runs(root)))
     with chdir(project):  # the paths of steps are relative to the project
         _write_experiments(results, root, stored.notes)
@@ -85,15 +86,23 @@ def _write_experiments(results: Results, root: Path, notes: list[str]) -> None:
             continue
         kind = step.wildcards[step.script]
         settings = {"kind": kind, **step.params["options"]}
+        listed = results.plan.experiments[name].analysis[f"{step.script}s"]
+        is_old_name = kind not in components.signatures(step.script)
+        if is_old_name and step.name not in results.steps():  # it failed under today's name, which comes first
+            continue
         try:
-            components.check(step.script, settings, "analysis")
+            if not is_old_name:
+                components.check(step.script, settings, "analysis")
             with recording(step):
                 if step.script == "table":
                     write_table(step.output, index, root, settings, **caption)
                 else:
                     write_figure(step.output, index, root, settings)
         except OutageflError as error:
-            results.plan.experiments[name].analysis[f"{step.script}s"].remove(kind)
+            if is_old_name:
+                results.layers[name.partition("/")[0]].clear()  # so that the report does not wait for this file
+            else:
+                listed.remove(kind)
             notes.append(f"The {step.script} {kind} of {name} is left out: {error}.".replace(f"{root.parent}/", ""))
 
 

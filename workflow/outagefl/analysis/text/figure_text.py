@@ -58,17 +58,19 @@ def _has_formulas(text: str) -> bool:
     return False
 
 
-def literal(text: str, width: int) -> str:
+def literal(text: str, width: int | None = None) -> str:
     """Wrap a text and escape its dollar signs, so that Matplotlib does not read it as a formula.
 
     Every text that may contain a user's words must pass through this function exactly once.
 
     Args:
         text: The text to draw.
-        width: The largest width of a line, in average characters.
+        width: The largest width of a line, in average characters. Without it the text is not wrapped.
     """
     if _keeps_formulas.get() and _has_formulas(text):
         return text
+    if width is None:
+        return text.replace("$", r"\$")
     lines: list[str] = []
     for characters in range(max(width, 1), 0, -1):
         lines = [line for part in text.splitlines() for line in textwrap.wrap(part, characters, break_on_hyphens=False)]

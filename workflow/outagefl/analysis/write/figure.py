@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from outagefl import components
+from outagefl import hooks
 from outagefl.analysis.drawing import save, theme
 from outagefl.analysis.runs import data_note, read_index
 from outagefl.analysis.text.figure_text import drawn_by
@@ -20,7 +20,7 @@ def write_figure(output: Mapping[str, str], index_file: Path | str, root: Path, 
         settings: The figure's kind and options.
     """
     index = read_index(index_file)
-    draw, options = components.load("figure", settings)
+    draw, options = hooks.compatibility().load_output("figure", settings)
     with theme(), drawn_by("figure", settings["kind"]):
         figure = draw(index, root, **options)
     save(figure, output["pdf"], output["png"], note=data_note(index, root))

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from outagefl import components
+from outagefl import hooks
 from outagefl.analysis.runs import data_note, read_index
 from outagefl.analysis.writers import write_csv, write_html, write_latex
 
@@ -29,7 +29,7 @@ def write_table(
         title: The experiment's title, which begins the caption.
     """
     index = read_index(index_file)
-    tabulate, options = components.load("table", settings)
+    tabulate, options = hooks.compatibility().load_output("table", settings)
     table = tabulate(index, root, **options)
     caption = f"{title}: {table.caption}"
     if note := data_note(index, root):

@@ -143,7 +143,7 @@ def plan_jobs(plan: Plan, root: Path, runs_per_job: int, seconds: Mapping[str, f
         runs_per_job: The most runs in one training job.
         seconds: The estimated training time of each run. See ``runs_by_job``.
     """
-    entries = _input_jobs(plan)
+    entries = input_jobs(plan)
     choices = {path: choice_step(plan, path) for path in plan.choices}
     entries |= {step.name: [path] for path, step in choices.items()}
     for batch in runs_by_job(plan, plan.runs, runs_per_job, seconds):
@@ -286,7 +286,7 @@ def _experiments_by_run(plan: Plan) -> dict[str, set[str]]:
     return users
 
 
-def _input_jobs(plan: Plan) -> dict[str, list[str]]:
+def input_jobs(plan: Plan) -> dict[str, list[str]]:
     """Map the name of each ``data`` and ``scenarios`` job to the inputs that it makes.
 
     Every source gets its own job. Scenarios share a job if the same experiments use them. An experiment that uses an

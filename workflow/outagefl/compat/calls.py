@@ -1,0 +1,67 @@
+"""Old calls of functions that have kept their names but changed their arguments (``aliases.CHANGED_CALLS``).
+
+An adapter receives today's function and the arguments of a call, and passes a call with today's arguments on
+unchanged. The library's own calls go through it too, so this module imports little.
+"""
+
+from collections.abc import Callable, Mapping
+from math import inf
+from typing import Any
+
+from outagefl.compat.aliases import GUIDE
+
+Function = Callable[..., Any]
+
+
+def removed_call(call: str, successor: str) -> TypeError:
+    """Return the error for a call that has no equivalent today. Both names leave out ``outagefl.``."""
+    return TypeError(f"outagefl.{call} was removed; its successor is outagefl.{successor} ({GUIDE})")
+
+
+def draw_panels(today: Function, /, *arguments: Any, **keywords: Any) -> Any:
+    """At 93484b3 the second argument was the index of runs, where today it is the name of a column."""
+    if "index" in keywords or (arguments[1:] and not isinstance(arguments[1], str)):
+        from outagefl.compat.first_release import figures  # noqa: PLC0415
+
+        return figures.draw_panels(*arguments, **keywords)
+    return today(*arguments, **keywords)
+
+
+def over_seeds(today: Function, /, *arguments: Any, **keywords: Any) -> Any:
+    """At 93484b3 it took one column ``x``, sorted by it, and did not clip the intervals."""
+    if "possible" in keywords:
+        return today(*arguments, **keywords)
+
+    def old(values: Any, x: str) -> Any:
+        return today(values, x, possible=(-inf, inf)).sort_values(x, kind="stable", ignore_index=True)
+
+    return old(*arguments, **keywords)
+
+
+def spread(today: Function, /, *arguments: Any, **keywords: Any) -> Any:
+    """At 93484b3 the parameter ``half`` was called ``sd``."""
+    return today(*arguments, **{"half" if name == "sd" else name: value for name, value in keywords.items()})
+
+
+def plan_jobs(today: Function, /, *arguments: Any, **keywords: Any) -> Any:
+    """At a1b42fe it also planned the jobs for ``results``, lists of steps by job. Snakemake does that now."""
+    fourth = arguments[3] if arguments[3:] else None
+    if "results" in keywords or (isinstance(fourth, Mapping) and isinstance(next(iter(fourth.values()), 0), list)):
+        raise removed_call("execution.jobs.plan_jobs(…, results)", "commands.common.launch.pending")
+    return today(*arguments, **keywords)
+
+
+def job_seconds(today: Function, /, *arguments: Any, **keywords: Any) -> Any:
+    """At a1b42fe it took all ``jobs``. Today it returns a function that takes one of Snakemake's jobs."""
+    if "jobs" in keywords or len(arguments) + len(keywords) > 3:
+        call = "commands.progress.job_seconds(settings, plan, jobs, cores)"
+        raise removed_call(call, "commands.common.progress.job_seconds(settings, plan, cores)")
+    return today(*arguments, **keywords)
+
+
+def of_claim_result(today: Function, /, *arguments: Any, **keywords: Any) -> Any:
+    """At a1b42fe these functions took a row of claims.csv, which lacks what the corrected verdicts are made from."""
+    if "row" in keywords or (arguments and hasattr(arguments[0], "keys")):
+        successor = f"analysis.claims.answers.{today.__name__}, which takes a ClaimResult"
+        raise removed_call("analysis.answers: the call with a row", successor)
+    return today(*arguments, **keywords)
