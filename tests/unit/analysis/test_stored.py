@@ -86,6 +86,10 @@ def test_the_first_release_gives_a_report_with_a_users_study_and_without_its_plu
     assert f"trained by outagefl 0.1.0, commit {FIRST}" in page
     assert (NEW / "sfg/outages/figures/accuracy_over_time.png").is_file()
     assert "AUC" in (NEW / "dflaa/loss/tables/accuracy_table.csv").read_text()
+    assert (NEW / "sfg/outages/figures/accuracy_over_rounds.png").is_file()
+    old_table = "dflaa/loss/tables/accuracy_loss_auc.csv"
+    pd.testing.assert_frame_equal(pd.read_csv(NEW / old_table), pd.read_csv(QUICK / old_table))
+    assert ">accuracy<" in (NEW / old_table).with_suffix(".html").read_text()
     claims = pd.read_csv(NEW / "claims.csv", index_col="id")
     gain = pd.read_csv(QUICK / "mine/first/comparisons.csv").query("method == 'half_life'")["difference"].iloc[0]
     assert claims.loc["M", "ours"] == pytest.approx(gain)

@@ -1,4 +1,4 @@
-"""Every public name of the last release still imports and takes the same calls, or its error names a successor."""
+"""Every public name of a release still imports and takes the same calls, or its error names a successor."""
 
 import inspect
 from importlib import import_module
@@ -7,8 +7,21 @@ import pytest
 
 from tests.paths import TEST_DATA
 
-LINES = (TEST_DATA / "released_names.txt").read_text(encoding="utf-8").splitlines()
-RELEASED = {line.split()[0]: line.split()[1:] for line in LINES if not line.startswith("#")}
+
+def read_names(file):
+    lines = (TEST_DATA / file).read_text(encoding="utf-8").splitlines()
+    return {line.split()[0]: line.split()[1:] for line in lines if not line.startswith("#")}
+
+
+RELEASED = read_names("released_names.txt")
+EARLIER = {release: read_names(f"released_names_{release}.txt") for release in ("93484b3", "a1b42fe")}
+# Functions whose signature does not show that they take the old calls. test_old_calls.py calls them.
+ADAPTED = (
+    *("analysis.curves:draw_panels", "analysis.curves:over_seeds", "analysis.layout:spread"),
+    *(f"analysis.answers:{name}" for name in ("answer", "conditions", "measured", "word")),
+    *("analysis.verdicts:decide", "commands.progress:job_seconds", "execution.jobs:plan_jobs"),
+    "rules.server.fedavg_active:step",  # a rule's arguments are passed by position, so their names are its own
+)
 
 
 def call_fault(function, parameters):
@@ -40,3 +53,29 @@ def test_released_names_keep_working(layer):
     modules = [module for module in RELEASED if module.removeprefix("outagefl.").split(".")[0] == layer]
     faults = {f"{module}:{entry}": fault(module, entry) for module in modules for entry in RELEASED[module]}
     assert {name: text for name, text in faults.items() if text} == {}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("release", EARLIER)
+def test_names_of_earlier_releases_keep_working(release):
+    faults = {}
+    for module, entries in EARLIER[release].items():
+        for entry in entries:
+            name = entry.partition("(")[0]
+            is_adapted = f"{module.removeprefix('outagefl.')}:{name}" in ADAPTED
+            faults[f"{module}:{entry}"] = fault(module, name if is_adapted else entry)
+    assert {name: text for name, text in faults.items() if text} == {}
+
+
+@pytest.mark.slow
+def test_what_the_first_components_import_is_gone_only_if_it_was_corrected_or_served_no_plug_in():
+    gone = set()
+    for module, entries in EARLIER["93484b3"].items():
+        for name in (entry.partition("(")[0] for entry in entries):
+            try:
+                getattr(import_module(module), name)
+            except ImportError:
+                gone.add(f"{module}.{name}".removeprefix("outagefl."))
+    of_engines_and_statistics = ("engines.", "training.stacked.trainer_class", "analysis.contrast.")
+    corrected = {"rules.gossip_view.read_age", "analysis.statistics.bootstrap_interval"}
+    assert {name for name in gone if not name.startswith(of_engines_and_statistics)} == corrected

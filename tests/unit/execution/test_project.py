@@ -113,7 +113,7 @@ def test_init_keeps_its_flags_for_later_commands(outagefl, tmp_path):
     assert not list(tmp_path.iterdir())
     outagefl("init --directory new --study dflaa")
     estimate = json.loads(outagefl(f"--directory {tmp_path}/new estimate --json"))
-    assert list(estimate["missing"]) == ["dflaa", "in all"]
+    assert list(estimate["missing"]) == ["dflaa", "other jobs", "in all"]
     total = estimate["missing"]["in all"]
     assert total["runs"] == len(Project.resolve({}).plan().runs)
     assert 0 < total["longest"]["cpu"] <= total["seconds"]["cpu"]

@@ -38,7 +38,7 @@ FUNCTIONS = {
 _FIGURES, _TABLES, _SOURCES, _SIMULATION, _THEORY = (
     f"compat.first_release.{module}" for module in ("figures", "tables", "sources", "simulation", "theory")
 )
-# Part of MOVED: names that were missing from some releases, and so are in none of the cache keys that these made.
+# Part of MOVED: names that some releases lacked or gave another meaning. They do not extend what ``reached`` returns.
 RESTORED = {
     # 93484b3: figures and tables
     "analysis.audit": "analysis.tables.audit",
@@ -48,13 +48,16 @@ RESTORED = {
     "analysis.finals": _TABLES,
     "analysis.first_round": _TABLES,
     "analysis.first_round.mean_accuracy": "analysis.runs.mean_accuracy",
+    **_moved("analysis.indexes", _TABLES, "factors setting"),
     "analysis.level_panels": _FIGURES,
     "analysis.levels": _FIGURES,
     "analysis.levels.levels_of": "analysis.curves.levels_of",
     "analysis.looks": "analysis.styles",
     "analysis.looks.label": f"{_FIGURES}.label",
     "analysis.looks.of_levels": "analysis.drawing.level_styles",
+    "analysis.pairing.pair": f"{_TABLES}.pair",
     "analysis.published_curves": "analysis.published",
+    "analysis.results.scores": f"{_TABLES}.scores",
     "analysis.run_curve": _TABLES,
     "analysis.statistics.sides_of_seeds": "analysis.stats.effects.count_wins_and_losses",
     "analysis.style": "analysis.drawing",

@@ -39,11 +39,21 @@ def load(family: str, settings: Mapping[str, Any]) -> tuple[Callable[..., Any], 
     """Return the function and the options of a figure or table, whose ``kind`` may be an earlier name."""
     old = settings["kind"]
     if old not in RENAMED[f"{family}s"] or old in components.signatures(family):
-        return components.load(family, settings)
+        function, options = components.load(family, settings)
+        return function, _with_one_baseline(function, options)
     function, options = components.load(
         family, {**settings, **IMPLIED.get(old, {}), "kind": RENAMED[f"{family}s"][old]}
     )
     return (partial(_accuracy_loss_auc, function) if old == "accuracy_loss_auc" else function), options
+
+
+def _with_one_baseline(function: Callable[..., Any], options: dict[str, Any]) -> dict[str, Any]:
+    """Unpack a single baseline for a function that declares ``baseline: str``. At 93484b3 it was no list."""
+    declared = getattr(function, "__annotations__", {}).get("baseline")
+    match options.get("baseline"):
+        case [only] if declared in (str, "str"):
+            return options | {"baseline": only}
+    return options
 
 
 def _accuracy_loss_auc(tabulate: Callable[..., Any], /, *arguments: Any, **options: Any) -> Any:

@@ -100,5 +100,6 @@ def draw_by_level(
     index: pd.DataFrame, level: str, values_of: Callable[[pd.DataFrame], pd.DataFrame], ylabel: str
 ) -> tuple[Figure, list[Axes]]:
     """Draw the values that ``values_of`` returns for the runs of each level of a factor."""
-    figure, axes = curves.draw_by_level(curves.by_level(index, level, values_of), index, level, ylabel)
+    values = curves.by_level(index, level, values_of)
+    figure, axes = curves.draw_by_level(values, index, level, ylabel, possible=UNBOUNDED)
     return figure, list(axes.values())

@@ -1,4 +1,4 @@
-"""The helpers of tables and measures, from ``analysis.finals``, ``first_round``, ``run_curve`` and ``audit``."""
+"""The helpers with which tables, figures and measures read and compare runs, on top of today's."""
 
 from dataclasses import dataclass
 from pathlib import Path
@@ -17,11 +17,37 @@ from outagefl.study.lookup import get_dotted
 
 PARTS = {"train": "train_accuracy", "test": "accuracy"}
 CELL = ["setting", "method"]
+SCORED = ["score", "reference", "difference"]  # columns that today's functions would take for factors
 
 
 def dotted(spec: Any, key: str) -> Any:
     """Return the value of a dotted key such as ``partition.alpha``, or None if the spec lacks it."""
     return get_dotted(spec, key)
+
+
+def factors(index: pd.DataFrame) -> list[str]:
+    """Return the factor columns of an index, or of the result of ``scores`` or ``pair``."""
+    return runs.factors(index.drop(columns=SCORED, errors="ignore"))
+
+
+def setting(index: pd.DataFrame) -> Any:
+    """Name the setting of each row of an index, or of the result of ``scores`` or ``pair``."""
+    return runs.setting(index.drop(columns=SCORED, errors="ignore"))
+
+
+def scores(index: pd.DataFrame, root: Path, tail: float = 0.1) -> pd.DataFrame:
+    """Return the index with each run's final accuracy in the column ``score``."""
+    return index.assign(score=runs.scores(index, root, tail)["value"])
+
+
+def pair(scores: pd.DataFrame, baseline: str) -> pd.DataFrame:
+    """Return the scores of the other methods, each with the baseline's as ``reference``, and the ``difference``."""
+    effects.pair(scores.assign(setting="").rename(columns={"score": "value"}), baseline)  # refuses unpaired runs
+    keys = [*factors(scores), "seed"]
+    is_baseline = scores["method"] == baseline
+    reference = scores.loc[is_baseline, keys].assign(reference=scores.loc[is_baseline, "score"])
+    paired = scores[~is_baseline].merge(reference, on=keys, how="left", validate="many_to_one")
+    return paired.assign(difference=paired["score"] - paired["reference"])
 
 
 def final_accuracies(index: pd.DataFrame, root: Path, tail: float) -> pd.DataFrame:
