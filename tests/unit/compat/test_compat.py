@@ -3,6 +3,7 @@
 import pkgutil
 import re
 from importlib import import_module
+from inspect import ismodule
 
 import numpy as np
 import pandas as pd
@@ -140,7 +141,9 @@ def test_every_moved_name_leads_to_todays():
     for old, new in MOVED.items():
         found = pkgutil.resolve_name(f"outagefl.{old}")
         today = pkgutil.resolve_name(f"outagefl.{new}")
-        assert found is today or {name for name in vars(today) if name[0] != "_"} <= set(found.__all__), old
+        if found is not today:  # a stand-in. A package's own attributes grow whenever one of its modules is imported
+            public = {name for name, value in vars(today).items() if name[0] != "_" and not ismodule(value)}
+            assert public <= set(found.__all__), old
 
 
 def test_constants_that_the_library_no_longer_uses_have_their_released_values():

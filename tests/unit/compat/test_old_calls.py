@@ -31,7 +31,7 @@ def old(name):
 
 
 @pytest.fixture
-def first_release(tmp_path):
+def first_release(tmp_path, no_plugins):
     """The folder with the results of 93484b3. Its figures, tables and theory checks are active as a plug-in."""
     for name, folder in (("93484b3", "project"), ("components", "plug_in")):
         with tarfile.open(TEST_DATA / "stored" / f"{name}.tar.xz") as archive:

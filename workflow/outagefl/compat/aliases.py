@@ -466,6 +466,7 @@ CHANGED_CALLS = {
     "analysis.curves.draw_panels": "draw_panels",
     "analysis.curves.over_seeds": "over_seeds",
     "analysis.layout.spread": "spread",
+    "analysis.stats.comparisons.comparisons": "comparisons",
     "commands.common.progress.job_seconds": "job_seconds",
     "execution.cache.jobs.plan_jobs": "plan_jobs",
     **{

@@ -6,6 +6,7 @@ unchanged. The library's own calls go through it too, so this module imports lit
 
 from collections.abc import Callable, Mapping
 from math import inf
+from pkgutil import resolve_name
 from typing import Any
 
 from outagefl.compat.aliases import GUIDE
@@ -21,9 +22,8 @@ def removed_call(call: str, successor: str) -> TypeError:
 def draw_panels(today: Function, /, *arguments: Any, **keywords: Any) -> Any:
     """At 93484b3 the second argument was the index of runs, where today it is the name of a column."""
     if "index" in keywords or (arguments[1:] and not isinstance(arguments[1], str)):
-        from outagefl.compat.first_release import figures  # noqa: PLC0415
-
-        return figures.draw_panels(*arguments, **keywords)
+        # Looked up by name like any alias, because that module imports the one whose function is wrapped here.
+        return resolve_name("outagefl.compat.first_release.figures.draw_panels")(*arguments, **keywords)
     return today(*arguments, **keywords)
 
 
@@ -36,6 +36,14 @@ def over_seeds(today: Function, /, *arguments: Any, **keywords: Any) -> Any:
         return today(values, x, possible=(-inf, inf)).sort_values(x, kind="stable", ignore_index=True)
 
     return old(*arguments, **keywords)
+
+
+def comparisons(today: Function, /, scores: Any, *arguments: Any, **keywords: Any) -> Any:
+    """At 93484b3 the scores were in the column ``score``, and had no column ``setting``."""
+    if "score" in scores and "value" not in scores:
+        setting = resolve_name("outagefl.compat.first_release.tables.setting")
+        scores = scores.assign(setting=setting(scores)).rename(columns={"score": "value"})
+    return today(scores, *arguments, **keywords)
 
 
 def spread(today: Function, /, *arguments: Any, **keywords: Any) -> Any:

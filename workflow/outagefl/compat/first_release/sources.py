@@ -25,9 +25,12 @@ HIGHEST_RATIO = 100  # of unpacked to packed size
 
 
 def read(path: Path, size: int = -1) -> bytes:
-    """Return the first ``size`` bytes of a file, or all of them."""
-    with faults_named(path), open(path, "rb") as stream:
-        return stream.read(size)
+    """Return the first ``size`` bytes of a file, or all of them. Raise DataError if the file cannot be read."""
+    try:
+        with open(path, "rb") as stream:
+            return stream.read(size)
+    except OSError as error:
+        raise DataError(f"{path}: not readable ({error.strerror})") from None
 
 
 def files(path: Path, wanted: Collection[str]) -> Iterator[tuple[str, bytes]]:
