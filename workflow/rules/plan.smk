@@ -1,7 +1,6 @@
 # Turns the configuration into a plan of runs and results, and defines the functions with which the rules look them up.
 # A mistake in the configuration stops the workflow here with a one-line message, before Snakemake builds the DAG.
 import gc
-import os
 import re
 
 from outagefl.analysis.outputs import refuse_removed_results, result_steps
@@ -19,6 +18,22 @@ patches.inherit_resources(workflow)
 # Planning allocates many objects. Without this, every garbage collection would also scan all that Snakemake has imported.
 gc.freeze()
 
+
+def plan_old_targets():
+    """Add steps for targets that have an earlier release's name, and name the successor of one that was removed."""
+    other_rules = [each for each in workflow.rules if not each.params.get("work")]
+    planned_files = {*PIPELINE.files(), *PIPELINE.files(descriptions=True)}
+    targets = [
+        target
+        for target in map(str, workflow.dag.targetfiles)
+        if target not in planned_files and not any(each.is_producer(target) for each in other_rules)
+    ]
+    if targets:
+        with startup.exit_on_user_error():
+            refuse_removed_results(targets)
+            PIPELINE.steps.update(result_steps(PROJECT.resolved, PLAN, PROJECT.folder, targets))
+
+
 with startup.exit_on_user_error():
     PROJECT = startup.project_of(workflow, config)
     SETTINGS = PROJECT.settings
@@ -30,7 +45,6 @@ with startup.exit_on_user_error():
         PLAN = PROJECT.plan()
         if SETTINGS.get("offline", False):
             jobs.require_sources(PLAN, RESULTS)
-        TARGETS = [os.path.relpath(target) for target in workflow.dag_settings.targets]
         PIPELINE = Pipeline(
             PLAN,
             jobs.plan_jobs(
@@ -39,9 +53,11 @@ with startup.exit_on_user_error():
                 jobs.size_of_jobs(PROJECT.resolved),
                 jobs.seconds_of_runs(PROJECT.resolved, PLAN),
             ),
-            result_steps(PROJECT.resolved, PLAN, PROJECT.folder, TARGETS),
+            result_steps(PROJECT.resolved, PLAN, PROJECT.folder),
         )
-        refuse_removed_results(TARGETS, PIPELINE.files())
+        patches.before_dag(
+            workflow, plan_old_targets
+        )  # first, because `start` adds the check for unknown targets
         startup.start(workflow, PROJECT, PIPELINE)
 
 # Patterns for wildcard constraints.

@@ -82,15 +82,14 @@ def result_steps(settings: Settings, plan: Plan, folder: Path, targets: Collecti
     return Results(settings, plan, checks, claims, full, layers, targets).steps()
 
 
-def refuse_removed_results(targets: Iterable[str], planned: Collection[str]) -> None:
+def refuse_removed_results(targets: Iterable[str]) -> None:
     """Raise ConfigError, naming the successor, for a target that only an earlier release could make.
 
     Args:
-        targets: Paths of results, or names of experiments such as ``sfg/outages``.
-        planned: The targets that the configuration asks for. A user's own result may have a removed name.
+        targets: Paths of results or names of experiments, such as ``sfg/outages``, that the configuration lacks.
     """
     for target in targets:
-        if target not in planned and (advice := hooks.compatibility().removed_result_advice(target)):
+        if advice := hooks.compatibility().removed_result_advice(target):
             raise ConfigError(f"{target}: {advice}")
 
 

@@ -115,7 +115,7 @@ def _files_of(target: str | None, plan: Plan, scale: str, files: Collection[str]
     if (run := path.removeprefix("results/")) in plan.runs:
         return [metrics_file(run)]
     if path not in files:
-        refuse_removed_results([path], files)
+        refuse_removed_results([path])
         what, valid = ("file", files) if path.startswith("results/") else ("experiment", plan.experiments)
         nearest = unknown(what, path, valid, list_valid=False)  # there may be hundreds
         raise ConfigError(f"{target}: {nearest}")

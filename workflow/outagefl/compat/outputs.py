@@ -3,7 +3,8 @@
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from functools import partial
-from pathlib import PurePosixPath
+from pathlib import Path, PurePosixPath
+from pkgutil import resolve_name
 from typing import Any
 
 from outagefl import components
@@ -56,10 +57,12 @@ def _with_one_baseline(function: Callable[..., Any], options: dict[str, Any]) ->
     return options
 
 
-def _accuracy_loss_auc(tabulate: Callable[..., Any], /, *arguments: Any, **options: Any) -> Any:
+def _accuracy_loss_auc(tabulate: Callable[..., Any], index: Any, root: Path, /, **options: Any) -> Any:
     """Compute ``accuracy_table`` with the columns of ``accuracy_loss_auc``, which called the metric test accuracy."""
-    table, names = tabulate(*arguments, **options), {"test": "accuracy"}
-    tidy = table.tidy[LOSS_AUC_COLUMNS].replace({"metric": names})
+    table, names = tabulate(index, root, **options), {"test": "accuracy"}
+    # Looked up by name, because the hooks must not import the analysis, which imports them.
+    settings = resolve_name("outagefl.compat.first_release.tables.old_setting_names")(index)
+    tidy = table.tidy[LOSS_AUC_COLUMNS].replace({"metric": names, "setting": settings})
     return replace(table, tidy=tidy, shown=table.shown.rename(columns=names), marks=table.marks.rename(columns=names))
 
 

@@ -17,6 +17,7 @@ from outagefl.study.lookup import get_dotted
 
 PARTS = {"train": "train_accuracy", "test": "accuracy"}
 CELL = ["setting", "method"]
+SYMBOLS = {"alpha": "α", "beta": "β", "gamma": "γ", "probability": "p", "tau": "τ"}
 SCORED = ["score", "reference", "difference"]  # columns that today's functions would take for factors
 
 
@@ -33,6 +34,17 @@ def factors(index: pd.DataFrame) -> list[str]:
 def setting(index: pd.DataFrame) -> Any:
     """Name the setting of each row of an index, or of the result of ``scores`` or ``pair``."""
     return runs.setting(index.drop(columns=SCORED, errors="ignore"))
+
+
+def old_setting_names(index: pd.DataFrame) -> dict[str, str]:
+    """Map today's name of each setting to its name at 93484b3, which spelt factors and levels as the study does."""
+    columns = [column for column in factors(index) if index[column].nunique() > 1] or factors(index)
+    parts = []
+    for column in columns:
+        levels, name = index[column].astype(str), column.rpartition(".")[2]
+        is_numeric = pd.to_numeric(levels, errors="coerce").notna().all()
+        parts.append(f"{SYMBOLS.get(name, name.replace('_', ' '))} = " + levels if is_numeric else levels)
+    return {today: " · ".join(old) for today, *old in zip(setting(index), *parts, strict=True) if old}
 
 
 def scores(index: pd.DataFrame, root: Path, tail: float = 0.1) -> pd.DataFrame:
