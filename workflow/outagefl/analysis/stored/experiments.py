@@ -53,8 +53,19 @@ class Stored:
         return as_model(RecordedSettings, self.settings)
 
     def layers(self, study: str) -> list[Any]:
-        """Return the stored settings and overrides of a study, which may have earlier names of figures and tables."""
-        return [self.settings["study_settings"][study], (self.settings.get("overrides") or {}).get(study)]
+        """Return a study's stored settings, and a layer that lists its stored figures and tables.
+
+        Both may have earlier names, under which the files are then written again.
+        """
+        settings = self.settings["study_settings"][study]
+        folders = {
+            each.name: each for each in (self.records.results / self.scale).glob("*/*") if each.parent.name == study
+        }
+        stored = {
+            name: {"analysis": {key: [file.stem for file in folder.glob(f"{key}/*")] for key in expand.SHOWN}}
+            for name, folder in folders.items()
+        }
+        return [settings, {"experiments": stored}]
 
     def _verified_file(self, path: str) -> Path:
         """Return the location of a file. Raise DataError if it is missing or does not match its record."""
