@@ -55,9 +55,8 @@ with startup.exit_on_user_error():
             ),
             result_steps(PROJECT.resolved, PLAN, PROJECT.folder),
         )
-        patches.before_dag(
-            workflow, plan_old_targets
-        )  # first, because `start` adds the check for unknown targets
+        # This comes first, because `start` registers the check that refuses unknown targets.
+        patches.before_dag(workflow, plan_old_targets)
         startup.start(workflow, PROJECT, PIPELINE)
 
 # Patterns for wildcard constraints.
