@@ -3,7 +3,7 @@
 import gc
 import re
 
-from outagefl.analysis.outputs import result_steps
+from outagefl.analysis.outputs import refuse_removed_results, result_steps
 from outagefl.execution.cache import jobs
 from outagefl.execution.orchestration import patches, startup
 from outagefl.execution.orchestration.pipeline import Pipeline, SharedPipeline
@@ -17,6 +17,22 @@ patches.end_on_sigterm()
 patches.inherit_resources(workflow)
 # Planning allocates many objects. Without this, every garbage collection would also scan all that Snakemake has imported.
 gc.freeze()
+
+
+def plan_old_targets():
+    """Add steps for targets that have an earlier release's name, and name the successor of one that was removed."""
+    other_rules = [each for each in workflow.rules if not each.params.get("work")]
+    planned_files = {*PIPELINE.files(), *PIPELINE.files(descriptions=True)}
+    targets = [
+        target
+        for target in map(str, workflow.dag.targetfiles)
+        if target not in planned_files and not any(each.is_producer(target) for each in other_rules)
+    ]
+    if targets:
+        with startup.exit_on_user_error():
+            refuse_removed_results(targets)
+            PIPELINE.steps.update(result_steps(PROJECT.resolved, PLAN, PROJECT.folder, targets))
+
 
 with startup.exit_on_user_error():
     PROJECT = startup.project_of(workflow, config)
@@ -39,6 +55,8 @@ with startup.exit_on_user_error():
             ),
             result_steps(PROJECT.resolved, PLAN, PROJECT.folder),
         )
+        # This comes first, because `start` registers the check that refuses unknown targets.
+        patches.before_dag(workflow, plan_old_targets)
         startup.start(workflow, PROJECT, PIPELINE)
 
 # Patterns for wildcard constraints.
