@@ -1,6 +1,6 @@
 """Find the files that ship with outagefl. A user's file of the same name overrides a packaged one.
 
-An unedited copy of an earlier release's configuration file does not, so that the packaged corrections apply.
+An unedited copy of a configuration file of the first release does not, because it is no longer valid.
 """
 
 import os

@@ -11,7 +11,7 @@ import pytest
 from outagefl import components, packaged
 from outagefl.__main__ import main
 from outagefl.analysis.outputs import result_steps
-from outagefl.compat.config_copies import RELEASED, digest
+from outagefl.compat.config_copies import DIGESTS
 from outagefl.errors import ConfigError
 from outagefl.execution.project import CONFIG, Project
 from outagefl.study.config import parse_pairs, read_yaml
@@ -62,16 +62,20 @@ def outputs(*pairs, targets=()):
     return {path for step in steps.values() for path in step.output.values()}
 
 
-@pytest.mark.parametrize("release", RELEASED)
-def test_unedited_copies_give_way_to_the_packaged_files(release):
+def test_unedited_copies_of_the_first_release_give_way_to_the_packaged_files():
     expected = Project.resolve({}).settings
-    deploy(release)
-    files = {file.relative_to(CONFIG).as_posix(): file for file in CONFIG.rglob("*.*")}
-    assert {name: digest(file) for name, file in files.items()} == RELEASED[release]
+    deploy("93484b3")
+    assert packaged.superseded_files(CONFIG) == sorted(DIGESTS)
     assert Project.resolve({}).settings == expected
-    for name, file in files.items():
-        for used in (packaged.find(file), packaged.config_file(CONFIG, name)):
-            assert used.read_bytes() == (packaged.CONFIG / name).read_bytes()
+    for name in DIGESTS:
+        assert packaged.find(CONFIG / name) == packaged.config_file(CONFIG, name) == packaged.CONFIG / name
+
+
+@pytest.mark.parametrize("release", ["a1b42fe", "fff6f82"])
+def test_copies_of_later_releases_stay_in_use_with_the_settings_of_their_runs(release):
+    deploy(release)
+    assert packaged.superseded_files(CONFIG) == []
+    assert Project.resolve({}).settings["study_settings"]["fedswe"]["setting"]["protocol"] == "paper"
 
 
 @pytest.mark.slow
@@ -97,15 +101,6 @@ def test_an_edited_copy_is_used_even_if_it_is_invalid():
     append("studies/sfg.yaml", "# mine\n")
     with pytest.raises(ConfigError, match=r"^config/studies/sfg\.yaml: .* its successor is"):
         Project.resolve({})
-
-
-def test_an_edited_study_keeps_the_scales_and_claims_that_name_its_experiments():
-    deploy("a1b42fe")
-    append("studies/dflaa.yaml", "# mine\n")
-    superseded = packaged.superseded_files(CONFIG)
-    assert "studies/fedswe.yaml" in superseded
-    assert {"studies/dflaa.yaml", "scales/paper.yaml", "claims.yaml"}.isdisjoint(superseded)
-    assert "soft_dsgd" not in Project.resolve({"scale": "paper"}).settings["study_settings"]["dflaa"]["experiments"]
 
 
 @pytest.mark.slow

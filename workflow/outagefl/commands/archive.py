@@ -119,7 +119,9 @@ def _project_files(project: Path, given: Mapping[str, Any]) -> dict[str, Path | 
     """Code, configuration, pages and plug-ins. A project that is no checkout gets the installed package's."""
     is_checkout = (project / "workflow" / "outagefl").is_dir()
     found = dict(_files_in(project if is_checkout else packaged.ROOT, PROJECT))
-    found.update(_files_in(project, ["config"]))
+    superseded = {f"config/{name}" for name in packaged.superseded_files(project / "config")}
+    found.update((path, file) for path, file in _files_in(project, ["config"]) if path not in superseded)
+    found.update((path, packaged.ROOT / path) for path in superseded)  # the files that made the results
     files: dict[str, Path | bytes] = dict(found)
     places = _plugin_places(project, main_settings(given, project / "config").get("plugins", []))
     for folder, place in places.items():
@@ -158,7 +160,7 @@ def _catalog_files(project: Path, places: Mapping[Path, str], *, is_checkout: bo
     files: dict[str, Path | bytes] = {}
     own_file = project / "config" / SOURCES
     own = {}
-    if not is_checkout and own_file.is_file():
+    if not is_checkout and own_file.is_file() and not packaged.is_superseded(own_file.parent, SOURCES):
         own = changed_entries(own_file)
         files[f"config/{SOURCES}"] = dump(read_entries(packaged.CONFIG / SOURCES) | own).encode()
     for folder, place in places.items():
