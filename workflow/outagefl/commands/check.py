@@ -35,8 +35,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add = parser.add_argument
     add("--trace", type=Path, metavar="FILE", help="read this trace in place of checking studies")
     add("--images", type=Path, metavar="PATH", help="read these images in place of checking studies")
+    add("--data", type=Path, metavar="PATH", help="read this table, arrays or labelled images in place of studies")
     add("--no-trial", action="store_true", help="check the files only: play no round and run no network or rule")
-    file_options.add_options(parser)
+    file_options.add_options(parser, ("trace", "images", "data"))
     add_config(parser)
 
 
@@ -61,9 +62,10 @@ def execute(arguments: argparse.Namespace) -> int:
 
 
 def _describe_files(arguments: argparse.Namespace) -> Iterator[str]:
-    """Yield a summary of the trace or images that are given in place of a study."""
+    """Yield a summary of the trace, images or other data that are given in place of a study."""
     options = file_options.trace_options(arguments)
     settings = file_options.dataset(arguments)
+    data_settings = file_options.own_data(arguments)
     if arguments.trace:
         _, trace = read_trace(arguments.trace, options)
         yield from summarise(trace).lines(arguments.trace.name)
@@ -71,6 +73,10 @@ def _describe_files(arguments: argparse.Namespace) -> Iterator[str]:
         if not arguments.images.exists():
             raise ConfigError(f"{arguments.images}: no such file or folder; expected images")
         yield from input_summaries.summarise_source("dataset", settings, arguments.images).lines(arguments.images.name)
+    if data := getattr(arguments, "data", None):  # older programs omit the flag
+        if not data.exists():
+            raise ConfigError(f"{data}: no such file or folder; expected a table, arrays, LEAF's JSON or images")
+        yield from input_summaries.summarise_source("dataset", data_settings, data).lines(data.name)
 
 
 def _check_studies(

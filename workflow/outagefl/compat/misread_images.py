@@ -1,7 +1,7 @@
-"""Detects local images that releases up to a1b42fe accepted but read incorrectly. Runs trained on them are stale."""
+"""Detects local images and tables that earlier releases read incorrectly. Runs trained on them are stale."""
 
 import zipfile
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from importlib import import_module
 from pathlib import Path, PurePosixPath
 from typing import Any
@@ -15,12 +15,17 @@ from outagefl.data.image_sources import PARTS, Published, is_image
 from outagefl.data.images import arrays, decoding, limits
 from outagefl.data.images.folder_layout import is_picture, layout_of
 from outagefl.data.images.masks import masks_among
-from outagefl.errors import OutageflError, faults_named
+from outagefl.data.samples.columns import Columns
+from outagefl.data.samples.folder_classes import require_class_folders
+from outagefl.data.samples.formats import TABLE_NAME
+from outagefl.data.samples.options import Options
+from outagefl.data.samples.table import row_number_columns
+from outagefl.errors import DataError, OutageflError, faults_named
 
 ORIENTED = (b"Exif", b"eXIf", b"exif", b"Orientation", b"adobe.xmp")  # a file without any has no orientation
 
 
-def misread(kind: str, source: Path) -> bool:
+def misread(kind: str, source: Path, settings: Mapping[str, Any] | None = None) -> bool:
     """Return whether those releases prepared other arrays, classes or standard deviations than today's reader.
 
     The answer is meaningless for a source that they refused. Files in a data set's official format count as read
@@ -29,13 +34,18 @@ def misread(kind: str, source: Path) -> bool:
     Args:
         kind: The kind of data set, such as ``cifar10``.
         source: The user's file or folder.
+        settings: The options of the data set. Those that choose the classes or the features decide what is right.
     """
     try:
         with faults_named(source):
+            if kind == "own_data":
+                return settings is not None and _misread_table(source, settings)
             published = _published(kind)
             if published is None and kind != "own_images":
                 return False
             names = readers.names(source)
+            if kind == "own_images" and not (settings or {}).get("class_folder") and _has_rival_labels(source, names):
+                return True
             if any(map(is_image, names)):
                 masks = set() if published else masks_among(list(filter(is_picture, names)))
                 return any(map(is_image, masks)) or _misread_folders(source, names)
@@ -47,6 +57,32 @@ def misread(kind: str, source: Path) -> bool:
 def _published(kind: str) -> Published | None:
     module = import_module(components.module_name("dataset", kind))
     return next((value for value in reversed(vars(module).values()) if isinstance(value, Published)), None)
+
+
+def _has_rival_labels(source: Path, names: Sequence[str]) -> bool:
+    """Return whether today's reader asks if the folders or a table hold the classes. Earlier ones took the folders."""
+    try:
+        masks = masks_among(list(filter(is_picture, names)))
+        layout = layout_of(source, [name for name in names if name not in masks])
+    except DataError:
+        return False
+    try:
+        require_class_folders(source, names, layout.train.class_of | layout.test.class_of)
+    except DataError:
+        return True
+    return False
+
+
+def _misread_table(source: Path, settings: Mapping[str, Any]) -> bool:
+    """Return whether a table had row numbers among its features, or a first row of values as its header."""
+    if not source.is_file() or not TABLE_NAME.search(source.name):
+        return False
+    options = Options(**{key: value for key, value in settings.items() if key != "kind"})
+    try:
+        columns = Columns(source, options)
+    except DataError:
+        return True  # with a new key the table is read again, so that its refusal is shown
+    return not options.text_column and bool(row_number_columns(columns))
 
 
 def _misread_arrays(source: Path, published: Published) -> bool:

@@ -1,7 +1,7 @@
 """Images of one's own, in class folders or as arrays: any classes, sizes and modes, with or without a test part."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 import numpy as np
@@ -23,16 +23,18 @@ from outagefl.data.images.folder_layout import (
     without_images,
 )
 from outagefl.data.images.masks import KEEP, masks_among
+from outagefl.data.images.packed import advice_on_archives
 from outagefl.data.images.resize import downsample, resizing_notes
 from outagefl.data.images.stacking import Decoding
 from outagefl.data.notes import Note, NoteKind, format_names, joined, not_read, notes_added_to_errors
+from outagefl.data.samples.folder_classes import advice_on_labels, require_class_folders
 from outagefl.data.symlinks import Listing
 from outagefl.errors import DataError
 
 NAME = "images of one's own"
 TEST_SHARE = 0.2
 SUFFIX = re.compile(r"\.[a-z][a-z0-9]{0,6}$", re.IGNORECASE)  # does not match the endings of scan.001 and 1.jpg_large
-TABLE = re.compile(r"\.(csv|tsv|parquet|json)(\.\w+)?$", re.IGNORECASE)  # with the suffix of any compression
+TABLE = re.compile(r"\.(csv|tsv|parquet|xlsx?|jsonl?)(\.\w+)?$", re.IGNORECASE)  # with the suffix of any compression
 
 Found = tuple[Sequence[str], list[Split], list[Note]]  # classes, the training part and any test part, notes
 
@@ -58,12 +60,11 @@ def read(
     with notes_added_to_errors([OTHER_SAMPLES] if source.is_file() and TABLE.search(source.name) else []):
         listing = readers.listing(source)
     pictures = list(filter(is_picture, listing.names))
-    hints = [OTHER_SAMPLES] if any(map(TABLE.search, listing.names)) else []
-    with limits.within_memory(source), notes_added_to_errors([*listing.notes, *hints]):
+    with limits.within_memory(source), notes_added_to_errors([*listing.notes, *advice_on_archives(listing.names)]):
         if keys_of(listing.names) and not any("/" in name for name in pictures):
             classes, parts, notes = _read_arrays(source, listing.names, image_size, decoding)
         else:
-            layout, left_out = _layout(source, listing, class_folder, masks)
+            layout, left_out = _class_layout(source, listing, class_folder, masks)
             with notes_added_to_errors(note for note in left_out if note.kind is NoteKind.DATA_LOSS):
                 classes, parts, notes = _read_folders(source, layout, image_size, test_share, decoding)
             notes += left_out
@@ -87,6 +88,34 @@ def _images_without_suffix(source: Path, others: Sequence[str]) -> set[str]:
         return set()
     files = readers.members(source, unknown.__contains__, limits.FILE_BYTES, larger_as_empty=True)
     return {name for name, content in files if decoding.has_signature(content)}
+
+
+def _class_layout(
+    source: Path, listing: Listing, class_folder: str | None, masks: str | None
+) -> tuple[Layout, list[Note]]:
+    """Return the result of ``_layout``, unless the folders are not classes or a table of labels competes with them."""
+    try:
+        layout, notes = _layout(source, listing, class_folder, masks)
+        class_of = layout.train.class_of | layout.test.class_of
+        _require_two_folders(source, class_of)
+    except DataError:
+        hints = [OTHER_SAMPLES] if any(map(TABLE.search, listing.names)) else []
+        advice = advice_on_labels(source, listing.names)
+        with notes_added_to_errors([advice] if advice else hints):
+            raise
+    if class_folder is None:
+        notes += require_class_folders(source, listing.names, class_of)
+    return layout, notes
+
+
+def _require_two_folders(source: Path, class_of: Mapping[str, str]) -> None:
+    """Raise DataError if all images would have one class, as in ``train_images/`` and ``test_images/``."""
+    if len(classes := set(class_of.values())) < 2:
+        folders = format_names(sorted({name.rpartition("/")[0] + "/" for name in class_of}), 3)
+        raise DataError(
+            f"{source}: has no class folders, since {folders} would give all images the one class {min(classes)}; "
+            "expected a folder for each class, and two or more"
+        )
 
 
 def _layout(source: Path, listing: Listing, class_folder: str | None, masks: str | None) -> tuple[Layout, list[Note]]:
@@ -128,7 +157,6 @@ def _read_folders(
             "name their folder test, or set dataset.test_share to do without them"
         )
     classes = sorted({name for part in parts for name in part.classes})
-    _require_two_classes(source, classes)
     ordered = [part.ordered(source, classes, NAME) for part in parts]
     files = [name for each, _ in ordered for name in each]
     shape, size_notes = stacking.common_shape(source, files, image_size, decoding)

@@ -10,6 +10,7 @@ from numpy.typing import NDArray
 
 from outagefl.data.images.folder_layout import ROLES
 from outagefl.data.notes import Note, NoteKind, format_names
+from outagefl.data.samples.header import first_row_is_values
 from outagefl.data.samples.options import Options
 from outagefl.data.samples.samples import PARTS, encode_classes
 from outagefl.data.tables.cells import Cells, plain
@@ -20,6 +21,8 @@ COLUMN_ROLES = ("label", "user", "split", "text", "image")  # each has an option
 GUESSED = ("label", "user")  # a column of exactly this name has the role, unless an option says otherwise
 # Narrower than the missing numbers of ``Cells.missing``, because "none" and "-" are plausible names of classes.
 NO_NAME = ("", "NA", "N/A", "n/a", "NaN", "nan", "NULL", "null", "<NA>", "\\N")
+MOST_COLUMNS = 100_000
+FEW_ROWS = 10  # in fewer rows, values may all differ or count upwards by chance
 NUMBER = r"[-+]?(?:(?:\d+[.,]?\d*|[.,]\d+)(?:[eE][-+]?\d+)?|[iI]nf)"
 
 
@@ -67,6 +70,8 @@ class Columns:
         unavailable = {*given.values(), *ignored, ""}
         self.others = [column for column, name in enumerate(names) if name not in unavailable]
         self._skip_unnamed()
+        if "user" in self.roles and not options.user_column:
+            self._require_repeated_users()
 
     def labels(self) -> tuple[NDArray[np.int64], list[str]]:
         """Return each row's class index, and the class names."""
@@ -101,12 +106,32 @@ class Columns:
         cells.refuse(cells.text.isin(NO_NAME), f"is a missing value; expected a {role} in every row")
         return cells
 
+    def _require_repeated_users(self) -> None:
+        """Raise DataError if the column that was taken for the users by its name only numbers the rows."""
+        cells = self.table.cells(self.roles["user"]).text
+        if len(cells) >= FEW_ROWS and cells.is_unique:
+            raise DataError(
+                f"{self.table.source}: the column 'user' has a new value in every row, like a row number; list it in "
+                "dataset.ignore_columns, and name any column of real users as dataset.user_column; if each user has "
+                "one sample, set dataset.user_column to user"
+            )
+
     def _check_header(self) -> None:
         table = self.table
         if not any(table.names):
             raise DataError(f"{table.source}: has no header; expected a first row with the names of the columns")
         if not len(table.rows):
             raise DataError(f"{table.source}: has no row below its header; expected a row for each sample")
+        if len(table.names) > MOST_COLUMNS:
+            raise DataError(
+                f"{table.source}: {len(table.names):,} columns (limit: {MOST_COLUMNS:,}); expected a row for each "
+                "sample, or arrays in an .npz file for so many features"
+            )
+        if first_row_is_values(table):
+            raise DataError(
+                f"{table.source}: has no header, since its first row ({format_names(table.names, 5):.100}) is like the "
+                "rows below it; add a first row with the names of the columns, and call that of the classes label"
+            )
         for name, count in Counter(filter(None, table.names)).items():
             if count > 1:
                 raise DataError(f"{table.source}: {count} columns are called {name!r}; expected different names")

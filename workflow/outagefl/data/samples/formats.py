@@ -7,8 +7,10 @@ from pathlib import Path
 from outagefl.data import archives, readers
 from outagefl.data.images.arrays import keys_of
 from outagefl.data.images.folder_layout import SYSTEM_NAMES, is_picture
+from outagefl.data.images.packed import advice_on_archives
 from outagefl.data.notes import format_names, notes_added_to_errors
 from outagefl.data.samples import arrays, labelled_images, leaf, table
+from outagefl.data.samples.label_files import candidates_among
 from outagefl.data.samples.options import Options
 from outagefl.data.samples.samples import Samples
 from outagefl.data.tables.unpacking import WORKBOOK_MEMBERS, is_auxiliary_file, unpacked
@@ -25,7 +27,7 @@ def read_samples(source: Path, options: Options) -> Samples:
     listing = readers.listing(source)
     if not WORKBOOK_MEMBERS.isdisjoint(listing.names):
         return table.read(source, options)
-    with notes_added_to_errors(listing.notes):
+    with notes_added_to_errors([*listing.notes, *advice_on_archives(listing.names)]):
         samples = _read_collection(source, list(filter(_is_visible, listing.names)), options)
     samples.notes.extend(listing.notes)
     return samples
@@ -45,8 +47,10 @@ def _read_collection(source: Path, names: Sequence[str], options: Options) -> Sa
     documents = [name for name in filter(leaf.FILE_NAME.search, names) if not is_auxiliary_file(Path(name).name)]
     if keys_of(names) and not (options.label_file or options.image_column):
         return arrays.read(source, names, options)
-    if pictures and (tables or options.label_file):
-        [(name, content)] = _contents(source, [_label_file(source, names, tables, options.label_file)])
+    # Lists in JSON or plain text count as tables of labels only if there is no other table.
+    label_tables = tables or candidates_among(names)
+    if pictures and (options.label_file or tables or (label_tables and not _holds_leaf(source, documents))):
+        [(name, content)] = _contents(source, [_label_file(source, names, label_tables, options.label_file)])
         return labelled_images.read(source, pictures, name, content, options)
     if source.is_dir() and tables and all(name.endswith(".parquet") for name in tables):
         return table.read(source, options)
@@ -62,10 +66,14 @@ def _read_collection(source: Path, names: Sequence[str], options: Options) -> Sa
         return leaf.read(source, _contents(source, _split_files(documents)), options)
     if pictures:
         raise DataError(
-            f"{source}: holds images but no table of labels; expected a CSV or Parquet file beside them, "
+            f"{source}: holds images but no table of labels; expected the folder that holds both, "
             "or class folders with the data set own_images"
         )
     raise DataError(f"{source}: holds {format_names(sorted(names), 3) or 'no files'}; {EXPECTED}")
+
+
+def _holds_leaf(source: Path, documents: Sequence[str]) -> bool:
+    return any(leaf.is_leaf(content) for _, content in _contents(source, documents))
 
 
 def _split_files(documents: Sequence[str]) -> Sequence[str]:

@@ -1,9 +1,8 @@
 """Reads image files whose labels are in a table beside them. A column of the table names each image."""
 
 import re
-from collections import defaultdict
-from collections.abc import Mapping, Sequence
-from pathlib import Path, PurePosixPath
+from collections.abc import Sequence
+from pathlib import Path
 
 import numpy as np
 from numpy.typing import NDArray
@@ -11,13 +10,13 @@ from numpy.typing import NDArray
 from outagefl.data.images import limits, stacking
 from outagefl.data.images.depth import window_of
 from outagefl.data.images.folder_layout import ROLES
+from outagefl.data.images.name_index import Index, images_named, index_images
 from outagefl.data.notes import Note, NoteKind, format_names, not_read
 from outagefl.data.samples.columns import Columns
+from outagefl.data.samples.label_files import as_records
 from outagefl.data.samples.options import OF_IMAGE_FILES, OF_IMAGES, OF_TABLES, Options
 from outagefl.data.samples.samples import PARTS, TRAIN, Samples
 from outagefl.errors import DataError
-
-Index = Mapping[str, list[str]]  # each way to refer to an image → the files that it fits
 
 INSPECTED = 100  # how many cells of a column are looked up to find the column of file names
 
@@ -33,11 +32,11 @@ def read(source: Path, pictures: Sequence[str], table: str, content: bytes, opti
         options: The options of the data set.
     """
     options.allow_only(source, "images with a table of labels", *OF_TABLES, *OF_IMAGES, *OF_IMAGE_FILES)
-    columns = Columns(source / table, options, content)
+    columns = Columns(source / table, options, as_records(content))
     labels, classes = columns.labels()
     users = columns.users()
     parts = columns.parts()
-    index = _index(pictures)
+    index = index_images(pictures)
     if "image" not in columns.roles:
         columns.roles["image"] = _find_column(columns, index, pictures[0])
         columns.others.remove(columns.roles["image"])
@@ -54,31 +53,13 @@ def read(source: Path, pictures: Sequence[str], table: str, content: bytes, opti
     return Samples(images, labels, classes, users, parts, [*notes, *conversions, *resized])
 
 
-def _index(pictures: Sequence[str]) -> Index:
-    """Index each image by its name with any number of its folders, both with and without the suffix."""
-    index = defaultdict(list)
-    for name in pictures:
-        for spelling in (name, name.rpartition(".")[0]):
-            steps = spelling.split("/")
-            for start in range(len(steps)):
-                index["/".join(steps[start:])].append(name)
-    return dict(index)
-
-
-def _matches(cell: str, index: Index) -> list[str]:
-    """Return the images that a cell names. Leading folders that the source lacks are ignored, as in absolute paths."""
-    steps = PurePosixPath(cell.replace("\\", "/")).parts
-    endings = ("/".join(steps[start:]) for start in range(len(steps)))
-    return next((index[ending] for ending in endings if ending in index), [])
-
-
 def _find_column(columns: Columns, index: Index, example: str) -> int:
     """Return the only column without a role that names images."""
     table = columns.table
     fitting = [
         column
         for column in columns.others
-        if any(_matches(cell, index) for cell in table.cells(column).sample(INSPECTED).text)
+        if any(images_named(cell, index) for cell in table.cells(column).sample(INSPECTED).text)
     ]
     if not fitting:
         raise DataError(
@@ -96,9 +77,12 @@ def _files(columns: Columns, index: Index) -> list[str]:
     cells = columns.table.cells(columns.roles["image"])
     row_of: dict[str, int] = {}
     for row, cell in enumerate(cells.text.tolist()):
-        found = _matches(cell, index)
+        found = images_named(cell, index)
         if not found:
-            raise DataError(f"{cells.place(row)}: {cell!r} is not among the images; expected a file's name or stem")
+            raise DataError(
+                f"{cells.place(row)}: {cell!r} is not among the images; expected a file's name or stem, "
+                "so add the image or remove its row"
+            )
         if len(found) > 1:
             raise DataError(
                 f"{cells.place(row)}: {cell!r} fits {format_names(sorted(found), 3)}; "

@@ -8,7 +8,8 @@ from numpy.typing import NDArray
 
 from outagefl.data.images.folder_layout import is_picture
 from outagefl.data.notes import Note, NoteKind, format_names
-from outagefl.data.samples.columns import Columns
+from outagefl.data.samples.column_names import suggests_identifier, suggests_user, words_of
+from outagefl.data.samples.columns import FEW_ROWS, Columns
 from outagefl.data.samples.options import OF_FEATURES, OF_TABLES, OF_TEXTS, Options
 from outagefl.data.samples.samples import Samples, require_finite
 from outagefl.data.tables.cells import Cells, numbers
@@ -50,8 +51,14 @@ def _texts(columns: Columns) -> NDArray[Any]:
 def _features(columns: Columns, decimal: str | None) -> NDArray[np.float64]:
     """Return the features in double precision, since a large offset would cost digits before they are centred."""
     table = columns.table
+    if numbering := row_number_columns(columns):
+        columns.others = [column for column in columns.others if column not in numbering]
+        skipped = format_names([table.names[column] for column in numbering])
+        columns.notes.append(Note(NoteKind.INFO, f"columns that only number the rows are not features: {skipped}"))
     if not columns.others:
-        raise DataError(f"{table.source}: has no column of features; expected numeric columns beside the label")
+        raise DataError(
+            f"{table.source}: has no column of features; expected numeric columns beside the label and any row number"
+        )
     features = np.empty((len(columns.others), len(table.rows)))
     conversions: list[str] = []
     for feature, column in zip(features, columns.others, strict=True):
@@ -69,7 +76,43 @@ def _features(columns: Columns, decimal: str | None) -> NDArray[np.float64]:
         require_finite(feature, cells.place)
     names = format_names([table.names[column] for column in columns.others], 6)
     columns.notes += [Note(NoteKind.INFO, text) for text in (f"features: {names}", *conversions[:1])]
+    for name in (table.names[column] for column in columns.others):
+        if suggests_user(name) or "id" in words_of(name):
+            text = (
+                f"the column {name!r} is read as a feature, but is named like an identifier; if it is one, name it as "
+                "dataset.user_column or list it in dataset.ignore_columns"
+            )
+            columns.notes.append(Note(NoteKind.DATA_LOSS, text))
     return features.T
+
+
+def row_number_columns(columns: Columns) -> list[int]:
+    """Return the columns without a role that number the rows. In a table sorted by class they give away the labels.
+
+    Such a column counts the rows from 0 or 1. With a name such as ``id`` it may also have gaps, be shuffled, or start
+    again where tables were joined.
+    """
+    table = columns.table
+    if len(table.rows) < FEW_ROWS:
+        return []
+    found = []
+    first, second = (table.rows[row : row + 1].block(columns.others).to_pylist() for row in (0, 1))
+    for column, *start in zip(columns.others, first, second, strict=True):
+        is_named = suggests_identifier(table.names[column])
+        if not is_named and [cell.removesuffix(".0") for cell in start] not in (["0", "1"], ["1", "2"]):
+            continue
+        cells = table.cells(column)
+        if not cells.match(r"[0-9]{1,18}(?:\.0)?").all():
+            continue
+        counts_up = np.diff(cells.text.str.removesuffix(".0").to_numpy(np.int64)) == 1
+        if counts_up.all() or (is_named and (cells.text.is_unique or _only_restarts(table.names[column], counts_up))):
+            found.append(column)
+    return found
+
+
+def _only_restarts(name: str, counts_up: NDArray[np.bool_]) -> bool:
+    """Return whether a column counts upwards in long stretches. ``user_id`` may do so where users take turns."""
+    return not suggests_user(name) and float(counts_up.mean()) >= 1 - 1 / FEW_ROWS
 
 
 def _refuse_text(cells: Cells) -> None:
