@@ -148,6 +148,25 @@ def test_the_advice_keeps_the_split_of_the_table_and_lets_the_user_choose_among_
     assert len(follow(message.replace("=COLUMN", "=dx")).test[1]) == 2
 
 
+@pytest.mark.parametrize("folders", ["part_1 part_2", "london paris", "train test"])
+def test_a_table_for_each_folder_must_be_joined(tmp_path, follow, folders):
+    source = images(tmp_path / "scans", folders.split())
+    written(source / "a.csv", TABLE[: COUNT // 2])
+    written(source / "b.csv", TABLE[COUNT // 2 :])
+    message = refusal(source)
+    assert "rows of b.csv" in message
+    written(source / "a.csv", TABLE)
+    follow(message)
+
+
+def test_a_list_of_classes_does_not_label_images_that_are_named_by_numbers(tmp_path):
+    source = images(tmp_path / "pets", ["cat", "dog"])
+    for file in list(source.glob("*/i*.png")):
+        file.rename(file.with_name(file.name[1:]))
+    written(source / "classes.csv", "id,label\n0,cat\n1,dog\n")
+    assert own_images.read(source).classes == ("cat", "dog")
+
+
 def test_a_table_without_a_header_needs_one(tmp_path, follow):
     source = images(tmp_path / "scans", ["part_1", "part_2"])
     rows = TABLE.to_csv(index=False, header=False)

@@ -11,7 +11,7 @@ from outagefl.study import expand, sequential
 from outagefl.study.validation import limits, sizes
 from tests import capped
 from tests.paths import REPOSITORY
-from tests.support import own_study
+from tests.support import fleet_study, own_study
 from tests.support.own_study import first
 
 # Each line is a command, or else Python. One process takes them all, since it starts more slowly than it refuses.
@@ -79,8 +79,31 @@ OVERRIDES = [
     (first(f"factors: {{model.hidden: [{upto(101)}]}}"), "model.hidden: 101", limits.LAYERS),
     ("theory: {a: {kind: echoing, repetitions: 1e7}}", "theory.a.repetitions: 10,000,000", limits.REPETITIONS),
 ]
+DEVICES = {"kind": "lognormal", "samples_per_second": 50, "download_mbps": 20, "upload_mbps": 5}
+SERVER_SETTINGS = [
+    ({"model": {"kind": "mlp", "hidden": [10**5] * 2}}, "model.hidden: 10,000,000,000", limits.PARAMETERS),
+    ({"model": {"kind": "lstm", "hidden": [10**5]}}, "model.hidden: 40,00", limits.PARAMETERS),
+    ({"model": {"kind": "lstm", "hidden": [8], "embedding": 10**9}}, "model.embedding: 1,000,000,000", limits.WIDTH),
+    ({"model": {"kind": "torchvision", "name": "resnet18", "input_size": 10**5}}, "input_size", limits.INPUT_SIZE),
+    ({"devices": DEVICES | {"samples_per_second": 1e-300}}, "samples_per_second: 1 / 1e-300", limits.SLOWNESS),
+    ({"devices": DEVICES | {"upload_mbps": 1e-320}}, "devices.upload_mbps", limits.SLOWNESS),
+    ({"devices": DEVICES | {"download_mbps": 1e300}}, "download_mbps: 1.0e+300", limits.SPEED),
+    ({"devices": DEVICES, "slot_minutes": 1e308}, "slot_minutes: 60 × 1e+308", limits.SECONDS),
+    ({"devices": DEVICES, "slots": 10**9}, "slots: 1,000,000,000", limits.ROUNDS),
+    ({"devices": DEVICES, "clock": {"kind": "synchronous", "deadline": 1e300}}, "clock.deadline", limits.SECONDS),
+    ({"devices": DEVICES, "clock": {"kind": "synchronous", "interval": 1e300}}, "clock.interval", limits.SECONDS),
+    (
+        {"devices": DEVICES, "slot_minutes": 0.001, "clock": {"kind": "synchronous", "interval": 86400}},
+        "clock.interval, slot_minutes",
+        limits.INTERVAL_SLOTS,
+    ),
+]
 FILES = [
     *((f"overrides: {{mine: {{{keys}}}}}", words, limit) for keys, words, limit in OVERRIDES),
+    *(
+        (json.dumps({"studies": "./server", "overrides": {"server": {"setting": setting}}}), words, limit)
+        for setting, words, limit in SERVER_SETTINGS
+    ),
     ("studies: fedswe\noverrides: {fedswe: {setting: {clients: 1e6}}}", "clients: 1,000,000", limits.CLIENTS),
     ("studies: dflaa\noverrides: {dflaa: {setting: {horizon: 1e9}}}", "horizon, speeds.intervals", limits.EVENTS),
     (aliases("[X]"), ".yaml: line 7", limits.VALUES),
@@ -106,6 +129,8 @@ def test_every_limit_and_every_command_gives_one_line():
         cases[f"estimate --configfile {number}.yaml"] = (words, limit)
     for command in ("reproduce", "check", "dry-run", "why", "describe", "doctor", "costs"):
         cases[f"{command} --configfile 0.yaml"] = FILES[0][1:]
+    Path("server").mkdir()
+    Path("server/study.yaml").write_text(fleet_study.STUDY)
     with Path("large.yaml").open("wb") as sparse:
         sparse.truncate(5 * 10**9)
     Path("trace.csv").write_text("device,start,end\na,0,86400\nb,0,43200\n")

@@ -12,6 +12,8 @@ from outagefl.data.tables.table import read_table
 from outagefl.errors import DataError
 
 SECTION = "devices.device_table"  # where the options are set, for messages
+SLOWEST = 1e-6  # this and the next are also the limits on the speeds in a study's settings
+FASTEST = 1e12
 
 
 def read(
@@ -20,7 +22,7 @@ def read(
     """Read the ``COLUMNS`` of a table, (devices, 3). Their names must be exact, because they state the units.
 
     Raises:
-        DataError: A column is missing or occurs twice, there are no rows, or a value is not a positive number.
+        DataError: A column is missing or occurs twice, there are no rows, or a value is not a speed within the limits.
     """
     sheet = None if sheet is None else str(sheet)
     table = read_table(source, _header_score, encoding=encoding, sheet=sheet, section=SECTION)
@@ -39,6 +41,8 @@ def read(
     cells = table.cells(*columns)
     values = numbers(cells, decimal, table.decimal, table.notes, SECTION)
     cells.refuse(values <= 0, "is not a speed; expected a number above 0")
+    is_extreme = (values < SLOWEST) | (values > FASTEST)
+    cells.refuse(is_extreme, f"is past the limit; expected a speed from {SLOWEST:g} to {FASTEST:g}")
     return values.reshape(-1, len(COLUMNS))
 
 

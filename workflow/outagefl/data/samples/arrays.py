@@ -16,7 +16,16 @@ from outagefl.data.images.labels import as_text, encode_labels
 from outagefl.data.images.resize import downsample, resizing_notes
 from outagefl.data.notes import Note, NoteKind, not_read
 from outagefl.data.samples.options import OF_FEATURES, OF_IMAGES, OF_TEXTS, Options
-from outagefl.data.samples.samples import ADVICE, TEST, TRAIN, Place, Samples, encode_classes, require_finite
+from outagefl.data.samples.samples import (
+    ADVICE,
+    MOST_CLASSES,
+    TEST,
+    TRAIN,
+    Place,
+    Samples,
+    encode_classes,
+    require_finite,
+)
 from outagefl.errors import DataError
 
 Arrays = Mapping[str, NDArray[Any]]  # the array of the training part and of any test part, by name
@@ -75,6 +84,8 @@ def _check_headers(source: Path, keys: Sequence[str]) -> None:
             )
         if dtype.kind not in KINDS or not shape or not prod(shape):
             raise DataError(f"{source}: {key}: {dtype} {shape}; expected numbers or texts for one or more samples")
+        if key in CLASS_NAMES and prod(shape) > MOST_CLASSES:
+            raise DataError(f"{source}: {key}: {prod(shape):,} class names (limit: {MOST_CLASSES:,} classes)")
     size = sum(prod(shape) * max(4, dtype.itemsize) for shape, dtype in headers)
     limits.check_bytes(source, f"the arrays {', '.join(keys)}", size, ADVICE)
 
@@ -165,6 +176,8 @@ def _labels(source: Path, arrays: Arrays, names: NDArray[Any] | None) -> tuple[N
     if labels.shape[1:] == (1,):
         labels = labels[:, 0]
     if labels.ndim > 1:  # one-hot rows
+        if labels.shape[1] > MOST_CLASSES:
+            raise DataError(f"{where}: one-hot rows of {labels.shape[1]:,} entries (limit: {MOST_CLASSES:,} classes)")
         labels = encode_labels(source, {", ".join(arrays): labels}, list(map(str, range(labels.shape[1]))))[0][0]
     indices, classes = encode_classes(labels, where, place)
     if names is None:

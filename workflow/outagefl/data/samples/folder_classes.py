@@ -52,7 +52,9 @@ def require_class_folders(source: Path, names: Sequence[str], class_of: Mapping[
         folder_of = [class_of.get(image) for image in file.images]
         if any(_agree(folder_of, file.columns[name], exactly=is_series) for name in deciding):
             return []
-        question = f"the classes could be {folders} or the labels in {_shown(source, file)}; {_advice(source, file)}"
+        question = (
+            f"the classes could be {folders} or the labels in {_shown(source, file)}; {_advice(source, file, found)}"
+        )
         if is_series or file.named_like_labels or not file.has_header:
             raise DataError(f"{source}: {question}; {CONFIRM}")
         warnings.append(f"{question}; the folders were taken, and dataset.class_folder: outer confirms them")
@@ -67,10 +69,9 @@ def require_class_folders(source: Path, names: Sequence[str], class_of: Mapping[
 
 def advice_on_labels(source: Path, names: Sequence[str]) -> str | None:
     """Return where the labels of a source's images seem to be and how to read them, or None if no table lists them."""
-    for file in _label_files(source, names, label_files.candidates_among(names), look_nearby=True):
-        return (
-            f"the labels seem to be in {_shown(source, file)}, which own_images does not read; {_advice(source, file)}"
-        )
+    found = _label_files(source, names, label_files.candidates_among(names), look_nearby=True)
+    for file in found:
+        return f"the labels seem to be in {_shown(source, file)}, which own_images does not read; {_advice(source, file, found)}"
     return None
 
 
@@ -104,20 +105,23 @@ def _agree(folders: Sequence[str | None], labels: Sequence[str], *, exactly: boo
     """Return whether folders and labels group the images alike. Unless ``exactly``, one may subdivide the other."""
     pairs = {(folder, label) for folder, label in zip(folders, labels, strict=True) if folder is not None and label}
     counts = len({folder for folder, _ in pairs}), len({label for _, label in pairs})
-    return len(pairs) == (min(counts) if exactly else max(counts))
+    return counts[0] > 1 and len(pairs) == (min(counts) if exactly else max(counts))
 
 
 def _shown(source: Path, file: LabelFile) -> str:
     return file.name if file.folder == source else str(file.folder / file.name)
 
 
-def _advice(source: Path, file: LabelFile) -> str:
-    """Say how ``own_data`` reads the images with this table."""
+def _advice(source: Path, file: LabelFile, found: Sequence[LabelFile]) -> str:
+    """Say how ``own_data`` reads the images with ``file``, which is one of the tables ``found``."""
     columns = file.named_like_labels or list(file.columns)
     options = {"label_file": file.name}
     steps = []
     if file.folder != source and not source.is_dir():
         steps.append(f"unpack the images into {file.folder}")
+    listed = set(file.images)
+    if rest := [each.name for each in found if columns[0] in each.columns and listed.isdisjoint(each.images)]:
+        steps.append(f"add the rows of {format_names(rest, 3)} to it")
     if file.has_header:
         options |= {"label_column": columns[0] if len(columns) == 1 else "COLUMN", **file.options}
     else:

@@ -163,5 +163,5 @@ def _could_be_classes(title: str, values: Sequence[str]) -> bool:
     if suggests(title, METADATA_WORDS) or any(re.fullmatch(r"-?\d*\.\d*[1-9]\d*", value) for value in values):
         return False
     if suggests(title, LABEL_WORDS):
-        return True
+        return len(set(values)) < len(values)  # a list of the classes has each name once
     return not suggests_identifier(title) and len(set(values)) <= len(values) / 2

@@ -4,9 +4,10 @@ Every item is read once, so a random transform is applied once and not in every 
 """
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import count
+from math import prod
 from typing import Any
 
 import numpy as np
@@ -18,14 +19,20 @@ from torch.utils.data import IterableDataset, Subset
 from outagefl.data.global_random import seeded
 from outagefl.data.holdout import held_out
 from outagefl.data.image_data import Images, Writers
+from outagefl.data.images import limits
 from outagefl.data.images.resize import downsample, resizing_notes
 from outagefl.data.notes import Note, NoteKind, format_count, joined
+from outagefl.data.samples.arrays import MOST_TOKENS
+from outagefl.data.samples.samples import ADVICE
 from outagefl.errors import DataError, OutageflError
 
 TEST_SHARE = 0.2
 MOST_CLASSES = 100_000  # a larger label is an identifier or a measurement, and would give a huge last layer
 MOST_CHANNELS = 4  # an axis of at most this length is taken for the channels of an 8-bit image
-LARGEST_TOKEN = np.iinfo(np.int32).max
+LARGEST_TOKEN = MOST_TOKENS - 1
+MOST_ITEMS = 50_000_000  # in a part; as many as a table may have rows
+MOST_UNCOUNTED_ITEMS = 1_000_000  # in a part without a length, which may be an endless stream
+MOST_UNCOUNTED_BYTES = 2 * limits.GIB
 TYPES = {"uint8": "an 8-bit image", "float32": "floats", "int32": "tokens"}
 
 
@@ -60,12 +67,17 @@ def from_torch(
     """
     if not 0 < test_share < 1:
         raise DataError(f"{name}: test_share: {test_share} (expected: a number between 0 and 1)")
+    if vocabulary is not None and vocabulary > MOST_TOKENS:
+        raise DataError(f"{name}: vocabulary: {vocabulary:,} (limit: {MOST_TOKENS:,} tokens)")
+    if image_size:
+        limits.check_image_size(name, image_size, image_size)
     items = _Items(name, image_size)
-    with seeded(0, torch.device("cpu")):  # random transforms then give the same samples every time
-        training_count = items.read(train, "training")
-        if test is not None:
-            items.read(test, "test")
-    x, notes = items.stacked()
+    with limits.within_memory(name, ADVICE, "samples"):
+        with seeded(0, torch.device("cpu")):  # random transforms then give the same samples every time
+            training_count = items.read(train, "training")
+            if test is not None:
+                items.read(test, "test")
+        x, notes = items.stacked()
     names, y = _numbered_labels(items, classes or _declared_classes(train))
     user_names, users = np.unique(items.users, return_inverse=True)
     if test is None:
@@ -104,9 +116,22 @@ class _Items:
     def read(self, dataset: Any, part: str) -> int:
         """Append all items of a data set, and return their number."""
         start = len(self.samples)
+        length = _length(dataset)
+        if length and length > MOST_ITEMS:
+            raise DataError(f"{self.name}: the {part} part has {length:,} items (limit: {MOST_ITEMS:,}); {ADVICE}")
+        for _ in self._append_each(dataset):
+            self._check_size(len(self.samples) - start, length)
+        if len(self.samples) == start:
+            raise DataError(f"{self.name}: the {part} part is empty; expected at least one item")
+        self.training_count = self.training_count or len(self.samples)
+        return len(self.samples) - start
+
+    def _append_each(self, dataset: Any) -> Iterator[None]:
+        """Append the items, and yield after each. Any failure becomes a DataError that names the item."""
         try:
             for item in _iterate(dataset):
                 self._append(item)
+                yield
         except DataError as error:
             raise DataError(f"{self.where(len(self.samples))}: {error}") from None
         except (OutageflError, MemoryError):
@@ -114,10 +139,19 @@ class _Items:
         except Exception as error:  # the user's __getitem__ and transforms may raise anything
             reason = " ".join(f"{type(error).__name__}: {error}".split())
             raise DataError(f"{self.where(len(self.samples))}: cannot be read ({reason:.200})") from error
-        if len(self.samples) == start:
-            raise DataError(f"{self.name}: the {part} part is empty; expected at least one item")
-        self.training_count = self.training_count or len(self.samples)
-        return len(self.samples) - start
+
+    def _check_size(self, read: int, length: int | None) -> None:
+        """Raise DataError as soon as the first ``read`` items of a part show that it is too large."""
+        first = self.samples[0]
+        if length and read == 1:
+            total = len(self.samples) - 1 + length
+            limits.check_bytes(self.name, f"{total:,} samples of shape {first.shape}", total * first.nbytes, ADVICE)
+        if read > (length or 0) and (read > MOST_UNCOUNTED_ITEMS or read * first.nbytes > MOST_UNCOUNTED_BYTES):
+            raise DataError(
+                f"{self.name}: yields more than {read - 1:,} items of shape {first.shape} (limit without __len__: "
+                f"{MOST_UNCOUNTED_ITEMS:,} items and {MOST_UNCOUNTED_BYTES // limits.GIB} GiB); expected a finite data "
+                "set, with __len__ if it is larger"
+            )
 
     def _append(self, item: Any) -> None:
         if not isinstance(item, tuple | list) or len(item) not in (2, 3):
@@ -155,6 +189,14 @@ class _Items:
         return x, notes
 
 
+def _length(dataset: Any) -> int | None:
+    """Return the number of items that a data set declares, if it does."""
+    try:
+        return len(dataset)
+    except Exception:  # a stream has no length, and any other failure is reported when the items are read
+        return None
+
+
 def _iterate(dataset: Any) -> Iterable[Any]:
     if isinstance(dataset, IterableDataset) or not hasattr(dataset, "__getitem__"):
         yield from dataset
@@ -177,6 +219,10 @@ def _as_sample(value: Any) -> NDArray[Any]:
         if value.mode.startswith(("I", "F")):
             raise DataError(f"a PIL image of mode {value.mode}; expected 8 bits a channel, or a tensor of floats")
         return np.atleast_3d(np.array(value.convert("L" if value.mode in ("1", "L", "LA") else "RGB")))
+    if isinstance(value, torch.Tensor | np.ndarray):  # a sparse or expanded tensor is small until it is copied
+        shape = tuple(value.shape)
+        if (size := 4 * prod(shape)) > limits.FILE_BYTES:
+            raise DataError(f"a sample of shape {shape} takes {size:,} bytes (limit: {limits.FILE_BYTES:,})")
     array = _as_array(value)
     if array.dtype.kind not in "biuf":
         raise DataError(f"a sample of type {type(value).__name__}; expected a PIL image, or real numbers in a tensor")
@@ -262,6 +308,8 @@ def _numbered_labels(items: _Items, classes: Sequence[str] | None) -> tuple[tupl
     if not classes:
         found = sorted(set(items.labels)) if is_text else range(max(map(int, items.labels)) + 1)
         classes = list(map(str, found))
+    if len(classes) > MOST_CLASSES:
+        raise DataError(f"{items.name}: {len(classes):,} classes (limit: {MOST_CLASSES:,})")
     numbers: dict[int | str, int] = dict(zip(classes if is_text else range(len(classes)), count()))
     for position, label in enumerate(items.labels):
         if label not in numbers:

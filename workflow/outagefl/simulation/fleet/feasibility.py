@@ -7,6 +7,8 @@ from outagefl.errors import InputError
 from outagefl.simulation.fleet.timeline import TOLERANCE, Timeline
 from outagefl.simulation.fleet.workload import Workload
 
+MOST_SLOTS_IN_ROUND = 100_000  # a clock may have to visit each of them
+
 
 def require_feasible(clock: Mapping[str, Any], timeline: Timeline, load: Workload) -> None:
     """Raise InputError unless enough clients can finish a task before the deadline and before they go offline."""
@@ -32,6 +34,12 @@ def require_feasible(clock: Mapping[str, Any], timeline: Timeline, load: Workloa
         )
     deadline = clock.get("deadline")
     fastest = int(stays_online.nonzero()[0][seconds[stays_online].argmin()])
+    if seconds[fastest] > MOST_SLOTS_IN_ROUND * timeline.slot_seconds:
+        raise InputError(
+            f"devices, slot_minutes: the fastest client needs {seconds[fastest]:,.4g} s for {task}, and a slot lasts "
+            f"{timeline.slot_seconds:g} s, which is past the limit of {MOST_SLOTS_IN_ROUND:,} slots in a round "
+            "(expected: faster devices, fewer training.steps or longer slot_minutes)"
+        )
     if deadline is not None and clock.get("late") != "stale" and seconds[fastest] > deadline * (1 + TOLERANCE):
         raise InputError(
             f"clock.deadline: {deadline:g} s, which no device can meet (expected: at least {seconds[fastest]:.4g} s, "

@@ -119,7 +119,10 @@ class Fleet:
         return tasks
 
     def next_change(self) -> float:
-        """Return the time at which the next task ends or the next slot begins."""
+        """Return the time at which the next task ends or the next slot begins, if that can free a client."""
+        if self.state.running and self._is_busy[self.timeline.ever_online].all():
+            # No slot can bring an idle client, and a slow task may span too many slots to visit them all.
+            return self.state.running[0].end
         next_slot = self.timeline.next_slot(self.state.time)
         return min(self.state.running[0].end, next_slot) if self.state.running else next_slot
 

@@ -5,8 +5,11 @@ import math
 import numpy as np
 from numpy.typing import NDArray
 
+from outagefl.errors import InputError
+
 # The share of a slot by which a time may miss a boundary and still count as on it. Times are sums of floats.
 TOLERANCE = 1e-9
+MOST_SLOTS = 10**14  # in a whole run; beyond about 10**15, floats cannot tell one slot from the next
 
 
 class Timeline:
@@ -15,11 +18,13 @@ class Timeline:
     Attributes:
         availability: Whether each client is online in each slot, bool (slots, clients).
         slot_seconds: The length of a slot.
+        ever_online: Whether each client is online in any slot.
     """
 
     def __init__(self, availability: NDArray[np.bool_], slot_seconds: float) -> None:
         self.availability = availability
         self.slot_seconds = slot_seconds
+        self.ever_online: NDArray[np.bool_] = np.logical_or.reduce(availability)
         self._cached_row = -1
         self._cached_clients = np.empty(0, dtype=np.int64)
 
@@ -56,4 +61,11 @@ class Timeline:
         return np.where(longest > len(self.availability), np.inf, longest * self.slot_seconds)
 
     def _slot(self, time: float) -> int:
-        return math.floor(time / self.slot_seconds + TOLERANCE)
+        if time > MOST_SLOTS * self.slot_seconds:
+            raise InputError(
+                f"devices: the simulated time reaches {time:.3g} s, which is past the limit of {MOST_SLOTS:.0e} slots "
+                "(expected: a clock.deadline for the slowest devices, a smaller spread or longer slot_minutes)"
+            )
+        slot = math.floor(time / self.slot_seconds + TOLERANCE)
+        # After millions of slots, rounding errors exceed the tolerance. The next slot must still begin later than now.
+        return slot + ((slot + 1) * self.slot_seconds <= time)

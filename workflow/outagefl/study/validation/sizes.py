@@ -2,11 +2,15 @@
 
 import math
 from collections.abc import Iterable, Mapping
+from itertools import pairwise
 from typing import Any
 
 from outagefl.study.formats.study import Experiment, Study
 from outagefl.study.slots import availability_rows
+from outagefl.study.spec import SLOT_MINUTES
 from outagefl.study.validation import limits
+
+LSTM_GATES = 4  # each has weights for the layer's input and for its state
 
 # The limits on the options of theory checks, by the name of the option.
 THEORY = {
@@ -154,7 +158,40 @@ def check_run(spec: Mapping[str, Any], where: str) -> None:
     limits.TEST_IMAGES.require(
         clients * images, f"{where}: clients, partition.test_images", f"{clients:,} × {images:,}"
     )
+    _check_model(spec["model"], where)
+    if spec.get("devices"):
+        _check_fleet(spec, where)
+
+
+def _check_model(model: Mapping[str, Any], where: str) -> None:
     for key in ("channels", "hidden"):
-        widths = spec["model"].get(key, [])
+        widths = model.get(key, [])
         limits.LAYERS.require(len(widths), f"{where}: model.{key}")
         limits.WIDTH.require(max(widths, default=0), f"{where}: model.{key}")
+    # The first and the last layer depend on the data, so only the weights between the given widths are counted.
+    hidden = model.get("hidden", [])
+    if model["kind"] in ("mlp", "cnn"):
+        limits.PARAMETERS.require(sum(map(math.prod, pairwise(hidden))), f"{where}: model.hidden")
+    elif model["kind"] == "lstm":
+        embedding = max(_numbers(model.get("embedding")), default=0)
+        limits.WIDTH.require(embedding, f"{where}: model.embedding")
+        weights = sum(LSTM_GATES * units * (inputs + units) for inputs, units in pairwise([embedding, *hidden]))
+        limits.PARAMETERS.require(weights, f"{where}: model.hidden")
+    elif model["kind"] == "torchvision":
+        limits.INPUT_SIZE.require(max(_numbers(model.get("input_size")), default=0), f"{where}: model.input_size")
+
+
+def _check_fleet(spec: Mapping[str, Any], where: str) -> None:
+    """Keep simulated times finite, and small enough that floats can tell one slot from the next."""
+    for key in ("samples_per_second", "download_mbps", "upload_mbps"):
+        for speed in _numbers(spec["devices"].get(key)):
+            limits.SPEED.require(speed, f"{where}: devices.{key}")
+            limits.SLOWNESS.require(1 / speed, f"{where}: devices.{key}", f"1 / {speed:g}")
+    minutes = spec.get("slot_minutes", SLOT_MINUTES)
+    limits.SECONDS.require(60 * minutes, f"{where}: slot_minutes", f"60 × {minutes:g}")
+    clock = spec.get("clock") or {}
+    for key in ("deadline", "interval"):
+        limits.SECONDS.require(clock.get(key) or 0, f"{where}: clock.{key}")
+    if interval := clock.get("interval"):
+        calculation = f"{interval:g} / (60 × {minutes:g})"
+        limits.INTERVAL_SLOTS.require(interval / (60 * minutes), f"{where}: clock.interval, slot_minutes", calculation)
