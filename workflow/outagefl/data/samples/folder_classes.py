@@ -70,9 +70,10 @@ def require_class_folders(source: Path, names: Sequence[str], class_of: Mapping[
 def advice_on_labels(source: Path, names: Sequence[str]) -> str | None:
     """Return where the labels of a source's images seem to be and how to read them, or None if no table lists them."""
     found = _label_files(source, names, label_files.candidates_among(names), look_nearby=True)
-    for file in found:
-        return f"the labels seem to be in {_shown(source, file)}, which own_images does not read; {_advice(source, file, found)}"
-    return None
+    if not found:
+        return None
+    advice = _advice(source, found[0], found)
+    return f"the labels seem to be in {_shown(source, found[0])}, which own_images does not read; {advice}"
 
 
 def _label_files(source: Path, names: Sequence[str], tables: Sequence[str], *, look_nearby: bool) -> list[LabelFile]:
