@@ -1,9 +1,12 @@
 """Tables with the speeds of devices, and how clients get their rows."""
 
 import numpy as np
+import pyarrow as pa
 import pytest
+from pyarrow import parquet
 
 from outagefl.data import device_table
+from outagefl.data.device_tables.device_table import read
 from outagefl.errors import DataError
 from outagefl.simulation.scenario.devices import lognormal, table
 
@@ -62,3 +65,11 @@ def test_lognormal_speeds_have_the_given_medians_and_spreads():
     assert np.median(speeds, axis=0) == pytest.approx([50, 20, 5], rel=0.03)
     assert np.log(speeds).std(axis=0) == pytest.approx([1, 0.5, 0.5], rel=0.03)
     assert lognormal.speeds(2, np.random.default_rng(0), **medians).tolist() == [[50, 20, 5]] * 2
+
+
+@pytest.mark.parametrize("in_folder", [False, True])
+def test_a_small_parquet_file_whose_repeated_texts_are_huge_is_refused(in_folder, tmp_path):
+    texts = pa.DictionaryArray.from_arrays(np.zeros(100_000, dtype=np.int32), ["x" * 100_000])
+    parquet.write_table(pa.table({"samples_per_second": texts}), tmp_path / "part.parquet", store_schema=False)
+    with pytest.raises(DataError, match="bytes"):
+        read(tmp_path if in_folder else tmp_path / "part.parquet")

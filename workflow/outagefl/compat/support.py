@@ -96,4 +96,4 @@ class EarlierReleases:
             return misread_traces.misread(settings, path)
         from outagefl.compat import misread_images
 
-        return misread_images.misread(settings["kind"], path)
+        return misread_images.misread(settings["kind"], path, settings)

@@ -1,6 +1,7 @@
 """The rows of a run's availability: one for each round or, where devices have speeds, one for each slot of time."""
 
 import math
+import sys
 from collections.abc import Mapping
 from typing import Any
 
@@ -33,7 +34,10 @@ def with_slots(spec: Mapping[str, Any]) -> dict[str, Any]:
     if not spec.get("devices"):
         return dict(spec)
     minutes, days = trace_slot_minutes(spec), trace_of(spec).get("days")
-    slots = math.ceil(days * MINUTES_PER_DAY / minutes) if minutes and days and _is_positive(days) else SLOTS
+    slots = SLOTS
+    if minutes and days and _is_positive(days):
+        # The quotient may overflow. It stays finite here, so that the limit on slots can refuse it.
+        slots = math.ceil(min(float(days) * MINUTES_PER_DAY / minutes, sys.float_info.max))
     return {
         **spec,
         "slot_minutes": spec.get("slot_minutes", minutes or SLOT_MINUTES),

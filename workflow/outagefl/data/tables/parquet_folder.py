@@ -7,6 +7,7 @@ from pathlib import Path
 from urllib.parse import unquote
 
 import pyarrow as pa
+import pyarrow.compute as pc
 from pyarrow import parquet
 
 from outagefl.data.archives import check_table_size
@@ -27,12 +28,14 @@ def read(source: Path) -> pa.Table:
         raise DataError(f"{source}: a Delta table, whose files hold deleted rows, too; export it as plain Parquet")
     names = [name for name in in_folder(source).names if not any(map(_is_no_part, name.split("/")))]
     check_table_size(source, sum((source / name).stat().st_size for name in names))
-    rows = 0
+    rows = texts = 0
     parts: list[pa.Table] = []
     for name in names:
         with faults_named(source / name), parquet.ParquetFile(source / name) as file:
             rows += file.metadata.num_rows
             require_cells(source, rows, rows * file.metadata.num_columns)
+            texts += text_bytes(source / name)
+            check_table_size(source, texts)
             parts.append(_with_keys(file.read(use_threads=False), name))
         if set(parts[-1].column_names) != set(parts[0].column_names):
             found, expected = (",".join(part.column_names) for part in (parts[-1], parts[0]))
@@ -40,6 +43,17 @@ def read(source: Path) -> pa.Table:
     if not parts:
         raise DataError(f"{source}: holds no table; expected Parquet files whose names begin with neither . nor _")
     return pa.concat_tables(parts, promote_options="permissive")
+
+
+def text_bytes(file: Path | pa.BufferReader) -> int:
+    """Return the size of a Parquet file's texts without expanding them. A file stores a repeated text only once."""
+    columns = [column.path for column in parquet.ParquetFile(file).schema if column.physical_type == "BYTE_ARRAY"]
+    total = 0
+    with parquet.ParquetFile(file, read_dictionary=columns) as encoded:
+        for column in encoded.read(columns, use_threads=False).columns:
+            for chunk in column.chunks if pa.types.is_dictionary(column.type) else ():
+                total += pc.sum(pc.binary_length(chunk.dictionary).take(chunk.indices)).as_py() or 0
+    return total
 
 
 def _is_no_part(name: str) -> bool:

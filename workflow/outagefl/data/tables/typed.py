@@ -15,9 +15,10 @@ import pyarrow as pa
 from numpy.typing import NDArray
 from pyarrow import feather, parquet
 
-from outagefl.data.archives import ZIP
+from outagefl.data.archives import ZIP, check_table_size
 from outagefl.data.tables.delimited import TOP, Score
 from outagefl.data.tables.grid import TEXT, Grid, require_cells
+from outagefl.data.tables.parquet_folder import text_bytes
 from outagefl.data.tables.unpacking import WORKBOOK_MEMBERS
 from outagefl.errors import DataError, unknown
 
@@ -31,6 +32,7 @@ def of_binary(
     if content.startswith(b"PAR1"):
         file = parquet.ParquetFile(pa.BufferReader(content))
         require_cells(source, file.metadata.num_rows, file.metadata.num_rows * file.metadata.num_columns)
+        check_table_size(source, text_bytes(pa.BufferReader(content)))
         return of_arrow(file.read(use_threads=False))
     if content.startswith(b"ARROW1"):
         table = feather.read_table(pa.BufferReader(content), use_threads=False)

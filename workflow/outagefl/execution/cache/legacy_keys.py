@@ -84,7 +84,8 @@ def _was_guessed_wrongly(source: Source, what: str, settings: Mapping[str, Any])
 
 def _cached_answer(source: Source, what: str, settings: Mapping[str, Any]) -> bool:
     assert source.local
-    question = [MARK, source.identity, settings if what == "trace" else source.name]
+    depends_on_options = what == "trace" or source.name in ("own_images", "own_data")
+    question = [MARK, source.identity, settings if depends_on_options else source.name]
     cached = CACHE / hashlib.sha256(canonical_json(question).encode()).hexdigest()
     if not cached.exists():
         answer = hooks.compatibility().was_misread(what, settings, source.local)

@@ -120,7 +120,7 @@ class Fleet:
 
     def next_change(self) -> float:
         """Return the time at which the next task ends or the next slot begins, if that can free a client."""
-        if self.state.running and self._is_busy[self.timeline.ever_online].all():
+        if self.state.running and len(self.state.running) + len(self.arrived) == self.timeline.ever_online:
             # No slot can bring an idle client, and a slow task may span too many slots to visit them all.
             return self.state.running[0].end
         next_slot = self.timeline.next_slot(self.state.time)

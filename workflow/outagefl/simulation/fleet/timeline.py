@@ -18,13 +18,13 @@ class Timeline:
     Attributes:
         availability: Whether each client is online in each slot, bool (slots, clients).
         slot_seconds: The length of a slot.
-        ever_online: Whether each client is online in any slot.
+        ever_online: The number of clients that are online in any slot.
     """
 
     def __init__(self, availability: NDArray[np.bool_], slot_seconds: float) -> None:
         self.availability = availability
         self.slot_seconds = slot_seconds
-        self.ever_online: NDArray[np.bool_] = np.logical_or.reduce(availability)
+        self.ever_online = int(np.count_nonzero(availability.any(axis=0)))
         self._cached_row = -1
         self._cached_clients = np.empty(0, dtype=np.int64)
 

@@ -6,6 +6,7 @@ from torch import Tensor, nn
 
 from outagefl.data.image_data import SampleShape
 from outagefl.errors import ConfigError
+from outagefl.simulation.models._size import require_weights
 
 OPTION_SCHEMA = {"embedding": {"type": "integer", "minimum": 1, "description": "length of the vector of each token"}}
 
@@ -35,8 +36,10 @@ def build(
     if not hidden:
         raise ConfigError("model.hidden: [] (expected: the width of at least one LSTM layer)")
     if sample_shape.vocabulary and len(sample_shape) == 1:
+        require_weights(sample_shape.vocabulary, embedding, "embedding")
         return Recurrent(nn.Embedding(sample_shape.vocabulary, embedding), [embedding, *hidden], classes, dropout)
     if not sample_shape.vocabulary and len(sample_shape) == 2:
+        require_weights(sample_shape[1], 4 * hidden[0], "hidden")  # an LSTM has four gates
         return Recurrent(nn.Identity(), [sample_shape[1], *hidden], classes, dropout)
     raise ConfigError(
         f"model: lstm got samples of shape {tuple(sample_shape)}; expected sequences of tokens (steps,) or of "

@@ -4,6 +4,8 @@ from math import prod
 
 from torch import nn
 
+from outagefl.simulation.models._size import require_weights
+
 
 def build(image_shape: tuple[int, int, int], classes: int, *, hidden: list[int], dropout: float = 0) -> nn.Module:
     """A network from images (B, C, H, W) to logits (B, classes); ``image_shape`` is (H, W, C).
@@ -14,6 +16,8 @@ def build(image_shape: tuple[int, int, int], classes: int, *, hidden: list[int],
     """
     layers: list[nn.Module] = [nn.Flatten()]
     size = prod(image_shape)
+    require_weights(size, [*hidden, classes][0], "hidden")
+    require_weights([size, *hidden][-1], classes, "hidden")
     for units in hidden:
         layers += [nn.Linear(size, units, bias=False), nn.LayerNorm(units), nn.ReLU()]
         size = units
