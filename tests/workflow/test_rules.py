@@ -63,7 +63,7 @@ def test_the_cache_rules_pass_every_missing_entry_to_their_scripts_once(dump):
 @pytest.mark.parametrize("kind", INPUTS)
 def test_every_kind_of_input_is_a_parameter_that_its_script_uses(kind):
     """A new kind of input needs a line in the rule `scenarios` and in its script. Otherwise no job makes it."""
-    rules = {"dataset": ["data", "scenarios"], "trace": ["data"]}.get(kind, ["scenarios"])
+    rules = {"dataset": ["data", "scenarios"], "trace": ["data"], "device_table": ["data"]}.get(kind, ["scenarios"])
     text = "".join(path.read_text() for path in (REPOSITORY / "workflow" / "rules").glob("*.smk"))
     for rule in rules:
         body = text.partition(f"\nrule {rule}:\n")[2].partition("\n    script:")[0]

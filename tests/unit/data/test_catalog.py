@@ -35,9 +35,9 @@ def test_the_catalog_is_valid_and_agrees_with_torchvision():
     catalog = yaml.safe_load(CATALOG.read_text())
     check(catalog, "sources", str(CATALOG))
     for source, expected in TORCHVISION.items():
-        assert [(file["urls"][0], file["checksum"]) for file in catalog[source]["files"]] == [
-            (url, f"md5:{digest}") for url, digest in expected
-        ]
+        for file, (url, digest) in zip(catalog[source]["files"], expected, strict=True):
+            assert url in file["urls"]
+            assert file["checksum"] == f"md5:{digest}"
         assert [file["name"] for file in catalog[source]["files"]] == [url.split("/")[-1] for url, _ in expected]
 
 

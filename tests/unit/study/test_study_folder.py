@@ -65,7 +65,7 @@ def test_a_new_study_has_no_mistake_and_is_not_replaced(outagefl, engine):
         outagefl("new", "papers/my-idea")
 
 
-@pytest.mark.parametrize("name", ["sfg", "My Study", "describe", "2024"])
+@pytest.mark.parametrize("name", ["sfg", "SFG", "describe", "!?"])
 def test_a_name_that_cannot_be_used_is_refused(outagefl, name):
     with pytest.raises(SystemExit, match="expected"):
         outagefl("new", name)

@@ -96,9 +96,9 @@ def test_the_share_of_untried_clients_decays_to_its_minimum(number, share, count
     assert selected[10:].sum() / count == pytest.approx(share, abs=0.06)
 
 
-def test_untried_clients_are_drawn_by_their_sample_counts_and_rarely_if_they_were_late():
-    selected = frequencies([NAN] * 4, sizes=[10, 30, 0, 30], durations=[1.0, 1.0, NAN, 100.0], options={})
-    assert selected == pytest.approx([0.25, 0.75, 0, 0], abs=0.06)
+def test_untried_clients_are_drawn_by_their_sample_counts():
+    selected = frequencies([NAN] * 3, sizes=[10, 30, 0], options={})
+    assert selected == pytest.approx([0.25, 0.75, 0], abs=0.06)
 
 
 def test_clients_above_the_cutoff_are_drawn_by_their_scores_and_the_others_never():

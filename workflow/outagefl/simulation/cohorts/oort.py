@@ -65,7 +65,7 @@ def select(
 
     In round R, a client with n samples that was last selected in round L has the score u + √(0.1 ln R / L), where u is
     n times the root mean square of its losses, clipped and scaled. A client whose duration t exceeds the preferred
-    duration T has its score or sample count multiplied by (T / t)^α.
+    duration T has its score multiplied by (T / t)^α.
     """
     quantile = min(duration_quantile + pacer_step * _pacer_steps(view, pacer_window), 1.0)
     speed_factors = _speed_factors(view, quantile, penalty)
@@ -82,7 +82,7 @@ def select(
         is_admitted = scores >= cutoff * np.partition(scores, -to_exploit)[-to_exploit]
         exploited = _draw(view, tried[is_admitted], scores[is_admitted], to_exploit)
     view.memory["exploited"] += exploited.tolist()
-    explored = _draw(view, untried, view.sizes[untried] * speed_factors[~is_tried], view.count - to_exploit)
+    explored = _draw(view, untried, view.sizes[untried].astype(np.float64), view.count - to_exploit)
     return np.concatenate([exploited, explored])
 
 
