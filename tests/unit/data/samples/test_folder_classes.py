@@ -213,3 +213,16 @@ def test_a_column_of_unknown_meaning_beside_named_folders_gets_a_warning(tmp_pat
     written(source / "info.csv", TABLE.rename(columns={"dx": "mood"}))
     assert "label_column=mood" in own_images.read(source).note
     assert "mood" not in own_images.read(source, class_folder="outer").note
+
+
+def test_a_table_of_labels_that_names_no_image_gets_a_warning(tmp_path):
+    source = images(tmp_path / "farms", ["north", "south"])
+    pd.DataFrame({"id": range(1000, 1000 + COUNT), "label": LABELS}).to_csv(source / "labels.csv", index=False)
+    assert "labels.csv has a row and another label for each image" in own_images.read(source).note
+
+
+def test_one_column_of_a_one_hot_code_gets_a_warning_as_the_label(tmp_path):
+    source = images(tmp_path / "leaves", ["images"])
+    one_hot = pd.DataFrame(np.eye(3)[np.arange(COUNT) % 3], columns=["blight", "healthy", "rust"])
+    one_hot.assign(image=NAMES).to_csv(source / "truth.csv", index=False)
+    assert "merge these columns" in own_data.read(source, label_column="blight").note

@@ -395,3 +395,27 @@ def test_a_table_that_was_read_rightly_needs_no_option_and_keeps_its_key(file, r
     file.holds(*rows)
     file.read()
     assert not file.has_new_key()
+
+
+@pytest.mark.parametrize(
+    ("column", "values"),
+    [
+        ("cause", ["power failure", "link down"]),
+        ("alertname", ["InstanceDown", "InstanceDown"]),
+        ("rule", ["HostUnreachable", "NodeDown"]),
+        ("incident_id", ["INC1", "INC2"]),
+        ("severity", ["major", "minor"]),
+    ],
+)
+def test_intervals_beside_signs_of_outages_are_asked_about(file, column, values):
+    file.holds(f"device,start,end,{column}", ("a", 2 * 3600, 4 * 3600, values[0]), ("b", 4 * 3600, 6 * 3600, values[1]))
+    assert file.states(*advice(file.question(), "intervals")) == RIGHT
+
+
+def test_the_column_of_dates_is_named_and_columns_of_states_are_not_proposed_as_times(file):
+    rows = [(f"2024-03-01 0{hour}:00", name, "unknown", ["offline", "online"][state]) for name, hour, state in CHANGES]
+    file.holds("changed_at,device,from_status,to_status", *rows)
+    question = file.question()
+    assert "Dates are in changed_at" in question
+    assert "_column: from_status" not in question
+    assert file.states("time_column=changed_at", "state_column=to_status") == RIGHT

@@ -1,5 +1,6 @@
 """Reads a table of samples, and the columns that all such tables share: the label, the user and the split."""
 
+import re
 from collections import Counter
 from collections.abc import Sequence
 from pathlib import Path
@@ -80,7 +81,28 @@ class Columns:
         if cells.match(NUMBER).all():  # 1 and 1.0 are one class, and 10 comes after 9
             labels = cells.text.str.replace(",", ".").to_numpy(np.float64)
         where = f"{self.table.source}: {self.table.label(self.roles['label'])}"
+        if labels.dtype == np.float64 and (others := self._other_one_hot_columns(labels)):
+            text = (
+                f"the label and the columns {format_names(others)} mark one class in each row, but only the label's is "
+                "told from the rest; for all classes, merge these columns into one with the name of each row's class"
+            )
+            self.notes.append(Note(NoteKind.DATA_LOSS, text))
         return encode_classes(labels, where, cells.place)
+
+    def _other_one_hot_columns(self, labels: NDArray[np.float64]) -> list[str]:
+        """Return the names of the other columns, if together with the label they are a one-hot code of 3 or more."""
+        if not np.isin(labels, (0, 1)).all():
+            return []
+        bit = r"[01](\.0*)?"
+        first = self.table.rows.row(0)
+        columns = [each for each in self.others if each < len(first) and re.fullmatch(bit, first[each])]
+        marks = labels.copy()
+        for column in columns:
+            cells = self.table.cells(column)
+            marks += cells.match(r"1(\.0*)?")
+            if not cells.match(bit).all() or marks.max() > 1:
+                return []
+        return [self.table.names[column] for column in columns] if len(columns) > 1 and marks.all() else []
 
     def users(self) -> NDArray[Any] | None:
         """Return the name of each row's user, or None if the table has no user column."""

@@ -64,6 +64,12 @@ def require_class_folders(source: Path, names: Sequence[str], class_of: Mapping[
         if tables:
             raise DataError(f"{source}: {text}; if {format_names(tables, 3)} has the labels, {advice}; {CONFIRM}")
         warnings.append(f"{text}; {advice}; {CONFIRM}")
+    if tables and not found:
+        warnings += [
+            f"{folders} were taken as the classes, but {name} has a row and another label for each image; to use it, "
+            f"give it a column of the images' file names, and read the folder with own_data (--data); {CONFIRM}"
+            for name in label_files.with_other_labels(source, tables, len(class_of), classes)
+        ]
     return [Note(NoteKind.DATA_LOSS, text) for text in warnings[:1]]
 
 

@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from itertools import islice
@@ -112,13 +112,27 @@ def as_records(content: bytes) -> bytes:
     return json.dumps(list(records)).encode()
 
 
+def with_other_labels(source: Path, tables: Sequence[str], images: int, classes: Collection[str]) -> Iterator[str]:
+    """Yield those of the ``tables`` that have a row for each image, and a column of labels other than ``classes``."""
+    for name, content in readers.members(source, set(tables).__contains__, MOST_BYTES, larger_as_empty=True):
+        table = _table(source / name, content)
+        if table is not None and len(table.rows) == images:
+            titles = table.names[:MOST_COLUMNS]
+            labels = [set(_cells(table, column)) for column, title in enumerate(titles) if suggests(title, LABEL_WORDS)]
+            if labels and all(len(each) != len(classes) or each.isdisjoint(classes) for each in labels):
+                yield name
+
+
+def _table(file: Path, content: bytes) -> Table | None:
+    """Return the table in a file, or None. A file that is not a readable table is no evidence of anything."""
+    with suppress(DataError), faults_named(file):
+        return read_table(file, _header_score, content=as_records(unpacked(file, content)), section="dataset")
+    return None
+
+
 def _read(folder: Path, name: str, content: bytes, index: Index) -> Iterator[LabelFile]:
-    """Yield the table if it lists images. A file that is not a readable table is no evidence of anything."""
-    file = folder / name
-    try:
-        with faults_named(file):
-            table = read_table(file, _header_score, content=as_records(unpacked(file, content)), section="dataset")
-    except DataError:
+    """Yield the table if it lists images."""
+    if (table := _table(folder / name, content)) is None:
         return
     columns = range(min(len(table.names), MOST_COLUMNS))
     hits = {column: _distinct_images(table, column, index) for column in columns}

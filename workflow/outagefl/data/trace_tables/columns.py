@@ -1,5 +1,6 @@
 """Which column of a table holds what."""
 
+import re
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import replace
@@ -164,6 +165,9 @@ class Columns:
             advice += [] if role == "device" and "time" in self else [intervals]
         if role == "state" or not advice:
             advice.append(f"{self._option(role)} gives a column of another name")
+        dates = [self.table.label(column) for column in sorted(self.left) if self._holds_dates(column)]
+        if dates and role in TIME_ROLES:
+            advice.append(f"Dates are in {some(dates)}")
         if not self.of_roles("device", *TIME_ROLES) or any(map(is_time, names)):
             advice.append("If the first row holds values, add a header above it, or give places such as 'column 1'")
         return DataError(
@@ -173,8 +177,17 @@ class Columns:
 
     def _option(self, role: str, *hints: str) -> str:
         """Return the option of a role, with a column's name if just one has a word among the ``hints``."""
-        names = [name for name in self.table.names if set(hints).intersection(words(name))]
+        hinted = [column for column, name in enumerate(self.table.names) if set(hints).intersection(words(name))]
+        names = [self.table.names[column] for column in hinted if all(map(is_time, self._some_values(column)))]
         return f"trace.{role}_column" + (f": {names[0]}" if len(names) == 1 else "")
+
+    def _some_values(self, column: int) -> list[str]:
+        cells = self.table.cells(column).sample(20)
+        return list(cells[~cells.missing()].text)
+
+    def _holds_dates(self, column: int) -> bool:
+        values = self._some_values(column)
+        return bool(values) and all(re.match(r"\d{1,4}[-/.]\d\d?[-/.]\d{1,4}([ T]|$)", value) for value in values)
 
     def _require_header(self, column: int) -> None:
         """Raise DataError if the name of a column of times is itself a time."""

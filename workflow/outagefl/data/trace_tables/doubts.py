@@ -28,6 +28,7 @@ STATE_NAMES = {
     "passed",
     "failed",
 }
+OF_INCIDENTS = {"incident", "outage", "downtime", "alert", "alertname", "alarm", "severity", "resolved"}
 SUCCESS = ("ok", "success", "successful", "completed", "healthy")
 
 
@@ -179,10 +180,26 @@ def require_no_unread_states(columns: Columns, device: Indices) -> None:
         cells = cells[~cells.missing()]
         if len(cells.text) and not is_index(table.names[column]) and _may_hold_states(columns, column, device):
             name = table.label(column)
+            may_list_outages = columns.of_roles("end", "duration") and not columns.options.intervals
+            outages = " If every row is an outage, set trace.intervals: offline." if may_list_outages else ""
             raise DataError(
                 f"{table.source}: the column {name!r} ({states.listed(cells)}) may say whether a device is online. If "
-                f"so, set trace.state_column: {name} and list its values in trace.online and trace.offline. If it has "
-                f"no bearing on that, set trace.ignore_columns: {name}"
+                f"so, set trace.state_column: {name} and list its values in trace.online and trace.offline.{outages} "
+                f"If it has no bearing on that, set trace.ignore_columns: {name}"
+            )
+
+
+def require_meaning_of_intervals(columns: Columns) -> None:
+    """Raise DataError if intervals would count as online although an unread column suggests a list of outages."""
+    if columns.options.intervals:
+        return
+    table = columns.table
+    for column in sorted(columns.left):
+        name, values = table.label(column), table.cells(column).sample(100).text
+        if OF_INCIDENTS.intersection(words(name)) or (len(values) and values.map(states.is_of_outages).all()):
+            raise DataError(
+                f"{table.source}: the column {name!r} suggests that rows are outages; set trace.intervals: offline if "
+                "so, or trace.intervals: online if devices are online during them"
             )
 
 

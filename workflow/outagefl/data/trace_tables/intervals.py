@@ -114,5 +114,6 @@ def _states(columns: Columns, taken: list[int], device: Indices) -> States:
                 "if so, else to online"
             )
     doubts.require_no_unread_states(columns, device)
+    doubts.require_meaning_of_intervals(columns)
     warn_of_outages(table, columns.options)
     return np.full(len(table.rows), OFFLINE if meaning == "offline" else ONLINE, dtype=np.int8)
