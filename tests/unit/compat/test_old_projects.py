@@ -108,7 +108,7 @@ def test_an_edited_copy_is_used_even_if_it_is_invalid():
     ("study", "analysis", "paths"),
     [
         ("sfg", "figures: [accuracy_over_rounds]", ["accuracy_over_rounds.png", "accuracy_over_time.png"]),
-        ("sfg", "figures+: consensus_error", ["consensus_error.pdf", "consensus_over_time.pdf"]),
+        ("dflaa", "figures: [consensus_error]", ["consensus_error.pdf", "consensus_over_time.pdf"]),
         ("dflaa", "tables: [accuracy_loss_auc]", ["accuracy_loss_auc.csv", "accuracy_table.csv"]),
     ],
 )

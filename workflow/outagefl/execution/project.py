@@ -80,7 +80,9 @@ def main_settings(
         module: The ``config`` from a workflow that uses this one as a Snakemake module. It replaces the folder's
             ``config.yaml``.
     """
-    own = _read_layer(packaged.config_file(folder, "config.yaml")) if module is None else module
+    own = module
+    if own is None:
+        own = {} if packaged.is_superseded(folder, "config.yaml") else _read_layer(folder / "config.yaml")
     defaults = _read_layer(packaged.CONFIG / "config.yaml")
     main = merge_layers(defaults, own, _read_layer(folder / LOCAL), given)
     emptied = {key: empty for key, empty in defaults.items() if empty in ([], {}) and main[key] is None}

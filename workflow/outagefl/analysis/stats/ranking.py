@@ -159,7 +159,7 @@ def _changes_training(spec: Mapping[str, Any]) -> bool:
 def _participation(folders: list[Path]) -> dict[str, float]:
     """Return the updates in a round, the % of selected clients that were lost, and the runs without any update."""
     updates, selected = (
-        np.mean([runs.curve(folder, metric)["value"].mean() for folder in folders])
+        float(np.mean([runs.curve(folder, metric)["value"].mean() for folder in folders]))
         for metric in ("updates", "selected")
     )
     lost = 100 * (1 - updates / selected) if selected else math.nan

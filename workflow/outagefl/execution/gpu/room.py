@@ -94,4 +94,4 @@ def _server_numbers(spec: ServerRun, parameters: int) -> int:
     if spec.availability["kind"] in ("always", "bernoulli", "markov") and not (spec.clock or spec.devices):
         online = int(spec.clients * online_share(spec.availability))
         updates = min(online, spec.cohort["size"]) if spec.cohort else online
-    return (1 + updates) * parameters + sum(each.numel() for each in memory.values() if each.is_meta)
+    return (1 + updates) * parameters + sum(int(each.numel()) for each in memory.values() if each.is_meta)
