@@ -34,6 +34,7 @@ HELPERS = (
     "api",
     "compat",
     "compat.aliases",
+    "compat.calls",
     "compat.imports",
     "compat.support",
     "components",
