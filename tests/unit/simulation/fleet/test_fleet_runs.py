@@ -14,6 +14,7 @@ from outagefl.simulation.engines.common import NONE
 from outagefl.simulation.fleet.client_accuracy import ClientAccuracy
 from outagefl.simulation.rules.server import fedavg_active
 from outagefl.simulation.scenario.partitions import Partition
+from outagefl.simulation.training import stacked
 from outagefl.simulation.training.stacked import make_trainer
 from tests.unit.simulation.engines.test_events_engine import bright_or_dark
 from tests.unit.simulation.engines.test_resumed_runs import require_same_when_killed
@@ -253,3 +254,11 @@ def test_a_client_with_test_samples_has_its_accuracy_on_them():
     test = (np.array([0, 3]), np.arange(0), np.array([1]))
     by_client = ClientAccuracy(Labels, Partition((np.array([0]),) * 3, test), np.ones((1, 3), dtype=bool))
     np.testing.assert_equal(by_client.of_clients(np.array([1.0, 1, 1, 0])), [0.5, np.nan, 1])
+
+
+def test_the_back_end_of_gpus_gives_the_same_fleet_run(monkeypatch):
+    clock = {"kind": "synchronous", "deadline": 23, "late": "partial"}
+    arguments = {"speeds": UNEQUAL, "clock": clock, "cohort": {"kind": "oort", "size": 4}}
+    expected = play(**arguments)
+    monkeypatch.setattr(stacked, "trainer_class", lambda *_: stacked.StackedTrainer)
+    pd.testing.assert_frame_equal(play(**arguments), expected, rtol=1e-4)
