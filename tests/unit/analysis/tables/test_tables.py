@@ -120,7 +120,7 @@ def test_notes_on_the_data_are_read_the_same_whatever_the_encoding_of_the_system
 
 def test_csv_keeps_every_digit(table, tmp_path):
     write_csv(table, tmp_path / "table.csv")
-    back = pd.read_csv(tmp_path / "table.csv")
+    back = pd.read_csv(tmp_path / "table.csv", float_precision="round_trip")
     assert list(back.columns) == list(table.columns)
     for column in ("mean", "difference", "low", "p_t", "p_sign_holm"):
         assert back[column].equals(table[column])
