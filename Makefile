@@ -130,7 +130,7 @@ lint: $(VENV)/.ready ## check formatting, style, types, the workflow, licences a
 declare: $(VENV)/.ready ## for maintainers: declare the simulator as released, if the recorded runs agree
 	PYTHONPATH=workflow $(RUN) tests.recorded declare
 
-options: $(VENV)/.ready ## write docs/options.md and the editors' schema from the declarations in the code
+options: $(VENV)/.ready ## write docs/reference/options.md and the editors' schema from the declarations in the code
 	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_options.py
 
 # Its pages lie as in the repository, so a link between files leads to the same place on both. Each layer of the library

@@ -9,37 +9,37 @@ use_directory_urls: false # so that pages open from a folder, too
 nav:
   - Start: README.md
   - Papers:
-      - SFG: docs/sfg.md
-      - FedSWE: docs/fedswe.md
-      - DFL-AA: docs/dflaa.md
+      - SFG: docs/explanation/sfg.md
+      - FedSWE: docs/explanation/fedswe.md
+      - DFL-AA: docs/explanation/dflaa.md
       - Evidence: docs/evidence/README.md
   - Use it:
-      - Running: docs/running.md
-      - Which rule for my fleet?: docs/rank.md
-      - Cohorts, stragglers and a clock: docs/fleets.md
-      - Equal tuning: docs/tuning.md
-      - From Python: docs/library.md
-      - Add a paper: docs/add_a_paper.md
-      - Rules, images and traces of your own: docs/your_own.md
-      - Your own network: docs/own_networks.md
-      - Your own tables, arrays and texts: docs/own_data.md
-      - Images of your own: docs/own_images.md
-      - Your own trace: docs/own_traces.md
-      - Results: docs/results.md
-      - Verdicts: docs/verdicts.md
-      - Data: docs/data.md
-      - Training back ends: docs/training.md
-      - Check before a large run: docs/doctor.md
-      - GPUs: docs/gpu.md
-      - Clusters: docs/cluster.md
-      - What is computed again: docs/incremental.md
-      - Upgrading: docs/upgrading.md
+      - Running: docs/how_to/running.md
+      - Which rule for my fleet?: docs/how_to/rank.md
+      - Cohorts, stragglers and a clock: docs/how_to/fleets.md
+      - Equal tuning: docs/how_to/tuning.md
+      - From Python: docs/how_to/python.md
+      - Add a paper: docs/how_to/add_a_study.md
+      - Rules, images and traces of your own: docs/reference/plugins.md
+      - Your own network: docs/how_to/own_networks.md
+      - Your own tables, arrays and texts: docs/how_to/own_data.md
+      - Images of your own: docs/how_to/own_images.md
+      - Your own trace: docs/how_to/own_traces.md
+      - Results: docs/reference/outputs.md
+      - Verdicts: docs/explanation/verdicts.md
+      - Data: docs/reference/data.md
+      - Training back ends: docs/contributing/training.md
+      - Check before a large run: docs/how_to/doctor.md
+      - GPUs: docs/how_to/gpu.md
+      - Clusters: docs/how_to/cluster.md
+      - What is computed again: docs/explanation/caching.md
+      - Upgrading: docs/how_to/upgrading.md
   - Look it up:
       - Configuration: config/README.md
-      - All options: docs/options.md
-      - Python interface: docs/api.md
-      - Limits: docs/limits.md
-      - Architecture: docs/architecture.md
+      - All options: docs/reference/options.md
+      - Python interface: docs/reference/api.md
+      - Limits: docs/reference/limits.md
+      - Architecture: docs/contributing/architecture.md
       - Benchmarks: benchmarks/README.md
       - Changelog: CHANGELOG.md
   - Library: [study.md, data.md, simulation.md, execution.md, analysis.md, commands.md]

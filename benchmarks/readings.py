@@ -5,7 +5,7 @@
 
 Each test trains a few short runs that differ in one reading, and prints their test accuracies below the published
 values. The paths are sources as ``local`` takes them. The seeds are pilot seeds, which decide no claim. The pages
-docs/fedswe.md, docs/dflaa.md and docs/sfg.md discuss the results.
+docs/explanation/fedswe.md, docs/explanation/dflaa.md and docs/explanation/sfg.md discuss the results.
 """
 
 from __future__ import annotations

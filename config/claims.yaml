@@ -1,5 +1,5 @@
 # Every published claim that can be checked, and how: study → id → claim.
-# docs/verdicts.md explains the keys and the rule for verdicts.
+# docs/explanation/verdicts.md explains the keys and the rule for verdicts.
 
 sfg:
   # --- The worked example and the theory, which the article states in words
@@ -40,7 +40,7 @@ sfg:
     finding: {check: aggregation_bound, statement: No rule whose own weight is at least each neighbour's}
     published: null
     unit: error / bound
-    note: proven in our formalisation (docs/sfg.md), so a computation can only reveal mistakes in the code
+    note: proven in our formalisation (docs/explanation/sfg.md), so a computation can only reveal mistakes in the code
   S2-growth:
     source: theory
     text: As the outage grows, that bound grows without limit
@@ -48,7 +48,7 @@ sfg:
     finding: {check: aggregation_bound, statement: The error grows without limit with the outage}
     published: null
     unit: error a round
-    note: proven in our formalisation (docs/sfg.md), for every such rule of the study
+    note: proven in our formalisation (docs/explanation/sfg.md), for every such rule of the study
   S2-fresh:
     source: title
     text: A stale client cannot invent a fresh neighbour
@@ -56,7 +56,7 @@ sfg:
     finding: {check: aggregation_bound, statement: A fresh neighbour cannot be invented}
     published: null
     unit: error / bound
-    note: proven in our formalisation (docs/sfg.md)
+    note: proven in our formalisation (docs/explanation/sfg.md)
   # --- The headline results. The article chose its margin after results for two candidates were known.
   S3:
     source: results

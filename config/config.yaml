@@ -17,7 +17,7 @@ device: auto
 
 # How many training jobs share a GPU. Without this key the scale decides. With more than one, the GPU works for one job while
 # the processor prepares the next steps of another. Each job needs a core, and gets an equal share of the GPU's memory.
-# auto: as many as its memory allows (docs/gpu.md).
+# auto: as many as its memory allows (docs/how_to/gpu.md).
 # jobs_per_gpu: 1
 
 # What computes local training. auto: compiled code on a CPU and stacked clients on a GPU, where they know the network.
@@ -31,15 +31,15 @@ checkpoint_minutes: 10
 # true: never use the network. Missing files are named before anything runs.
 offline: false
 
-# Data that you have, in place of downloads: {emnist: ~/data/gzip.zip} (docs/data.md). A trace of your own is
-# {custom: /data/my_trace.csv} (docs/your_own.md, "Bring your own trace").
+# Data that you have, in place of downloads: {emnist: ~/data/gzip.zip} (docs/reference/data.md). A trace of your own is
+# {custom: /data/my_trace.csv} (docs/reference/plugins.md, "Bring your own trace").
 # On the command line: --local emnist=/data/gzip.zip
 local: {}
 
 # More data sets and traces for `outagefl describe`, besides those in use, e.g. [cifar100, femnist, fedscale].
 describe: []
 
-# Folders with rules, networks or other components of your own, e.g. [my_rules] (docs/your_own.md, "Add your own rule").
+# Folders with rules, networks or other components of your own, e.g. [my_rules] (docs/reference/plugins.md, "Add your own rule").
 plugins: []
 
 # Changes to a study; they win over those of the scale: {sfg: {setting: {rounds: 50}, seeds: 3}}.

@@ -1,4 +1,4 @@
-# The sources of all data sets and traces. `docs/data.md` shows how to add a data set.
+# The sources of all data sets and traces. `docs/reference/data.md` shows how to add a data set.
 # A sources.yaml in your config/ folder, or in the folder of a study or plug-in, adds entries and replaces those of the same name.
 #
 # A source has one of these three keys:
@@ -301,7 +301,7 @@ eurosat:
 
 torchvision:
   title: A data set of torchvision, by its class name
-  local_only: "The folder that is the `root` of torchvision's class: docs/data.md"
+  local_only: "The folder that is the `root` of torchvision's class: docs/reference/data.md"
   licence: that of the data set
   citation: that of the data set
 
@@ -323,13 +323,13 @@ femnist:
 
 own_images:
   title: Images of your own
-  local_only: "A folder or archive of class folders, or an .npz file: docs/own_images.md"
+  local_only: "A folder or archive of class folders, or an .npz file: docs/how_to/own_images.md"
   licence: yours
   citation: yours
 
 own_data:
   title: Data of your own
-  local_only: "A table, arrays, LEAF's JSON, or a folder of images with a table of labels: docs/own_data.md"
+  local_only: "A table, arrays, LEAF's JSON, or a folder of images with a table of labels: docs/how_to/own_data.md"
   licence: yours
   citation: yours
 
@@ -347,7 +347,7 @@ flash_matrix:
   citation: &flash >-
     Yang, C. et al. (2021). Characterizing Impacts of Heterogeneity in Federated Learning upon Large-Scale Smartphone
     Data. The Web Conference. https://doi.org/10.1145/3442381.3449851
-  note: made from flash_events by the owners of the repository it is taken from, by other rules than FLASH's (docs/data.md)
+  note: made from flash_events by the owners of the repository it is taken from, by other rules than FLASH's (docs/reference/data.md)
 
 flash_events:
   title: FLASH, raw events (1,000 phones, January and February 2020)
@@ -389,13 +389,13 @@ extrasensory:
 
 custom:
   title: A trace of your own
-  local_only: "A table of when devices were online: docs/own_traces.md"
+  local_only: "A table of when devices were online: docs/how_to/own_traces.md"
   licence: yours
   citation: yours
 
 # --- Speeds of devices -----------------------------------------------------------------------------------------------
 device_table:
   title: Speeds of your own devices
-  local_only: "A table with the columns samples_per_second, download_mbps and upload_mbps: docs/fleets.md"
+  local_only: "A table with the columns samples_per_second, download_mbps and upload_mbps: docs/how_to/fleets.md"
   licence: yours
   citation: yours

@@ -1,4 +1,4 @@
-"""Write docs/options.md and the schemas for editors and catalogs, all from the declarations in the code.
+"""Write docs/reference/options.md and the schemas for editors and catalogs, all from the declarations in the code.
 
 Call it as ``make options`` after a change of a model in ``study/`` or of a component's options.
 """
@@ -20,7 +20,7 @@ from outagefl.study.formats.tune import Range
 from outagefl.study.spec import RUNS
 from outagefl.study.validation.options import option_schemas
 
-PAGE = Path("docs/options.md")
+PAGE = Path("docs/reference/options.md")
 EDITORS = Path("config/study.schema.json")
 CATALOG = Path("workflow/schemas/config.schema.yaml")  # where the Snakemake workflow catalog looks
 # Component families, and the class in ``study.spec`` that declares their options.
@@ -35,7 +35,7 @@ FAMILIES = {
 HEAD = """# All options
 
 The keys of the configuration, of scales, of studies and of their runs. `make options` writes this page from the models
-in `workflow/outagefl/study/` and the components, so change it there. [Changing things](your_own.md) shows how a study
+in `workflow/outagefl/study/` and the components, so change it there. [Changing things](plugins.md) shows how a study
 is written.
 
 A study's `setting` holds the fields of its runs, but for the `rule`, which a method has. A component, such as a graph

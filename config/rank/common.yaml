@@ -1,5 +1,5 @@
 # The study of `outagefl rank`, with server.yaml or gossip.yaml laid over it. The trace gives availability, rounds and the
-# scored window. docs/rank.md has the reasons for these values.
+# scored window. docs/how_to/rank.md has the reasons for these values.
 setting:
   clients: 50
   dataset: digits

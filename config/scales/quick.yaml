@@ -33,7 +33,7 @@ studies:
       clients: {factors: {clients: [10, 20]}, seeds: 1, skip: true}
   fedswe:
     # Server learning rates aim at equal effective rates. These runs are too short for that: FedAU and
-    # FedSWE with k = m stay below FedAvg, and F3AST's rate depends on the seed (docs/fedswe.md, "Learning rates at small scales").
+    # FedSWE with k = m stay below FedAvg, and F3AST's rate depends on the seed (docs/explanation/fedswe.md, "Learning rates at small scales").
     setting:
       task: digits
       clients: 20

@@ -4,7 +4,7 @@
 # paper is silent.
 title: "FedSWE: federated learning under non-stationary client availability"
 engine: server
-# Table 7 fits the released code and not the text, so only runs that follow the code decide claims (docs/fedswe.md).
+# Table 7 fits the released code and not the text, so only runs that follow the code decide claims (docs/explanation/fedswe.md).
 protocols: [released]
 
 setting:

@@ -14,7 +14,7 @@ setting:
   clients: 100                # our choice
   rounds: 200                 # our choice
   # As in the article: a returning client "aggregates the model it froze before the outage", then trains.
-  order: mix_then_train       # or train_then_mix: experiment order_of_a_round, docs/sfg.md
+  order: mix_then_train       # or train_then_mix: experiment order_of_a_round, docs/explanation/sfg.md
   returning: trains_and_mixes # in a client's first round back; or only_mixes, or only_trains (our choice)
   dataset: cifar10
   # Each client has a label distribution drawn from Dirichlet(alpha), and test_images test images of its own (our choice).
@@ -54,16 +54,16 @@ named:
     markov: {kind: markov, mean_on: 8, mean_off: 16}          # our choice
     bernoulli: {kind: bernoulli, probability: 0.333}          # the same share online as markov, but i.i.d.
     diurnal: {kind: diurnal, period: 48, low: 0.05, high: 0.62, phase_spread: 0.25}
-    # Recorded phones: every client follows a random one, one slot of the trace a round. docs/options.md explains the options
+    # Recorded phones: every client follows a random one, one slot of the trace a round. docs/reference/options.md explains the options
     # (our choice). Phones that are offline in all rounds of a run are left out, since they score the same under every method.
-    custom: &follow {kind: trace, trace: custom, unknown: offline, start_slot: 0, min_coverage: 0, drop_never_online: true, replacement: when_needed}   # a trace of your own: docs/your_own.md
+    custom: &follow {kind: trace, trace: custom, unknown: offline, start_slot: 0, min_coverage: 0, drop_never_online: true, replacement: when_needed}   # a trace of your own: docs/reference/plugins.md
     fedscale: {<<: *follow, trace: fedscale}
     extrasensory: {<<: *follow, trace: extrasensory}
     # FLASH in half-hours, from its second midnight on. Before that, most states are unknown.
     smartphone_flash: {<<: *follow, trace: flash_matrix, start_slot: 48}
     flash_events: {<<: *follow, trace: flash_events, start_slot: 48}
     smartphone_synthetic: {kind: smartphone, drop_never_online: true}   # fitted to the statistics of FLASH
-    # Outages correlated with the graph (our choice, docs/sfg.md). regional: whole communities go off, each client as often as
+    # Outages correlated with the graph (our choice, docs/explanation/sfg.md). regional: whole communities go off, each client as often as
     # under markov. coupled_flash: the phones of smartphone_flash, with phones of similar habits as neighbours.
     regional: {kind: regional, mean_on: 8, mean_off: 16, correlation: 0.5, communities: five}
     coupled_flash: {kind: coupled, of: smartphone_flash, coupling: 1, communities: five}
@@ -103,7 +103,7 @@ methods:
   sfg_online: {rule: {kind: sfg_online, gamma: 0.5}}
   limited_merge: {rule: {kind: limited_merge, limit: 3}}
   freshest: {rule: {kind: freshest}}
-  # The margin with the best mean score over validation seeds, chosen once for each setting (docs/sfg.md). No experiment has
+  # The margin with the best mean score over validation seeds, chosen once for each setting (docs/explanation/sfg.md). No experiment has
   # these seeds. Margins and seeds are our choice. A margin of 0 keeps only the freshest models.
   sfg_validated: {rule: {kind: sfg_cut, gamma: 0.5, margin: {kind: best_mean, candidates: [0, 1, 2, 3, 5, 8], seeds: [1000, 1001, 1002], tail: 0.1}}}
   always_on: {rule: {kind: dfedavg}, availability: always}
@@ -189,7 +189,7 @@ experiments:
     title: What a client does in its first round back
     factors: {returning: [trains_and_mixes, only_mixes, only_trains]}
     methods: *some
-  # How much depends on the order of a round (docs/sfg.md).
+  # How much depends on the order of a round (docs/explanation/sfg.md).
   order_of_a_round:
     title: Whether a round begins with mixing or with training
     factors:
@@ -203,7 +203,7 @@ experiments:
     methods: [local, dfedavg, sfg, sfg_cut, sfg_online, sfg_validated]
     analysis: {figures: [accuracy_over_time, paired_differences, self_weight], tables: [chosen_values]}
 
-# The article's theory and its toy. The article states the theory in words; docs/sfg.md has our formalisation.
+# The article's theory and its toy. The article states the theory in words; docs/explanation/sfg.md has our formalisation.
 theory:
   # Variances (our choice). drift: how much the collaborative state moves in a round. dispersion: how much a client deviates.
   # sfg_online is missing, since in a first round it equals sfg.

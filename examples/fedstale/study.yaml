@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../config/study.schema.json
 # Rodio and Neglia, "FedStale: leveraging stale client updates in federated learning", arXiv:2405.04171.
-# Every setting here is our own. docs/add_a_paper.md explains the folder.
+# Every setting here is our own. docs/how_to/add_a_study.md explains the folder.
 title: "FedStale: an example with settings of our own"
 engine: server
 demonstration: all settings are the example's own, not the paper's

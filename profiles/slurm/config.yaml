@@ -37,7 +37,7 @@ set-resources:
     # runtime: 120 * attempt # default: 240 * attempt
     # gpu_model: "'a100-80gb'" # with device: cuda a job has one GPU, of any model
     # gres: "'gpu:a100:1'" # for clusters that want --gres in place of --gpus; needs gpu: 0
-    # gpu: 0 # where Slurm does not hand out GPUs (no gres): docs/gpu.md, "On Slurm"
+    # gpu: 0 # where Slurm does not hand out GPUs (no gres): docs/how_to/gpu.md, "On Slurm"
 
 # The limits of your partitions. Each job goes to one that fits its needs. If you have one partition for all jobs, remove this
 # line and put `slurm_partition: "'name'"` into default-resources.

@@ -15,7 +15,7 @@ from tests.platforms import time_limit
 from tests.workflow.conftest import REPOSITORY, two_runs, whole
 
 PAGES = [REPOSITORY / "README.md", REPOSITORY / "config" / "README.md", *sorted((REPOSITORY / "docs").rglob("*.md"))]
-RUNNING = REPOSITORY / "docs" / "running.md"
+RUNNING = REPOSITORY / "docs/how_to/running.md"
 BLOCK = re.compile(r"(?:^ {4}.*\n)+", re.MULTILINE)
 COMMAND = re.compile(
     r"^ {4}((?:make|outagefl|\.venv/bin/python -m snakemake|snakemake) .*?)(?: {2,}#.*)?$", re.MULTILINE
@@ -67,7 +67,7 @@ def call(project, command: str) -> str:
 
 
 def test_the_commands_for_running_work_as_printed(as_it_is, tiny_everywhere, subtests):
-    setup, submit, *_ = commands(REPOSITORY / "docs" / "cluster.md")
+    setup, submit, *_ = commands(REPOSITORY / "docs/how_to/cluster.md")
     printed = [*commands(REPOSITORY / "README.md"), *commands(RUNNING), setup, submit]
     assert len(printed) >= 10
     for command in printed:
@@ -103,7 +103,7 @@ def test_sections_that_messages_and_comments_name_exist():
     named = 0
     for file in files:
         text = re.sub(r"\s*\n\s*[#\"'f]*\s*", " ", file.read_text())
-        for page, section in re.findall(r'(README(?:\.md)?|docs/\w+\.md)(?:,? "([\w ,]+)\\?")?', text):
+        for page, section in re.findall(r'(README(?:\.md)?|docs/[\w/]+\.md)(?:,? "([\w ,]+)\\?")?', text):
             there = REPOSITORY / (page if "/" in page else "README.md")
             assert there.exists(), (file, page)
             assert not section or f"\n## {section}\n" in there.read_text(), (file, page, section)

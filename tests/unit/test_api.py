@@ -55,6 +55,6 @@ def test_a_misspelt_export_is_named_before_training(tmp_path):
 
 
 def test_the_manual_lists_every_export_and_no_other_name():
-    rows = [line.split("|") for line in (REPOSITORY / "docs/api.md").read_text(encoding="utf-8").splitlines()]
+    rows = [line.split("|") for line in (REPOSITORY / "docs/reference/api.md").read_text(encoding="utf-8").splitlines()]
     listed = {name for row in rows if len(row) > 3 for name in re.findall(r"`(\w+)`", row[2])}
     assert listed == set(api.__all__)

@@ -1,4 +1,4 @@
-"""What is computed again after an edit: the rows of the table in ``docs/incremental.md``, asked of a dry run."""
+"""What is computed again after an edit: the table in ``docs/explanation/caching.md``, asked of a dry run."""
 
 import re
 import subprocess
@@ -358,7 +358,7 @@ def test_every_file_of_the_scale_is_planned_and_so_made_again_when_it_is_missing
 
 def test_the_documentation_has_this_table():
     shown = "\n".join(["| edit | computed again |", "|---|---|", *(f"| {row.edit} | {row.again} |" for row in TABLE)])
-    assert shown in (REPOSITORY / "docs" / "incremental.md").read_text()
+    assert shown in (REPOSITORY / "docs/explanation/caching.md").read_text()
 
 
 def test_what_is_computed_again_is_whole_and_all_else_is_kept(workspace, tmp_path):

@@ -1,4 +1,4 @@
-"""The study and the selection of docs/fleets.md, exactly as the page prints them."""
+"""The study and the selection of docs/how_to/fleets.md, exactly as the page prints them."""
 
 import json
 import re
@@ -10,7 +10,7 @@ import yaml
 from tests.workflow.conftest import outagefl
 from tests.workflow.test_ones_own import printed
 
-PAGE = "docs/fleets.md"
+PAGE = "docs/how_to/fleets.md"
 
 
 @pytest.fixture

@@ -13,7 +13,7 @@ from outagefl.analysis.runs import diverged
 from tests.workflow.conftest import REPOSITORY, outagefl, two_runs
 
 
-def printed(language: str, page: str = "docs/your_own.md", section: str = "Add your own rule") -> str:
+def printed(language: str, page: str = "docs/reference/plugins.md", section: str = "Add your own rule") -> str:
     """The code in this language that a section of a page prints."""
     section = (REPOSITORY / page).read_text().partition(f"## {section}\n")[2].partition("\n## ")[0]
     [code] = re.findall(rf"```{language}\n(.*?)```", section, re.DOTALL)
@@ -110,7 +110,7 @@ def test_the_images_of_the_docs_are_trained_on(project):
                 pixels = noise.integers(0, 128, (8, 8, 3), dtype=np.uint8) + (100 if animal == "dog" else 0)
                 pixels[..., 2] = 0  # as from a microscope with two stains
                 Image.fromarray(pixels.astype(np.uint8)).save(folder / f"{number:04}.png")
-    configure(project, printed("yaml", "docs/own_images.md", "Bring your own images"))
+    configure(project, printed("yaml", "docs/how_to/own_images.md", "Bring your own images"))
     project.change(two_runs)
     laptop = project.finish("-n", scale="laptop")
     assert "job=data/own_images-" in laptop

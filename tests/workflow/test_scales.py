@@ -13,8 +13,8 @@ def test_the_manual_shows_the_rule_graph_of_scale_paper(tmp_path):
     project = Project.new(tmp_path / "project", STUDIES)
     one_seed = {study: {"seeds": 1} for study in STUDIES}
     graph = project.finish("results/paper/report.html", "--rulegraph", scale="paper", config=f"overrides={one_seed}")
-    drawn = html.unescape((REPOSITORY / "docs" / "rulegraph.svg").read_text())
+    drawn = html.unescape((REPOSITORY / "docs/contributing/rulegraph.svg").read_text())
     names = dict(re.findall(r'class="node">\s*<title>(\d+)</title>.*?<text[^>]*>(\w+)<', drawn, re.DOTALL))
     shown = sorted((names[one], names[other]) for one, other in re.findall(r"<title>(\d+)->(\d+)<", drawn))
-    assert shown == edges(graph), "draw it again, as docs/architecture.md says"
+    assert shown == edges(graph), "draw it again, as docs/contributing/architecture.md says"
     assert ("download", "data") in shown

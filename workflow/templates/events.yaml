@@ -1,4 +1,4 @@
-# The study at full size: put the paper's settings here, and smaller ones into scales/. docs/options.md has all keys.
+# The study at full size: put the paper's settings here, and smaller ones into scales/. docs/reference/options.md has all keys.
 title: "$name"
 engine: events
 own_settings: true            # remove this once the settings are the paper's

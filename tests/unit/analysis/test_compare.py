@@ -36,8 +36,8 @@ def half_life(view, *, rounds=2):
 
 @pytest.mark.slow
 def test_the_page_and_the_notebook_work_as_printed_without_snakemake(tmp_path):
-    page = re.findall(r"```python\n(.*?)```", (REPOSITORY / "docs/library.md").read_text(), re.DOTALL)
-    cells = json.loads((REPOSITORY / "docs/library.ipynb").read_text())["cells"]
+    page = re.findall(r"```python\n(.*?)```", (REPOSITORY / "docs/how_to/python.md").read_text(), re.DOTALL)
+    cells = json.loads((REPOSITORY / "docs/how_to/python.ipynb").read_text())["cells"]
     magic, *notebook = ["".join(cell["source"]) for cell in cells if cell["cell_type"] == "code"]
     assert magic == "%matplotlib inline"
     assert notebook[0] == page[0].strip()  # so it is run once
@@ -46,7 +46,7 @@ def test_the_page_and_the_notebook_work_as_printed_without_snakemake(tmp_path):
     environment = {"PYTHONPATH": str(REPOSITORY / "workflow"), "PATH": "/usr/bin:/bin"}
     done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
-    documented = rows((REPOSITORY / "docs/library.md").read_text())
+    documented = rows((REPOSITORY / "docs/how_to/python.md").read_text())
     assert list(documented) == ["DFedAvg", "SFG-Cut", "half life"]
     for method, numbers in documented.items():
         assert rows(done.stdout)[method] == pytest.approx(numbers, abs=0.1)  # processors round differently

@@ -56,10 +56,10 @@ def test_an_archive_holds_results_runs_choices_records_code_and_configuration(ar
 
 
 def test_pages_are_packed_with_the_evidence_that_reports_quote(project):
-    for path in ("docs/results.md", "docs/evidence/claims.csv", "config/notes.txt"):
+    for path in ("docs/reference/outputs.md", "docs/evidence/claims.csv", "config/notes.txt"):
         write(path, "Text.")
     held = names(packed(project))
-    assert {"docs/results.md", "config/README.md", "docs/evidence/claims.csv"} <= held
+    assert {"docs/reference/outputs.md", "config/README.md", "docs/evidence/claims.csv"} <= held
     assert "config/notes.txt" not in held
 
 

@@ -213,7 +213,9 @@ def test_few_seeds_and_a_network_that_does_not_fit_the_data_are_named_before_tra
 
 
 def test_the_documented_changes_work_and_more_seeds_or_rules_keep_all_runs():
-    Path("more.yaml").write_text(re.search(r"```yaml\n(.*?)```", (ROOT / "docs/rank.md").read_text(), re.DOTALL)[1])
+    Path("more.yaml").write_text(
+        re.search(r"```yaml\n(.*?)```", (ROOT / "docs/how_to/rank.md").read_text(), re.DOTALL)[1]
+    )
     few = project("--changes", "more.yaml", "--methods", "mifa,fedprox", "--seeds", "2").plan()
     more = project("--changes", "more.yaml", "--methods", "mifa,fedau,fedprox", "--seeds", "3").plan()
     assert {search.most_runs for search in more.searches.values()} == {200}

@@ -368,7 +368,7 @@ def with_availability(**changes):
         ({"min_coverage": 2}, ["availability.min_coverage", "2", "from 0 to 1"]),
         ({"start_slot": 1.5}, ["availability.start_slot", "1.5", "counted from 0"]),
         ({"start": 3}, ["unknown option of availability trace 'start'", "did you mean 'start_slot'"]),
-        ({"trace": "custom"}, ["'custom' has no download", "custom: <path>", "docs/own_traces.md"]),
+        ({"trace": "custom"}, ["'custom' has no download", "custom: <path>", "docs/how_to/own_traces.md"]),
         ({"trace": "extrasensory"}, ["'extrasensory' has no download", "user, timestamp, charging and wifi"]),
     ],
 )

@@ -5,7 +5,7 @@ Dotted names leave out the leading ``outagefl.``.
 
 from typing import Any
 
-GUIDE = "see docs/upgrading.md"
+GUIDE = "see docs/how_to/upgrading.md"
 
 
 def _moved(old: str, new: str, names: str) -> dict[str, str]:

@@ -145,7 +145,10 @@ def _implied_entry(kind: str, *, has_path: bool) -> dict[str, Any]:
                 annotation = ast.unparse(source.annotation) if source.annotation else ""
                 is_optional = "None" in annotation or "Optional" in annotation
                 if is_used and (has_path or not is_optional):
-                    advice = f"Give it with --local {kind}=PATH, or list a download in a sources.yaml (docs/data.md)"
+                    advice = (
+                        f"Give it with --local {kind}=PATH, or list a download in a sources.yaml "
+                        "(docs/reference/data.md)"
+                    )
                     return {"title": kind, "local_only": advice}
     return {"title": kind, "bundled": True}
 

@@ -76,7 +76,8 @@ def fetch(file: File | Mapping[str, Any], target: Path, *, offline: bool = False
     if not isinstance(file, File):
         file = File.model_construct(**file)  # the catalog was validated when it was read
     remedy = (
-        f"set the key `local` for this source to a copy you have (forms: docs/data.md), or put the file at {target}"
+        "set the key `local` for this source to a copy you have (forms: docs/reference/data.md), "
+        f"or put the file at {target}"
     )
     if offline and not target.exists():
         raise DataError(f"{target}: missing, and `offline: true` forbids to fetch {file.urls[0]}; {remedy}")

@@ -1,7 +1,7 @@
 """The typed model of a run. Every field is declared here and nowhere else, with its type, range, default and meaning.
 
-Validation, error messages, ``docs/options.md`` and the schema for editors are all derived from these declarations. So
-users read the docstrings of the classes and fields below.
+Validation, error messages, ``docs/reference/options.md`` and the schema for editors are all derived from these
+declarations. So users read the docstrings of the classes and fields below.
 
 A component, such as a rule or a graph, is a mapping with a ``kind`` and options. The signature of its function says
 which options a kind has, and the classes below say which values these options accept. Rules and plug-ins declare the

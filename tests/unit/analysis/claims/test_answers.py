@@ -196,4 +196,4 @@ def test_the_figure_of_claims_that_were_all_not_run():
 def test_the_manual_shows_the_answers_of_quick():
     """``quick.csv`` has the headline claims of a whole run."""
     answers = format_answers(read_claims_table(REPOSITORY / "tests" / "data" / "quick.csv"))
-    assert indent(answers, "    ") in (REPOSITORY / "docs" / "results.md").read_text()
+    assert indent(answers, "    ") in (REPOSITORY / "docs/reference/outputs.md").read_text()

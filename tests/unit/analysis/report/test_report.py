@@ -221,7 +221,7 @@ def test_the_page_lists_errata_apart_from_the_claims():
 @pytest.mark.parametrize("meanings", [MEANINGS, fidelity.MEANINGS])
 def test_the_manual_says_of_verdicts_what_the_page_says(meanings):
     """Both sides are read here, so a rewording only has to be made in both. The table's layout is free."""
-    manual = (REPOSITORY / "docs" / "verdicts.md").read_text()
+    manual = (REPOSITORY / "docs/explanation/verdicts.md").read_text()
     tables = [
         [tuple(cell.strip(" `*") for cell in row.strip("|").split("|")) for row in table.splitlines()[2:]]
         for table in re.findall(r"(?:^\|.*\n)+", manual, re.MULTILINE)

@@ -36,7 +36,7 @@ from tests.support import archives
 from tests.support.archives import FORMATS, Malicious, encode, noise, npz_at, pack, prepared, python2_pickle
 from tests.support.official_files import IMAGES, OFFICIAL, cifar_batch, idx_gz, mat
 
-DOCS = REPOSITORY / "docs" / "data.md"
+DOCS = REPOSITORY / "docs/reference/data.md"
 CLASSES = {
     "cifar10": cifar10.CLASSES,
     "cifar100": cifar100.CLASSES,
@@ -375,12 +375,12 @@ def test_channel_statistics_equal_those_of_floats(count, channels, seed):
 
 
 def test_the_data_set_that_the_documentation_adds_is_read(tmp_path):
-    """Both steps of "Add a data set with a download" in docs/data.md."""
+    """Both steps of "Add a data set with a download" in docs/reference/data.md."""
     section = DOCS.read_text().partition("## Add a data set with a download\n")[2].partition("\n## ")[0]
     (declared,), (code,) = (
         re.findall(rf"```{language}\n(.*?)```", section, re.DOTALL) for language in ("yaml", "python")
     )
-    check(yaml.safe_load(declared), "sources", "docs/data.md")
+    check(yaml.safe_load(declared), "sources", "docs/reference/data.md")
     added: dict[str, Any] = {}
     exec(code, added)
     x, y = noise(10, 28, 28), np.arange(10, dtype=np.uint8)

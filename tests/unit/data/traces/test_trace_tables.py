@@ -581,7 +581,7 @@ for name in sys.argv[1:]:
     lines = done.stdout.splitlines()
     assert lines[0].startswith("trace.days: 109575 with trace.slot_minutes: 30 makes 5,259,600 slots of 1,000 devices")
     limits = (traces.MOST_STATES, archives.TABLE_BYTES, grid.MOST_ROWS, grid.MOST_CELLS)
-    documented = (ROOT / "docs/limits.md").read_text().split("## Traces")[1].split("##")[0]
+    documented = (ROOT / "docs/reference/limits.md").read_text().split("## Traces")[1].split("##")[0]
     for line, limit in zip(lines, limits, strict=True):
         assert f" {limit:,}" in line.partition("expected")[2]
         assert f"| {limit:,} |" in documented

@@ -59,7 +59,7 @@ def planned(what, options, source):
 
 def test_check_says_of_a_trace_what_the_manual_shows(capsys):
     assert main(["check", "--trace", str(saved(PLAIN))]) == 0
-    assert f"--trace my.csv\n{capsys.readouterr().out}```" in (ROOT / "docs/own_traces.md").read_text()
+    assert f"--trace my.csv\n{capsys.readouterr().out}```" in (ROOT / "docs/how_to/own_traces.md").read_text()
 
 
 def test_check_reads_the_local_files_of_a_study(capsys):

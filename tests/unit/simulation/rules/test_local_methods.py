@@ -30,7 +30,7 @@ from tests.unit.simulation.engines.test_resumed_runs import IMAGES, SERVED, serv
 MODEL = {"kind": "mlp", "hidden": [8]}
 IMAGES_EACH, STEPS, RATE, SERVER_RATE, CLIP = 20, 3, 0.2, 0.7, 0.5
 TRAINING = {"steps": STEPS, "batch_size": IMAGES_EACH, "learning_rate": RATE}  # a batch has all images of a client
-PAGE = REPOSITORY / "docs" / "your_own.md"
+PAGE = REPOSITORY / "docs/reference/plugins.md"
 
 Gradient = Callable[[Tensor, int], Tensor]
 

@@ -16,7 +16,7 @@ from outagefl.study.validation.determinism_lint import function_notes, plugin_no
 from tests.paths import REPOSITORY
 from tests.support import own_study
 
-PAGE = REPOSITORY / "docs/your_own.md"
+PAGE = REPOSITORY / "docs/reference/plugins.md"
 RULE = Path("my_rules/simulation/rules/gossip/noisy.py")
 CODE = """\
 import os, random, time, torch

@@ -190,7 +190,7 @@ def declared() -> list[limits.Limit]:
 
 
 def test_the_docs_state_every_limit():
-    page = (REPOSITORY / "docs/limits.md").read_text(encoding="utf-8")
+    page = (REPOSITORY / "docs/reference/limits.md").read_text(encoding="utf-8")
     section = page.partition("## Configuration")[2].partition("\n## ")[0]
     rows = re.findall(r"^\| ([^|:]+)[^|]* \| ([\d,]+) \|", section, re.MULTILINE)
     assert dict(rows) == {limit.what.removeprefix("for "): f"{limit.most:,}" for limit in declared()}

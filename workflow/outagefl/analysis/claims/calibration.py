@@ -2,7 +2,7 @@
 
 If they do not, the runs are a different experiment from the paper's, and their claims get no verdict. ``compare``
 compares the runs of an experiment with the published values, and ``calibrate`` picks the comparisons that concern one
-claim. ``docs/verdicts.md`` explains the rules.
+claim. ``docs/explanation/verdicts.md`` explains the rules.
 """
 
 import math

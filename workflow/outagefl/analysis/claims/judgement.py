@@ -1,4 +1,4 @@
-"""Turn the evidence on a family of claims into verdicts, by the one rule that ``docs/verdicts.md`` explains.
+"""Turn the evidence on a family of claims into verdicts, by the one rule of ``docs/explanation/verdicts.md``.
 
 Direction and size are separate questions, and each has one p-value for the claim and one against it. Each of the four
 is corrected twice: for the planned interim analyses, among which alpha is spent evenly (``study.sequential``), and over

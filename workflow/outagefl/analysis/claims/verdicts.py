@@ -1,6 +1,6 @@
 """The possible verdicts, and ``ClaimResult``, the typed form of a row of ``claims.csv``.
 
-``judgement`` implements the rule that assigns the verdicts, and ``docs/verdicts.md`` explains it.
+``judgement`` implements the rule that assigns the verdicts, and ``docs/explanation/verdicts.md`` explains it.
 """
 
 from collections.abc import Iterable

@@ -29,7 +29,7 @@ def outage_cost(index: pd.DataFrame, root: Path, tail: float, target: float | No
         target: The accuracy in % whose first time is compared. None means that of the ranking.
 
     Returns:
-        The reference and then the methods from best to worst, with the columns that ``docs/rank.md`` lists.
+        The reference and then the methods from best to worst, with the columns that ``docs/how_to/rank.md`` lists.
 
     Raises:
         DataError: The experiment has no reference method.

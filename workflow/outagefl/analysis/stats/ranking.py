@@ -97,7 +97,7 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
         target: The accuracy in % whose first round is reported. None means ``TARGET`` times the best final accuracy.
 
     Returns:
-        One row per method, with the columns that ``docs/rank.md`` lists.
+        One row per method, with the columns that ``docs/how_to/rank.md`` lists.
     """
     index = index[index["method"] != ALWAYS_ONLINE]
     table = against_best(runs.scores(index, root, tail).pivot_table("value", "seed", "method", sort=False))

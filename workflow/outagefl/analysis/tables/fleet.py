@@ -60,8 +60,8 @@ def tabulate(
         target: The accuracy in % for the time and the traffic to a target. Without it, these rows are left out.
 
     Returns:
-        A table with a row per setting and measure. Its tidy form, which ``docs/results.md`` describes, has a row per
-        setting, measure, method and baseline.
+        A table with a row per setting and measure. Its tidy form, which ``docs/reference/outputs.md`` describes, has a
+        row per setting, measure, method and baseline.
 
     Raises:
         DataError: If no run has a cohort, devices, a clock or an evaluation by client.

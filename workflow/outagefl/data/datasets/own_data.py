@@ -35,7 +35,7 @@ def read(
     pixel_min: float | None = None,
     pixel_max: float | None = None,
 ) -> Images:
-    """Read the samples of ``source``, a file, folder or archive (docs/own_data.md).
+    """Read the samples of ``source``, a file, folder or archive (docs/how_to/own_data.md).
 
     ``study.spec.Dataset`` describes the options. Raises DataError that names the file and the row or column of a bad
     value, or the option that settles an ambiguity.

@@ -51,7 +51,7 @@ def read(
     pixel_min: float | None = None,
     pixel_max: float | None = None,
 ) -> Images:
-    """Read the images of ``source``, a folder, archive or ``.npz`` file (docs/own_images.md).
+    """Read the images of ``source``, a folder, archive or ``.npz`` file (docs/how_to/own_images.md).
 
     The note names every conversion, what was left out, and duplicates. Raises DataError naming ``source`` and what is
     unfit or ambiguous.

@@ -1,4 +1,4 @@
-"""Size limits for images (docs/limits.md). They are checked against file headers, before anything is decoded."""
+"""Size limits for images (docs/reference/limits.md). File headers are checked before anything is decoded."""
 
 import os
 from collections.abc import Iterator

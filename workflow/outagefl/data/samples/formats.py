@@ -21,7 +21,7 @@ EXPECTED = "expected a table, arrays x and y, LEAF's JSON, or images beside a ta
 
 
 def read_samples(source: Path, options: Options) -> Samples:
-    """Read a file, folder or archive in any format of docs/own_data.md. Raises DataError if it has none of them."""
+    """Read a file, folder or archive in a format of docs/how_to/own_data.md. Raises DataError for any other."""
     if not source.is_dir() and not _is_archive(source):
         return _read_file(source, unpacked(source), options)
     listing = readers.listing(source)

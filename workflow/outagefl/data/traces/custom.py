@@ -1,7 +1,7 @@
 """A table of your own: intervals, durations, an event log or a matrix of states.
 
 In its plainest form it has the columns device, start and end. A row says that the device is online from ``start`` to
-before ``end``, in seconds from the start of the trace. ``docs/own_traces.md`` has all forms.
+before ``end``, in seconds from the start of the trace. ``docs/how_to/own_traces.md`` has all forms.
 """
 
 from collections.abc import Sequence

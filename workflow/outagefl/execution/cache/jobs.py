@@ -354,6 +354,6 @@ def require_sources(plan: Plan, root: Path) -> None:
     if files := "; ".join(f"{name}: {', '.join(paths)}" for name, paths in missing.items() if paths):
         raise DataError(
             f"config: offline: true forbids to download what is missing ({files}); put the files there (addresses: "
-            "config/sources.yaml), set the key `local` for these sources to copies you have (forms: docs/data.md), or "
-            "set offline to false"
+            "config/sources.yaml), set the key `local` for these sources to copies you have "
+            "(forms: docs/reference/data.md), or set offline to false"
         )

@@ -30,7 +30,7 @@ BUSY = "it is busy: another process has it in exclusive mode, or has all its mem
 CHECKED = "OUTAGEFL_GPU_CHECKED"  # set for the jobs once the workflow knows that torch can use the GPU
 NOT_GIVEN = (
     "device: 'cuda' asked for, but Slurm has given this job no GPU (CUDA_VISIBLE_DEVICES is not set); ask Slurm for "
-    "one or, on a cluster without gres, `export CUDA_VISIBLE_DEVICES=0` before the start (docs/gpu.md)"
+    "one or, on a cluster without gres, `export CUDA_VISIBLE_DEVICES=0` before the start (docs/how_to/gpu.md)"
 )
 NEEDED = "it needs driver 580 or newer, and a GPU of compute capability 7.5 or newer"  # for the pinned torch
 # Finds the UUID in "GPU 0: NVIDIA A100 (UUID: GPU-…)". For a MIG GPU it finds the slices on the lines below instead.

@@ -151,7 +151,10 @@ def _format_crash(name: str, place: str | None) -> str:
     """Return the message for a job that crashed with the signal ``name``, at ``place`` in its Python code if known."""
     cause = f"crashed with {name}" + (f" at {place}" if place else "")
     if place and os.path.join("training", "backends") in place:
-        cause += "; `backend: autograd` trains without compiled code, and docs/training.md says how to clear its cache"
+        cause += (
+            "; `backend: autograd` trains without compiled code, "
+            "and docs/contributing/training.md says how to clear its cache"
+        )
     return cause
 
 

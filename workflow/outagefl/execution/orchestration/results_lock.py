@@ -60,7 +60,7 @@ def lock_results(root: Path) -> None:
     if not exclusive:
         print(
             f"outagefl: note: {root}/: its file system has no locks: make sure that no other workflow is at work there "
-            '(docs/cluster.md, "When something breaks")',
+            '(docs/how_to/cluster.md, "When something breaks")',
             file=sys.stderr,
         )
     stream.truncate(0)

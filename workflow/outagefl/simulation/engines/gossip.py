@@ -40,7 +40,7 @@ from outagefl.simulation.training.devices import moved
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.study.spec import GossipRun
 
-# The metrics that are recorded for every client. docs/architecture.md says how to add one.
+# The metrics that are recorded for every client. docs/contributing/architecture.md says how to add one.
 METRICS = ("accuracy", "loss", "online", "lag", "age", "self_weight", "neighbours", "diverged")
 
 COLUMNS = {"cpu": 1 << 11, "cuda": 1 << 16}  # numbers of each model to mix at a time: on a CPU they stay in its cache

@@ -52,7 +52,8 @@ from outagefl.simulation.rules.server_round import (
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.study.spec import ServerRun
 
-# The metrics that runs may record. docs/results.md describes them, and docs/architecture.md says how to add one.
+# The metrics that runs may record. docs/reference/outputs.md describes them, and
+# docs/contributing/architecture.md says how to add one.
 METRICS = (
     "accuracy",
     "loss",
@@ -95,8 +96,8 @@ def run(
 ) -> pd.DataFrame:
     """Train and measure one run; returns its metrics as ``common.tidy`` lays them out.
 
-    The time is in simulated seconds if the run has devices, and is the round otherwise. ``docs/results.md`` describes
-    the metrics.
+    The time is in simulated seconds if the run has devices, and is the round otherwise. ``docs/reference/outputs.md``
+    describes the metrics.
 
     A run whose training diverges is a result, not an error: from that round on it is recorded as ``diverged`` (0 or 1,
     in evaluated rounds) and has the accuracy and loss of guessing.

@@ -1,4 +1,4 @@
-"""The limit on the weights of a network whose size depends on the data (docs/limits.md)."""
+"""The limit on the weights of a network whose size depends on the data (docs/reference/limits.md)."""
 
 from outagefl.errors import ConfigError
 
@@ -10,5 +10,5 @@ def require_weights(inputs: int, outputs: int, key: str) -> None:
     if inputs * outputs > MOST_WEIGHTS:
         raise ConfigError(
             f"model.{key}: a layer of {inputs:,} × {outputs:,} is past the limit of {MOST_WEIGHTS:,} weights of a "
-            "network (docs/limits.md)"
+            "network (docs/reference/limits.md)"
         )

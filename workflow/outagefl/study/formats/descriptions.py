@@ -1,4 +1,4 @@
-"""Describe the values that a key accepts, for error messages and for ``docs/options.md``."""
+"""Describe the values that a key accepts, for error messages and for ``docs/reference/options.md``."""
 
 from collections.abc import Mapping
 from types import NoneType

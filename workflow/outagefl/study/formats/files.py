@@ -1,7 +1,7 @@
 """The pydantic model of each kind of configuration file. The models of runs are in ``study.spec``.
 
-``study.validation.checks.check`` validates a file against its model, and ``docs/options.md`` is generated from the
-models. An error message shows the description of a field as what was expected.
+``study.validation.checks.check`` validates a file against its model, and ``docs/reference/options.md`` is generated
+from the models. An error message shows the description of a field as what was expected.
 """
 
 from typing import Any

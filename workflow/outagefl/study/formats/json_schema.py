@@ -1,4 +1,4 @@
-"""Generate JSON Schemas from the models, for editors and for ``docs/options.md``. No file is validated with them."""
+"""Generate JSON Schemas from the models, for editors and the reference of options. No file is validated with them."""
 
 from functools import cache
 from typing import Any

@@ -19,7 +19,7 @@ from typing import Any
 from outagefl import plugins
 from outagefl.errors import ConfigError
 
-ADVICE = 'so the same seed may give other results (docs/your_own.md, "Random numbers")'
+ADVICE = 'so the same seed may give other results (docs/reference/plugins.md, "Random numbers")'
 CLOCK = re.compile(r"time\.(time|monotonic|perf_counter|process_time)(_ns)?|(datetime|pandas)\.\w+\.(now|utcnow|today)")
 ENTROPY = re.compile(r"os\.(urandom|getrandom|getpid)|uuid\.uuid[14]|secrets\.\w+|random\.SystemRandom|torch\.seed")
 GENERATOR = re.compile(r"numpy\.random\.(default_rng|[A-Z]\w+)|random\.Random|outagefl\.randomness\.generator")

@@ -1,4 +1,4 @@
-"""Upper limits on the size of a configuration. ``docs/limits.md`` compares them with what real studies use."""
+"""Upper limits on the size of a configuration. ``docs/reference/limits.md`` compares them with real studies."""
 
 from dataclasses import dataclass
 from decimal import Decimal
@@ -28,7 +28,7 @@ class Limit:
         """
         if count > self.most:
             found = f"{reckoning} = {_format_count(count)}" if reckoning else _format_count(count)
-            message = f"{where}: {found} is past the limit of {self.most:,} {self.what} (docs/limits.md)"
+            message = f"{where}: {found} is past the limit of {self.most:,} {self.what} (docs/reference/limits.md)"
             raise ConfigError(Mistake(message, MistakeKind.BAD_VALUE, where, subject=found, requirement=self.what))
 
 
