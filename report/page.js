@@ -3,8 +3,9 @@
 "use strict";
 (() => {
   const all = (selector, within = document) => [...within.querySelectorAll(selector)];
-  const NOT_RUN = "not run at this scale";
-  const CHOICES = ["study", "kind", "verdict"];
+  const NOT_TESTED = "not tested";
+  const CHOICES = ["study", "kind", "outcome"];
+  const isRun = (row) => !("notRun" in row.dataset);
 
   function button(label) {
     const made = document.createElement("button");
@@ -17,18 +18,18 @@
     const body = table.tBodies[0];
     const rows = [...body.rows];
     const words = new Map(rows.map((row) => [row, row.textContent.toLowerCase().replace(/\s+/g, " ")]));
-    const untested = rows.filter((row) => row.dataset.verdict === NOT_RUN).length;
+    const untested = rows.filter((row) => !isRun(row)).length;
 
     function choose() {
       const asked = form.words.value.toLowerCase().split(/\s+/).filter(Boolean);
-      const everything = asked.length > 0 || form.verdict.value !== "";
+      const everything = asked.length > 0 || form.outcome.value !== "";
       for (const row of rows) {
         const fits = asked.every((word) => words.get(row).includes(word));
         const chosen = CHOICES.every((name) => ["", row.dataset[name]].includes(form[name].value));
-        row.hidden = !(fits && chosen && (everything || row.dataset.verdict !== NOT_RUN));
+        row.hidden = !(fits && chosen && (everything || isRun(row)));
       }
       const shown = rows.filter((row) => !row.hidden).length;
-      const more = untested && !everything ? `; those ${NOT_RUN} come up when they are searched for or chosen` : "";
+      const more = untested && !everything ? `. To see the claims that were not run, search or choose "${NOT_TESTED}".` : "";
       form.querySelector("output").value = `${shown} of ${rows.length} shown${more}`;
     }
 
@@ -67,7 +68,7 @@
     function reveal() {
       const row = document.getElementById(location.hash.slice(1)); // names of claims have nothing to be decoded
       if (!row?.hidden || !words.has(row)) return;
-      ask({ verdict: row.dataset.verdict === NOT_RUN ? NOT_RUN : "" });
+      ask({ outcome: isRun(row) ? "" : NOT_TESTED });
       row.scrollIntoView();
     }
     choose();

@@ -3,6 +3,7 @@
 # These are the numbers of the full study. A smaller scale replaces some of them. "Our choice" marks values on which the
 # paper is silent.
 title: "DFL-AA: asynchronous decentralised learning over lossy links"
+idea: Nodes exchange models without rounds, giving less weight to old models and more to those from lossy links.
 engine: events
 
 setting:

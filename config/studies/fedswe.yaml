@@ -3,6 +3,7 @@
 # These are the numbers of the full study. A smaller scale replaces some of them. "Our choice" marks values on which the
 # paper is silent.
 title: "FedSWE: federated learning under non-stationary client availability"
+idea: Clients scale their updates by the rounds they missed, so the server does not favour those often online.
 engine: server
 # Table 7 fits the released code and not the text, so only runs that follow the code decide claims (docs/explanation/fedswe.md).
 protocols: [released]

@@ -45,6 +45,7 @@ NAME = 32  # characters in a line of a name, in a legend or beside an axis
 UNBROKEN = 48  # a legend whose names are no longer has a line for each
 NAMES_ROOM = 1.3  # inches that a figure has for names beside an axis, before it grows
 LEGEND_ROOM = 0.7  # and for its legend
+LEGEND_KEY = "Legend"  # a PNG file lists the entries of its legend, so that a caption names only what is drawn
 PERCENT = FuncFormatter(lambda share, _: f"{100 * share:.3g} %")  # of an axis with shares
 SEED = Line2D([], [], linestyle="", marker="o", markersize=3.5, alpha=0.5, color="#777777", label="a seed")
 
@@ -188,6 +189,7 @@ def save(figure: Figure, pdf: Path | str, png: Path | str, note: str = "") -> No
     if note:
         _add_note(figure, f"Data: {note}")
     about = PngInfo()
+    about.add_text(LEGEND_KEY, "\n".join(text.get_text() for each in figure.legends for text in each.get_texts()))
     with theme(), replacing(pdf) as new:  # canvases draw once each, while Figure.savefig would draw everything twice
         families, missing = choose_fonts(figure)
         if families:

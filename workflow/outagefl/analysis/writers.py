@@ -5,6 +5,7 @@ import re
 import textwrap
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import groupby
 from pathlib import Path
 
 import pandas as pd
@@ -18,6 +19,7 @@ NEVER = "—"  # in place of the round at which something happens that never doe
 NO_BREAK = "\u00a0"  # a space at which no line ends
 
 LONG = 48  # characters of a cell or heading in one line
+MOST_COLUMNS = 8  # of an HTML table with grouped columns; further groups continue in a table below it
 # Shrinks a table that is wider than the line, and leaves others alone.
 FIT = r"\resizebox{\ifdim\width>\linewidth\linewidth\else\width\fi}{!}{%"
 
@@ -120,9 +122,27 @@ def write_long_latex(frame: pd.DataFrame, path: Path | str, caption: str, name: 
 
 def write_html(frame: pd.DataFrame, path: Path | str, caption: str, marks: pd.DataFrame | None = None) -> None:
     """Write a frame of text as one self-contained page; the caption is escaped here. ``marks`` as in ``Table``."""
-    table = html_table(frame, marks).replace("<table>", f"<table>\n<caption>{html.escape(caption)}</caption>", 1)
+    parts = [
+        html_table(frame.iloc[:, part], None if marks is None else marks.iloc[:, part]) for part in _column_parts(frame)
+    ]
+    table = "\n".join(parts).replace("<table>", f"<table>\n<caption>{html.escape(caption)}</caption>", 1)
     with replacing(path) as new:
         new.write_text(PAGE % table, encoding="utf-8")
+
+
+def _column_parts(frame: pd.DataFrame) -> list[slice]:
+    """Split a table with grouped columns into parts that fit a page, keeping each group of columns together."""
+    if frame.columns.nlevels == 1:
+        return [slice(None)]
+    parts = [slice(0, 0)]
+    for _, group in groupby(frame.columns.get_level_values(0)):
+        last = parts[-1]
+        end = last.stop + len(list(group))
+        if end - last.start > MOST_COLUMNS and last.stop > last.start:
+            parts.append(slice(last.stop, end))
+        else:
+            parts[-1] = slice(last.start, end)
+    return parts
 
 
 def html_table(frame: pd.DataFrame, marks: pd.DataFrame | None = None, *, names: bool = True) -> str:

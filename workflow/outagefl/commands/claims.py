@@ -1,8 +1,8 @@
-"""Print the verdicts on the published claims, from results that are there.
+"""Print the outcome of every claim that was measured, from stored results.
 
-A line per tested claim: the published value (≥, ≤, ≈: at least, at most, about), ours with its interval, the
-corrected p-values of the evidence for and against the claim and for its size, the number of seeds. Decided claims come
-first. The report has all claims with their sources and notes.
+Each line shows the published value (≥, ≤ and ≈ mean at least, at most and about), our value with its confidence
+interval, the corrected p-values for the claim, against it and for its size, and the number of seeds. Decided claims
+come first. The report also lists the claims that were not run.
 """
 
 import argparse
@@ -13,15 +13,16 @@ from collections.abc import Iterator, Sequence
 
 import pandas as pd
 
-from outagefl.analysis.claims.answers import calibration, describe_basis, notices
+from outagefl.analysis.claims.answers import calibration, describe_basis, describe_fidelity, notices
 from outagefl.analysis.claims.verdict_table import LEGEND, name, numbers, qualified_verdict, read_claims, sort_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, TUNING_INCOMPLETE, ClaimResult, from_table
+from outagefl.analysis.summary.finding import findings
 from outagefl.analysis.writers import DASH
 from outagefl.commands.common.arguments import add_folder, show
 from outagefl.commands.results import stored_folder
 from outagefl.study.formats.claim import ERRATA
 
-HEADINGS = ("claim", "verdict", "published", "ours", "p", "p against", "p size", "n", "")
+HEADINGS = ("claim", "outcome", "published", "ours", "p", "p against", "p size", "n", "")
 NARROWEST = 140  # characters; the numbers need most of them
 
 add_arguments = add_folder
@@ -39,10 +40,14 @@ def format_claims(claims: pd.DataFrame, width: int) -> str:
     if claims.empty:
         return "These studies make no claims."
     lines = [line for notice in (*notices(claims), LEGEND) for line in (*textwrap.wrap(notice, width), "")]
+    found = findings(claims)
     for study, of_study in claims[claims["family"] != ERRATA].groupby("study", sort=False):
         tested = of_study[of_study["verdict"] != NOT_RUN]
-        lines.append(f"{study}: {len(tested)} of {len(of_study)} claims were measured, report.html has the others")
+        others = "; report.html lists the others" if len(tested) < len(of_study) else ""
+        lines.append(f"{study}: {len(tested)} of {len(of_study)} claims were measured{others}")
         lines += textwrap.wrap(describe_basis(from_table(tested)), width, initial_indent="Runs: ")
+        if (finding := found.get(str(study))) and finding.lead.fidelity:
+            lines += textwrap.wrap(f"Fidelity of the main claim. {describe_fidelity(finding.lead)}", width)
         lines += [*_aligned([HEADINGS, *map(_cells, from_table(sort_claims(tested)))], width)]
         for row in from_table(tested[tested["verdict"] == TUNING_INCOMPLETE]):
             lines += textwrap.wrap(f"{name(row)}: {row.note}.", width, subsequent_indent="  ")

@@ -8,8 +8,8 @@ import argparse
 from itertools import chain, count
 from pathlib import Path
 
-from outagefl.analysis.claims.answers import format_answers
-from outagefl.analysis.claims.verdict_table import read_claims
+from outagefl.analysis.summary.studies import read_summaries
+from outagefl.analysis.summary.terminal import format_summaries
 from outagefl.commands.common.arguments import show
 from outagefl.errors import ConfigError
 from outagefl.execution.provenance.records import require_readable
@@ -47,9 +47,5 @@ def execute(arguments: argparse.Namespace) -> int:
             notes = {folder.name: remake(folder, new) for folder in folders}
     for scale, lines in notes.items():
         made = output / "results" / scale
-        show(
-            "\n".join(
-                [*lines, "", format_answers(read_claims(made / "claims.csv")), "", f"Report: {made / 'report.html'}"]
-            )
-        )
+        show("\n".join([*lines, "", format_summaries(read_summaries(made)), "", f"Report: {made / 'report.html'}"]))
     return 0

@@ -1,7 +1,7 @@
-"""Train what is missing, write the report, and print each paper's answer.
+"""Train what is missing, write the report, and print a summary of each study.
 
 Headline claims that are still open get more seeds in interim analyses (`looks` in a study), as long as --hours allows.
-Stop it whenever you like: the same command goes on.
+You can stop the command at any time. When you start it again, it continues where it stopped.
 """
 
 import argparse
@@ -14,7 +14,7 @@ from typing import Any
 
 import pandas as pd
 
-from outagefl.analysis.claims.answers import verdict_label
+from outagefl.analysis.claims.outcomes import describe_outcome
 from outagefl.analysis.claims.registry import declared_claims
 from outagefl.analysis.claims.selection import select_runs
 from outagefl.analysis.claims.verdict_table import read_claims
@@ -76,20 +76,21 @@ def execute(arguments: argparse.Namespace) -> int:
         # With --until or a target of the user's, the stored answers may be those of another configuration.
         is_trained = all(is_finished(RESULTS / path) for path in plan.runs)
         if not is_trained or (arguments.options and pending(project, str(project.results / "report.html"))):
-            show("The report is not up to date yet; without these options of Snakemake the command goes on.")
+            show("The report is not up to date yet. Run the command without these Snakemake options to finish it.")
             return 0
         claims = from_table(read_claims(RESULTS / scale / "claims.csv"))
         claims = [result for result in claims if result.family == HEADLINE and result.n]
-        for result in claims:
-            show(f"  {result.study}: {result.headline}, {counted(f'{result.n:.0f}', 'seeds')}: {verdict_label(result)}")
         wanted = next_interim_analysis(claims, settings.study_settings, registry)
         following = make_plan(settings, plan.catalog, wanted)
         if following.runs.keys() <= plan.runs.keys():
             break
+        for result in (each for each in claims if not math.isnan(each.next_seeds)):
+            seeds = counted(f"{result.n:.0f}", "seeds")
+            show(f"  {result.study}: {result.headline}, {seeds}: {describe_outcome(result)}")
         seconds = expected_seconds(following) / launch.cores
         look = f"The next interim analysis trains for about {duration(seconds)}"
         if seconds and time.monotonic() - started + seconds > 3600 * hours:
-            show(f"{look}, which is more than is left of {hours:g} hours. A larger --hours goes on.")
+            show(f"{look}, which is more than is left of {hours:g} hours. Give a larger --hours to run it.")
             break
         show(f"{look}.")
         write_wanted(wanted, scale)
@@ -111,15 +112,15 @@ def _runs_without_updates(plan: Plan) -> Iterator[str]:
 
 @accepts_mappings(settings=Settings)
 def describe_planned_claims(settings: Settings, plan: Plan, registry: Mapping[str, Any]) -> Iterator[str]:
-    """A line for each headline claim whose runs are planned."""
+    """Yield a line for each headline claim that is planned with interim analyses."""
     for study, claims in registry.items():
         for claim in (Claim(**entry) for entry in claims.values()):
             experiment = plan.experiments.get(f"{study}/{claim.experiment}")
             if not claim.headline or experiment is None:
                 continue
             _, gap = select_runs(claim, pd.DataFrame(experiment.rows(experiment.members)))
-            if not gap:
-                counts = interim_seed_counts(settings.study_settings[study], experiment.name)
+            counts = interim_seed_counts(settings.study_settings[study], experiment.name)
+            if not gap and len(counts) > 1:
                 yield f"  {study}: {claim.headline}: {', '.join(map(str, counts))} seeds"
 
 

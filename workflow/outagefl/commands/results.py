@@ -1,13 +1,14 @@
-"""Say what was found for each paper, and which files have the rest."""
+"""Print the summary of stored results again: what each study found, and where its report is."""
 
 import argparse
+import os
 import shutil
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from outagefl.analysis.claims.answers import WIDTH, format_answers, papers
-from outagefl.analysis.claims.verdict_table import read_claims
-from outagefl.analysis.recorded.quote import recorded_beside
 from outagefl.analysis.report.sources import what_was_read
+from outagefl.analysis.summary.studies import StudySummary, read_summaries
+from outagefl.analysis.summary.terminal import WIDTH, format_summaries
 from outagefl.analysis.text.missing_fonts import note_on_figures
 from outagefl.commands.common.arguments import add_folder, given_settings, results_folder, show
 from outagefl.conversion import as_model
@@ -18,9 +19,11 @@ from outagefl.study.config import parse_scalars, read_yaml
 from outagefl.study.settings import RecordedSettings
 
 DESCRIPTIONS = "describe/report.html"
+REPORT = "report.html"
+INDEX = "runs.csv"
 FILES = {
-    "report.html": "the answers, and everything behind them, on one page",
-    "runs.csv": "all runs",
+    REPORT: "the report, with the curves and everything behind these answers",
+    INDEX: "all runs",
     DESCRIPTIONS: "data sets, partitions and traces",
 }
 
@@ -28,7 +31,7 @@ add_arguments = add_folder
 
 
 def execute(arguments: argparse.Namespace) -> int:
-    """Print the answers of the results that were named."""
+    """Print the summary of the results that were named."""
     folder = stored_folder(arguments)
     show_results(folder)
     if (folder / "config.yaml").is_file() and (stored := read_yaml(folder / "config.yaml")).get("local"):
@@ -55,17 +58,32 @@ def stored_folder(arguments: argparse.Namespace) -> Path:
 
 
 def show_results(results: Path) -> None:
-    """Print the answer of each paper whose claims were evaluated, then a line for each file, the report last."""
+    """Print the summary of each study, then the path of the report and the commands to go on with."""
+    summaries = read_summaries(results)
     files = [name for name in reversed(FILES) if (results / name).is_file()]
-    if (results / "claims.csv").is_file():
-        claims = read_claims(results / "claims.csv")
+    if summaries:
         width = min(WIDTH, max(60, shutil.get_terminal_size((WIDTH, 0)).columns))
-        show(f"\n{format_answers(claims, width, recorded_beside(claims))}\n")
-        for study in sorted(set(claims["study"]) - {paper.study for paper in papers(claims)}):
-            show(f"{study}: `outagefl claims` lists its claims. One with `headline` and `role: lead` would stand here.")
+        show(f"\n{format_summaries(summaries, width)}")
     elif not files:
         show(f"{results}: no results yet; `outagefl reproduce` makes them")
     if note := note_on_figures(results):
         show(note)
     for name in files:
-        show(f"{results / name}: {FILES[name]}")
+        if name != INDEX or REPORT not in files:
+            show(f"{results / name}: {FILES[name]}")
+    if steps := list(_next_steps(summaries, results)):
+        show(" ".join(steps))
+
+
+def _next_steps(summaries: Sequence[StudySummary], results: Path) -> Iterator[str]:
+    """Yield the commands for all claims and for the full reproduction, as make targets if make has started us."""
+    is_make = "MAKELEVEL" in os.environ
+    if any(study.finding for study in summaries):
+        yield (
+            f"All claims: `make claims SCALE={results.name}`."
+            if is_make
+            else f"All claims: `outagefl claims {results}`."
+        )
+    if any(study.recorded or study.lacks_evidence for study in summaries):
+        command = "make reproduce SCALE=paper" if is_make else "outagefl reproduce --scale paper"
+        yield f"The full reproduction, which needs GPUs: `{command}`."

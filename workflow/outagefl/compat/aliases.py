@@ -176,14 +176,18 @@ MOVED = {
     "analysis.answers": "analysis.claims.answers",
     "analysis.answers.basis": "analysis.claims.answers.describe_basis",
     "analysis.answers.distance": "analysis.claims.answers.describe_fidelity",
-    "analysis.answers.in_words": "analysis.claims.answers.format_answers",
+    "analysis.answers.in_words": "compat.answers.format_answers",
+    **_moved("analysis.answers", "compat.answers", "WORDS QUESTIONS MEASUREMENTS REPEATING Answer Paper Recorded"),
+    **_moved("analysis.answers", "compat.answers", "papers answer headings"),
+    "analysis.recorded.quote.recorded_beside": "compat.answers.recorded_beside",
     "analysis.answers.judges": "analysis.claims.answers.has_verdict",
     "analysis.answers.measured": "analysis.claims.answers.describe_value",
     "analysis.answers.short": "analysis.claims.answers.format_number",
-    "analysis.answers.word": "analysis.claims.answers.verdict_label",
+    "analysis.answers.word": "compat.answers.verdict_label",
     "analysis.claim_runs": "analysis.claims.selection",
     **_moved("analysis.claims", "analysis.claims.evaluation", "CLOSE_FROM evaluate"),
     "analysis.claims_figure": "analysis.claims.verdict_figure",
+    "analysis.claims_figure.STYLES": "compat.answers.STYLES",
     "analysis.claims_files": "analysis.claims.write",
     "analysis.claims_table": "analysis.claims.verdict_table",
     "analysis.claims_table.in_order": "analysis.claims.verdict_table.sort_claims",
@@ -469,10 +473,8 @@ CHANGED_CALLS = {
     "analysis.stats.comparisons.comparisons": "comparisons",
     "commands.common.progress.job_seconds": "job_seconds",
     "execution.cache.jobs.plan_jobs": "plan_jobs",
-    **{
-        f"analysis.claims.answers.{name}": "of_claim_result"
-        for name in ("answer", "conditions", "describe_value", "verdict_label")
-    },
+    **{f"analysis.claims.answers.{name}": "of_claim_result" for name in ("conditions", "describe_value")},
+    **{f"compat.answers.{name}": "of_claim_result" for name in ("answer", "verdict_label")},
 }
 # Attributes of views, as plug-ins spell them.
 REMOVED_ATTRIBUTES = {"view.trains": "view.age, read before training"}

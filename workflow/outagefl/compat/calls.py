@@ -70,6 +70,6 @@ def job_seconds(today: Function, /, *arguments: Any, **keywords: Any) -> Any:
 def of_claim_result(today: Function, /, *arguments: Any, **keywords: Any) -> Any:
     """At a1b42fe these functions took a row of claims.csv, which lacks what the corrected verdicts are made from."""
     if "row" in keywords or (arguments and hasattr(arguments[0], "keys")):
-        successor = f"analysis.claims.answers.{today.__name__}, which takes a ClaimResult"
+        successor = f"{today.__module__.removeprefix('outagefl.')}.{today.__name__}, which takes a ClaimResult"
         raise removed_call("analysis.answers: the call with a row", successor)
     return today(*arguments, **keywords)

@@ -135,7 +135,11 @@ def use_styles(styles: Styles) -> Iterator[None]:
         _in_use.reset(token)
 
 
+def styles_in_use() -> Styles:
+    """Return the styles of the innermost ``use_styles``."""
+    return _in_use.get({})
+
+
 def style_of(name: str) -> Mapping[str, Any]:
     """Return whichever of label, colour and dash are declared for a name."""
-    in_use: Styles = _in_use.get({})
-    return in_use.get(name) or packaged_styles().get(name, {})
+    return styles_in_use().get(name) or packaged_styles().get(name, {})

@@ -31,9 +31,9 @@ findings of a theory check.
 
 The results are then presented:
 
-8. ``answers.answer`` writes the sentence for a headline claim, and ``answers.papers`` collects these sentences per
-   paper. ``verdict_table`` lists all claims, and ``verdict_table.read_claims`` reads ``claims.csv`` back.
-   ``verdict_figure.draw`` plots the headline claims.
+8. ``outcomes`` reduces the verdicts to the five outcomes that readers see, and ``answers`` has the phrases about a
+   result. ``verdict_table`` lists all claims, and ``verdict_table.read_claims`` reads ``claims.csv`` back.
+   ``verdict_figure.draw`` plots the headline claims. ``analysis.summary`` condenses them to a finding for each study.
 9. ``calibration_table`` lists the published values beside ours. ``stability`` and ``stability_figure`` show how each
    headline effect depends on the length of training.
 

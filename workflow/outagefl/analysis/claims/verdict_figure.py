@@ -1,146 +1,183 @@
-"""Plot the headline claims of all papers: the published value beside ours, with a marker for the verdict."""
+"""Draw the headline claims of all papers as a forest plot that fits a page of a paper."""
 
 import math
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import accumulate
 from typing import Any
 
 import numpy as np
 import pandas as pd
+from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
 from outagefl.analysis import drawing
-from outagefl.analysis.claims import verdicts
-from outagefl.analysis.claims.answers import (
-    describe_basis,
-    describe_value,
-    has_verdict,
-    headline_claims,
-    notices,
-    unit,
-    verdict_label,
-)
+from outagefl.analysis.claims import outcomes, verdicts
+from outagefl.analysis.claims.answers import describe_basis, format_number, has_verdict, headline_claims, notices, unit
 from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.text.figure_text import line_count, literal
 from outagefl.study.formats.claim import EFFECT, RATIO, WINS
 
-STYLES: dict[str, dict[str, Any]] = {  # Okabe and Ito's colours; the markers repeat what they encode
-    verdicts.REPRODUCED: {"color": "#0072b2", "marker": "o"},
-    verdicts.SIZE_OPEN: {"color": "#0072b2", "marker": "^", "markerfacecolor": "white", "markeredgewidth": 2},
-    verdicts.LARGER: {"color": "#009e73", "marker": "P"},
-    verdicts.DIRECTION_ONLY: {"color": "#56b4e9", "marker": "^"},
-    verdicts.NEGLIGIBLE: {"color": "#e69f00", "marker": "v"},
-    verdicts.NOT_REPRODUCED: {"color": "#d55e00", "marker": "X"},
-    verdicts.UNRESOLVED: {"color": "#8c8c8c", "marker": "o", "markerfacecolor": "white", "markeredgewidth": 2},
-    verdicts.TOO_CLOSE: {"color": "#8c8c8c", "marker": "s", "markerfacecolor": "white", "markeredgewidth": 2},
-    verdicts.UNCALIBRATED: {"color": "#777777", "marker": "h"},
-    verdicts.TUNING_INCOMPLETE: {"color": "#777777", "marker": ">"},
-    verdicts.DEMONSTRATION: {"color": "#777777", "marker": "s"},
+MARKS: dict[str, dict[str, Any]] = {  # Okabe and Ito's colours; the markers repeat what they encode
+    outcomes.HOLDS: {"color": "#0072b2", "marker": "o"},
+    outcomes.SMALLER: {"color": "#e69f00", "marker": "v"},
+    outcomes.FAILS: {"color": "#d55e00", "marker": "X"},
+    outcomes.UNDECIDED: {"color": "#777777", "marker": "o", "markerfacecolor": "white", "markeredgewidth": 1.5},
+    outcomes.NOT_TESTED: {"color": "#777777", "marker": "s"},
 }
 PUBLISHED: dict[str, Any] = {"color": "#111111", "marker": "D", "markersize": 7, "markerfacecolor": "none"}
-WIDTH = 5.0  # inches; narrow enough to read on a phone
-ROW = 0.8  # the height of one claim, in inches
-PANEL = 0.9  # the additional height of a panel for its axis, in inches
-TITLE = 53  # characters per line of a title
-HEADLINE = 56  # characters per line of a headline
-LINE = 0.22  # the height of a line of text, as a share of ROW
-SENTENCE = 62  # characters per line of smaller text
+NO_EFFECT: dict[str, Any] = {"color": "#555555", "linewidth": 1, "linestyle": ":"}
+
+FONT_SIZE = 8  # points
+# Lengths in inches.
+WIDTH = 7.0  # the text width of a two-column paper
+MARGIN = 0.08
+AXIS_LEFT = 2.85
+AXIS_WIDTH = 2.35
+LINE = 0.135  # from one line of text to the next
+ROW_GAP = 0.05
+AXIS_HEIGHT = 0.26  # the numbers below a panel
+LEGEND_HEIGHT = 0.45
+# Characters per line.
+TITLE = 88
+HEADLINE = 44
+RESULT = 26
+SENTENCE = 118
+
+
+@dataclass(frozen=True)
+class _Panel:
+    """The claims of one paper that share a unit, and so an axis. Only a paper's first panel has a title."""
+
+    title: str
+    claims: list[ClaimResult]
+
+    @property
+    def title_height(self) -> float:
+        return 1.2 * LINE * line_count(self.title) + ROW_GAP if self.title else 0
+
+    @property
+    def row_heights(self) -> list[float]:
+        return [LINE * line_count(*_texts(claim)) + ROW_GAP for claim in self.claims]
 
 
 def draw(evaluated: pd.DataFrame) -> Figure:
-    """Draw the tested headline claims, with one panel per paper and unit, and a sentence and a line per claim.
+    """Draw a row for each headline claim that was run: its name, our value with its interval, and its outcome.
 
-    Thick lines are confidence intervals, which end in an arrow if they leave the panel. Diamonds are published values.
-    A result without a verdict gets no diamond, because it is not compared with the paper.
+    An interval that leaves its panel ends in an arrow. A result that does not judge the paper is not drawn beside the
+    published value. The caveats stand below the plot.
 
     Args:
         evaluated: The table of results from ``evaluation.evaluate``.
     """
-    claims = [each for each in headline_claims(evaluated) if each.verdict in STYLES]
+    claims = [each for each in headline_claims(evaluated) if each.verdict not in (verdicts.NOT_RUN, verdicts.MISPRINT)]
     claims = [each if has_verdict(each) else replace(each, published=math.nan) for each in claims]
-    panels: dict[tuple[str, str], list[ClaimResult]] = {}
-    for claim in claims:
-        panels.setdefault((claim.paper, unit(claim)), []).append(claim)
-    figure = Figure(figsize=(WIDTH, 1.2 + PANEL * len(panels) + ROW * len(claims)), layout="constrained")
-    if not panels:
+    if not claims:
+        figure = Figure(figsize=(WIDTH, 1))
         figure.text(0.5, 0.5, "No headline claim was run.", ha="center")
         return figure
-    if notice := " ".join(notices(verdicts.to_table(claims))):
-        figure.suptitle(literal(notice, SENTENCE), x=0.01, ha="left", fontsize=9.8)
-    heights = [_y_positions(rows)[-1] + 1.15 for rows in panels.values()]  # the range of each y axis
-    drawing.grow(figure, height=ROW * sum(map(_extra_height, claims)))
-    grid = figure.subplots(len(panels), 1, squeeze=False, height_ratios=heights)[:, 0]
-    titled = set()
-    for axes, ((paper, _), rows) in zip(grid, panels.items(), strict=True):
-        if paper not in titled:
-            titled.add(paper)
-            _draw_title(figure, axes, paper, describe_basis([claim for claim in claims if claim.paper == paper]))
-        _draw_panel(axes, rows)
-    handles = []
-    if not all(math.isnan(claim.published) for claim in claims):
-        handles.append(Line2D([], [], linestyle="", label="published", **PUBLISHED))
-    handles.append(Line2D([], [], color="#555555", linewidth=5, alpha=0.55, label="ours, with its interval"))
-    handles.append(Line2D([], [], color="#555555", linestyle=":", label="no effect"))
-    figure.legend(handles=handles, loc="outside lower center", ncols=3, frameon=False)
+    panels = _panels(claims)
+    footnote = literal(_footnote(claims), SENTENCE)
+    footnote_height = LINE * line_count(footnote)
+    plot_height = sum(panel.title_height + sum(panel.row_heights) + AXIS_HEIGHT for panel in panels)
+    height = 3 * MARGIN + plot_height + LEGEND_HEIGHT + footnote_height
+    figure = Figure(figsize=(WIDTH, height))
+    top = height - 2 * MARGIN
+    for panel in panels:
+        if panel.title:
+            figure.text(MARGIN / WIDTH, top / height, panel.title, va="top", fontsize=FONT_SIZE + 1, weight="bold")
+        rows_height = sum(panel.row_heights)
+        bottom = top - panel.title_height - rows_height
+        axes = figure.add_axes((AXIS_LEFT / WIDTH, bottom / height, AXIS_WIDTH / WIDTH, rows_height / height))
+        _draw_panel(axes, panel)
+        top = bottom - AXIS_HEIGHT
+    figure.legend(
+        handles=_legend_entries(claims),
+        loc="upper center",
+        bbox_to_anchor=(0.5, top / height),
+        ncols=4,
+        fontsize=FONT_SIZE,
+        frameon=False,
+        borderaxespad=0.2,
+    )
+    figure.text(MARGIN / WIDTH, MARGIN / height, footnote, va="bottom", fontsize=FONT_SIZE - 0.5, color="#444444")
     return figure
 
 
-def _draw_title(figure: Figure, axes: Axes, paper: str, ran: str) -> None:
-    title = literal(paper, TITLE)
-    facts = literal(ran, SENTENCE)
-    lines = len(facts.splitlines())
-    axes.set_title(title, loc="left", y=1, pad=4 + 12 * lines, fontsize=10, weight="bold")
-    axes.text(0, 1, facts, transform=axes.transAxes, va="bottom", fontsize=9.4, style="italic")
-    drawing.grow(figure, height=drawing.LINE * (line_count(title) + lines - 3))
+def _panels(claims: Sequence[ClaimResult]) -> list[_Panel]:
+    panels = []
+    for paper in dict.fromkeys(claim.paper for claim in claims):
+        own = [claim for claim in claims if claim.paper == paper]
+        for number, name in enumerate(dict.fromkeys(map(unit, own))):
+            title = literal(paper, TITLE) if number == 0 else ""
+            panels.append(_Panel(title, [claim for claim in own if unit(claim) == name]))
+    return panels
 
 
-def _texts(row: ClaimResult) -> tuple[str, str]:
-    """Return a claim's headline and the sentence with its verdict and numbers, both wrapped."""
-    return literal(row.headline, HEADLINE), literal(
-        f"{verdict_label(row)}{describe_value(row, interval=False)}", SENTENCE
-    )
+def _footnote(claims: Sequence[ClaimResult]) -> str:
+    """Return what was run for each paper, followed by the caveats of these results."""
+    sentences = []
+    for paper in dict.fromkeys(claim.paper for claim in claims):
+        if facts := describe_basis([claim for claim in claims if claim.paper == paper]):
+            sentences.append(f"{paper.partition(':')[0]}: {facts}.")
+    return " ".join([*sentences, *notices(verdicts.to_table(claims))])
 
 
-def _extra_height(row: ClaimResult) -> float:
-    """Return the height that a claim's texts need beyond the three lines of a row, as a share of ``ROW``."""
-    return LINE * max(0, sum(map(line_count, _texts(row))) - 3)
+def _legend_entries(claims: Sequence[ClaimResult]) -> list[Artist]:
+    """Return an entry for each mark that is drawn."""
+    present = {outcomes.outcome(claim) for claim in claims}
+    entries: list[Artist] = [
+        Line2D([], [], linestyle="", label=name, **MARKS[name]) for name in MARKS if name in present
+    ]
+    if any(math.isfinite(claim.published) for claim in claims):
+        entries.append(Line2D([], [], linestyle="", label="published", **PUBLISHED))
+    if not all(math.isnan(claim.low) for claim in claims):
+        entries.append(Line2D([], [], color="#777777", linewidth=2, label="confidence interval"))
+    if any(_null_values([claim]) for claim in claims):
+        entries.append(Line2D([], [], label="no effect", **NO_EFFECT))
+    return entries
 
 
-def _y_positions(rows: Sequence[ClaimResult]) -> list[float]:
-    return [row_number + extra for row_number, extra in enumerate(accumulate(map(_extra_height, rows)))]
+def _texts(claim: ClaimResult) -> tuple[str, str]:
+    """Return the wrapped texts on the left and on the right of a claim's row."""
+    name = claim.headline + (" (equal tuning)" if claim.is_tuned else "") + (" (theory)" if claim.is_theory else "")
+    value = "" if math.isnan(claim.ours) else f"{format_number(claim.ours)} {unit(claim)}\n"
+    outcome = outcomes.describe_outcome(claim, claim.diverged)
+    return literal(name, HEADLINE), literal(value + outcome, RESULT)
 
 
-def _draw_panel(axes: Axes, rows: Sequence[ClaimResult]) -> None:
-    """Draw a line for each claim, below its name and its verdict with the numbers."""
+def _draw_panel(axes: Axes, panel: _Panel) -> None:
+    rows = panel.claims
     null = _null_values(rows)
     left, right = _axis_limits(rows, null)
     axes.set_xlim(left, right)
-    axes.locator_params("x", nbins=7)
+    axes.locator_params("x", nbins=5)
     if rows[0].unit == RATIO and right > 2 * left:  # else there would be no ticks
         axes.set_xscale("log")
         drawing.plain_numbers(axes.xaxis)
-    positions = _y_positions(rows)
-    axes.set_ylim(positions[-1] + 0.3, -0.85)
+    axes.set_ylim(sum(panel.row_heights), 0)  # in inches, from the top
     axes.set_yticks([])
+    axes.tick_params(labelsize=FONT_SIZE, pad=1)
     axes.grid(visible=False)
     axes.spines[["left", "right", "top"]].set_visible(False)
-    for y, row in zip(positions, rows, strict=True):
-        style = STYLES[row.verdict]
-        text: dict[str, Any] = {"transform": axes.get_yaxis_transform(), "va": "bottom"}
-        headline, sentence = _texts(row)
-        axes.text(0, y - 0.16 - LINE * line_count(sentence), headline, fontsize=10.8, **text)
-        axes.text(0, y - 0.14, sentence, fontsize=9.8, color="#444444", **text)
-        for value in null:
-            axes.plot([value, value], [y - 0.12, y + 0.12], color="#555555", linewidth=1.2, linestyle=":")
-        ends = np.clip([row.low, row.high], left, right)
-        axes.plot(ends, [y, y], color=style["color"], linewidth=5, alpha=0.55, solid_capstyle="butt")
-        for end, is_clipped, arrow in ((left, row.low < left, "<"), (right, row.high > right, ">")):
+    for value in null:
+        axes.axvline(value, **NO_EFFECT)
+    text: dict[str, Any] = {"transform": axes.get_yaxis_transform(), "va": "center", "fontsize": FONT_SIZE}
+    for end, height, row in zip(accumulate(panel.row_heights), panel.row_heights, rows, strict=True):
+        y = end - height / 2
+        name, result = _texts(row)
+        axes.text((MARGIN - AXIS_LEFT) / AXIS_WIDTH, y, name, **text)
+        axes.text(1.04, y, result, **text)
+        mark = MARKS[outcomes.outcome(row)]
+        axes.plot(
+            np.clip([row.low, row.high], left, right), [y, y], color=mark["color"], linewidth=2, solid_capstyle="butt"
+        )
+        for limit, is_clipped, arrow in ((left, row.low < left, "<"), (right, row.high > right, ">")):
             if is_clipped:
-                axes.plot(end, y, marker=arrow, color=style["color"], markersize=6, clip_on=False)
-        axes.plot(row.ours, y, linestyle="", markersize=8, **style)
+                axes.plot(limit, y, marker=arrow, color=mark["color"], markersize=5, clip_on=False)
+        axes.plot(row.ours, y, linestyle="", markersize=6, **mark)
         axes.plot(row.published, y, linestyle="", **PUBLISHED)
 
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pandas as pd
 
-from outagefl.analysis.claims import verdicts
+from outagefl.analysis.claims import outcomes, verdicts
 from outagefl.analysis.claims.answers import calibration, describe_basis, notices
 from outagefl.analysis.claims.fidelity import NOT_RECORDED, REDUCED
 from outagefl.analysis.claims.verdicts import COLUMNS, THEORY, ClaimResult
@@ -24,12 +24,12 @@ NUMBERS = {  # heading → the column that is shown there
     **{"p": "p", "p against": "p_against", "p size": "p_size", "seeds": "n"},
 }
 LEGEND = (
-    "Theory is computed without training. Intervals are widened from 95 % for a claim's interim analyses and "
-    "comparisons; p-values are also corrected over its family."
+    "Confidence levels are 95 % or more, to allow for a claim's interim analyses and comparisons. The p-values are "
+    "also corrected for the number of claims."
 )
 REQUIRED = ("id", "study", "verdict", "text", "says", "published", "unit", "ours", "n")  # written by all releases
 # The columns that fit on a printed page. WIDTHS are shares of the line: first the claims' names, then these columns.
-PRINTED = ("what is claimed", "verdict", "published", "ours", "interval", "seeds")
+PRINTED = ("what is claimed", "outcome", "published", "ours", "interval", "seeds")
 WIDTHS = (0.12, 0.27, 0.16, 0.12, 0.13, 0.13, 0.07)
 
 
@@ -96,9 +96,8 @@ def _variants(row: ClaimResult) -> list[str]:
 
 
 def qualified_verdict(row: ClaimResult) -> str:
-    """Return the verdict with its limits: theory only, reduced runs, or only some of the claim's settings."""
-    limits = _verdict_limits(row)
-    return f"{row.verdict} ({limits})" if limits else row.verdict
+    """Return the outcome with its qualifier and limits: theory only, reduced runs, or only some of the settings."""
+    return outcomes.describe_outcome(row, _verdict_limits(row))
 
 
 def _verdict_limits(row: ClaimResult) -> str:
@@ -166,9 +165,11 @@ def page_rows(evaluated: pd.DataFrame, places: Collection[str]) -> list[dict[Any
 
         name: The claim's name for display.
         anchor: The anchor of the row.
-        rank: The position of the verdict in ``verdicts.VERDICTS``.
+        outcome: One of ``outcomes.OUTCOMES``.
+        rank: The position of the outcome among these.
+        is_run: Whether the claim was measured or computed at this scale.
         kind: Whether runs or a computation decide the claim.
-        limits: The limits of the verdict.
+        limits: The qualifier and the limits of the outcome.
         remarks: The result of ``remarks``.
         calibration_note: The outcome of the calibration as a sentence.
         group: The anchor of the claim's experiment, or of its study's theory section.
@@ -183,9 +184,11 @@ def page_rows(evaluated: pd.DataFrame, places: Collection[str]) -> list[dict[Any
         shown = {
             "name": name(row),
             "anchor": "-".join([row.study, row.id, *_variants(row)]),
-            "rank": verdicts.VERDICTS.index(row.verdict),
+            "outcome": outcomes.outcome(row),
+            "rank": outcomes.OUTCOMES.index(outcomes.outcome(row)),
+            "is_run": row.verdict != verdicts.NOT_RUN,
             "kind": BY_COMPUTATION if row.is_theory else BY_RUNS,
-            "limits": _verdict_limits(row),
+            "limits": ", ".join(filter(None, [outcomes.qualifier(row), _verdict_limits(row)])),
             "remarks": remarks(row),
             "calibration_note": calibration(row),
             "group": group,
@@ -199,7 +202,7 @@ def page_rows(evaluated: pd.DataFrame, places: Collection[str]) -> list[dict[Any
 def claims_table(evaluated: pd.DataFrame) -> pd.DataFrame:
     """Format all claims as a table of texts, for ``claims.html`` and ``claims.tex``."""
     results = verdicts.from_table(sort_claims(evaluated))
-    columns = ["study", "what is claimed", "verdict", "fidelity", *NUMBERS]
+    columns = ["study", "what is claimed", "outcome", "fidelity", *NUMBERS]
     rows = []
     for row in results:
         claimed = f"{row.text} ({row.source}; unit: {row.unit})"

@@ -5,9 +5,11 @@ from outagefl.files import checksum
 
 SHIPPED = packaged.ROOT / "docs" / "evidence"
 CLAIMS = "claims.csv"
+CURVES = "accuracy_over_time"  # the figure that a summary shows
 ORIGIN = "origin.csv"  # a row for each study: who trained its runs, on what, and the command that repeats them
 
 
 def shipped_checksums() -> list[str]:
-    """Of the files that reports quote, so that new evidence makes them out of date."""
-    return [checksum(SHIPPED / name) for name in (CLAIMS, ORIGIN) if (SHIPPED / name).is_file()]
+    """Return the checksums of the files that reports show, so that new evidence makes the reports out of date."""
+    shown = [SHIPPED / CLAIMS, SHIPPED / ORIGIN, *sorted(SHIPPED.glob(f"*-{CURVES}.png"))]
+    return [checksum(file) for file in shown if file.is_file()]

@@ -1,25 +1,43 @@
-"""What recorded runs found, to be shown beside results that cannot judge a paper themselves."""
+"""What the recorded runs found, to be shown beside results that cannot judge a paper themselves."""
 
-import pandas as pd
+from dataclasses import dataclass
+from pathlib import Path
 
-from outagefl.analysis.claims.answers import Recorded, papers
 from outagefl.analysis.claims.verdict_table import read_claims
-from outagefl.analysis.recorded.files import CLAIMS, ORIGIN, SHIPPED
+from outagefl.analysis.recorded.files import CLAIMS, CURVES, ORIGIN, SHIPPED
 from outagefl.analysis.runs import read_table
+from outagefl.analysis.summary.finding import Finding, findings
 
 
-def recorded_beside(evaluated: pd.DataFrame) -> dict[str, Recorded]:
-    """Study → its recorded answer, where ``evaluated`` has none. A study under another title is another study."""
-    unanswered = {(each.study, each.title) for each in papers(evaluated) if not each.lead.has_verdict}
-    if not unanswered or not (SHIPPED / ORIGIN).is_file():
+@dataclass(frozen=True)
+class RecordedFinding:
+    """A study's finding from the runs that ship with the package.
+
+    Attributes:
+        finding: What the runs found.
+        trained_by: The versions of outagefl that trained them.
+        command: The command that repeats them.
+        curves: The figure of their learning curves, if the package has it.
+    """
+
+    finding: Finding
+    trained_by: str
+    command: str
+    curves: Path | None
+
+
+def recorded_findings() -> dict[tuple[str, str], RecordedFinding]:
+    """Return the recorded findings by name and title of the study, since a study with another title is another one."""
+    if not (SHIPPED / ORIGIN).is_file():
         return {}
-    columns = ("study", "scale", "trained_by", "command")
+    columns = ("study", "trained_by", "command")
     origins = read_table(SHIPPED / ORIGIN, "the origin of recorded evidence", columns, dtype=str).set_index("study")
-    found = {}
-    for paper in papers(read_claims(SHIPPED / CLAIMS)):
-        if (paper.study, paper.title) in unanswered and paper.lead.has_verdict:
-            origin = origins.loc[paper.study]
-            found[paper.study] = Recorded(
-                paper, str(origin["scale"]), str(origin["trained_by"]), str(origin["command"])
+    recorded = {}
+    for study, finding in findings(read_claims(SHIPPED / CLAIMS)).items():
+        if finding.has_verdict:
+            origin = origins.loc[study]
+            curves = SHIPPED / f"{study}-{finding.lead.experiment}-{CURVES}.png"
+            recorded[study, finding.lead.paper] = RecordedFinding(
+                finding, str(origin["trained_by"]), str(origin["command"]), curves if curves.is_file() else None
             )
-    return found
+    return recorded

@@ -10,17 +10,19 @@ from typing import Any
 
 from markupsafe import Markup
 
-from outagefl.analysis.claims import calibration_table, fidelity
-from outagefl.analysis.claims.answers import QUESTIONS, REPEATING, headings, notices, papers
-from outagefl.analysis.claims.verdict_figure import STYLES
+from outagefl.analysis.claims import calibration_table, fidelity, outcomes
+from outagefl.analysis.claims.answers import headline_claims, notices
+from outagefl.analysis.claims.verdict_figure import MARKS
 from outagefl.analysis.claims.verdict_table import page_rows, read_claims
-from outagefl.analysis.claims.verdicts import MEANINGS, NOT_RUN
-from outagefl.analysis.recorded.quote import recorded_beside
+from outagefl.analysis.claims.verdicts import NOT_RUN
 from outagefl.analysis.report import TEMPLATES, sections
+from outagefl.analysis.report.cards import Card, cards, curves_of
 from outagefl.analysis.report.sources import what_was_read
 from outagefl.analysis.runs import read_index
 from outagefl.analysis.stats import advice, ranking
 from outagefl.analysis.styles import counted, label
+from outagefl.analysis.summary.studies import read_summaries
+from outagefl.analysis.summary.terminal import NO_EVIDENCE
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.execution.provenance.records import RUNS, Record, Records
 from outagefl.execution.rank import always_online
@@ -29,7 +31,7 @@ from outagefl.study.config import read_yaml
 from outagefl.study.formats.claim import ERRATA
 from outagefl.study.settings import RecordedSettings
 
-COLOURS = {verdict: style["color"] for verdict, style in STYLES.items()}
+COLOURS = {outcome: mark["color"] for outcome, mark in MARKS.items()}
 CHOICES = "results/choices/"
 PACKAGES = ("torch", "numpy", "snakemake")  # whose versions are shown; records have all
 
@@ -53,22 +55,27 @@ def write_results(
     configuration = as_model(RecordedSettings, read_yaml(results / scale / "config.yaml"))
     studies = sections.of_studies(tree, configuration, shown, checks)
     overview = _overview(tree, configuration, studies)
-    overview["notices"] = [*notes, *overview["notices"]]
+    overview["warnings"] = [*notes, *overview["warnings"]]
     overview["rankings"] = [
         _take_ranking(study, group, results / scale / group.anchor / "tables")
         for study in studies
         for group in study.groups
         if "ranking" in shown.get(group.anchor, {}).get("tables", ())
     ]
+    ranked = {each["study"].anchor for each in overview["rankings"]}
+    overview["cards"] = cards([each for each in read_summaries(results / scale) if each.name not in ranked], studies)
     decided: dict[str, list[dict[str, Any]]] = {}
     for row in overview["rows"]:
-        if row["verdict"] != NOT_RUN:
+        if row["is_run"]:
             decided.setdefault(row["group"], []).append(row)
-    title = "Which rule to use?" if overview["rankings"] else "What these runs measured"
-    if overview["papers"] and QUESTIONS[0] in overview["headings"]:
-        title = "Does this paper hold?" if len(studies) == 1 else "Do these papers hold?"
-    lead = f"Federated learning with unreliable devices. Scale: {scale}. Points are points of test accuracy."
-    _write(target, title, lead, scale=scale, sections=studies, overview=overview, decided=decided)
+    title = "Which rule to use?" if ranked else _title(overview["cards"])
+    _write(target, title, "", scale=scale, sections=studies, overview=overview, decided=decided)
+
+
+def _title(shown: Sequence[Card]) -> str:
+    if shown and all(card.summary.is_packaged and card.summary.finding for card in shown):
+        return f"What the {'paper claims' if len(shown) == 1 else 'papers claim'}, and what we found"
+    return "What these runs found"
 
 
 def _take_ranking(study: sections.Section, group: sections.Group, tables: Path) -> dict[str, Any]:
@@ -82,6 +89,7 @@ def _take_ranking(study: sections.Section, group: sections.Group, tables: Path) 
         "advice": advice.read_advice(tables, has_cost=len(items) > 1),
         "findings": ranking.describe_ranking(ranking.read_ranking(tables / "ranking.csv")),
         "tables": items,
+        "curves": curves_of(group),
     }
 
 
@@ -99,7 +107,7 @@ def write_descriptions(
 
 
 def _overview(tree: Records, configuration: RecordedSettings, studies: Sequence[sections.Section]) -> dict[str, Any]:
-    """The first part: answers, the figure of headline claims, all claims, errata, verdicts, what was run."""
+    """Collect what follows the summaries: the figure of headline claims, all claims, errata and what was run."""
     folder = f"results/{configuration.scale}"
     table, index, resolved = (f"{folder}/{name}" for name in ("claims.csv", "runs.csv", "config.yaml"))
     evaluated = read_claims(tree.at(table))
@@ -109,23 +117,20 @@ def _overview(tree: Records, configuration: RecordedSettings, studies: Sequence[
     items = [each for group in groups for each in group.items]
     behind = tree.behind([table, index, resolved, *(file for each in items for file in each.origin["files"])])
     compared = {f"results/{run}/metrics.parquet" for run in read_index(tree.at(index))["run"]}
-    figure = sections.item(tree, f"{folder}/claims.png", "picture", "claims_figure", "The papers' headline claims")
+    figure = sections.item(tree, f"{folder}/claims.png", "picture", "claims_figure", "Measured in this run")
     places = {group.anchor for group in groups} | {each.anchor for each in items}
-    answered = list(papers(evaluated))
     ran = facts({path: record for path, record in sorted(behind.items()) if record}, compared, configuration)
     read, warnings = what_was_read(tree, behind, configuration)
     return {
-        "headings": headings(answered),
-        "papers": answered,
-        "notices": [*warnings, *notices(evaluated)],
+        "warnings": warnings,
+        "notices": notices(evaluated),
+        "no_evidence": NO_EVIDENCE,
         "fidelities": fidelity.MEANINGS,
         "studies": list(evaluated["study"].unique()),
-        "meanings": MEANINGS,
+        "meanings": outcomes.MEANINGS,
+        "has_headlines": any(each.verdict != NOT_RUN for each in headline_claims(evaluated)),
         "figure": figure,
         "stability": sections.item(tree, f"{folder}/stability.png", "stability", "stability", "By length of training"),
-        "recorded": list(recorded_beside(evaluated).values()),
-        "repeating": REPEATING,
-        "recorded_headings": headings([]),
         "facts": ran | {"What was read": read} if read else ran,
         "caption": sections.caption("claims"),
         "rows": page_rows(evaluated[~is_slip], places),

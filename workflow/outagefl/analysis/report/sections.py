@@ -8,6 +8,7 @@ import hashlib
 import re
 import struct
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
 from pathlib import Path
@@ -16,8 +17,9 @@ from typing import Any
 import pandas as pd
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markupsafe import Markup
+from PIL import Image
 
-from outagefl.analysis.drawing import PIXELS_PER_INCH
+from outagefl.analysis.drawing import LEGEND_KEY, PIXELS_PER_INCH
 from outagefl.analysis.report import TEMPLATES
 from outagefl.analysis.runs import read_index, read_table
 from outagefl.analysis.styles import label, symbol
@@ -47,6 +49,13 @@ def read_image(path: Path) -> dict[str, Any]:
         raise DataError(f"{path}: not a whole PNG image; delete it and start the workflow again")
     width, height = (round(pixels / SHARPNESS) for pixels in struct.unpack(">II", content[16:24]))
     return {"src": f"data:image/png;base64,{base64.b64encode(content).decode()}", "width": width, "height": height}
+
+
+def read_legend(path: Path) -> list[str]:
+    """Return the entries of a figure's legend. Figures of earlier releases do not list them."""
+    with suppress(OSError), Image.open(path) as image:
+        return str(image.info.get(LEGEND_KEY, "")).splitlines()
+    return []
 
 
 def read_html(path: Path) -> Markup:
@@ -188,12 +197,18 @@ def item(
     Raises DataError, which names the file, for a result or record that is missing or damaged.
     """
     content, file = require_record(tree, path).content, tree.at(path)
-    text = caption(
-        template or content["script"], settings=content["settings"], wildcards=content["wildcards"], path=path
-    )
     if file.suffix != ".png" and table is None:
         table = {".html": read_html, ".csv": read_csv}[file.suffix](file)
     image = read_image(file) if file.suffix == ".png" else None
+    # A caption looks into ``shown`` before it explains a mark or a sign that not every figure or table has.
+    shown = read_legend(file) if image else table
+    text = caption(
+        template or content["script"],
+        settings=content["settings"],
+        wildcards=content["wildcards"],
+        path=path,
+        shown=shown,
+    )
     return Item(anchor, title or title_of(file.stem), text, origin(tree, path), image, table)
 
 

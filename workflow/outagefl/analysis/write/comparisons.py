@@ -34,8 +34,9 @@ def write_comparisons(
     baselines = analysis.baseline
     index = read_index(index_file)
     table = comparisons(scores(index, root, analysis.tail), baselines, analysis.equivalence_margin)
+    spread = " ± half the 95 % t interval" if table["mean_low"].notna().any() else ""
     caption = (
-        f"{title}: mean ± half the 95 % t interval over seeds, paired differences to "
+        f"{title}: mean{spread} over seeds, paired differences to "
         f"{' and to '.join(map(label, baselines))}; paired t-test, Holm-corrected: * p < .05, ** p < .01, *** p < .001."
     )
     if diverged := divergence_note(index, root):

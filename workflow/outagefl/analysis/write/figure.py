@@ -6,6 +6,7 @@ from typing import Any
 
 from outagefl import hooks
 from outagefl.analysis.drawing import save, theme
+from outagefl.analysis.looks import distinct_looks
 from outagefl.analysis.runs import data_note, read_index
 from outagefl.analysis.text.figure_text import drawn_by
 
@@ -21,6 +22,6 @@ def write_figure(output: Mapping[str, str], index_file: Path | str, root: Path, 
     """
     index = read_index(index_file)
     draw, options = hooks.compatibility().load_output("figure", settings)
-    with theme(), drawn_by("figure", settings["kind"]):
+    with theme(), drawn_by("figure", settings["kind"]), distinct_looks(list(index["method"].unique())):
         figure = draw(index, root, **options)
     save(figure, output["pdf"], output["png"], note=data_note(index, root))

@@ -223,6 +223,7 @@ class Study(FileModel):
     """A study, with title, engine, setting, methods and experiments."""
 
     title: str = Field(description="its heading in the report")
+    idea: str = Field(default="", description="what its method does, in one sentence for the summary and the report")
     engine: str = Field(description=f"one of {', '.join(spec.RUNS)}")
     own_settings: bool = Field(
         default=False,

@@ -1,0 +1,63 @@
+"""The five outcomes that readers see. Each stands for several of the finer verdicts, which ``claims.csv`` keeps."""
+
+import math
+
+from outagefl.analysis.claims import fidelity, verdicts
+from outagefl.analysis.claims.answers import has_verdict
+from outagefl.analysis.claims.verdicts import ClaimResult
+
+HOLDS = "holds"
+SMALLER = "holds but smaller"
+FAILS = "does not hold"
+UNDECIDED = "undecided"
+NOT_TESTED = "not tested"
+MEANINGS = {
+    HOLDS: "the effect is significant, and not shown to be smaller than the paper says",
+    SMALLER: "the effect is significant, but smaller than published, or too small to matter",
+    FAILS: "the effect is significantly absent or reversed, or a stated value or bound is wrong",
+    UNDECIDED: "the confidence interval allows both answers, so more seeds are needed",
+    NOT_TESTED: "the claim was not run, or its runs are too far from the paper's to judge it",
+}
+OUTCOMES = tuple(MEANINGS)
+OF_VERDICTS = {
+    verdicts.REPRODUCED: HOLDS,
+    verdicts.SIZE_OPEN: HOLDS,
+    verdicts.LARGER: HOLDS,
+    verdicts.DIRECTION_ONLY: SMALLER,
+    verdicts.NEGLIGIBLE: SMALLER,
+    verdicts.NOT_REPRODUCED: FAILS,
+    verdicts.UNRESOLVED: UNDECIDED,
+    verdicts.TOO_CLOSE: UNDECIDED,
+}
+_QUALIFIERS = {  # what a reader would lose by seeing the outcome alone
+    verdicts.SIZE_OPEN: "size not confirmed",
+    verdicts.LARGER: "larger than published",
+    verdicts.NEGLIGIBLE: "too small to matter",
+    verdicts.UNCALIBRATED: "baselines miss their published values",
+    verdicts.TUNING_INCOMPLETE: "tuning incomplete",
+    verdicts.DEMONSTRATION: "demonstration",
+    verdicts.NOT_RUN: "not run at this scale",
+    verdicts.MISPRINT: "misprint",
+}
+
+
+def outcome(result: ClaimResult) -> str:
+    """Return which of the five ``OUTCOMES`` a result has."""
+    return OF_VERDICTS.get(result.verdict, NOT_TESTED) if has_verdict(result) else NOT_TESTED
+
+
+def qualifier(result: ClaimResult) -> str:
+    """Return the few words that complete an outcome, such as why a claim was not tested. They may be empty."""
+    if fidelity.NOT_RECORDED in (result.fidelity, result.calibration):
+        return "stored by an earlier release"
+    if result.fidelity == fidelity.DEMONSTRATION:
+        return _QUALIFIERS[verdicts.DEMONSTRATION]
+    if outcome(result) == UNDECIDED and not math.isnan(result.seeds_needed):
+        return f"about {result.seeds_needed:,.0f} seeds needed"
+    return _QUALIFIERS.get(result.verdict, "")
+
+
+def describe_outcome(result: ClaimResult, *limits: str) -> str:
+    """Return the outcome with its qualifier and any further limits in brackets: ``holds (size not confirmed)``."""
+    remarks = ", ".join(filter(None, [qualifier(result), *limits]))
+    return f"{outcome(result)} ({remarks})" if remarks else outcome(result)

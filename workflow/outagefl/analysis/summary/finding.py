@@ -1,0 +1,174 @@
+"""What some runs found about a study's main claim, and how far that can be trusted.
+
+Two claims of a study have a ``role``: ``lead`` is its main result, and ``reason`` asks whether its idea causes it.
+"""
+
+import math
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+import pandas as pd
+
+from outagefl.analysis.claims import fidelity, outcomes, verdicts
+from outagefl.analysis.claims.answers import (
+    calibration,
+    capitalised,
+    conditions,
+    describe_fidelity,
+    format_number,
+    has_verdict,
+    headline_claims,
+    unit,
+)
+from outagefl.analysis.claims.verdicts import ClaimResult
+from outagefl.analysis.styles import counted
+from outagefl.analysis.writers import DASH, NO_BREAK
+
+_CALIBRATION = {
+    verdicts.CALIBRATED: "the baselines match their published values",
+    verdicts.MISSED: "the baselines miss their published values",
+    verdicts.NOTHING_PUBLISHED: "no published baselines to check against",
+}
+
+
+@dataclass(frozen=True)
+class Statement:
+    """One claim's result in words.
+
+    Attributes:
+        outcome: One of ``outcomes.OUTCOMES``.
+        label: The outcome with its qualifier. It is empty for a demonstration, whose caveat says that once.
+        measured: The comparison with our value, its confidence interval and the published value.
+    """
+
+    outcome: str
+    label: str
+    measured: str
+
+    @classmethod
+    def of(cls, result: ClaimResult) -> "Statement":
+        """Put a result into words."""
+        is_demonstration = result.fidelity == fidelity.DEMONSTRATION
+        label = "" if is_demonstration else f"{capitalised(outcomes.describe_outcome(result))}."
+        return cls(outcomes.outcome(result), label, _describe_measurement(result))
+
+    def __str__(self) -> str:
+        return f"{self.label} {self.measured}".strip()
+
+
+@dataclass(frozen=True)
+class Finding:
+    """The result of a study's main claim.
+
+    Attributes:
+        lead: The main claim.
+        others: The same claim under equal tuning, and the claims with the role ``reason``, where these were run.
+        counts: How many of all the study's claims have each outcome, among those that training runs have tested.
+    """
+
+    lead: ClaimResult
+    others: tuple[ClaimResult, ...]
+    counts: Counter[str]
+
+    @property
+    def has_verdict(self) -> bool:
+        """Whether the runs judge the claim, as opposed to only measuring it."""
+        return has_verdict(self.lead)
+
+    @property
+    def statements(self) -> list[Statement]:
+        """The main result, followed by the tuned one and by any ablation whose outcome differs from it."""
+        main = outcomes.outcome(self.lead)
+        shown = [each for each in self.others if each.role == "lead" or outcomes.outcome(each) != main]
+        return [Statement.of(each) for each in (self.lead, *shown)]
+
+    @property
+    def caveat(self) -> str:
+        """One sentence on what the result rests on. It is empty if nothing was trained."""
+        lead = self.lead
+        if not lead.n:
+            return ""
+        is_stand_in = any(note and note in lead.differences for note in lead.data.split("; "))
+        data = ("stand-in " if is_stand_in else "") + lead.ran.partition("; ")[0]
+        text = f"{counted(f'{lead.n:.0f}', 'seeds')} on {data}"
+        if lead.fidelity == fidelity.DEMONSTRATION:
+            return f"A demonstration with {text}, which does not test the claim."
+        if lead.own_settings and math.isnan(lead.published):  # a user's own question, with no paper to differ from
+            return f"{text}."
+        if lead.fidelity == fidelity.REDUCED and lead.differences != lead.data:
+            text += ", in a reduced setting"
+        if lead.own_settings:
+            text += " of our own" if text.endswith("setting") else ", in a setting of our own"
+        return "; ".join(filter(None, [text, _CALIBRATION.get(lead.calibration)])) + "."
+
+    @property
+    def tally(self) -> str:
+        """The outcomes of all tested claims, so that the main one does not hide the others. Empty if it is alone."""
+        if self.counts.total() < 2:
+            return ""
+        parts = [f"{name}: {self.counts[name]}" for name in outcomes.OUTCOMES if self.counts[name]]
+        return f"{self.counts.total()} claims tested ({', '.join(parts)})."
+
+    @property
+    def details(self) -> dict[str, str]:
+        """Everything else that a careful reader asks about the main result, by heading."""
+        lead = self.lead
+        ablations = " ".join(str(Statement.of(each)) for each in self.others if each.role != "lead")
+        texts = {
+            "Claim": f"{lead.text} ({lead.source})" if lead.source else lead.text,
+            "Comparison shown": lead.comparison,
+            "Confidence level": "" if math.isnan(lead.level) else f"{100 * lead.level:.4g}{NO_BREAK}%",
+            "Ablation": ablations,
+            "Runs of this comparison": conditions(lead),
+            "Differences from the paper": describe_fidelity(lead),
+            "Calibration": calibration(lead),
+            "Note": capitalised(lead.note),
+        }
+        return {heading: text for heading, text in texts.items() if text and text != DASH}
+
+
+def findings(evaluated: pd.DataFrame) -> dict[str, Finding]:
+    """Return the finding of each study that has a claim with the role ``lead``.
+
+    Of several such claims, the first with a verdict is taken, or else the first that was run.
+
+    Args:
+        evaluated: The table of results from ``evaluation.evaluate``.
+    """
+    claims = sorted(
+        headline_claims(evaluated), key=lambda each: (each.verdict == verdicts.NOT_RUN, not has_verdict(each))
+    )
+    tested = [each for each in verdicts.from_table(evaluated) if each.n and has_verdict(each)]
+    found = {}
+    for study in evaluated["study"].unique():
+        own = [each for each in claims if each.study == study]
+        if leads := _first_claim(own, "lead"):
+            others = [*leads[1:], *_first_claim(own, "reason")]
+            counts = Counter(outcomes.outcome(each) for each in tested if each.study == study)
+            found[study] = Finding(leads[0], tuple(each for each in others if each.verdict != verdicts.NOT_RUN), counts)
+    return found
+
+
+def _first_claim(results: list[ClaimResult], role: str) -> list[ClaimResult]:
+    """Return the results of the first claim with a role. There are two if it was judged both untuned and tuned."""
+    with_role = [each for each in results if each.role == role]
+    return [each for each in with_role if each.id == with_role[0].id]
+
+
+def _describe_measurement(result: ClaimResult) -> str:
+    return "".join(_parts_of_measurement(result)) + "."
+
+
+def _parts_of_measurement(result: ClaimResult) -> Iterator[str]:
+    yield capitalised(result.headline)
+    if result.hyperparameters:
+        yield ", with equal tuning" if result.is_tuned else ", untuned"
+    if not math.isnan(result.ours):
+        yield f": {format_number(result.ours)}{NO_BREAK}{unit(result)}"
+        if not math.isnan(result.low):
+            yield f" [{format_number(result.low)},{NO_BREAK}{format_number(result.high)}]"
+        if has_verdict(result) and not math.isnan(result.published):
+            yield f", published{NO_BREAK}{format_number(result.published)}"
+    if result.diverged:
+        yield f", but {result.diverged}"

@@ -1,0 +1,98 @@
+"""Format the summaries of studies for a terminal."""
+
+import textwrap
+from collections.abc import Iterator, Sequence
+from dataclasses import astuple
+
+from outagefl.analysis.summary.finding import Finding
+from outagefl.analysis.summary.methods import RankedMethods
+from outagefl.analysis.summary.studies import StudySummary
+from outagefl.analysis.writers import NO_BREAK
+
+WIDTH = 120  # characters
+NO_EVIDENCE = "Not tested. No runs with the paper's own network and schedule are recorded yet."
+_INDENT = 12  # characters before the text of a labelled line
+
+
+def format_summaries(summaries: Sequence[StudySummary], width: int = WIDTH) -> str:
+    """Format a paragraph for each study.
+
+    Packaged papers that are shown together rank their methods in one line, so that all fit on a screen. Any other study
+    gets the whole table.
+    """
+    paragraphs = []
+    for study in summaries:
+        is_brief = study.is_packaged and len(summaries) > 1
+        lines = textwrap.wrap(study.title, width)
+        for heading, texts in _labelled_texts(study, is_brief=is_brief).items():
+            lines += _hanging_lines(heading, texts, width)
+        if study.methods and not is_brief:
+            lines += ["", *_table(study.methods, width)]
+            if study.other_experiments:
+                others = f"The report also has the experiments {', '.join(study.other_experiments)}."
+                lines += _indented(others, width)
+        paragraphs.append("\n".join(lines))
+    if key := _key(summaries):
+        paragraphs.append(textwrap.fill(key, width))
+    return "\n\n".join(paragraphs)
+
+
+def _labelled_texts(study: StudySummary, *, is_brief: bool) -> dict[str, list[str]]:
+    texts = {"Idea": [study.idea], "Claim": [study.claim]}
+    if study.recorded:
+        texts["Recorded"] = _sentences(study.recorded.finding)
+    elif study.lacks_evidence:
+        texts["Recorded"] = [NO_EVIDENCE]
+    if study.finding:
+        texts["This run"] = _sentences(study.finding)
+        texts["All claims"] = [study.finding.tally]
+    elif study.claims:
+        texts["Claims"] = ["`outagefl claims` lists them. One with `headline` and `role: lead` would stand here."]
+    if study.methods and is_brief:
+        ranked = [f"{row.method} {row.accuracy}".replace(" ", NO_BREAK) for row in study.methods.overall]
+        texts["Accuracy"] = [f"{', '.join(ranked)}{NO_BREAK}%"]
+    return texts
+
+
+def _sentences(finding: Finding) -> list[str]:
+    statements = [str(each) for each in finding.statements]
+    if len(statements) == 1 and not finding.has_verdict:
+        return [f"{statements[0]} {finding.caveat}"]
+    return [*statements, finding.caveat]
+
+
+def _hanging_lines(heading: str, texts: Sequence[str], width: int) -> list[str]:
+    lines = [line for text in texts for line in textwrap.wrap(text, width - _INDENT - 1, break_on_hyphens=False)]
+    return [f"{'  ' + heading if number == 0 else '':<{_INDENT}} {line}" for number, line in enumerate(lines)]
+
+
+def _table(methods: RankedMethods, width: int) -> Iterator[str]:
+    cells = {setting: [astuple(row) for row in rows] for setting, rows in methods.settings.items()}
+    everything = [methods.headings, *(row for rows in cells.values() for row in rows)]
+    name, accuracy, difference, _ = (max(map(len, column)) for column in zip(*everything, strict=True))
+
+    def line(row: Sequence[str]) -> str:
+        return f"    {row[0]:<{name}}  {row[1]:>{accuracy}}  {row[2]:<{difference}}  {row[3]}".rstrip()
+
+    yield from _indented(methods.title, width)
+    yield line(methods.headings)
+    for setting, rows in cells.items():
+        if methods.names_settings:
+            yield from _indented(f"{setting}:", width)
+        yield from map(line, rows)
+    for note in methods.notes:
+        yield from _indented(note, width)
+
+
+def _indented(text: str, width: int) -> list[str]:
+    return textwrap.wrap(text, width, initial_indent="  ", subsequent_indent="  ")
+
+
+def _key(summaries: Sequence[StudySummary]) -> str:
+    """Explain those words and signs that the summaries use."""
+    sentences = []
+    if any(study.recorded or study.lacks_evidence for study in summaries):
+        sentences.append("Recorded: longer runs that come with outagefl.")
+    if any(study.finding and study.finding.lead.n for study in summaries):
+        sentences.append("Points are percentage points; brackets are confidence intervals.")
+    return " ".join(sentences)

@@ -1,0 +1,245 @@
+"""The answers of releases 0.1.1 and 0.2.0, as paragraphs of text. Today ``analysis.summary`` presents the results."""
+
+import math
+import textwrap
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+import pandas as pd
+
+from outagefl.analysis.claims import fidelity, verdicts
+from outagefl.analysis.claims.answers import (
+    WIDTH,
+    calibration,
+    capitalised,
+    conditions,
+    describe_fidelity,
+    describe_value,
+    has_verdict,
+    headline_claims,
+    notices,
+)
+from outagefl.analysis.claims.verdict_table import read_claims
+from outagefl.analysis.claims.verdicts import ClaimResult
+from outagefl.analysis.recorded.files import CLAIMS, ORIGIN, SHIPPED
+from outagefl.analysis.runs import read_table
+from outagefl.analysis.styles import counted
+from outagefl.study.formats.claim import EFFECT
+
+STYLES: dict[str, dict[str, Any]] = {  # Okabe and Ito's colours; the markers repeat what they encode
+    verdicts.REPRODUCED: {"color": "#0072b2", "marker": "o"},
+    verdicts.SIZE_OPEN: {"color": "#0072b2", "marker": "^", "markerfacecolor": "white", "markeredgewidth": 2},
+    verdicts.LARGER: {"color": "#009e73", "marker": "P"},
+    verdicts.DIRECTION_ONLY: {"color": "#56b4e9", "marker": "^"},
+    verdicts.NEGLIGIBLE: {"color": "#e69f00", "marker": "v"},
+    verdicts.NOT_REPRODUCED: {"color": "#d55e00", "marker": "X"},
+    verdicts.UNRESOLVED: {"color": "#8c8c8c", "marker": "o", "markerfacecolor": "white", "markeredgewidth": 2},
+    verdicts.TOO_CLOSE: {"color": "#8c8c8c", "marker": "s", "markerfacecolor": "white", "markeredgewidth": 2},
+    verdicts.UNCALIBRATED: {"color": "#777777", "marker": "h"},
+    verdicts.TUNING_INCOMPLETE: {"color": "#777777", "marker": ">"},
+    verdicts.DEMONSTRATION: {"color": "#777777", "marker": "s"},
+}
+WORDS = {  # verdicts that are not listed here are shown by their own name
+    verdicts.REPRODUCED: "Yes",
+    verdicts.SIZE_OPEN: "The direction holds, the size is open",
+    verdicts.LARGER: "Yes, larger",
+    verdicts.DIRECTION_ONLY: "Yes, smaller",
+    verdicts.NEGLIGIBLE: "Hardly",
+    verdicts.NOT_REPRODUCED: "No",
+    verdicts.UNRESOLVED: "Not decided",
+}
+NO_VERDICT = {  # shown without "In reduced runs", because fidelity does not matter once the verdict is withheld
+    verdicts.UNCALIBRATED: "A finding about our setting, not a verdict on the paper",
+    verdicts.TUNING_INCOMPLETE: "No verdict, since a best trial lies on the edge of the search",
+}
+QUESTIONS = ("Does it hold?", "Does its idea help?")
+MEASUREMENTS = ("Main comparison", "Ablation")  # replace the questions if the runs cannot answer them
+REPEATING = (
+    "Repeating a recorded study takes up to hours, and downloads the official data in place of any stand-ins. "
+    "The minutes above are those of one comparison."
+)
+
+
+class Answer(NamedTuple):
+    """The answer of one headline claim.
+
+    Attributes:
+        verdict: One of ``verdicts.VERDICTS``.
+        word: The verdict as a short answer with its limits, such as ``In reduced runs, yes.``
+        numbers: The sentences that give the measured and the published value.
+        heading: The question that is answered, or the name of the measurement if there is no verdict.
+        has_verdict: Whether the answer judges the paper.
+    """
+
+    verdict: str
+    word: str
+    numbers: str
+    heading: str
+    has_verdict: bool = False
+
+
+class Paper(NamedTuple):
+    """One row of the table of answers.
+
+    Attributes:
+        study: The name of the study.
+        title: The title of the study.
+        lead: The answer to the paper's main claim.
+        reason: The answer to its ablation. None if no claim of the study has the role ``reason``.
+        tested: The data, sizes, seeds and computing time behind the answers.
+        distance: The fidelity of the runs, with their most serious differences from the paper.
+        calibration: Whether the baselines reach their published values.
+    """
+
+    study: str
+    title: str
+    lead: Answer
+    reason: Answer | None
+    tested: str
+    distance: str
+    calibration: str = ""
+
+
+class Recorded(NamedTuple):
+    """A paper's answer from runs that ship with the package, with their scale and the command that repeats them."""
+
+    paper: Paper
+    scale: str
+    trained_by: str
+    command: str
+
+
+def papers(evaluated: pd.DataFrame) -> Iterator[Paper]:
+    """Yield the answer of each study that has a claim with the role ``lead``.
+
+    Args:
+        evaluated: The table of results from ``evaluation.evaluate``.
+    """
+    claims = sorted(
+        headline_claims(evaluated), key=lambda each: (each.verdict == verdicts.NOT_RUN, not has_verdict(each))
+    )
+    for study in evaluated["study"].unique():
+        # Later entries overwrite earlier ones, so reversing keeps the first claim of each role.
+        by_role = {each.role: each for each in reversed(claims) if each.study == study}
+        if lead := by_role.get("lead"):
+            reason = _answer_with_other_tuning(by_role["reason"], claims) if "reason" in by_role else None
+            tested = conditions(lead)
+            ablation = by_role.get("reason", lead)
+            if ablation.n and (ablation.ran, ablation.n) != (lead.ran, lead.n):
+                tested += f". Ablation: {ablation.ran}; {counted(f'{ablation.n:.0f}', 'seeds')}"
+            yield Paper(
+                study,
+                lead.paper,
+                _answer_with_other_tuning(lead, claims),
+                reason,
+                tested,
+                describe_fidelity(lead),
+                calibration(lead),
+            )
+
+
+def _answer_with_other_tuning(result: ClaimResult, claims: Sequence[ClaimResult]) -> Answer:
+    """Return a claim's answer. If the claim was judged both untuned and tuned, append the other result."""
+    first = answer(result)
+    for other in claims:
+        is_same = (other.study, other.id, other.protocol) == (result.study, result.id, result.protocol)
+        if is_same and other.is_tuned != result.is_tuned:
+            untuned = "" if other.is_tuned else " (untuned)"
+            return first._replace(numbers=f"{first.numbers} {verdict_label(other)}{untuned}{describe_value(other)}.")
+    return first
+
+
+def answer(result: ClaimResult) -> Answer:
+    """Build the answer of one headline claim."""
+    sentences = [f"{result.headline}{describe_value(result)}"]
+    if result.comparison:
+        sentences.append(f"Shown: {result.comparison}")
+    if result.verdict == verdicts.TUNING_INCOMPLETE:
+        sentences.append(result.note)
+    if result.says == EFFECT and result.verdict in (verdicts.UNRESOLVED, verdicts.TOO_CLOSE) and result.p < 1:
+        sentences.append(f"Multiplicity-adjusted p = {result.p:.2f}")
+    headings = QUESTIONS if has_verdict(result) else MEASUREMENTS
+    numbers = " ".join(f"{capitalised(each)}." for each in sentences)
+    return Answer(
+        result.verdict, f"{verdict_label(result)}.", numbers, headings[result.role == "reason"], has_verdict(result)
+    )
+
+
+def verdict_label(result: ClaimResult) -> str:
+    """Phrase a verdict as an answer with its limits: reduced runs, seeds still needed, diverged training."""
+    if fidelity.NOT_RECORDED in (result.fidelity, result.calibration):
+        return "Measured"
+    text = WORDS.get(result.verdict, capitalised(result.verdict))
+    is_reduced = result.fidelity == fidelity.REDUCED
+    if result.verdict in NO_VERDICT:
+        text = NO_VERDICT[result.verdict] + (" (equal tuning)" if result.is_tuned else "")
+    elif has_verdict(result) and result.is_theory:
+        text = f"In a {'reduced ' if is_reduced else ''}computation without training, {text.lower()}"
+    elif result.is_tuned:
+        text = f"Under equal tuning{' in reduced runs' if is_reduced else ''}, {text.lower()}"
+    elif is_reduced:
+        text = f"In reduced runs, {text.lower()}"
+    if not math.isnan(result.seeds_needed):
+        text += f" (about {result.seeds_needed:,.0f} seeds would tell)"
+    return f"{text}, but {result.diverged}" if result.diverged else text
+
+
+def headings(answered: Sequence[Paper]) -> tuple[str, ...]:
+    """Return the column headings of the table of answers. They are questions only if every paper has a verdict."""
+    all_have_verdicts = all(paper.lead.has_verdict for paper in answered)
+    return ("Paper", *(QUESTIONS if all_have_verdicts else MEASUREMENTS), "Tested on")
+
+
+def format_answers(evaluated: pd.DataFrame, width: int = WIDTH, recorded: Mapping[str, Recorded] | None = None) -> str:
+    """Format the table of answers for a terminal, with one paragraph per paper.
+
+    Args:
+        evaluated: The table of results from ``evaluation.evaluate``.
+        width: The line width in characters.
+        recorded: Maps a study to its answer from the runs that ship with the package. That answer is shown below the
+            one that was measured here.
+    """
+    paragraphs = [textwrap.fill(notice, width) for notice in notices(evaluated)]
+    for paper in papers(evaluated):
+        lines = _aligned_lines(_labelled_texts(paper), width)
+        if recorded:
+            lines.insert(0, f"MEASURED HERE, at scale {evaluated['scale'].iloc[0]}")
+        if shipped := (recorded or {}).get(paper.study):
+            cells = [
+                *_labelled_texts(shipped.paper),
+                ("Trained by", shipped.trained_by),
+                ("To repeat", shipped.command),
+            ]
+            lines.append(f"RECORDED with the package, not run here: longer runs at scale {shipped.scale}")
+            lines += _aligned_lines(cells, width)
+        paragraphs.append("\n".join([paper.title, *lines]))
+    if recorded:
+        paragraphs.append(textwrap.fill(REPEATING, width))
+    return "\n\n".join(paragraphs)
+
+
+def _labelled_texts(paper: Paper) -> list[tuple[str, str]]:
+    answers = [(each.heading, f"{each.word} {each.numbers}") for each in (paper.lead, paper.reason) if each]
+    calibrated = [("Calibration", paper.calibration)] if paper.calibration else []
+    return [*answers, *calibrated, ("Tested on", paper.tested), ("Fidelity", paper.distance)]
+
+
+def _aligned_lines(cells: Sequence[tuple[str, str]], width: int) -> list[str]:
+    return [textwrap.fill(f"  {heading:<21} {cell}", width, subsequent_indent=" " * 24) for heading, cell in cells]
+
+
+def recorded_beside(evaluated: pd.DataFrame) -> dict[str, Recorded]:
+    """Study → its recorded answer, where ``evaluated`` has none. A study under another title is another study."""
+    unanswered = {(each.study, each.title) for each in papers(evaluated) if not each.lead.has_verdict}
+    if not unanswered or not (SHIPPED / ORIGIN).is_file():
+        return {}
+    columns = ("study", "scale", "trained_by", "command")
+    origins = read_table(SHIPPED / ORIGIN, "the origin of recorded evidence", columns, dtype=str).set_index("study")
+    found = {}
+    for paper in papers(read_claims(SHIPPED / CLAIMS)):
+        if (paper.study, paper.title) in unanswered and paper.lead.has_verdict:
+            origin = origins.loc[paper.study]
+            found[paper.study] = Recorded(
+                paper, str(origin["scale"]), str(origin["trained_by"]), str(origin["command"])
+            )
+    return found
