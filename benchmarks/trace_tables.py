@@ -21,7 +21,7 @@ from outagefl.data.trace_summary import summarise
 
 SETTINGS = {"kind": "custom", "slot_minutes": 30, "days": 7}
 FORMS = ("seconds", "many devices", "quoted", "gzip", "Parquet", "ISO dates", "American dates", "event log", "matrix")
-AS_RELEASED = "seconds, by the reader of a1b42fe"
+AS_RELEASED = "seconds, by the reader of release 0.1.1"
 
 
 def write(folder: Path, rows: int) -> None:

@@ -37,7 +37,7 @@ def advice(content: Any, name: str) -> str:
     keys, remedy = OLD_FORMATS.get(name, (set(), ""))
     if keys.isdisjoint(_words(content)):
         return ""
-    return f"; the file has the format of release 93484b3: {remedy} ({GUIDE})"
+    return f"; the file has the format of release 0.1.0: {remedy} ({GUIDE})"
 
 
 def _drop_skipped(study: dict[str, Any], where: str) -> None:

@@ -52,7 +52,7 @@ class Source(FileModel):
     local_only: str = Field(default="", description="how to get the file or folder whose path the user gives")
     files: Some[File] | Unset = None
     images: Images | Unset = None
-    published: dict[str, list[float]] = Field(default={}, description="not read; catalogs of 93484b3 have it")
+    published: dict[str, list[float]] = Field(default={}, description="not read; catalogs of release 0.1.0 have it")
     licence: str
     citation: str
     note: str = ""
