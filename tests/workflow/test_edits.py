@@ -183,7 +183,7 @@ def upgrade_python(project: Project) -> dict[str, Any]:
 TABLE = [
     Row(
         "the style of figures (`analysis/drawing.py`)",
-        "all figures, those of the theory with their checks, and the claims, which rest on these",
+        "all figures, the theory checks (which draw figures too), and the claims",
         in_code("analysis/drawing.py"),
         [*FIGURES, *THEORY, "claims"],
     ),
@@ -213,7 +213,7 @@ TABLE = [
     ),
     Row(
         "a model's code (`simulation/models/cnn.py`)",
-        "the runs with that model, choices made from them, and what is made from both",
+        "the runs and tuning trials with that model, and what is made from them",
         in_code("simulation/models/cnn.py"),
         [*OUTAGES, *MARGINS, *CHOICE, *aggregated("sfg/outages", "sfg/margins")],
     ),
@@ -287,11 +287,11 @@ TABLE = [
     ),
     Row(
         "`runs_per_job`, `device`, `backend`, `jobs_per_gpu`, `checkpoint_minutes`",
-        "nothing (the resolved configuration, which holds them, is written again)",
+        "only the resolved configuration",
         in_file("config/scales/tiny.yaml", "runs_per_job: 16", "runs_per_job: 3"),
         ["config"],
     ),
-    Row("nothing, but files have new times", "nothing", touch, []),
+    Row("only the modification times of files", "nothing", touch, []),
     Row("the place of the folder", "nothing", elsewhere, []),
     Row(
         "the name of `config/config.yaml` (then given as `--configfile`)",
@@ -324,8 +324,8 @@ TABLE = [
         delete("inputs/partition/dirichlet-1.0-10-s100-*.npz"),
         [],
     ),
-    Row("new versions of packages", "nothing; `run.json` has those that a run was made with", upgrade_packages, []),
-    Row("a new version of Python", "nothing; `run.json` has the one that a run was made with", upgrade_python, []),
+    Row("new versions of packages", "nothing", upgrade_packages, []),
+    Row("a new version of Python", "nothing", upgrade_python, []),
 ]
 
 

@@ -1,5 +1,5 @@
 # Changes of the simulator that change numbers. Each gives new cache keys to the runs and inputs concerned, and to no others.
-# An entry is never edited or removed once it is released. docs/explanation/caching.md, "Releases", has an example.
+# An entry is never edited or removed once it is released. docs/contributing/architecture.md, "Releases", has an example.
 corrections:
   server-buffers:
     reason: server rules extrapolated BatchNorm's running statistics, which are now averaged
