@@ -2,7 +2,12 @@
 
     python benchmarks/speed.py
 
-Prints a table and, with ``--json``, writes all numbers to a file. README.md in this folder explains them.
+Prints a table and, with ``--json``, writes all numbers to a file. The modules in ``cases/`` describe each case.
+
+The reference and outagefl are timed in turns, each in its own process, and the first pair is dropped. With one thread
+the time is CPU time. Each pair also times a product of two 2048 × 2048 matrices (GEMM) and a copy of 512 MB, and the
+last column is the share of that speed which outagefl reaches. For training it counts the networks' operations,
+including zeros that the compiled back end skips. For mixing it counts the bytes of the models read and written.
 """
 
 from __future__ import annotations
