@@ -216,7 +216,7 @@ def test_what_was_withdrawn_names_its_successor(overrides, successor):
 
 
 def test_a_file_of_an_old_format_is_named_as_such():
-    with pytest.raises(ConfigError, match="format of release 0.1.0: delete it"):
+    with pytest.raises(ConfigError, match=r"format of release 0\.1\.0: delete it"):
         check({"cpu": {"run_s": 1}}, "costs", "results/costs.yaml")
 
 
