@@ -70,7 +70,7 @@ def outagefl(project: Project, *arguments: str) -> subprocess.CompletedProcess[s
 
 def printed(commit: str = "") -> list[list[str]]:
     """The commands that the docs print, for what was published."""
-    page = (REPOSITORY / "docs/reference/plugins.md").read_text()
+    page = (REPOSITORY / "docs/how_to/add_a_study.md").read_text()
     [block] = re.findall(r"## Use it from your own workflow\n.*?```sh\n(.*?)```", page, re.DOTALL)
     block = block.replace("$url", "https://github.com/someone/outagefl").replace("$commit", commit)
     return [shlex.split(line, comments=True) for line in block.splitlines() if "=$(" not in line]

@@ -9,7 +9,7 @@ from pathlib import Path
 WORKFLOW = Path(workflow.current_basedir.get_path_or_uri(secret_free=True)).parent
 
 if not WORKFLOW.is_dir():
-    how = 'install the one of the version of the workflow (docs/reference/plugins.md, "Use it from your own workflow")'
+    how = 'install the one of the version of the workflow (docs/how_to/add_a_study.md, "Use it from your own workflow")'
     if not (installed := find_spec("outagefl")):
         sys.exit(f"outagefl: the Python package outagefl is not installed; {how}")
     WORKFLOW = Path(installed.origin).parents[1]

@@ -128,9 +128,7 @@ def test_scaffold_takes_no_optimiser_with_a_memory(option: dict[str, Any]) -> No
 
 @pytest.mark.usefixtures("no_plugins")
 def test_the_method_that_the_page_shows_learns(tmp_path: Path) -> None:
-    [(name, code)] = re.findall(
-        r"`my_rules/(simulation/rules/server/\w+\.py)`.*?```python\n(.*?)```", PAGE.read_text(), re.S
-    )
+    [(name, code)] = re.findall(r"```python\n# (simulation/rules/server/\w+\.py)\n(.*?)```", PAGE.read_text(), re.S)
     file = tmp_path / name
     file.parent.mkdir(parents=True)
     file.write_text(code)
