@@ -4,6 +4,7 @@ Call it as ``make options`` after a change of a model in ``study/`` or of a comp
 """
 
 import json
+import re
 from collections.abc import Iterator, Mapping
 from importlib import import_module
 from pathlib import Path
@@ -34,13 +35,32 @@ FAMILIES = {
 }
 HEAD = """# All options
 
-The keys of the configuration, of scales, of studies and of their runs. `make options` writes this page from the models
-in `workflow/outagefl/study/` and the components, so change it there. [Changing things](plugins.md) shows how a study
-is written.
+This page lists every key of the configuration, of scales, of studies and of their runs. `make options` generates it
+from the declarations in the code. [Add a study](../how_to/add_a_study.md) has a complete example.
 
-A study's `setting` holds the fields of its runs, but for the `rule`, which a method has. A component, such as a graph
-or a rule, is a mapping with a `kind` and options, or a short name that the study gives to one under `named`.
+A study's `setting` holds the fields of its runs, except for the `rule`, which each method sets.
+
+- A *component*, such as a graph or a rule, is a mapping with a `kind` and options, or just a name: either a kind, or a
+  short name that the study defines under `named`. Options in [brackets] are optional.
+- A *count* is a whole number, 1 or more. A range such as "0 to 1" or "> 0" allows any number within it.
 """
+# Descriptions of values that recur throughout the page, and their short forms. HEAD explains the new terms.
+SHORT_FORMS = {
+    "a name, or a mapping with a kind and its options": "component",
+    "a list of whole numbers, 1 or more": "list of counts",
+    "a whole number, 1 or more": "count",
+    "a whole number, 0 or more": "integer ≥ 0",
+    "true or false": "Boolean",
+}
+NUMBER = r"(\d+(?:\.\d+)?)"
+RANGES = {
+    rf"a number above {NUMBER} and at most {NUMBER}": r"\1 < x ≤ \2",
+    rf"a number above {NUMBER} and below {NUMBER}": r"\1 < x < \2",
+    rf"a number, {NUMBER} or more and below {NUMBER}": r"\1 ≤ x < \2",
+    rf"a number from {NUMBER} to {NUMBER}": r"\1 to \2",
+    rf"a number, {NUMBER} or more": r"≥ \1",
+    rf"a number above {NUMBER}": r"> \1",
+}
 
 
 def editors() -> str:
@@ -97,6 +117,15 @@ def page() -> str:
     return "\n".join(lines).rstrip() + "\n"
 
 
+def _shorten(description: str) -> str:
+    """Replace the long descriptions of common values by their short forms."""
+    for phrase, short in SHORT_FORMS.items():
+        description = description.replace(phrase, short)
+    for pattern, short in RANGES.items():
+        description = re.sub(pattern, short, description)
+    return description
+
+
 def _file_section(title: str, declared: Mapping[str, Any]) -> Iterator[str]:
     """Yield a section with a table of the keys of one mapping in a file."""
     yield f"## {title}\n\n| key | default | value |\n|---|---|---|"
@@ -104,7 +133,7 @@ def _file_section(title: str, declared: Mapping[str, Any]) -> Iterator[str]:
         default = f"`{json.dumps(field['default'])}`" if "default" in field else ""
         if name in declared.get("required", ()):
             default = "required"
-        yield f"| `{name}` | {default} | {field['description']} |"
+        yield f"| `{name}` | {default} | {_shorten(field['description'])} |"
     yield ""
 
 
@@ -118,12 +147,16 @@ def _field_table(declared: Mapping[str, Any], names: set[str] | None = None) -> 
         values = describe_values(field)
         meaning = field["description"].removeprefix(f"{values}: ")
         default = f", default {json.dumps(field['default'])}" if "default" in field else ""
-        yield f"| `{name}` | {values or 'text'}{default} | {meaning} |"
+        yield f"| `{name}` | {_shorten(values) or 'text'}{default} | {meaning} |"
     yield ""
 
 
 def _kind_table(family: str) -> Iterator[str]:
     """Yield a table of a family's kinds, each with the first line of its docstring and its options."""
+    common = components.COMMON_OPTIONS.get(family, ())
+    if common:
+        first = components.options_of(family, next(iter(components.signatures(family))))
+        yield f"Every kind also takes {_option_list({option: first[option] for option in common})}.\n"
     yield "| kind | what it is | options |\n|---|---|---|"
     for kind in components.signatures(family):
         options = components.options_of(family, kind)
@@ -132,9 +165,16 @@ def _kind_table(family: str) -> Iterator[str]:
         has_own_module = function and not components.is_fallback(family, kind)  # others are functions of one module
         docstring = (module if has_own_module else getattr(module, kind)).__doc__
         summary = (docstring or "").split("\n")[0]
-        named = ", ".join(f"`{option}`" + ("" if required else " (optional)") for option, required in options.items())
-        yield f"| `{kind}` | {summary} | {named} |"
+        own = {option: required for option, required in options.items() if option not in common}
+        yield f"| `{kind}` | {summary} | {_option_list(own)} |"
     yield ""
+
+
+def _option_list(options: Mapping[str, bool]) -> str:
+    """List the required options, and then the optional ones in brackets."""
+    required = [f"`{option}`" for option, is_required in options.items() if is_required]
+    optional = ", ".join(f"`{option}`" for option, is_required in options.items() if not is_required)
+    return ", ".join([*required, f"[{optional}]"] if optional else required)
 
 
 if __name__ == "__main__":

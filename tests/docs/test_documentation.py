@@ -135,6 +135,8 @@ def test_the_docs_count_runs_and_claims_rightly(scale):
     assert f"has {sum(map(len, declared_claims(settings, REPOSITORY / 'config').values()))} claims" in page
 
 
-def test_the_page_about_the_configuration_has_every_key():
-    page = (REPOSITORY / "config" / "README.md").read_text()
+def test_the_page_about_the_configuration_leads_to_every_key():
+    assert "options.md#the-configuration)" in (REPOSITORY / "config" / "README.md").read_text()
+    options = (REPOSITORY / "docs/reference/options.md").read_text()
+    page = options.partition("## The configuration\n")[2].partition("\n## ")[0]
     assert sorted(re.findall(r"^\| `(\w+)` \|", page, re.MULTILINE)) == sorted(Config.model_fields)
