@@ -45,7 +45,7 @@ help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 18
 	@echo 'Options: SCALE=quick|laptop|workstation|full_cpu|paper  CORES=all|N  HOURS=N  LOCAL="source: path"  CONFIG="key=value"  ARGS="…"  PYTHON=python3'
 
-setup: $(VENV)/.ready ## create .venv from the pinned lock
+setup: $(VENV)/.ready ## create .venv with the pinned dependencies
 
 $(VENV)/.ready: envs/requirements.lock envs/requirements-dev.lock $(VENV)/bin/python | $(VENV)/bin/outagefl
 	@echo 'Installing PyTorch, Snakemake and what they need into $(VENV): two to five minutes, 7 GB of disk.'
@@ -63,43 +63,43 @@ $(VENV)/bin/python:
 init: $(VENV)/.ready ## write config/local.yaml for your settings, and a Slurm profile
 	@$(OUTAGEFL) init $(ARGS) $(SETTINGS)
 
-doctor: $(VENV)/.ready ## try in minutes whether SCALE will work here, or on a cluster (ARGS="--profile …")
+doctor: $(VENV)/.ready ## test in minutes whether SCALE will work here, or on a cluster (ARGS="--profile …")
 	@$(OUTAGEFL) doctor $(LAUNCH)
 
-estimate: $(VENV)/.ready ## say what `reproduce` would take: time, memory, downloads
+estimate: $(VENV)/.ready ## estimate the time, memory and downloads of `reproduce`
 	@$(OUTAGEFL) estimate --cores='$(CORES)' $(ARGS) $(SETTINGS)
 
-costs: $(VENV)/.ready ## measure what training at SCALE costs on this machine, for `estimate`
+costs: $(VENV)/.ready ## measure how fast this machine trains at SCALE, for `estimate`
 	@$(OUTAGEFL) costs $(ARGS) $(SETTINGS)
 
 reproduce: $(VENV)/.ready ## run the studies at SCALE and write the report
 	@$(OUTAGEFL) reproduce $(call flag,--hours,$(HOURS)) $(LAUNCH)
 
-report: $(VENV)/.ready ## write the report and what it lacks, without more seeds for open claims
+report: $(VENV)/.ready ## like `reproduce`, but add no seeds for undecided claims
 	@$(OUTAGEFL) reproduce --hours 0 $(LAUNCH)
 
-watch: $(VENV)/.ready ## show the accuracy of runs in training and of finished ones in the browser
+watch: $(VENV)/.ready ## show the accuracy of running and finished runs in the browser
 	@$(OUTAGEFL) watch $(ARGS)
 
 claims: $(VENV)/.ready ## print the verdicts on the published claims at SCALE
 	@$(OUTAGEFL) claims $(ARGS) $(SETTINGS)
 
-describe: $(VENV)/.ready ## draw the data sets, partitions and traces that SCALE uses
+describe: $(VENV)/.ready ## plot the data sets, partitions and traces that SCALE uses
 	@$(OUTAGEFL) describe $(LAUNCH)
 
-dry-run: $(VENV)/.ready ## say what `reproduce` would do
+dry-run: $(VENV)/.ready ## list the jobs that `reproduce` would start
 	@$(OUTAGEFL) dry-run $(LAUNCH)
 
-why: $(VENV)/.ready ## say why `reproduce` would run what it would, for TARGET or everything
+why: $(VENV)/.ready ## explain why `reproduce` would run its jobs, for TARGET or for everything
 	@$(OUTAGEFL) why $(call flag,,$(TARGET)) $(ARGS) $(SETTINGS)
 
-verify: $(VENV)/.ready ## say which results at SCALE are missing, damaged or edited
+verify: $(VENV)/.ready ## list the results at SCALE that are missing, damaged or edited
 	@$(OUTAGEFL) verify $(ARGS) $(SETTINGS)
 
-archive: $(VENV)/.ready ## pack the results at SCALE into one file for others (ARGS=--with-inputs: partitions etc., too)
+archive: $(VENV)/.ready ## pack the results at SCALE into a zip file (ARGS=--with-inputs adds partitions and other inputs)
 	@$(OUTAGEFL) archive $(ARGS) $(SETTINGS)
 
-orphans: $(VENV)/.ready ## list runs that nothing asks for any more (ARGS=--remove: and delete them, after asking)
+orphans: $(VENV)/.ready ## list cached runs that are no longer needed (ARGS=--remove deletes them after confirmation)
 	@$(OUTAGEFL) orphans $(ARGS) $(SETTINGS)
 
 test: tests $(VENV)/.ready ## run the quick tests: every layer, and one tiny run of the whole workflow
@@ -127,11 +127,12 @@ lint: $(VENV)/.ready ## check formatting, style, types, the workflow, licences a
 	$(RUN) reuse lint --quiet
 	$(RUN) check_jsonschema --builtin-schema vendor.citation-file-format CITATION.cff
 
-declare: $(VENV)/.ready ## for maintainers: declare the simulator as released, if the recorded runs agree
+declare: $(VENV)/.ready ## for maintainers: mark the simulator as released, if it still reproduces the recorded runs
 	PYTHONPATH=workflow $(RUN) tests.recorded declare
 
-options: $(VENV)/.ready ## write docs/reference/options.md and the editors' schema from the declarations in the code
+options: $(VENV)/.ready ## regenerate the reference of options and commands, and the schemas for editors
 	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_options.py
+	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_commands.py
 
 # Its pages lie as in the repository, so a link between files leads to the same place on both. Each layer of the library
 # gets a page with its docstrings.
@@ -153,7 +154,7 @@ lock: ## resolve pyproject.toml and envs/requirements-*.in into the lock files (
 	cd envs && uv pip compile --quiet --universal --python-version 3.11 --no-annotate --no-header requirements-site.in -o requirements-site.lock
 	cd envs && uv pip compile --quiet --universal --python-version 3.11 --no-annotate --no-header requirements-flwr.in -o requirements-flwr.lock
 
-clean-results: ## delete results/ after asking
+clean-results: ## delete results/ after confirmation
 	@test -d results || { echo "There is no results/."; exit 0; }; \
 	du -sh results; \
 	printf 'Delete results/ with all trained runs? [y/N] '; \

@@ -76,7 +76,7 @@ def command_line() -> argparse.ArgumentParser:
         type=Path,
         default=argparse.SUPPRESS,
         metavar="FOLDER",
-        help="work in this folder; all relative paths begin there",
+        help="work in this folder; relative paths start there",
     )
     layout = argparse.RawDescriptionHelpFormatter
     parser = argparse.ArgumentParser(

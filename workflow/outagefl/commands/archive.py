@@ -1,9 +1,8 @@
-"""Pack the results of a scale into one zip file that others can read, check and repeat.
+"""Pack the results of a scale into a zip file that others can read, check and repeat.
 
-It has the layout of the workflow's folder: results, the runs and choices they are made of, the records of how all of it
-was made, configuration, code, plug-ins and lock files. Begin with results/<scale>/report.html. SHA256SUMS has the
-checksums (`sha256sum -c SHA256SUMS`); ro-crate-metadata.json lists them for machines (https://w3id.org/ro/crate).
-Only results that `outagefl verify` has nothing to say against are packed. Data that were downloaded are never packed.
+The archive holds the results, runs, provenance records, configuration, code, plug-ins and lock files, but no downloaded
+data. The results must pass `outagefl verify`. Readers should start with results/<scale>/report.html. The checksums are
+in SHA256SUMS (`sha256sum -c SHA256SUMS`) and in ro-crate-metadata.json (https://w3id.org/ro/crate).
 """
 
 import argparse
@@ -41,8 +40,8 @@ WORKFLOW = "workflow/Snakefile"
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare what the command takes."""
     add_folder(parser)
-    parser.add_argument("--output", type=Path, help="the file to write; without it results/outagefl-<scale>.zip")
-    parser.add_argument("--with-inputs", action="store_true", help="also partitions, graphs, availability and the like")
+    parser.add_argument("--output", type=Path, help="the file to write; default: results/outagefl-<scale>.zip")
+    parser.add_argument("--with-inputs", action="store_true", help="include partitions, graphs and other inputs")
 
 
 def execute(arguments: argparse.Namespace) -> int:

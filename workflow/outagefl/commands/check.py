@@ -1,8 +1,8 @@
-"""Name the mistakes in studies, their claims and their components, all at once, and say what local data hold.
+"""List the mistakes in studies, claims and components, and describe local data.
 
-If the files are valid, the data sets and scenarios are made, and each network and rule plays one tiny round on the CPU.
-Nothing is downloaded, and no result is written. A study's folder is checked at full size and at each of its own scales,
-unless --scale is given: outagefl check path/to/study
+If the files are valid, the command prepares the data sets and scenarios, and trains one tiny round with each network
+and rule on the CPU. It downloads nothing and writes no results. `outagefl check path/to/study` checks a study's folder
+at full size and at each of its own scales, unless you give --scale.
 """
 
 import argparse
@@ -35,10 +35,10 @@ from outagefl.study.validation.checks import check
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare the command's arguments."""
     add = parser.add_argument
-    add("--trace", type=Path, metavar="FILE", help="read this trace in place of checking studies")
-    add("--images", type=Path, metavar="PATH", help="read these images in place of checking studies")
-    add("--data", type=Path, metavar="PATH", help="read this table, arrays or labelled images in place of studies")
-    add("--no-trial", action="store_true", help="check the files only: play no round and run no network or rule")
+    add("--trace", type=Path, metavar="FILE", help="describe this trace instead of checking studies")
+    add("--images", type=Path, metavar="PATH", help="describe these images instead of checking studies")
+    add("--data", type=Path, metavar="PATH", help="describe this table or other data instead of checking studies")
+    add("--no-trial", action="store_true", help="check only the files, without running any network or rule")
     file_options.add_options(parser, ("trace", "images", "data"))
     add_config(parser)
 

@@ -1,9 +1,9 @@
-"""Measure what training costs on this machine, for `estimate`.
+"""Measure how fast this machine trains, for `outagefl estimate`.
 
-Measures every network that the configuration trains, with one thread and on random images: milliseconds a step and an
-evaluated image, and the memory of a process that does both. Also measures how long a job takes to start.
-On a CPU times are those that one core spends; they are longer while others keep the machine busy. Writes the section
-`cpu` or `cuda` of the file. Entries of the same device and version of torch from other configurations stay.
+The command times a training step and an evaluation of every configured network, on one thread and with random images.
+It also measures their memory use and the start-up time of a job. Run it on an idle machine, because other load
+lengthens the times. It updates the file's section `cpu` or `cuda`, and keeps other entries that were measured with the
+same device and version of PyTorch.
 """
 
 import argparse

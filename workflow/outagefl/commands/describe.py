@@ -1,6 +1,6 @@
-"""Draw the data sets, partitions and traces that the studies use.
+"""Plot the data sets, partitions and traces that the studies use.
 
-Nothing is trained. The key `describe` adds others: --config 'describe=[cifar100, femnist]'.
+The command trains nothing. To include other data, set the key `describe`: `--config 'describe=[cifar100, femnist]'`.
 """
 
 import argparse

@@ -1,9 +1,9 @@
-"""Find out in minutes whether a large run will work, here or on a cluster.
+"""Test in a few minutes whether a large run will work, here or on a cluster.
 
-Give it the flags that you will give to `reproduce`. It sends a tiny job of each engine through Snakemake and the
-profile, and compares the results with plain PyTorch on a CPU. One more job tries checkpoints, locks and the disk where
-training runs, and times the configured networks for `estimate`. Of your results only costs.yaml changes.
-Exit status 1: a check has failed.
+Pass the flags that you will pass to `reproduce`. The command sends a tiny job of each engine through Snakemake and your
+profile, and compares the results with plain PyTorch on a CPU. Another job tests checkpoints, locks and the disk, and
+times the configured networks for `estimate`. Among your results, only costs.yaml changes. The exit status is 1 if a
+check fails.
 """
 
 import argparse

@@ -1,6 +1,6 @@
-"""List the jobs that `reproduce` would start, and run none.
+"""List the jobs that `reproduce` would start, without running them.
 
-`outagefl why` gives their reasons, and `outagefl estimate` their cost.
+`outagefl why` explains why they are needed, and `outagefl estimate` predicts their cost.
 """
 
 import argparse

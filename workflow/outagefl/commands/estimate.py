@@ -1,11 +1,10 @@
-"""Say what the workflow will cost: time, memory and downloads, of what is missing and of everything.
+"""Estimate the time, memory and downloads of the remaining work and of the whole workflow.
 
-The time of a run follows from two times that were measured:
+The command downloads and trains nothing. It computes the duration of a run from two measured times:
 
     seconds = (training steps × step_ms + evaluated images × image_ms) / 1000
 
-They are in config/costs.yaml or, for this machine, in results/costs.yaml, which `outagefl costs` writes.
-Nothing is downloaded, drawn or trained.
+These come from results/costs.yaml if `outagefl costs` has measured this machine, and otherwise from config/costs.yaml.
 """
 
 import argparse
@@ -73,7 +72,7 @@ __all__ = [
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare what the command takes."""
     add_cores(parser)
-    parser.add_argument("--json", action="store_true", help="print numbers for machines")
+    parser.add_argument("--json", action="store_true", help="print the estimate as JSON")
     add_config(parser)
 
 

@@ -1,7 +1,7 @@
-"""Write config/local.yaml for your settings, and a Slurm profile.
+"""Write config/local.yaml for your settings, and a Slurm profile in profiles/cluster.
 
-Settings that you give here, such as --scale laptop, go into the file. All others keep their packaged defaults, and so
-follow upgrades. The profile is profiles/cluster. Files that exist are never replaced.
+Settings that you pass, such as `--scale laptop`, go into the file. All others keep their packaged defaults, and
+therefore follow upgrades. Existing files are never overwritten.
 """
 
 import argparse

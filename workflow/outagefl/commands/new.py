@@ -1,4 +1,4 @@
-"""Write the folder of a small study that runs as it is: settings, a rule of its own, and a claim."""
+"""Create the folder of a small working study, with settings, a rule and a claim."""
 
 import argparse
 import os
@@ -18,7 +18,7 @@ TEMPLATES = packaged.ROOT / "workflow" / "templates"
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare what the command takes."""
-    parser.add_argument("folder", type=Path, metavar="NAME", help="a new folder; its name is the study's")
+    parser.add_argument("folder", type=Path, metavar="NAME", help="the folder to create, which also names the study")
     what = "a server with clients (default), synchronous gossip, or asynchronous gossip over lossy links"
     parser.add_argument("--engine", choices=list(RUNS), default="server", help=what)
     parser.set_defaults(creates_directory=True)

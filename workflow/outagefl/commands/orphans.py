@@ -1,11 +1,11 @@
-"""List runs, inputs, choices and checkpoints that nothing asks for any more, and delete them on request.
+"""List cached runs and other files that are no longer needed, and optionally delete them.
 
-An orphan is in no experiment of any study at any scale, with your configuration and the settings given, and no existing
-table or figure was made from it. Give the settings that you run with: --local, --configfile and --config.
-The checkpoint of a run is an orphan when its run is one, or is finished.
-Results of experiments that are no longer declared keep their runs until their folder in results/<scale>/ is deleted.
-So do earlier reports, until their folder in results/kept/ is deleted.
-Nothing is deleted without --remove, nor while a workflow is at work.
+A run, input or tuning result is an orphan if no experiment at any scale needs it, and no existing table or figure was
+made from it. A checkpoint is an orphan if its run is finished or is an orphan. Pass the --local, --configfile and
+--config flags that you normally use, or the runs that depend on them may count as orphans.
+
+The runs of a removed experiment are kept until you delete its folder in results/<scale>/, and those of an earlier
+report until you delete its folder in results/kept/. Nothing is deleted while a workflow is running.
 """
 
 import argparse
@@ -42,8 +42,8 @@ KINDS = {"run": "runs/*/*", "choice": "choices/*/*.json", "input": "inputs/*/*"}
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare what the command takes."""
-    parser.add_argument("--remove", action="store_true", help="delete what was listed, after asking")
-    parser.add_argument("--yes", action="store_true", help="with --remove: do not ask")
+    parser.add_argument("--remove", action="store_true", help="delete the listed files, after confirmation")
+    parser.add_argument("--yes", action="store_true", help="with --remove, skip the confirmation")
     add_config(parser)
 
 

@@ -1,7 +1,7 @@
 """Tune and rank the aggregation rules under your availability trace, and recommend one.
 
-Every rule gets the same tuning budget, and is then compared on seeds that tuning has not seen. Runs are cached: the
-same command goes on after an interruption, and more seeds or another rule train only what is new.
+Every rule gets the same tuning budget, and is then compared on seeds that tuning has not used. Runs are cached, so the
+same command resumes after an interruption, and adding seeds or a rule trains only the new runs.
 """
 
 import argparse
@@ -50,23 +50,23 @@ LONGEST_NAME = 100  # it is a part of the names of files
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare what the command takes."""
     add = parser.add_argument
-    add("--trace", type=Path, required=True, metavar="FILE", help="a table of intervals, events or states")
-    add("--format", metavar="KIND", help="the kind of trace, such as fedscale; default: by its content")
-    add("--slot-minutes", type=positive, metavar="M", help="the time that a round takes; default: 30")
-    add("--gossip", action="store_true", help="rank the gossip rules in place of the server rules")
+    add("--trace", type=Path, required=True, metavar="FILE", help="the trace: a table of intervals, events or states")
+    add("--format", metavar="KIND", help="the kind of trace, such as fedscale; default: detected from the file")
+    add("--slot-minutes", type=positive, metavar="M", help="the minutes that a round takes; default: 30")
+    add("--gossip", action="store_true", help="rank the gossip rules instead of the server rules")
     add("--images", type=Path, metavar="PATH", help="class folders, an archive of them, or an .npz; default: digits")
     file_options.add_options(parser)
     rank_flags.add_flags(parser)
-    add("--rule", type=Path, action="append", default=[], metavar="FILE", help="a rule of yours; may be repeated")
-    add("--methods", metavar="A,B", default="", help="only these, beside those of --rule")
-    add("--clients", type=_several, metavar="N", help="clients, each following a device; default: 50")
-    add("--rounds", type=_several, metavar="N", help="default: one for each slot of the trace")
-    add("--seeds", type=_several, metavar="N", help="paired runs of each tuned rule; default: 12")
+    add("--rule", type=Path, action="append", default=[], metavar="FILE", help="a file with your rule; may be repeated")
+    add("--methods", metavar="A,B", default="", help="rank only these methods and those of --rule")
+    add("--clients", type=_several, metavar="N", help="the number of clients, each following a device; default: 50")
+    add("--rounds", type=_several, metavar="N", help="the number of rounds; default: one for each slot of the trace")
+    add("--seeds", type=_several, metavar="N", help="the number of paired runs of each tuned rule; default: 12")
     add("--target", type=positive, metavar="PERCENT", help="the accuracy to reach; default: 0.9 times the best")
-    add("--changes", type=Path, metavar="FILE", help="keys of a study, in YAML: network, search space, graph …")
-    add("--name", help="results go to results/rank-NAME; default: after the trace's file")
+    add("--changes", type=Path, metavar="FILE", help="a YAML file that overrides study keys, such as the search space")
+    add("--name", help="write to results/rank-NAME; default: derived from the trace's file name")
     add("--device", choices=["auto", "cpu", "cuda"], help="where to train")
-    add("--profile", metavar="FOLDER", help="a Snakemake profile, such as that of `outagefl init`")
+    add("--profile", metavar="FOLDER", help="a Snakemake profile, such as the one from `outagefl init`")
     add_cores(parser)
     parser.set_defaults(creates_directory=True)
 

@@ -1,7 +1,8 @@
-"""Make tables, figures, claims and the report from stored results, with this release's analysis.
+"""Rebuild the tables, figures, claims and report from stored results.
 
-It reads results of this release and of earlier ones, and needs no training, data or plug-ins. Code in an archive is
-never executed. The stored results stay as they are: everything is written to a new folder, with a copy of the runs.
+The command applies this release's analysis to results of this or an earlier release. It needs no training, data or
+plug-ins, and never executes code from an archive. It writes to a new folder, with a copy of the runs, and leaves the
+stored results unchanged.
 """
 
 import argparse
@@ -21,10 +22,10 @@ OUTPUT = "outagefl-report"
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare what the command takes."""
-    what = "a project's folder, its results/, results/<scale> or an archive; without it the current folder"
+    what = "a project's folder, its results/, results/<scale> or an archive; default: the current folder"
     parser.add_argument("stored", type=Path, nargs="?", default=Path(), metavar="FOLDER-OR-ZIP", help=what)
-    parser.add_argument("--output", type=Path, help=f"a new folder; without it {OUTPUT}, then {OUTPUT}-2 and so on")
-    parser.add_argument("--scale", help="only this scale; without it all that are stored")
+    parser.add_argument("--output", type=Path, help=f"a new folder; default: {OUTPUT}, then {OUTPUT}-2 and so on")
+    parser.add_argument("--scale", help="rebuild only this scale; default: all stored scales")
 
 
 def execute(arguments: argparse.Namespace) -> int:

@@ -1,4 +1,4 @@
-"""Train one run from its spec, without Snakemake."""
+"""Train a single run from its specification, without Snakemake."""
 
 import argparse
 import json
@@ -65,13 +65,13 @@ def run_spec(
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare what the command takes."""
-    parser.add_argument("spec", type=Path, help="JSON file with a resolved spec, e.g. a run.json")
+    parser.add_argument("spec", type=Path, help="a JSON file with all settings of the run, such as a run.json")
     parser.add_argument("--output", type=Path, required=True, help="a new folder for the inputs and the run")
-    parser.add_argument("--source", type=Path, help="file or folder with the data set; not needed for bundled data")
-    parser.add_argument("--trace", type=Path, help="file with the trace that availability follows")
-    parser.add_argument("--device-table", type=Path, help="file with the speeds of devices of the kind table")
-    parser.add_argument("--device", choices=["auto", "cpu", "cuda"], default="auto")
-    parser.add_argument("--backend", choices=["auto", "autograd"], default="auto", help="autograd: plain PyTorch")
+    parser.add_argument("--source", type=Path, help="the file or folder of the data set, unless it is bundled")
+    parser.add_argument("--trace", type=Path, help="the trace file, if availability follows a trace")
+    parser.add_argument("--device-table", type=Path, help="the table of device speeds, if the run uses one")
+    parser.add_argument("--device", choices=["auto", "cpu", "cuda"], default="auto", help="where to train")
+    parser.add_argument("--backend", choices=["auto", "autograd"], default="auto", help="autograd uses plain PyTorch")
 
 
 def execute(arguments: argparse.Namespace) -> int:

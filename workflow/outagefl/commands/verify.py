@@ -1,8 +1,8 @@
-"""Say which results are missing, damaged or edited.
+"""List the results that are missing, damaged or edited.
 
-Every table, figure, claim, index, run, choice and input of a scale is compared with the checksum that was recorded when
-it was made. What was made by other code or with other settings than there are now is named by `outagefl why`.
-An archive is also compared with its SHA256SUMS; none of its code is executed. Exit status 1: something is wrong.
+The command compares every result, run and input of a scale with the checksum that was recorded when it was made. It
+also compares an archive with its SHA256SUMS, without executing any of its code. The exit status is 1 if anything is
+wrong. To find results that were made with other code or settings, use `outagefl why`.
 """
 
 import argparse
@@ -25,7 +25,7 @@ SHOWN = 10  # files named of those that one thing is wrong with
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare what the command takes."""
     add_folder(parser)
-    parser.add_argument("--all", action="store_true", help=f"name all files, not {SHOWN} of each kind")
+    parser.add_argument("--all", action="store_true", help=f"list all files instead of {SHOWN} of each kind")
 
 
 def execute(arguments: argparse.Namespace) -> int:

@@ -1,7 +1,7 @@
-"""Show the accuracy of runs in training beside that of finished ones, in TensorBoard, until Ctrl-C.
+"""Show the accuracy of running and finished runs in TensorBoard, until you press Ctrl-C.
 
-Only this machine can open the page. Its curves come from the logs and metrics in results/, so the runs may be trained
-elsewhere. Nothing is written there.
+The page is reachable only from this machine. The command only reads the logs and metrics in results/, so the training
+itself may run elsewhere.
 """
 
 import argparse
@@ -25,7 +25,7 @@ SECONDS = 5  # from one look at the results to the next
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare what the command takes."""
-    parser.add_argument("--port", default="6006", help="of the page")
+    parser.add_argument("--port", default="6006", help="the port of the page; default: %(default)s")
 
 
 def execute(arguments: argparse.Namespace) -> int:

@@ -1,4 +1,4 @@
-"""Say what would be run in this folder, and why."""
+"""Explain which jobs `reproduce` would run, and why."""
 
 import argparse
 import json
@@ -25,7 +25,7 @@ from outagefl.execution.training.search_job import progress
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare what the command takes."""
     parser.add_argument(
-        "target", nargs="?", help="a file or run in results/, or an experiment, e.g. sfg/outages; default: all"
+        "target", nargs="?", help="a file or run in results/, or an experiment such as sfg/outages; default: all"
     )
     add_config(parser)
 

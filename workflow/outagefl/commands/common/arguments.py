@@ -37,16 +37,18 @@ def load_config_and_plan(given: Mapping[str, Any], folder: Path = CONFIG) -> tup
 
 def add_config(parser: argparse.ArgumentParser) -> None:
     """Declare the flags that set keys of the main configuration."""
-    order = "Flags win over --config, that over --configfile, and that over config/local.yaml."
+    order = "From highest to lowest precedence: these flags, --config, --configfile, config/local.yaml."
     group = parser.add_argument_group("configuration", order)
-    group.add_argument("--scale", metavar="NAME", help="quick, laptop, workstation, full_cpu, paper, or your own")
+    group.add_argument(
+        "--scale", metavar="NAME", help="the size of the runs: quick, laptop, workstation, full_cpu, paper, or your own"
+    )
     group.add_argument(
         "--study",
         action="append",
         default=[],
         metavar="NAME",
-        help="sfg, fedswe, dflaa, one of yours, or the path of a study's folder, which may also stand without the "
-        "flag; repeat it, or use commas, for several",
+        help="sfg, fedswe, dflaa, or your study's name or folder; a folder may also be given without the flag. "
+        "For several studies, repeat the flag or use commas",
     )
     group.add_argument(
         "--local",
@@ -54,7 +56,7 @@ def add_config(parser: argparse.ArgumentParser) -> None:
         default=[],
         type=_local,
         metavar="SOURCE=PATH",
-        help="data that you have, in place of a download; may be repeated",
+        help="read a data set or trace from this path instead of downloading it; may be repeated",
     )
     group.add_argument("--device", choices=["auto", "cpu", "cuda"], help="where to train")
     group.add_argument("--offline", action=argparse.BooleanOptionalAction, help="never use the network")
@@ -64,10 +66,10 @@ def add_config(parser: argparse.ArgumentParser) -> None:
         default=[],
         type=Path,
         metavar="FILE",
-        help="a YAML file with your changes; may be repeated",
+        help="a YAML file with your settings; may be repeated",
     )
     group.add_argument(
-        "--config", action="extend", nargs="*", default=[], metavar="KEY=VALUE", help="any key, with a value in YAML"
+        "--config", action="extend", nargs="*", default=[], metavar="KEY=VALUE", help="set any key to a YAML value"
     )
     group.add_argument("--pairs", dest="config", action="extend", type=_pairs, help=argparse.SUPPRESS)
 
@@ -151,7 +153,7 @@ def enter(directory: Path, *, create: bool) -> None:
 
 def add_folder(parser: argparse.ArgumentParser) -> None:
     """Declare the optional argument for the results folder, and the configuration flags that determine its default."""
-    what = "a folder of results such as results/quick; without it: that of the configured scale"
+    what = "a folder of results such as results/quick; default: that of the configured scale"
     parser.add_argument("results", type=Path, nargs="?", help=what)
     add_config(parser)
 

@@ -22,7 +22,7 @@ EXAMPLES = {
 def add_options(parser: argparse.ArgumentParser, flags: Iterable[str] = ("trace", "images")) -> None:
     """Declare ``--<flag>-option`` for each of the flags."""
     for flag in flags:
-        what = f"such as {EXAMPLES[flag]}; may be repeated"
+        what = f"an option for --{flag}, such as {EXAMPLES[flag]}; may be repeated"
         parser.add_argument(f"--{flag}-option", action="append", default=[], metavar="KEY=VALUE", help=what)
 
 

@@ -38,9 +38,9 @@ KILLED = (
 def add_launch(parser: argparse.ArgumentParser) -> None:
     """Declare the arguments of every command that starts Snakemake."""
     add_cores(parser)
-    parser.add_argument("--profile", metavar="FOLDER", help="a Snakemake profile, such as that of `outagefl init`")
+    parser.add_argument("--profile", metavar="FOLDER", help="a Snakemake profile, such as the one from `outagefl init`")
     add_config(parser)
-    parser.add_argument("options", nargs="*", metavar="OPTION", help="more options of Snakemake, after --")
+    parser.add_argument("options", nargs="*", metavar="OPTION", help="further options for Snakemake, after --")
 
 
 @dataclass(frozen=True)

@@ -42,12 +42,19 @@ class FlagSettings:
 def add_flags(parser: argparse.ArgumentParser) -> None:
     """Declare the flags."""
     add = parser.add_argument
-    add("--data", type=Path, metavar="PATH", help="your table, arrays, texts or LEAF files; a client for each user")
+    add("--data", type=Path, metavar="PATH", help="your table, arrays, texts or LEAF files; each user becomes a client")
     add("--model", metavar="FILE|KIND", help="a Python file with a function build, or a network such as mlp")
-    add("--cohort", type=_count, metavar="N", help="clients that the server selects in a round; default: all online")
-    add("--speeds", metavar="NUMBER|FILE", help="the devices' median training samples per second, or a table")
-    add("--deadline", type=positive, metavar="SECONDS", help="when a round drops its late clients; needs --speeds")
-    add("--interval", type=positive, metavar="SECONDS", help="the least time between rounds' starts; default: a slot")
+    add(
+        "--cohort", type=_count, metavar="N", help="how many clients the server selects in a round; default: all online"
+    )
+    add("--speeds", metavar="NUMBER|FILE", help="the devices' median training samples per second, or a table of speeds")
+    add("--deadline", type=positive, metavar="SECONDS", help="drop clients that take longer than this; needs --speeds")
+    add(
+        "--interval",
+        type=positive,
+        metavar="SECONDS",
+        help="the minimum time between the starts of rounds; default: one slot",
+    )
     file_options.add_options(parser, ("data", "model", "speeds"))
 
 

@@ -1,0 +1,26 @@
+"""The generated reference of commands agrees with the parser."""
+
+import re
+
+import pytest
+
+from outagefl.__main__ import COMMANDS, command_line
+from tests.paths import REPOSITORY
+from write_commands import PAGE, page
+
+
+def test_the_page_is_up_to_date() -> None:
+    assert (REPOSITORY / PAGE).read_text(encoding="utf-8") == page(), "run `make options`"
+
+
+@pytest.mark.parametrize("name", [command.__name__.rpartition(".")[2].replace("_", "-") for command in COMMANDS])
+def test_a_section_and_those_it_links_to_have_the_flags_of_the_help(
+    name: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    with pytest.raises(SystemExit):
+        command_line().parse_args([name, "--help"])
+    usage = capsys.readouterr().out.partition("\n\n")[0]
+    sections = {text.partition("\n")[0].lower().replace(" ", "-"): text for text in page().split("\n## ")}
+    read = [name, "flags-of-every-command", *re.findall(r"\]\(#([\w-]+)\)", sections[name])]
+    arguments = " ".join(re.findall(r"^\| `(.*?)` \|", "\n".join(sections[each] for each in read), re.MULTILINE))
+    assert set(re.findall(r"--[\w-]+", arguments)) == set(re.findall(r"--[\w-]+", usage))
