@@ -37,7 +37,7 @@ def page() -> str:
     shared = _shared_rows()
     lines = [HEAD]
     for name, command in subparsers.choices.items():
-        lines += [f"## {name}\n", f"{_markdown(command.description.strip())}\n"]
+        lines += [f"## outagefl {name}\n", f"{_markdown(command.description.strip())}\n"]
         rows = [row for row in _rows(command) if row not in general]
         taken = [title for title, group in shared.items() if set(group) <= set(rows)]
         if taken:
