@@ -32,7 +32,7 @@ checkpoint_minutes: 10
 offline: false
 
 # Data that you have, in place of downloads: {emnist: ~/data/gzip.zip} (docs/reference/data.md). A trace of your own is
-# {custom: /data/my_trace.csv} (docs/how_to/add_a_study.md, "Bring your own trace").
+# {custom: /data/my_trace.csv} (docs/how_to/own_traces.md, "Bring your own trace").
 # On the command line: --local emnist=/data/gzip.zip
 local: {}
 

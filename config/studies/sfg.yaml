@@ -56,7 +56,7 @@ named:
     diurnal: {kind: diurnal, period: 48, low: 0.05, high: 0.62, phase_spread: 0.25}
     # Recorded phones: every client follows a random one, one slot of the trace a round. docs/reference/options.md explains the options
     # (our choice). Phones that are offline in all rounds of a run are left out, since they score the same under every method.
-    custom: &follow {kind: trace, trace: custom, unknown: offline, start_slot: 0, min_coverage: 0, drop_never_online: true, replacement: when_needed}   # a trace of your own: docs/how_to/add_a_study.md
+    custom: &follow {kind: trace, trace: custom, unknown: offline, start_slot: 0, min_coverage: 0, drop_never_online: true, replacement: when_needed}   # a trace of your own: docs/how_to/own_traces.md
     fedscale: {<<: *follow, trace: fedscale}
     extrasensory: {<<: *follow, trace: extrasensory}
     # FLASH in half-hours, from its second midnight on. Before that, most states are unknown.

@@ -75,7 +75,7 @@ def test_a_trace_of_ones_own_is_compared_like_any_outage(own, tmp_path):
 
 def test_what_the_docs_say_of_a_trace_of_ones_own_leads_from_the_table_to_the_report(project, tmp_path):
     section = (
-        (REPOSITORY / "docs/how_to/add_a_study.md").read_text().split("## Bring your own trace\n")[1].split("\n## ")[0]
+        (REPOSITORY / "docs/how_to/own_traces.md").read_text().split("## Bring your own trace\n")[1].split("\n## ")[0]
     )
     table, settings = (dedent(block) for block in re.findall(r"(?:^ {4}.*\n)+", section, re.MULTILINE))
     (tmp_path / "my_trace.csv").write_text(table.replace("\n", ",wifi\n"))

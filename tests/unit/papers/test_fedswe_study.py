@@ -78,7 +78,7 @@ def test_laptop_has_the_published_schedule():
 
 
 def test_server_rules_follow_a_trace_as_the_docs_print_it(tmp_path):
-    section = (CONFIG.parent / "docs/how_to/add_a_study.md").read_text().partition("## Your trace with server rules")[2]
+    section = (CONFIG.parent / "docs/how_to/own_traces.md").read_text().partition("## Your trace with server rules")[2]
     printed = yaml.safe_load(section.split("```")[1].removeprefix("yaml"))
     trace = tmp_path / "my_trace.csv"
     trace.write_text("device,start,end\nphone-1,0,14400\n")
