@@ -8,40 +8,42 @@ use_directory_urls: false # so that pages open from a folder, too
 
 nav:
   - Start: README.md
-  - Papers:
-      - SFG: docs/explanation/sfg.md
-      - FedSWE: docs/explanation/fedswe.md
-      - DFL-AA: docs/explanation/dflaa.md
-      - Evidence: docs/evidence/README.md
-  - Use it:
-      - Running: docs/how_to/running.md
-      - Which rule for my fleet?: docs/how_to/rank.md
-      - Cohorts, stragglers and a clock: docs/how_to/fleets.md
-      - Equal tuning: docs/how_to/tuning.md
-      - From Python: docs/how_to/python.md
-      - Add a paper: docs/how_to/add_a_study.md
-      - Rules, images and traces of your own: docs/reference/plugins.md
-      - Your own network: docs/how_to/own_networks.md
-      - Your own tables, arrays and texts: docs/how_to/own_data.md
-      - Images of your own: docs/how_to/own_images.md
-      - Your own trace: docs/how_to/own_traces.md
-      - Results: docs/reference/outputs.md
-      - Verdicts: docs/explanation/verdicts.md
-      - Data: docs/reference/data.md
-      - Training back ends: docs/contributing/training.md
-      - Check before a large run: docs/how_to/doctor.md
-      - GPUs: docs/how_to/gpu.md
-      - Clusters: docs/how_to/cluster.md
-      - What is computed again: docs/explanation/caching.md
-      - Upgrading: docs/how_to/upgrading.md
-  - Look it up:
-      - Configuration: config/README.md
-      - All options: docs/reference/options.md
-      - Python interface: docs/reference/api.md
-      - Limits: docs/reference/limits.md
-      - Architecture: docs/contributing/architecture.md
-      - Benchmarks: benchmarks/README.md
-      - Changelog: CHANGELOG.md
+  - Tutorials: [docs/tutorials/first_run.md, docs/tutorials/own_rule.md]
+  - How-to guides:
+      - docs/how_to/running.md
+      - docs/how_to/rank.md
+      - docs/how_to/add_a_study.md
+      - docs/how_to/tuning.md
+      - docs/how_to/fleets.md
+      - docs/how_to/python.md
+      - docs/how_to/own_data.md
+      - docs/how_to/own_images.md
+      - docs/how_to/own_networks.md
+      - docs/how_to/own_traces.md
+      - docs/how_to/doctor.md
+      - docs/how_to/gpu.md
+      - docs/how_to/cluster.md
+      - docs/how_to/share.md
+      - docs/how_to/upgrading.md
+  - Reference:
+      - docs/reference/commands.md
+      - docs/reference/options.md
+      - docs/reference/plugins.md
+      - docs/reference/api.md
+      - docs/reference/claims.md
+      - docs/reference/outputs.md
+      - docs/reference/data.md
+      - docs/reference/limits.md
+      - docs/reference/glossary.md
+      - config/README.md
+  - Explanation:
+      - docs/evidence/README.md
+      - docs/explanation/sfg.md
+      - docs/explanation/dflaa.md
+      - docs/explanation/fedswe.md
+      - docs/explanation/verdicts.md
+      - docs/explanation/caching.md
+  - Contributing: [docs/contributing/architecture.md, docs/contributing/training.md, benchmarks/README.md, CHANGELOG.md]
   - Library: [study.md, data.md, simulation.md, execution.md, analysis.md, commands.md]
 
 theme:

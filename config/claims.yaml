@@ -1,5 +1,5 @@
 # Every published claim that can be checked, and how: study → id → claim.
-# docs/explanation/verdicts.md explains the keys and the rule for verdicts.
+# docs/reference/claims.md lists the keys, and docs/explanation/verdicts.md explains how a claim is judged.
 
 sfg:
   # --- The worked example and the theory, which the article states in words
@@ -157,11 +157,11 @@ fedswe:
     least: true
     unit: points
   F2-km:
-    headline: Lead over the best baseline without memory or known p
+    headline: Lead over the best method without extra information
     role: lead
     source: Table 2 and text of 7.2
     quote: FedSWE consistently outperforms the algorithms not aided by heavy memory or known statistics
-    text: FedSWE (k = 100) outperforms every algorithm without memory or known statistics in every column (least lead 1.2)
+    text: FedSWE (k = 100) is at least 1.2 points ahead of every method without stored updates or known availability
     experiment: dynamics
     statistic: {kind: ordering, order: [fedswe_km, *unaided]}
     each: [task, availability]
@@ -737,7 +737,7 @@ dflaa:
     published: 5.91
     unit: points
   D3-order:
-    headline: Least lead over a baseline at any packet loss
+    headline: Smallest lead over a baseline at any packet loss
     role: lead
     source: VI-A, Table III
     quote: DFL-AA achieves the highest accuracy in every configuration across both datasets.
@@ -805,7 +805,7 @@ dflaa:
     unit: points
     note: both protocols have local fill and asynchronous nodes, the paper's reason, so this should hold under both
   D3-local-fill-text:
-    headline: Lead of SWIFT and AD-PSGD over the text's Soft-DSGD
+    headline: Lead of SWIFT and AD-PSGD over Soft-DSGD as described
     source: VI-A, VI-B
     quote: validating that local-fill reconstruction alone cannot be robust in asynchronous environments
     text: Soft-DSGD is also behind SWIFT and AD-PSGD when it averages over in-neighbours, as the text defines it
@@ -926,7 +926,7 @@ dflaa:
     unit: points
     note: the paper infers it from the lead over SWIFT, which also weighs a node's own model differently; these runs isolate the factor
   D3-weights:
-    headline: Lead over the text's Soft-DSGD, with uniform weights
+    headline: Smallest lead over plain averaging
     role: reason
     source: VI-A, Table III
     quote: DFL-AA achieves the highest accuracy in every configuration across both datasets.

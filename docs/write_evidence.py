@@ -12,72 +12,63 @@ from pathlib import Path
 import pandas as pd
 
 from outagefl import packaged
-from outagefl.analysis.claims.answers import format_number
-from outagefl.analysis.claims.stability import read_stability
-from outagefl.analysis.claims.verdict_table import qualified_verdict, read_claims, sort_claims
+from outagefl.analysis.claims.answers import format_number, unit
+from outagefl.analysis.claims.outcomes import describe_outcome
+from outagefl.analysis.claims.verdict_table import read_claims, sort_claims
 from outagefl.analysis.claims.verdicts import ClaimResult, from_table
 from outagefl.analysis.recorded.files import CLAIMS, SHIPPED
+from outagefl.analysis.recorded.quote import recorded_findings
 from outagefl.analysis.styles import label
-from outagefl.analysis.writers import DASH
+from outagefl.analysis.summary.terminal import NO_EVIDENCE
+from outagefl.analysis.writers import DASH, NO_BREAK
 from outagefl.study.config import read_yaml
 from outagefl.study.styles import styles_of, use_styles
-from outagefl.study.tuning import TUNED
 
 PAGES = (packaged.ROOT / "README.md", SHIPPED / "README.md")
 PLACE = re.compile(r"(<!-- table: ([^\n]+) -->\n).*?(<!-- end -->)", re.DOTALL)
-PERCENTS = (10, 30, 50, 100)
 
 Rows = Iterator[list[str]]
 
 
-def headlines(*names: str) -> Rows:
-    """The headline claims of these ids."""
-    yield ["paper", "comparison, in points of accuracy", "published", "ours [interval]", "verdict"]
-    results = _trained()
-    for name in names:
-        for row in (each for each in results if each.id == name):
-            what = row.headline + (", **equal tuning**" if row.is_tuned else "")
-            yield [row.paper.partition(":")[0], what, _number(row.published), _ours(row), row.verdict]
+def findings(*studies: str) -> Rows:
+    """The idea of each packaged study, and what the recorded runs found."""
+    yield ["method", "idea", "what we found"]
+    recorded = recorded_findings()
+    for name in studies:
+        study = read_yaml(packaged.CONFIG / "studies" / f"{name}.yaml")
+        found = NO_EVIDENCE
+        if each := recorded.get((name, study["title"])):
+            statements = [f"**{statement.label}** {statement.measured}" for statement in each.finding.statements]
+            found = " ".join([*statements, each.finding.caveat]).replace(NO_BREAK, " ")
+        yield [f"[{study['title'].partition(':')[0]}](docs/explanation/{name}.md)", study["idea"], found]
 
 
 def claims(study: str) -> Rows:
-    """All claims of a study that runs have tested; headline claims are bold."""
-    yield ["claim", "statement", "ours [interval]", "seeds", "verdict"]
-    for row in sorted((each for each in _trained() if each.study == study), key=lambda each: not each.headline):
-        name = (f"**{row.id}**" if row.headline else row.id) + (" (tuned)" if row.is_tuned else "")
-        shown = f". Shown: {row.comparison}" if row.comparison else ""
-        needed = "" if math.isnan(row.seeds_needed) else f"; needs about {row.seeds_needed:,.0f} seeds"
-        yield [
-            name,
-            row.text + shown,
-            f"{_ours(row)} {row.unit}",
-            f"{row.n:.0f}",
-            qualified_verdict(row).replace(" (reduced)", "").replace("reduced, ", "") + needed,
-        ]
+    """The headline claims of a study that runs have tested."""
+    yield ["claim", "comparison", "published", "ours [interval]", "outcome"]
+    for row in (each for each in _trained() if each.study == study and each.headline):
+        comparison = row.headline + (", with equal tuning" if row.is_tuned else "")
+        yield [row.id, comparison, _number(row.published), f"{_ours(row)} {unit(row)}", describe_outcome(row)]
 
 
 def scores(study: str, experiment: str, *headings: str) -> Rows:
-    """Mean ± standard deviation by method and setting, over the seeds that all have. ``headings``: of the settings."""
+    """Mean ± standard deviation by method and setting, over the seeds that all have.
+
+    Args:
+        study: The name of the study.
+        experiment: The name of the experiment, or ``experiment/method`` for the row of one method.
+        *headings: The headings of the settings, with underscores for spaces.
+    """
+    experiment, _, only = experiment.partition("/")
     runs = pd.read_csv(SHIPPED / "scores.csv")
     runs = runs[(runs["study"] == study) & (runs["experiment"] == experiment) & (runs["role"] == "test")]
     counts = runs.groupby("seed")["run"].transform("size")
     runs = runs[counts == counts.max()]
+    if only:
+        runs = runs[runs["method"] == only]
     yield ["method", *(heading.replace("_", " ") for heading in headings)]
     for method, of_method in runs.groupby("method", sort=False):
         yield [label(str(method)), *(_score(rows) for _, rows in of_method.groupby("setting", sort=False))]
-
-
-def lengths() -> Rows:
-    """Each headline effect along the recorded runs, and at the end of the other scales' runs."""
-    table = read_stability(SHIPPED)
-    own, *others = table["scale"].unique()
-    ends = table[table["percent"] == 100]
-    yield ["claim", *(f"{percent} %" for percent in PERCENTS), *(f"`{scale}`" for scale in others)]
-    for (name, tuning), rows in table[table["scale"] == own].groupby(["id", "hyperparameters"], sort=False):
-        along = rows.set_index("percent")["ours"].reindex(PERCENTS)
-        alike = ends[(ends["id"] == name) & ((ends["hyperparameters"] == TUNED) == (tuning == TUNED))]
-        beside = alike.groupby("scale")["ours"].first().reindex(others)
-        yield [f"{name} (tuned)" if tuning == TUNED else str(name), *map(_number, [*along, *beside])]
 
 
 def _trained() -> list[ClaimResult]:
@@ -109,10 +100,9 @@ def _cell(text: str) -> str:
 
 def _table(place: re.Match[str]) -> str:
     kinds: dict[str, Callable[..., Rows]] = {
-        "headlines": headlines,
+        "findings": findings,
         "claims": claims,
         "scores": scores,
-        "lengths": lengths,
     }
     kind, *arguments = place[2].split()
     heading, *rows = kinds[kind](*arguments)

@@ -37,18 +37,19 @@ def test_evidence_is_recorded_and_then_quoted_apart_from_what_was_measured(finis
     means = scores.groupby("method")["score"].mean()
     claims = pd.read_csv(folder / "claims.csv")
     assert claims.set_index("id").loc["S3", "ours"] == pytest.approx(means["sfg_cut"] - means["dfedavg"])
-    assert "RECORDED" not in outagefl(finished, "results")  # a demonstration is no evidence
+    assert "Recorded   Not tested." in outagefl(finished, "results")  # a demonstration is no evidence
 
     claims.assign(fidelity="reduced", verdict="not reproduced", ours=-7.5).to_csv(folder / "claims.csv", index=False)
-    here, recorded = outagefl(finished, "reproduce", "--hours", "0").split("MEASURED HERE")[1].split("RECORDED")
+    recorded, here = outagefl(finished, "reproduce", "--hours", "0").split("  Recorded ")[1].split("  This run ")
     page = (finished.root / "results" / "tiny" / "report.html").read_text()
-    for text in (recorded, page.split('id="recorded"')[1].split("</section>")[0]):
-        assert "In reduced runs, no." in text
+    for text in (recorded, page.split('class="finding recorded"')[1].split("</div>")[0]):
+        assert "Does not hold." in text
         assert "−7.5" in text
-        assert "(8 runs)" in text
-        assert "outagefl reproduce --scale tiny --study sfg" in text
-    assert "Demonstration." in here
-    assert "reduced" not in here
+    origin = page.split('class="facts recorded"')[1].split("</dl>")[0]
+    assert "(8 runs)" in origin
+    assert "outagefl reproduce --scale tiny --study sfg" in origin
+    assert "A demonstration" in here
+    assert "−7.5" not in here
 
 
 def test_a_refusal_leaves_no_file(finished):

@@ -63,12 +63,14 @@ def test_reproduce_ends_with_the_answers_and_the_report(tmp_path, monkeypatch, k
     mine.write_text(yaml.safe_dump({"studies": [study], "offline": True, "overrides": {study: tiny}}))
     separator = ["--"] if kind == "git" else []  # as an option of Snakemake's
     output = outagefl("reproduce", "--cores", "2", "--hours", "0", *separator, "--configfile", mine)
-    assert output.count("Main comparison") == 1
-    recorded = output.partition("RECORDED with the package")[2]
+    assert output.count("  This run ") == 1
+    page = (empty / "results" / "quick" / "report.html").read_text()
     has_evidence = study in set(pd.read_csv(SHIPPED / "origin.csv")["study"])
-    assert (f"outagefl reproduce --scale workstation --study {study}" in recorded) == has_evidence
+    assert ("Recorded   Not tested" not in output) == has_evidence
+    assert ('<figcaption class="badge recorded">' in page) == has_evidence
+    assert (f"outagefl reproduce --scale workstation --study {study}" in page) == has_evidence
     assert "sfg" not in output
-    assert output.splitlines()[-1].startswith("results/quick/report.html: ")
+    assert output.splitlines()[-2].startswith("results/quick/report.html: ")
     assert (empty / "results" / "quick" / "report.html").stat().st_size > 50_000
     assert set(pd.read_csv(empty / "results" / "quick" / "runs.csv")["seed"]) == {7}
     assert not (empty / "config").exists()
@@ -82,4 +84,4 @@ def test_reproduce_ends_with_the_answers_and_the_report(tmp_path, monkeypatch, k
         style.write("\n")
     output = outagefl("reproduce", "--configfile", mine, "--", "--dry-run")
     assert "rule report:" in output
-    assert "Main comparison" not in output
+    assert "This run" not in output

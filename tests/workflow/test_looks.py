@@ -1,5 +1,6 @@
 """More seeds for headline claims: only where they decide, as far as the time allows, and nothing twice."""
 
+import pandas as pd
 import pytest
 
 from tests.workflow.conftest import Project, outagefl
@@ -20,19 +21,24 @@ def trained(project: Project) -> set[tuple[str, int]]:
     return {(method, int(seed.removeprefix("s"))) for method, *_, seed, _ in names}
 
 
+def seeds_of_the_claim(project: Project) -> int:
+    return pd.read_csv(project.root / "results/tiny/claims.csv").set_index("headline").loc[WINS, "n"]
+
+
 @pytest.mark.slow
 def test_open_claims_get_more_seeds_and_nothing_else_does(finished):
     finished.change(lambda study: study.update(looks=[3]))
     ordinary = trained(finished)
     output = reproduce(finished, "0")
     assert f"  {WINS}: 2, 3" in output
-    assert f"{WINS}, 2 seeds: Demonstration" in output
+    assert f"{WINS}, 2 seeds: not tested (demonstration)" in output
     assert "more than is left of 0 hours" in output
     assert trained(finished) == ordinary
 
     before = finished.metrics()
     output = reproduce(finished, "1")
-    assert f"{WINS}, 3 seeds: Demonstration" in output
+    assert "The next interim analysis trains" in output
+    assert seeds_of_the_claim(finished) == 3
     assert trained(finished) - ordinary == {("dfedavg", 102), ("sfg_cut", 102)}
     assert before.items() < finished.metrics().items()
     assert finished.planned() == {}  # every command sees the same plan
@@ -44,5 +50,6 @@ def test_open_claims_get_more_seeds_and_nothing_else_does(finished):
     assert finished.planned()["train"] == 1
     finished.change(lambda study: study["experiments"]["outages"]["methods"].append("local"))
     before = trained(finished)
-    assert f"{WINS}, 3 seeds: Demonstration" in reproduce(finished, "1")
+    reproduce(finished, "1")
+    assert seeds_of_the_claim(finished) == 3
     assert trained(finished) - before == {("local", 100), ("local", 101)}

@@ -39,7 +39,7 @@ def test_a_folder_may_be_moved_and_have_spaces_and_quotes_in_its_path(tmp_path):
     done = make(moved, "reproduce")
     assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-3000:]
     assert re.search("results/tiny/report.html: .*answers", done.stdout)
-    assert "\n  Main comparison " in done.stdout[done.stdout.rindex("\nSFG: ") :]
+    assert "\n  This run " in done.stdout[done.stdout.rindex("\nSFG: ") :]
     assert len(moved.metrics()) == 2
 
 

@@ -24,7 +24,7 @@ EARLIER = {"title": "Earlier", "setting": {"rounds": 3}, "methods": ["dfedavg"],
 SHOWN = {"sfg/outages": {"figures": FIGURES, "tables": ["wins"]}}
 OUTAGES = "results/tiny/sfg/outages"
 TESTED = {"S3", "S3-wins"}
-NOT_RUN = "not run at this scale"
+NOT_TESTED = "not tested"
 
 
 @pytest.fixture(scope="module")
@@ -55,7 +55,7 @@ def page(made):
     return made.root / "results" / "tiny" / "report.html"
 
 
-@pytest.fixture(scope="module", params=[1280, 400])
+@pytest.fixture(scope="module", params=[1200, 400])
 def browser(request):
     with chromium(request.param) as driver:
         yield driver
@@ -79,7 +79,7 @@ def shown_claims(browser):
 
 def test_everything_is_there_and_nothing_else_is_needed(opened):
     images = script(opened, "[...document.querySelectorAll('main img')].map(i => [i.complete, i.naturalWidth])")
-    assert len(images) == 2 + len(FIGURES)  # with those of the claims and of their stability
+    assert len(images) == 3 + len(FIGURES)  # with those of the summary, of the claims and of their stability
     assert all(complete and width >= 800 for complete, width in images)
     links = script(opened, "[...document.links].map(link => link.getAttribute('href'))")
     ids = script(opened, "[...document.querySelectorAll('[id]')].map(each => each.id)")
@@ -105,7 +105,7 @@ def test_figures_of_several_panels_can_be_read_on_a_phone(opened):
 
 
 def test_markup_in_titles_and_claims_is_shown_as_text(opened):
-    assert opened.title == "What these runs measured"
+    assert opened.title == "What the paper claims, and what we found"
     assert not opened.find_elements(By.ID, "hostile")
     for place in ("#sfg-S3 .text", "[id='sfg/outages'] h3", "nav"):
         assert HOSTILE in opened.find_element(By.CSS_SELECTOR, place).get_attribute("textContent")
@@ -117,9 +117,12 @@ def test_what_was_run_is_what_is_shown(opened):
     assert facts[0] == "sfg: 8 runs, seeds 100, 101"
 
 
-def test_the_columns_of_the_claims_fit_a_desk(opened):
-    fits = script(opened, "(each => each.scrollWidth <= each.clientWidth)(document.querySelector('.tall'))")
-    assert fits or script(opened, "innerWidth") < 1280
+def test_no_table_is_cut_off_on_a_desk(opened):
+    opened.execute_script("document.querySelectorAll('details').forEach(each => each.open = true)")
+    choose(opened, "outcome", NOT_TESTED)
+    spare = script(opened, "[...document.querySelectorAll('.wide')].map(each => each.clientWidth - each.scrollWidth)")
+    assert len(spare) >= 4
+    assert min(spare) >= 0 or script(opened, "innerWidth") < 500
 
 
 def test_all_claims_are_printed(opened):
@@ -146,10 +149,9 @@ def test_search_and_filters_choose_rows(opened):
     assert opened.find_element(By.TAG_NAME, "output").text.startswith("0 of ")
     opened.find_element(By.CSS_SELECTOR, "button[type=reset]").click()
     assert set(shown_claims(opened)) == tested
-    choose(opened, "verdict", NOT_RUN)
+    choose(opened, "outcome", NOT_TESTED)
     others = shown_claims(opened)
-    assert others
-    assert tested.isdisjoint(others)
+    assert tested < set(others)  # a demonstration tests no claim either
 
 
 def choose(browser, name, text):
@@ -157,7 +159,7 @@ def choose(browser, name, text):
 
 
 def test_claims_that_were_computed_are_chosen_apart_from_those_that_runs_decide(opened):
-    choose(opened, "verdict", NOT_RUN)
+    choose(opened, "outcome", NOT_TESTED)
     everything = shown_claims(opened)
     parts = []
     for kind in ("by runs", "by computation"):
@@ -166,18 +168,19 @@ def test_claims_that_were_computed_are_chosen_apart_from_those_that_runs_decide(
     assert sorted(parts) == sorted(everything)
 
 
-def test_the_first_screen_answers(opened):
-    """What was measured, on what, and that it is no verdict, without scrolling."""
-    cells = opened.find_elements(By.CSS_SELECTOR, ".answers tbody > tr > *")
-    assert len(cells) == 4
-    assert cells[0].text.startswith("SFG: ")
-    assert cells[1].text.startswith("Demonstration. Gain of SFG-Cut over DFedAvg: ")
-    assert "does not judge the paper" in opened.find_element(By.CLASS_NAME, "notice").text
-    assert opened.title == "What these runs measured"
-    assert "digits; 5 clients; 5 rounds; 2 seeds; " in cells[3].text
-    for cell in cells:
-        assert script(opened, "(cell => cell.scrollWidth <= cell.clientWidth)(arguments[0])", cell)
-        assert 0 < cell.rect["y"] < cell.rect["y"] + cell.rect["height"] < script(opened, "innerHeight")
+def test_the_first_screen_has_the_idea_the_curves_and_the_finding(opened):
+    card = opened.find_element(By.CLASS_NAME, "card")
+    parts = [card.find_element(By.CSS_SELECTOR, name) for name in ("h2", "img", ".idea", ".finding.fresh")]
+    assert parts[0].text.startswith("SFG: ")
+    assert "how fresh it is" in parts[2].text
+    assert parts[3].text.startswith("This run Gain of SFG-Cut over DFedAvg: ")
+    assert parts[3].text.endswith("A demonstration (2 seeds on digits), not a test.")
+    for part in parts:
+        assert 0 < part.rect["y"] < part.rect["y"] + part.rect["height"] < script(opened, "innerHeight")
+    assert "clients 5 instead of 100" not in card.text
+    card.find_element(By.TAG_NAME, "summary").click()
+    assert "clients 5 instead of 100" in card.text
+    assert "digits; 5 clients; 5 rounds; 2 seeds; " in card.text
 
 
 def test_a_link_leads_to_a_claim_that_is_not_shown_yet(opened, page):
@@ -207,7 +210,7 @@ def test_the_place_on_the_page_is_marked_in_the_contents_whatever_it_is_called(p
 
 
 def test_columns_are_sorted_by_numbers_or_text_and_what_is_missing_comes_last(opened):
-    choose(opened, "verdict", NOT_RUN)
+    choose(opened, "outcome", NOT_TESTED)
     heads = opened.find_elements(By.CSS_SELECTOR, ".claims thead th")
     for column, head in enumerate(heads):
         cells = f"[...document.querySelectorAll('.claims tbody tr')].map(r => r.cells[{column}])"

@@ -7,11 +7,12 @@ import pandas as pd
 import pytest
 
 from outagefl.analysis import runs
-from outagefl.analysis.claims import answers, verdict_table, verdicts
+from outagefl.analysis.claims import verdict_table, verdicts
 from outagefl.analysis.claims.evaluation import Claim, Experiment, evaluate
 from outagefl.analysis.claims.fidelity import FullExperiment
 from outagefl.analysis.figures import sensitivity
 from outagefl.analysis.stats.searches import Search, searches
+from outagefl.analysis.summary.finding import findings
 from outagefl.analysis.tables import tuned_values
 from outagefl.data import holdout, image_data
 from outagefl.data.catalog import sources
@@ -113,9 +114,9 @@ def test_a_claim_is_judged_untuned_and_tuned(trained):
     assert tuned.ours == pytest.approx(0, abs=0.3)
     assert untuned.p == judged(index[index[tuning.FACTOR] == "untuned"])["p"].item()
     assert list(verdict_table.claims_table(table).index) == ["C1", "C1 (tuned)"]
-    (paper,) = answers.papers(table)
-    assert paper.lead.word == "Yes."
-    assert "Under equal tuning" in paper.lead.numbers
+    first, second = findings(table)["fedswe"].statements
+    assert first.label == "Holds."
+    assert "with equal tuning" in second.measured
 
 
 def test_tuning_the_local_steps_is_a_demonstration():

@@ -16,7 +16,7 @@ from outagefl.study.styles import style_of, styles_in_use, use_styles
 # Paul Tol's vibrant scheme, after the muted one.
 COLOURS = (*OTHER_COLOURS, "#ee7733", "#0077bb", "#33bbee", "#ee3377", "#cc3311", "#009988", "#222222", "#999999")
 DASHES: tuple[Dash, ...] = ("-", "--", "-.", ":", *OTHER_DASHES)
-SIMILAR = 0.25  # a distance in the unit cube of red, green and blue, below which thin lines are hard to tell apart
+SIMILAR = 0.18  # a distance in the unit cube of red, green and blue, below which thin lines are hard to tell apart
 
 Look = tuple[str, Dash]
 

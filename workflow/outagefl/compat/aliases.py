@@ -187,7 +187,7 @@ MOVED = {
     "analysis.claim_runs": "analysis.claims.selection",
     **_moved("analysis.claims", "analysis.claims.evaluation", "CLOSE_FROM evaluate"),
     "analysis.claims_figure": "analysis.claims.verdict_figure",
-    "analysis.claims_figure.STYLES": "compat.answers.STYLES",
+    **_moved("analysis.claims_figure", "compat.answers", "STYLES ROW PANEL"),
     "analysis.claims_files": "analysis.claims.write",
     "analysis.claims_table": "analysis.claims.verdict_table",
     "analysis.claims_table.in_order": "analysis.claims.verdict_table.sort_claims",

@@ -39,6 +39,8 @@ STYLES: dict[str, dict[str, Any]] = {  # Okabe and Ito's colours; the markers re
     verdicts.TUNING_INCOMPLETE: {"color": "#777777", "marker": ">"},
     verdicts.DEMONSTRATION: {"color": "#777777", "marker": "s"},
 }
+ROW = 0.8  # in the figure of claims, the height of one claim in inches
+PANEL = 0.9  # and that of a panel's axis
 WORDS = {  # verdicts that are not listed here are shown by their own name
     verdicts.REPRODUCED: "Yes",
     verdicts.SIZE_OPEN: "The direction holds, the size is open",

@@ -8,7 +8,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis.claims import answers, calibration_table, registry
+from outagefl.analysis.claims import calibration_table, registry
 from outagefl.analysis.claims.calibration import matches_published_round
 from outagefl.analysis.claims.evaluation import Claim, Experiment, compare_with_published, evaluate
 from outagefl.analysis.claims.fidelity import FullExperiment
@@ -18,6 +18,7 @@ from outagefl.analysis.figures import accuracy_over_time
 from outagefl.analysis.recorded.files import SHIPPED
 from outagefl.analysis.writers import write_csv
 from outagefl.commands import claims as claims_command
+from outagefl.compat import answers
 from outagefl.errors import ConfigError
 from outagefl.files import checksum
 from outagefl.study.config import load, read_study, read_yaml

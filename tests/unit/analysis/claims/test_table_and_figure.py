@@ -90,7 +90,9 @@ def test_lines_fit_a_terminal_and_show_every_claim_that_was_tested():
     assert max(map(len, lines)) <= 120
     assert max(map(len, format_claims(evaluated(), 160).splitlines())) == 160
     assert all((f"X{place}-claim" in "\n".join(lines)) == (place % 5 != 4) for place in range(40))
-    assert [line for line in lines if line.startswith("X1-claim ") and "≈" in line and "reproduced" not in line]
+    assert [
+        line for line in lines if line.startswith("X1-claim ") and "≈" in line and "holds (size not confirmed)" in line
+    ]
     assert [line for line in lines if line.startswith("sfg: 21 of 26 claims") and "report.html" in line]
 
 
@@ -152,8 +154,8 @@ def test_a_verdict_names_its_limits_and_the_runs():
     told = format_claims(
         evaluated(4).assign(fidelity="reduced", differences="any wording", settings_run=1, settings_claimed=12), 999
     )
-    assert "reproduced (reduced, 1 of 12 settings)" in told
-    assert "(theory, reduced" in told
+    assert "holds (reduced, 1 of 12 settings)" in told
+    assert "theory, reduced" in told
     assert "Runs: digits; JPEG" in told
 
 
@@ -180,4 +182,4 @@ def test_the_limits_of_a_result_survive_the_file(tmp_path):
 def test_a_study_without_a_leading_claim_is_told_where_its_claims_are(tmp_path, capsys):
     write_csv(evaluated(), tmp_path / "claims.csv")
     show_results(tmp_path)
-    assert "sfg: `outagefl claims` lists its claims." in capsys.readouterr().out
+    assert "sfg\n  Claims     `outagefl claims` lists them." in capsys.readouterr().out

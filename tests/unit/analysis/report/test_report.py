@@ -13,13 +13,15 @@ from pathlib import Path
 import pandas as pd
 import pytest
 from markupsafe import Markup
+from matplotlib.lines import Line2D
 from PIL import Image
 
 from outagefl import components
+from outagefl.analysis import drawing
 from outagefl.analysis.claims import fidelity
-from outagefl.analysis.claims.answers import headings, papers
+from outagefl.analysis.claims.outcomes import MEANINGS, OUTCOMES
 from outagefl.analysis.claims.verdict_table import page_rows
-from outagefl.analysis.claims.verdicts import MEANINGS, NOT_RUN, VERDICTS
+from outagefl.analysis.claims.verdicts import NOT_RUN
 from outagefl.analysis.report import page, sections
 from outagefl.analysis.report.sections import Item, commit_name, environment
 from outagefl.analysis.writers import html_table, write_csv, write_html
@@ -173,9 +175,9 @@ def test_a_row_shows_its_numbers_and_what_it_rests_on():
     ]
 
 
-def test_verdicts_are_sorted_in_their_order():
-    assert {(row["rank"], row["verdict"]) for row in page_rows(with_errata().assign(experiment="e"), [])} == set(
-        enumerate(VERDICTS)
+def test_outcomes_are_sorted_in_their_order():
+    assert {(row["rank"], row["outcome"]) for row in page_rows(with_errata().assign(experiment="e"), [])} == set(
+        enumerate(OUTCOMES)
     )
 
 
@@ -199,8 +201,9 @@ def test_the_page_lists_errata_apart_from_the_claims():
     shown = (page_rows(table[rows], {"dflaa/theory/slips"}) for rows in (~is_erratum, is_erratum))
     overview = dict(zip(("rows", "errata"), shown, strict=True))
     overview |= {
-        "headings": headings([]),
-        "papers": list(papers(table)),
+        "cards": [],
+        "warnings": [],
+        "has_headlines": False,
         "studies": ["sfg", "dflaa"],
         "meanings": MEANINGS,
     }
@@ -245,3 +248,33 @@ def test_captions_are_escaped():
     told = template.render(settings=settings, wildcards={"figure": "gain_by_level"})
     assert HOSTILE not in told
     assert "&lt;b&gt;" in told
+
+
+@pytest.mark.parametrize("entry", ["95 % interval", "published", "published first round"])
+def test_a_caption_names_a_mark_only_if_the_figure_has_it(tmp_path, entry):
+    words = {"95 % interval": "intervals", "published": "published curves", "published first round": "diamonds"}
+    figure, _ = drawing.panels([""], "", "")
+    drawing.legend(figure, [Line2D([], [], label=entry)])
+    drawing.save(figure, tmp_path / "a.pdf", tmp_path / "a.png")
+    shown = sections.read_legend(tmp_path / "a.png")
+    caption = sections.caption(
+        "figure", settings={"options": OPTIONS}, wildcards={"figure": "accuracy_over_time"}, shown=shown
+    )
+    assert [name for name, word in words.items() if word in caption] == [entry]
+
+
+@pytest.mark.parametrize("method", ["Always on", "FedAvg"])
+def test_a_caption_explains_the_upper_bound_only_if_the_table_has_it(method):
+    caption = sections.caption("comparisons", settings={"analysis": {"tail": 0.1}}, shown=f"<th>{method}</th>")
+    assert ("Always on" in caption) == (method == "Always on")
+
+
+def test_a_wide_table_continues_below_with_every_cell(tmp_path):
+    columns = pd.MultiIndex.from_product([list("abcde"), ["x", "y", "z"]])
+    frame = pd.DataFrame([[f"{one}{other}" for one, other in columns]], ["method"], columns)
+    write_html(frame, tmp_path / "a.html", "Caption", frame.map(lambda cell: "bold" if cell == "ez" else ""))
+    page = sections.read_html(tmp_path / "a.html")
+    parts = [re.findall("<td>(.*)</td>", table) for table in page.split("</table>")[:-1]]
+    assert [len(cells) for cells in parts] == [6, 6, 3]
+    assert [cell for cells in parts for cell in cells] == [*frame.iloc[0][:-1], "<b>ez</b>"]
+    assert page.count("Caption") == 1

@@ -90,8 +90,10 @@ def test_classes(theme, drawn, is_sheet):
     assert_readable(figure, drawn, data.classes)
 
 
-@pytest.mark.parametrize("draw", [verdict_figure.draw, stability_figure.draw], ids=["claims", "stability"])
-def test_headlines_titles_and_units(theme, drawn, draw):
+@pytest.mark.parametrize(
+    ("draw", "height"), [(verdict_figure.draw, 0.5), (stability_figure.draw, 1.5)], ids=["claims", "stability"]
+)
+def test_headlines_titles_and_units(theme, drawn, draw, height):
     headlines = [MONEY, "W" * 56]
     facts = {
         "verdict": REPRODUCED,
@@ -104,7 +106,7 @@ def test_headlines_titles_and_units(theme, drawn, draw):
         "n": 3,
     }
     table = to_table(ClaimResult(text[0], "mine", LONG, "headline", text, "lead", **facts) for text in headlines)
-    assert_readable(draw(table.assign(percent=100)), drawn, [*headlines, "$ per $"])
+    assert_readable(draw(table.assign(percent=100)), drawn, [*headlines, "$ per $"], height)
 
 
 @pytest.mark.slow

@@ -1,7 +1,7 @@
 """The path from a published claim to its verdict and to the sentence that reports it.
 
-A claim is an entry of ``config/claims.yaml``, or of a study's own ``claims.yaml``. ``docs/explanation/verdicts.md``
-explains its keys and the statistical rules. This page says where each step is implemented.
+A claim is an entry of ``config/claims.yaml``, or of a study's own ``claims.yaml``. ``docs/reference/claims.md``
+lists its keys, and ``docs/explanation/verdicts.md`` the statistical rules. Each step is implemented as follows.
 
 Before anything is trained:
 

@@ -27,9 +27,8 @@ REDUCED = "reduced"
 DEMONSTRATION = "demonstration"
 MEANINGS = {  # from the closest to the paper to the furthest
     AS_PUBLISHED: "the runs have the study's full settings",
-    REDUCED: "rounds, local steps, step sizes, clients and availability are the paper's. Network, batch, data or "
-    "evaluation are smaller or stand-ins, or only some of the claim's settings were run. Or the methods are tuned "
-    "equally, and the result is marked so",
+    REDUCED: "the schedule, clients and availability are the paper's. The network, batch, data or evaluation is "
+    "smaller or a stand-in, only some of the claim's settings were run, or the methods were tuned",
     DEMONSTRATION: "the schedule or the scenario differs too, so the runs say nothing about the paper",
 }
 LEVELS = tuple(MEANINGS)

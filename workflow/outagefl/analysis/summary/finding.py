@@ -28,7 +28,13 @@ from outagefl.analysis.writers import DASH, NO_BREAK
 _CALIBRATION = {
     verdicts.CALIBRATED: "the baselines match their published values",
     verdicts.MISSED: "the baselines miss their published values",
-    verdicts.NOTHING_PUBLISHED: "no published baselines to check against",
+    verdicts.NOTHING_PUBLISHED: "no baseline values are published",
+}
+_VERBS = {  # in the singular and in the plural
+    outcomes.HOLDS: ("holds", "hold"),
+    outcomes.SMALLER: ("holds but smaller", "hold but smaller"),
+    outcomes.FAILS: ("does not hold", "do not hold"),
+    outcomes.UNDECIDED: ("is undecided", "are undecided"),
 }
 
 
@@ -91,9 +97,10 @@ class Finding:
             return ""
         is_stand_in = any(note and note in lead.differences for note in lead.data.split("; "))
         data = ("stand-in " if is_stand_in else "") + lead.ran.partition("; ")[0]
-        text = f"{counted(f'{lead.n:.0f}', 'seeds')} on {data}"
+        runs = f"{counted(f'{lead.n:.0f}', 'seeds')} on {data}"
         if lead.fidelity == fidelity.DEMONSTRATION:
-            return f"A demonstration with {text}, which does not test the claim."
+            return f"A demonstration ({runs}), not a test."
+        text = f"From {runs}"
         if lead.own_settings and math.isnan(lead.published):  # a user's own question, with no paper to differ from
             return f"{text}."
         if lead.fidelity == fidelity.REDUCED and lead.differences != lead.data:
@@ -107,8 +114,8 @@ class Finding:
         """The outcomes of all tested claims, so that the main one does not hide the others. Empty if it is alone."""
         if self.counts.total() < 2:
             return ""
-        parts = [f"{name}: {self.counts[name]}" for name in outcomes.OUTCOMES if self.counts[name]]
-        return f"{self.counts.total()} claims tested ({', '.join(parts)})."
+        parts = [f"{count} {verbs[count > 1]}" for name, verbs in _VERBS.items() if (count := self.counts[name])]
+        return f"Of {self.counts.total()} tested claims, {', '.join(parts)}."
 
     @property
     def details(self) -> dict[str, str]:

@@ -55,6 +55,11 @@ class RankedMethods:
         return len(self.settings) > 1 or any(setting.startswith(ALL) for setting in self.settings)
 
 
+def has_comparisons(folder: Path) -> bool:
+    """Return whether an experiment's folder has the files that ``read_methods`` needs."""
+    return (folder / "runs.csv").is_file() and (folder / "comparisons.csv").is_file()
+
+
 def read_methods(folder: Path, title: str) -> RankedMethods:
     """Rank the methods of the experiment in ``results/<scale>/<study>/<experiment>`` against its first baseline.
 

@@ -13,7 +13,7 @@ from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import to_table
 from outagefl.analysis.recorded.quote import RecordedFinding, recorded_findings
 from outagefl.analysis.summary.finding import Finding, findings
-from outagefl.analysis.summary.methods import RankedMethods, read_methods
+from outagefl.analysis.summary.methods import RankedMethods, has_comparisons, read_methods
 from outagefl.errors import ConfigError
 from outagefl.study.config import read_yaml
 from outagefl.study.styles import styles_of, use_styles
@@ -89,7 +89,7 @@ def _summarise(
     experiments = {
         experiment: settings.get("title", experiment)
         for experiment, settings in study.get("experiments", {}).items()
-        if not settings.get("skip") and (folder / name / experiment / "comparisons.csv").is_file()
+        if not settings.get("skip") and has_comparisons(folder / name / experiment)
     }
     main = (
         finding.lead.experiment if finding and finding.lead.experiment in experiments else next(iter(experiments), "")

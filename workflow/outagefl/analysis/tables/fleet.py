@@ -60,7 +60,7 @@ def tabulate(
         target: The accuracy in % for the time and the traffic to a target. Without it, these rows are left out.
 
     Returns:
-        A table with a row per setting and measure. Its tidy form, which ``docs/reference/outputs.md`` describes, has a
+        A table with a row per setting and measure. Its tidy form, which ``docs/reference/outputs.md`` outlines, has a
         row per setting, measure, method and baseline.
 
     Raises:

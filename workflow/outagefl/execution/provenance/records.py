@@ -46,7 +46,7 @@ class InvalidRecordError(Exception):
 
 
 class RunRecord(TypedDict):
-    """The keys of ``run.json`` that identify a run. ``docs/reference/outputs.md`` lists all keys.
+    """The keys of ``run.json`` that identify a run.
 
     Attributes:
         spec: The run's settings.

@@ -85,7 +85,7 @@ class Measure(TypedDict, total=False):
 
 @dataclass(frozen=True)
 class Claim:
-    """An entry of ``config/claims.yaml``; ``docs/explanation/verdicts.md`` explains the keys."""
+    """An entry of ``config/claims.yaml``; ``docs/reference/claims.md`` explains the keys."""
 
     published: Annotated[
         float | None, Field(description="the published value in the unit, or null where there is none")

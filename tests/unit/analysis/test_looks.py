@@ -1,0 +1,50 @@
+"""Methods of one figure never look alike."""
+
+from itertools import combinations
+
+import numpy as np
+import pytest
+from matplotlib.colors import to_rgb
+
+from outagefl.analysis.looks import SIMILAR, distinct_looks
+from outagefl.analysis.styles import METHODS, label, line_style
+from outagefl.study.config import read_yaml
+from outagefl.study.styles import use_styles
+from tests.paths import CONFIG
+
+
+def looks(methods, styles=None):
+    with use_styles(styles or {}), distinct_looks(methods):
+        return {method: line_style(method) for method in methods}
+
+
+@pytest.mark.parametrize("seed", range(10))
+def test_no_two_methods_share_a_look(seed):
+    rng = np.random.default_rng(seed)
+    methods = [
+        *rng.choice(list(METHODS), 8, replace=False),
+        *(f"rule_{n}" for n in rng.choice(1000, 12, replace=False)),
+    ]
+    for one, other in combinations(looks(methods).values(), 2):
+        distance = np.linalg.norm(np.subtract(to_rgb(one["color"]), to_rgb(other["color"])))
+        assert distance >= SIMILAR or one["linestyle"] != other["linestyle"]
+
+
+def test_a_few_methods_without_a_style_differ_in_colour():
+    assert len({look["color"] for look in looks([f"rule_{number}" for number in range(8)]).values()}) == 8
+
+
+def test_declared_colours_and_labels_stay():
+    styles = {"a": {"colour": "#222222"}, "b": {"colour": "#222222", "label": "Second"}}
+    first, second = looks(["a", "b"], styles).values()
+    assert first["color"] == second["color"] == "#222222"
+    assert first["linestyle"] != second["linestyle"]
+    with use_styles(styles), distinct_looks(["a", "b"]):
+        assert label("b") == "Second"
+
+
+@pytest.mark.parametrize("study", ["sfg", "fedswe", "dflaa"])
+def test_the_methods_of_the_papers_keep_their_looks_in_every_figure(study):
+    for experiment in read_yaml(CONFIG / "studies" / f"{study}.yaml")["experiments"].values():
+        methods = experiment["methods"]
+        assert looks(methods) == {method: line_style(method) for method in methods}

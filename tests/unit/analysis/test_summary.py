@@ -1,0 +1,255 @@
+"""The summary that ends ``outagefl reproduce``: outcomes, findings, ranked methods and recorded evidence."""
+
+import re
+from dataclasses import replace
+from textwrap import indent
+
+import numpy as np
+import pandas as pd
+import pytest
+import yaml
+
+from outagefl.analysis.claims import outcomes
+from outagefl.analysis.claims.answers import capitalised, format_number
+from outagefl.analysis.claims.verdicts import VERDICTS, ClaimResult, to_table
+from outagefl.analysis.stats.comparisons import comparisons
+from outagefl.analysis.summary.finding import findings
+from outagefl.analysis.summary.studies import read_summaries
+from outagefl.analysis.summary.terminal import format_summaries
+from outagefl.analysis.writers import write_csv
+from outagefl.commands.results import show_results
+from outagefl.errors import DataError
+from outagefl.study.config import read_yaml
+from tests.paths import CONFIG, REPOSITORY
+from tests.support.headlines import results
+
+LEAD = ClaimResult(
+    **{"id": "C", "study": "mine", "family": "headline", "role": "lead", "headline": "gain", "text": "Mine wins"},
+    **{"verdict": "reproduced", "ours": 2, "low": 1, "high": 3, "published": 2.5, "unit": "points", "n": 5},
+    **{"ran": "digits; 5 clients", "fidelity": "as published", "calibration": "passed", "experiment": "main"},
+)
+
+
+def plain(text):
+    return str(text).replace("\u00a0", " ")
+
+
+def finding(*claims):
+    return findings(to_table(claims))["mine"]
+
+
+def store(folder, studies, claims=None, settings=("only",), tuned=False):
+    """Write results in which method ``b`` is two points ahead of the baseline ``a``, and ``c`` one point behind."""
+    for study, content in studies.items():
+        for experiment in content["experiments"]:
+            scores = pd.DataFrame(
+                {
+                    "setting": setting,
+                    "method": method,
+                    "seed": seed,
+                    "value": 80 + place + gain * (1 + (seed - 1) / 100) + seed,
+                }
+                for place, setting in enumerate(settings)
+                for method, gain in (("a", 0), ("b", 2), ("c", -1))
+                for seed in range(3)
+            )
+            write_csv(comparisons(scores, ["a"], 0.5), folder / study / experiment / "comparisons.csv")
+            index = scores[["method", "seed"]].assign(study=study, experiment=experiment, run="runs/none", checksum="")
+            write_csv(
+                index.assign(hyperparameters="tuned") if tuned else index, folder / study / experiment / "runs.csv"
+            )
+    (folder / "config.yaml").write_text(yaml.safe_dump({"study_settings": studies}, sort_keys=False))
+    write_csv(to_table([]) if claims is None else claims, folder / "claims.csv")
+    (folder / "report.html").touch()
+    return folder
+
+
+def mine(**more):
+    return {"mine": {"title": "My study", "experiments": {"main": {"title": "Three rules"}}} | more}
+
+
+def demonstration(folder, **changes):
+    """The results of a demonstration of the three packaged papers."""
+    claims = results(dict.fromkeys(("S3", "F2-fedau", "D3-order"), ("demonstration", -7.5, 1)), 3, "demonstration")
+    studies = {
+        name: {"title": read_yaml(CONFIG / "studies" / f"{name}.yaml")["title"], "experiments": {"main": {}}} | changes
+        for name in ("sfg", "fedswe", "dflaa")
+    }
+    return store(folder, studies, claims)
+
+
+def test_every_verdict_has_one_of_five_outcomes_as_the_manual_says():
+    page = (REPOSITORY / "docs/reference/claims.md").read_text()
+    assert len(outcomes.OUTCOMES) == 5
+    for verdict in VERDICTS:
+        [row] = [
+            line
+            for line in page.splitlines()
+            if line.startswith(f"| {outcomes.outcome(replace(LEAD, verdict=verdict))} |")
+        ]
+        assert f"`{verdict}`" in row
+
+
+@pytest.mark.parametrize(
+    ("changes", "label"),
+    [
+        ({}, "Holds."),
+        ({"verdict": "direction holds, size open"}, "Holds (size not confirmed)."),
+        ({"verdict": "direction only"}, "Holds but smaller."),
+        ({"verdict": "negligible"}, "Holds but smaller (too small to matter)."),
+        ({"verdict": "not reproduced"}, "Does not hold."),
+        ({"verdict": "too close to call here", "seeds_needed": 61}, "Undecided (about 61 seeds needed)."),
+    ],
+)
+def test_a_judged_claim_has_its_outcome_and_both_values(changes, label):
+    [statement] = finding(replace(LEAD, **changes)).statements
+    assert plain(statement) == f"{label} Gain: 2.0 points [1.0, 3.0], published 2.5."
+
+
+@pytest.mark.parametrize(
+    ("changes", "label"),
+    [
+        ({"verdict": "uncalibrated"}, "Not tested (baselines miss their published values). "),
+        ({"verdict": "tuning incomplete"}, "Not tested (tuning incomplete). "),
+        ({"calibration": "not recorded"}, "Not tested (stored by an earlier release). "),
+        ({"verdict": "demonstration", "fidelity": "demonstration"}, ""),
+    ],
+)
+def test_a_claim_that_is_only_measured_is_not_compared_with_the_paper(changes, label):
+    found = finding(replace(LEAD, **changes))
+    assert [plain(each) for each in found.statements] == [f"{label}Gain: 2.0 points [1.0, 3.0]."]
+    assert not found.counts
+
+
+@pytest.mark.parametrize(
+    ("changes", "caveat"),
+    [
+        ({}, "From 5 seeds on digits; the baselines match their published values."),
+        ({"fidelity": "demonstration", "n": 1}, "A demonstration (1 seed on digits), not a test."),
+        (
+            {"fidelity": "reduced", "data": "JPEG", "differences": "JPEG", "calibration": ""},
+            "From 5 seeds on stand-in digits.",
+        ),
+        (
+            {"fidelity": "reduced", "data": "3 duplicates", "differences": "network", "calibration": ""},
+            "From 5 seeds on digits, in a reduced setting.",
+        ),
+        (
+            {"own_settings": True, "calibration": "no published values"},
+            "From 5 seeds on digits, in a setting of our own; no baseline values are published.",
+        ),
+        ({"own_settings": True, "published": np.nan, "calibration": "no published values"}, "From 5 seeds on digits."),
+    ],
+)
+def test_the_caveat_says_what_a_result_rests_on(changes, caveat):
+    assert finding(replace(LEAD, **changes)).caveat == caveat
+
+
+def test_the_main_result_hides_no_other():
+    tuned = replace(LEAD, hyperparameters="tuned", verdict="unresolved")
+    ablation = replace(LEAD, id="A", role="reason", headline="ablation", verdict="not reproduced")
+    other = ClaimResult(id="O", study="mine", family="other", verdict="not reproduced", n=5)
+    found = finding(replace(LEAD, hyperparameters="untuned"), tuned, ablation, other)
+    assert [plain(each).partition(":")[0] for each in found.statements] == [
+        "Holds. Gain, untuned",
+        "Undecided. Gain, with equal tuning",
+        "Does not hold. Ablation",
+    ]
+    assert found.tally == "Of 4 tested claims, 1 holds, 2 do not hold, 1 is undecided."
+    agreeing = finding(LEAD, replace(ablation, verdict="reproduced"))
+    assert len(agreeing.statements) == 1
+    assert agreeing.details["Ablation"].startswith("Holds. Ablation")
+
+
+def test_of_several_main_claims_the_first_with_a_verdict_leads():
+    claims = [
+        replace(LEAD, id=verdict, verdict=verdict)
+        for verdict in ("not run at this scale", "uncalibrated", "unresolved")
+    ]
+    assert finding(*claims).lead.id == "unresolved"
+    assert finding(*claims[:2]).lead.id == "uncalibrated"
+
+
+def test_a_result_from_diverged_runs_says_so():
+    [statement] = finding(replace(LEAD, diverged="training diverged: A (2)")).statements
+    assert plain(statement).endswith(", but training diverged: A (2).")
+
+
+def test_numbers_and_symbols_keep_their_meaning():
+    assert [format_number(value) for value in (0.019, 1234, -2.04, 0, np.inf)] == ["0.019", "1,234", "−2.0", "0.0", "∞"]
+    assert [capitalised(text) for text in ("β is small", "gain")] == ["β is small", "Gain"]
+
+
+def test_a_study_without_claims_ends_with_its_ranked_methods(tmp_path, capsys):
+    show_results(store(tmp_path, mine(styles={"a": {"label": "Base"}})))
+    lines = [re.split(" {2,}", line.strip()) for line in plain(capsys.readouterr().out).strip().splitlines()]
+    assert lines[:7] == [
+        ["My study"],
+        [""],
+        ["Three rules, 3 seeds"],
+        ["method", "accuracy (%)", "points over Base [95 % CI]", "paired test"],
+        ["b", "83.0", "+2.00 [+1.95, +2.05]", "better"],
+        ["Base", "81.0", "baseline"],
+        ["c", "80.0", "−1.00 [−1.02, −0.98]", "worse"],
+    ]
+    assert "not tuned equally" in lines[7][0]
+    assert lines[-1][0].startswith(f"{tmp_path / 'report.html'}: ")
+
+
+def test_few_settings_are_ranked_one_by_one_and_many_by_their_mean(tmp_path):
+    [few] = read_summaries(store(tmp_path / "few", mine(), settings=["x", "y"], tuned=True))
+    assert [rows[0].accuracy for rows in few.methods.settings.values()] == ["83.0", "84.0"]
+    assert few.methods.overall[0].accuracy == "83.5"
+    assert few.methods.notes == []
+    [many] = read_summaries(store(tmp_path / "many", mine(), settings=list("vwxyz")))
+    assert "all settings:" in format_summaries([many])
+    assert list(many.methods.settings) == ["all settings"]
+
+
+def test_the_main_experiment_is_that_of_the_main_claim_and_a_skipped_one_is_never_shown(tmp_path):
+    studies = mine(experiments={"old": {"skip": True}, "first": {}, "main": {}})
+    [without] = read_summaries(store(tmp_path, studies))
+    [with_claim] = read_summaries(store(tmp_path, studies, to_table([LEAD])))
+    assert (without.experiment, with_claim.experiment) == ("first", "main")
+    assert "also has the experiments first." in format_summaries([with_claim])
+
+
+def test_damaged_comparisons_are_named(tmp_path):
+    (store(tmp_path, mine()) / "mine/main/comparisons.csv").write_text("method\na\n")
+    with pytest.raises(DataError, match=r"comparisons\.csv: not a table of comparisons"):
+        read_summaries(tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("environment", "command"),
+    [({}, "outagefl reproduce --scale paper"), ({"MAKELEVEL": "1"}, "make reproduce SCALE=paper")],
+)
+def test_a_demonstration_of_the_papers_ends_on_one_screen(tmp_path, capsys, monkeypatch, environment, command):
+    monkeypatch.delenv("MAKELEVEL", raising=False)
+    for name, value in {"COLUMNS": "120", **environment}.items():
+        monkeypatch.setenv(name, value)
+    show_results(demonstration(tmp_path))
+    output = plain(capsys.readouterr().out).strip()
+    assert len(output.splitlines()) <= 30
+    assert command in output.splitlines()[-1]
+    for paragraph in output.split("\n\n")[:3]:
+        headings = re.findall(r"^  (\w[\w ]*?) {2,}", paragraph, re.MULTILINE)
+        assert headings == ["Idea", "Claim", "Recorded", "This run", "Accuracy"]
+        recorded, fresh = paragraph.split("This run")
+        assert "−7.5" in fresh
+        assert "−7.5" not in recorded
+        assert not re.search("holds|published", fresh, re.IGNORECASE)
+        assert "b 83.0, a 81.0, c 80.0 %" in fresh
+
+
+def test_a_narrow_terminal_gets_narrow_lines(tmp_path):
+    assert max(map(len, format_summaries(read_summaries(demonstration(tmp_path)), 60).splitlines())) <= 60
+
+
+def test_a_study_with_another_title_gets_no_recorded_evidence(tmp_path):
+    assert "Recorded" not in format_summaries(read_summaries(demonstration(tmp_path, title="Mine")))
+
+
+def test_the_tutorial_shows_the_summary_as_it_is_printed(tmp_path):
+    first_lines = plain(format_summaries(read_summaries(demonstration(tmp_path)))).partition("  This run")[0]
+    assert indent(first_lines, "    ") in (REPOSITORY / "docs/tutorials/first_run.md").read_text()
