@@ -157,8 +157,13 @@ def _kind_table(family: str) -> Iterator[str]:
     if common:
         first = components.options_of(family, next(iter(components.signatures(family))))
         yield f"Every kind also takes {_option_list({option: first[option] for option in common})}.\n"
+    kinds = list(components.signatures(family))
+    if family == "dataset":  # another page has a table of the published ones
+        plain = [kind for kind in kinds if components.options_of(family, kind).keys() <= set(common)]
+        yield f"These [published data sets](data.md#data-sets) have no other option: `{'`, `'.join(plain)}`.\n"
+        kinds = [kind for kind in kinds if kind not in plain]
     yield "| kind | what it is | options |\n|---|---|---|"
-    for kind in components.signatures(family):
+    for kind in kinds:
         options = components.options_of(family, kind)
         module = import_module(components.module_name(family, kind))
         _, function, _ = components.FAMILIES[family]

@@ -2,6 +2,7 @@
 # Li, Sahu, Zaheer, Sanjabi, Talwalkar and Smith, "Federated Optimization in Heterogeneous Networks", MLSys 2020.
 # The settings are those of the authors' code, litian96/FedProx. "Our choice" marks the others. Nothing is tuned.
 title: "FedProx: stragglers on Synthetic(1, 1)"
+idea: Slow devices send their partial work, and a proximal term holds their models near the global one.
 engine: server
 caveats: >-
   This is one of the paper's five data sets. All seeds share one draw of Synthetic(1, 1), which is not the authors' own
