@@ -32,7 +32,7 @@ def test_scores_and_captions_have_the_rounds_that_were_asked_for(analysis, count
     assert final(rounds, rounds, tail) == rounds[-count:].mean()
     assert last_rounds(tail) == words
     caption = environment().get_template("captions/comparisons.html.jinja")
-    assert f"over the {words} ±" in " ".join(caption.render(settings={"analysis": {"tail": tail}}).split())
+    assert f"over the {words}." in " ".join(caption.render(settings={"analysis": {"tail": tail}}).split())
 
 
 def test_the_key_of_the_later_layer_wins():

@@ -83,7 +83,7 @@ def labels(names: Iterable[str], factor: str = "") -> dict[str, str]:
 def line_style(method: str) -> dict[str, Any]:
     """Return a method's colour and line style as keyword arguments for Matplotlib, the same in every figure.
 
-    If the study does not define them, they come from a hash of the name. ``looks.distinct_looks`` replaces those that
+    If the study does not define them, they come from a hash of the name. ``distinct_styles`` replaces those that
     are alike within a figure.
     """
     style = style_of(method)

@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 from matplotlib.colors import to_rgb
 
-from outagefl.analysis.looks import SIMILAR, distinct_looks
+from outagefl.analysis.distinct_styles import SIMILAR, distinct_looks
 from outagefl.analysis.styles import METHODS, label, line_style
 from outagefl.study.config import read_yaml
 from outagefl.study.styles import use_styles
