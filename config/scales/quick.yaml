@@ -1,19 +1,20 @@
-# quick, the default: handwritten digits that come with scikit-learn. Minutes on two cores, no network.
+# quick, the default: a demonstration on the handwritten digits that come with scikit-learn. Minutes on two cores, no network.
+# It saves time on clients, networks, methods and seeds, and keeps the schedules long, because a short run mostly shows which
+# method starts faster. There are no interim analyses.
 runs_per_job: 60
-hours: 0.1                    # for more seeds, where headline claims are open
-# Only experiments that decide headline claims, with as many seeds as most of these need. To run one of the others all the same,
-# set overrides: {fedswe: {experiments: {protocols: {skip: false}}}}.
+hours: 0.1                    # for more seeds, if an override adds interim analyses (`looks`)
+# To run a skipped experiment, set overrides: {fedswe: {experiments: {protocols: {skip: false}}}}.
 studies:
+  # The 200 rounds of the full study.
   sfg:
     setting:
       clients: 20
-      rounds: 30
       dataset: digits
       partition: {kind: dirichlet, alpha: 0.3, test_images: 50}
       model: &small {kind: cnn, channels: [], hidden: [64]}     # one hidden layer, as at scale laptop
       training: {batch_size: 16}
-      evaluation: {every: 2}
-    seeds: 20
+    seeds: 5
+    looks: []
     methods:
       sfg_validated: {rule: {kind: sfg_cut, gamma: 0.5, margin: {kind: best_mean, candidates: [0, 3], seeds: [1000], tail: 0.1}}}
     theory:
@@ -31,49 +32,41 @@ studies:
       outage_length: {factors: {rounds_offline: [4, 16]}, methods: [local, dfedavg, sfg_cut], seeds: 1, skip: true}
       returning: {seeds: 1, skip: true}
       clients: {factors: {clients: [10, 20]}, seeds: 1, skip: true}
+  # The paper's 2,000 rounds, local steps, learning rates and their decay, with 20 clients in place of 100.
   fedswe:
-    # Server learning rates aim at equal effective rates. These runs are too short for that: FedAU and
-    # FedSWE with k = m stay below FedAvg, and F3AST's rate depends on the seed (docs/explanation/fedswe.md, "Learning rates at small scales").
     setting:
       task: digits
       clients: 20
-      rounds: 20
-      training: {steps: 5, batch_size: 16, learning_rate: 0.1}
-      evaluation: {every: 4, last: 0, train_images: 400}
+      training: {batch_size: 16}
+      evaluation: {every: 50, train_images: 400}
     presets:
       task:
         digits: {dataset: digits, model: *small, training.augmentation: none}
-    named:
-      probability:
-        periodic: {kind: periodic, groups: 2, window: 1, within: stationary, base: by_label}
-        periodic_staircase: {kind: periodic, groups: 2, window: 2, within: staircase, base: by_label}
     methods:
-      fedswe_km: {rule: {kind: fedswe, k: 20, innovation_clip: 0.5}, server_learning_rate: 2}
-      gfedavg: {rule: {kind: gfedavg, period: 2, amplification: 10}, server_learning_rate: 0.1}
-    seeds: 20
-    analysis: {tail: 0.25}
+      fedswe_km: {rule: {kind: fedswe, k: 20, innovation_clip: 0.5}}      # k = m, the number of clients
+      # The paper gives no rate for gFedAvg. This one cancels its tenfold amplification (docs/explanation/fedswe.md).
+      gfedavg: {server_learning_rate: 0.1}
+    seeds: 3
+    looks: []
     theory:
       fedavg_bias: {repetitions: 400}
     experiments:
       dynamics:
         factors: {task: [digits], availability: [sine]}
-        methods: [fedswe_k0, fedswe_km, fedavg_active, fedavg_all, gfedavg, fedau, f3ast]
-        seeds: 40
+        methods: [fedswe_km, fedavg_active, fedavg_all, gfedavg, fedau, f3ast]     # those of the paper's main claim, F2-km
+        analysis: {baseline: fedswe_km}
       bias:
-        setting: {task: digits, rounds: 20}
+        setting: {task: digits}
         factors: {availability.probability.base.probability: [0.1], availability.probability.gamma: [0.1, 0.5]}
         methods: [fedavg_active]
-        seeds: 20
-      # Each group has 30 windows of one round. With an odd number of rounds between evaluations, both are evaluated equally often.
+      # Each group has 30 of the paper's windows of 50 rounds. The paper has 100 or 200.
       periodic:
-        setting: &turns {rounds: 60, training: {steps: 2}, evaluation: {every: 3}}
+        setting: &turns {rounds: 3000}
         factors: {task: [digits], availability: [periodic]}
-        method_settings: {fedavg_known: {server_learning_rate: 2}}
-        analysis: {tail: 0.2}
+        methods: [fedswe_k0, fedswe_km]
       interpolation:
         setting: *turns
         factors: {task: [digits], availability: [periodic], rule.k: [0, 20, 200]}
-        analysis: {tail: 0.2, target: 20}
         seeds: 2
         skip: true
       nonstationarity: {setting: {task: digits}, factors: {availability.probability.gamma: [0.3, 0.1]}, seeds: 1, skip: true}
@@ -84,18 +77,18 @@ studies:
         seeds: 1
         skip: true
       tuning:
-        setting: {rounds: 20}
-        factors: {task: [digits], server_learning_rate: null}   # two methods have one of their own here
+        factors: {task: [digits], server_learning_rate: null}   # gFedAvg has one of its own here
         seeds: 2
         skip: true
-  # A small network in chunks of 20 numbers, so that a message has about a hundred.
+  # In 100 simulated seconds a node passes over its images about as often as in the paper's 1,000 seconds on EMNIST.
+  # The small network is sent in chunks of 20 numbers, so that a message has about a hundred chunks.
   dflaa:
     setting:
       clients: 12
-      horizon: 20
+      horizon: 100
       training: {batch_size: 16, learning_rate: 0.003, order: persistent}   # full batches alone: nodes train together
       chunk: 20
-      evaluation: {every: 2}
+      evaluation: {every: 5}
       task: digits
     presets:
       task:
@@ -103,7 +96,8 @@ studies:
     named:
       model:
         mlp_digits: {kind: mlp, hidden: [24], dropout: 0.1}
-    seeds: 10
+    seeds: 3
+    looks: []
     theory:
       local_fill: {repetitions: 1000}
       inverse_weighting: {repetitions: 500}
@@ -112,7 +106,6 @@ studies:
       loss:
         factors: {task: [digits], protocol: [paper], links.loss: [0.1, 0.5]}
         methods: [dflaa, swift, ad_psgd, soft_dsgd]
-        seeds: 20
       ablation:
         factors: {task: [digits], links.loss: [0.1, 0.5]}
         methods: [dflaa, ipw_only, soft_dsgd]

@@ -40,6 +40,30 @@ TRIAL = "trial"  # the name of the experiment
 GIVEN = "given"  # the name of the preset that selects the model and data set of the call
 # The default methods of the packaged studies: plain averaging and the paper's method. Other studies use all theirs.
 METHODS = {"sfg": ("dfedavg", "sfg_cut"), "fedswe": ("fedavg_active", "fedswe_km"), "dflaa": ("soft_dsgd", "dflaa")}
+# Scale quick has long schedules, at which a run takes seconds. An interactive call shortens them, since tuning trains
+# dozens of runs. FedSWE's step sizes are then set for equal effective rates, because a short run rewards large steps.
+SHORT: dict[str, dict[str, Any]] = {
+    "sfg": {"setting": {"rounds": 30, "evaluation": {"every": 2}}},
+    "fedswe": {
+        "setting": {
+            "rounds": 20,
+            "training": {"steps": 5, "learning_rate": 0.1},
+            "evaluation": {"every": 4, "last": 0},
+        },
+        "named": {
+            "probability": {
+                name: {"kind": "periodic", "groups": 2, "window": window, "within": within, "base": "by_label"}
+                for name, window, within in (("periodic", 1, "stationary"), ("periodic_staircase", 2, "staircase"))
+            }
+        },
+        "methods": {
+            "fedswe_km": {"server_learning_rate": 2},
+            "gfedavg": {"rule": {"kind": "gfedavg", "period": 2, "amplification": 10}},
+        },
+        "analysis": {"tail": 0.25},
+    },
+    "dflaa": {"setting": {"horizon": 20, "evaluation": {"every": 2}}},
+}
 
 
 class CompareResult(NamedTuple):
@@ -70,7 +94,7 @@ def compare(
     dataset: Any = None,
     **setting: Any,
 ) -> CompareResult:
-    """Train rules of your own and methods of a study under the same outages, at scale ``quick``.
+    """Train rules of your own and methods of a study under the same outages, in short runs of scale ``quick``.
 
     A warning is issued for a rule that reads the clock or draws random numbers without a seed.
 
@@ -125,9 +149,8 @@ def compare(
         experiment["tune"] = dict(tune)
     elif tune is not None and tune is not False:
         raise ConfigError(f"tune: {tune!r} (expected: True, or a mapping with the key space)")
-    _, settings = _load_study(
-        study, {name: {"setting": setting, "methods": own_methods, "experiments": {TRIAL: experiment}}}
-    )
+    overrides = {"setting": setting, "methods": own_methods, "experiments": {TRIAL: experiment}}
+    _, settings = _load_study(study, {name: _with_defaults(overrides, SHORT.get(name, {}))})
     given = GivenObjects.of(model, dataset, setting.get("training"))
     content = _with_last_preset(settings.content, given.fields)
     with _registered_rules(f"{settings.engine} rule", rules), given.registered(), TemporaryDirectory() as folder:
@@ -136,6 +159,15 @@ def compare(
         index = _train(list(expand.experiment_runs(name, content, TRIAL)), plan, Path(folder), trace)
         with use_styles(styles_of([settings.content])):
             return _results(index, Path(folder), analysis, list(step_sizes))
+
+
+def _with_defaults(overrides: Mapping[str, Any], defaults: Mapping[str, Any]) -> dict[str, Any]:
+    """Fill in the keys that ``overrides`` lacks. Unlike ``merge``, this keeps a None, which removes a study's key."""
+    filled = {**defaults, **overrides}
+    for key in overrides.keys() & defaults.keys():
+        if isinstance(overrides[key], Mapping) and isinstance(defaults[key], Mapping):
+            filled[key] = _with_defaults(overrides[key], defaults[key])
+    return filled
 
 
 def _load_study(study: Path | str, overrides: Mapping[str, Any]) -> tuple[str, ResolvedStudy]:
