@@ -6,19 +6,28 @@ workarounds, so a test fails once a release of Snakemake makes a workaround unne
 """
 
 import _thread
+import atexit
 import os
 import shlex
 import subprocess
 import sys
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import nullcontext
+from functools import partial
 from importlib.metadata import version
+from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
 from packaging.specifiers import SpecifierSet
+from snakemake.benchmark import benchmarked
 from snakemake.io import IOFile
 from snakemake.jobs import Job
 from snakemake.scheduling.job_scheduler import JobScheduler
+from snakemake.script import PythonScript
+from snakemake.shell import shell
+
+from outagefl.execution.orchestration import fork_server
 
 # The tested releases. Their later patch releases are supported too, as in pyproject.toml.
 VERSIONS = {
@@ -128,6 +137,43 @@ def lift_rate_limit(workflow: Any) -> None:
     ``--max-jobs-per-timespan`` can raise the limit, but no value turns off the timers.
     """
     workflow.scheduling_settings.max_jobs_per_timespan = None
+
+
+def fork_scripts(folder: Path) -> None:
+    """Run the scripts in ``folder`` in forks of one process, which has imported their libraries (``fork_server``).
+
+    Snakemake starts a new interpreter for every job, and has no setting for another way. Without this patch, short jobs
+    spend most of their time on imports. A job that needs more than a plain interpreter with one thread, such as a Conda
+    environment or a shell prefix, starts as usual. So do the scripts of a user's own rules.
+    """
+    if not fork_server.is_available():
+        return
+    server = fork_server.ForkServer()
+    atexit.register(server.close)
+    start_interpreter = PythonScript.execute_script
+
+    def execute_script(script: Any, file: str, edit: bool = False) -> None:
+        source = Path(script.path.get_path_or_uri(secret_free=True)).resolve()
+        if source.parent != folder.resolve() or not _is_plain(script):
+            start_interpreter(script, file, edit)
+            return
+        environment = {**os.environ, **fork_server.ONE_THREAD}
+        if temporary := script.resources.get("tmpdir"):
+            environment |= dict.fromkeys(("TMPDIR", "TMP", "TEMPDIR", "TEMP"), str(temporary))
+        watch = (
+            nullcontext if script.bench_record is None else partial(benchmarked, benchmark_record=script.bench_record)
+        )
+        if status := server.run(fork_server.Request(str(source), file, os.getcwd(), environment), watch):
+            raise subprocess.CalledProcessError(status, f"{sys.executable} {file}")
+
+    PythonScript.execute_script = execute_script
+
+
+def _is_plain(script: Any) -> bool:
+    """Return whether Snakemake would start this script with its own interpreter, one thread and nothing around it."""
+    software = (script.conda_env, script.container_img, script.env_modules, script.shadow_dir)
+    shell_settings = (shell._process_prefix, shell._process_suffix, script.resources.get("shell_exec"))
+    return script.threads == 1 and not any((*software, *shell_settings))
 
 
 def extend_slurm(workflow: Any) -> None:

@@ -14,6 +14,7 @@ from snakemake.settings.enums import RerunTrigger
 
 from outagefl.errors import ConfigError, OutageflError, unknown
 from outagefl.execution.cache import retrain_reasons
+from outagefl.execution.cache.fingerprint import SCRIPTS
 from outagefl.execution.cache.jobs import manifest
 from outagefl.execution.gpu.devices import commit_to_gpus
 from outagefl.execution.gpu.room import require_room
@@ -115,6 +116,7 @@ def _refuse_arrays(workflow: Any) -> None:
 def _prepare_jobs(workflow: Any, project: Project, pipeline: Pipeline) -> None:
     if workflow.local_exec:
         patches.lift_rate_limit(workflow)
+        patches.fork_scripts(SCRIPTS)
         if gpu_slots := commit_to_gpus(project.resolved.device, project.resolved.jobs_per_gpu):
             require_room(pipeline.plan, RESULTS, project.resolved.jobs_per_gpu)
             # Otherwise jobs that wait for a GPU would occupy cores that other jobs could use.

@@ -1,0 +1,214 @@
+"""A fork server, which lets the jobs on one machine share their imports.
+
+Importing PyTorch, pandas and the plotting libraries takes seconds, which is longer than most jobs work. The server
+imports what a script needs once, and runs each job in a fork of itself. A job is still a process of its own, in the
+workflow's process group, with its own environment, signals and exit status. The server loads no plug-in and never
+touches a GPU.
+
+    Snakemake ── server ─┬─ monitor ── job
+                         └─ monitor ── job
+
+A monitor reports the job's process ID and exit status to Snakemake. It blocks all signals, so that Snakemake can wait
+for a job that writes its checkpoints after Ctrl-C has ended the server.
+"""
+
+import ast
+import gc
+import json
+import os
+import runpy
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+import threading
+import weakref
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, suppress
+from importlib import import_module
+from pathlib import Path
+from typing import NamedTuple, NoReturn
+
+SWITCH = "OUTAGEFL_FORK"  # with this environment variable set to 0, every job starts a new interpreter
+# Snakemake sets these variables to a job's number of threads. Libraries read them when they are imported.
+ONE_THREAD = dict.fromkeys(
+    [
+        *(f"{library}_NUM_THREADS" for library in ("OMP", "GOTO", "OPENBLAS", "MKL", "NUMEXPR")),
+        "VECLIB_MAXIMUM_THREADS",
+    ],
+    "1",
+)
+# Slow modules that a script imports only while it runs. The server also imports those at the top of the script.
+# A module that is missing here costs time, and changes no result.
+_DRAWING = ("matplotlib.backends.backend_agg", "matplotlib.backends.backend_pdf")
+_READING = ("pyarrow.parquet", "pyarrow.dataset", "pyarrow.pandas_compat")
+LATE_IMPORTS = {
+    "train.py": ("outagefl.execution.training.train_job",),
+    "theory.py": _DRAWING,
+    "figure.py": (*_DRAWING, *_READING),
+    "table.py": _READING,
+    "comparisons.py": _READING,
+}
+
+
+class Request(NamedTuple):
+    """A job for the server.
+
+    Attributes:
+        script: The path of the workflow's script, from which the server learns what to import.
+        file: The file to run, which is Snakemake's copy of the script with the job's parameters.
+        folder: The job's working directory.
+        environment: The job's environment variables.
+    """
+
+    script: str
+    file: str
+    folder: str
+    environment: dict[str, str]
+
+
+def is_available() -> bool:
+    """Return whether jobs may be forked. The system libraries of macOS do not survive a fork."""
+    return sys.platform == "linux" and os.environ.get(SWITCH) != "0"
+
+
+class ForkServer:
+    """Snakemake's side of the server. The process starts with the first job, and again if it has been killed."""
+
+    def __init__(self) -> None:
+        self._lock = threading.Lock()  # Snakemake runs each job in a thread
+        self._running: tuple[subprocess.Popen[bytes], socket.socket] | None = None
+
+    def run(self, request: Request, watch: Callable[[int], AbstractContextManager[object]]) -> int:
+        """Run a job, and return its exit status, or the negative number of the signal that has ended it.
+
+        Args:
+            request: The job.
+            watch: Takes the job's process ID, and returns a context that is open while the job runs.
+        """
+        ours, theirs = socket.socketpair()
+        with ours, ours.makefile("rb") as replies:
+            try:
+                with theirs, self._lock:
+                    socket.send_fds(self._connection(), [b"."], [theirs.fileno()])
+                ours.sendall(json.dumps(request).encode() + b"\n")
+                pid = int(replies.readline())
+                with watch(pid):
+                    return int(replies.readline())
+            except (ConnectionError, ValueError):  # a signal has ended the server before the job began, or the monitor
+                return -signal.SIGKILL
+
+    def close(self) -> None:
+        """End the server, and wait for it, so that the CPU time of the jobs counts as that of Snakemake's children."""
+        with self._lock:
+            if self._running:
+                process, connection = self._running
+                connection.close()
+                process.wait()
+                self._running = None
+
+    def _connection(self) -> socket.socket:
+        if self._running and self._running[0].poll() is not None:
+            self._running[1].close()
+            self._running = None
+        if not self._running:
+            ours, theirs = socket.socketpair()
+            # PYTHONSAFEPATH keeps the files in this folder from hiding modules of the same names.
+            environment = {**os.environ, **ONE_THREAD, "PYTHONSAFEPATH": "1"}
+            with theirs:
+                self._running = subprocess.Popen([sys.executable, __file__], stdin=theirs, env=environment), ours
+        return self._running[1]
+
+
+def serve() -> None:
+    """Fork a job for each request, until Snakemake closes the socket that is this process's standard input."""
+    requests = socket.socket(fileno=os.dup(0))
+    with open(os.devnull, "rb") as nothing:
+        os.dup2(nothing.fileno(), 0)
+    gc.set_threshold(200_000)  # imports leave little garbage, and looking for it would take a third of their time
+    try:
+        request = _fork_jobs(requests)
+    except KeyboardInterrupt:
+        return
+    if request:
+        _run_job(request)
+
+
+def _fork_jobs(requests: socket.socket) -> Request | None:
+    """Return a request in the process of each new job, and None in the server when it ends."""
+    imported: set[str] = set()
+    while descriptors := socket.recv_fds(requests, 1, 1)[1]:
+        with socket.socket(fileno=descriptors[0]) as connection:
+            with connection.makefile("rb") as stream:
+                if not (line := stream.readline()).endswith(b"\n"):
+                    continue  # Snakemake was killed in the middle of the request
+            request = Request(*json.loads(line))
+            if request.script not in imported:
+                imported.add(request.script)
+                _import_for(Path(request.script))
+            blocked = signal.pthread_sigmask(signal.SIG_BLOCK, signal.valid_signals())
+            is_server = os.fork()
+            if not is_server:
+                requests.close()
+                if job := os.fork():
+                    _monitor(job, connection)
+            signal.pthread_sigmask(signal.SIG_SETMASK, blocked)
+            if not is_server:
+                return request
+        _collect_monitors(os.WNOHANG)
+    _collect_monitors(0)
+    return None
+
+
+def _import_for(script: Path) -> None:
+    """Import the modules that a script needs. If an import fails, the job repeats it and reports the error."""
+    with suppress(Exception):
+        for module in ("snakemake.iocontainers", *_imports(script), *LATE_IMPORTS.get(script.name, ())):
+            import_module(module)
+    # Otherwise every job would look for garbage among the imports, and unregister PyTorch's operators when it ends.
+    gc.freeze()
+    for finalizer in list(weakref.finalize._registry):  # type: ignore[attr-defined]
+        finalizer.atexit = False
+    sys.stdout.flush()
+    sys.stderr.flush()
+
+
+def _imports(script: Path) -> Iterator[str]:
+    for node in ast.parse(script.read_bytes()).body:
+        if isinstance(node, ast.Import):
+            yield from (alias.name for alias in node.names)
+        elif isinstance(node, ast.ImportFrom) and node.module:
+            yield node.module
+
+
+def _monitor(job: int, connection: socket.socket) -> NoReturn:
+    """Send the job's process ID, and its exit status when it has ended."""
+    try:
+        with suppress(OSError):  # the job goes on if Snakemake has been killed
+            connection.sendall(b"%d\n" % job)
+        connection.sendall(b"%d\n" % os.waitstatus_to_exitcode(os.waitpid(job, 0)[1]))
+    finally:
+        os._exit(0)
+
+
+def _collect_monitors(options: int) -> None:
+    with suppress(ChildProcessError):
+        while os.waitpid(-1, options)[0]:
+            pass
+
+
+def _run_job(request: Request) -> None:
+    """Run the job's file as ``python FILE`` would."""
+    with suppress(OSError):  # the name that `top` and `ps -e` show
+        Path("/proc/self/comm").write_text(Path(request.script).name, encoding="utf-8")
+    os.chdir(request.folder)
+    os.environ.pop("PYTHONSAFEPATH")
+    os.environ.update(request.environment)
+    tempfile.tempdir = None  # an import may have looked it up in the server's environment
+    sys.argv = [request.file]
+    runpy.run_path(request.file, run_name="__main__")
+
+
+if __name__ == "__main__":
+    serve()
