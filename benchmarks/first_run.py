@@ -2,8 +2,11 @@
 
 CHECKOUT is a second copy of the repository, e.g. of an older commit (``git worktree add ../before COMMIT``). Each turn
 runs ``outagefl reproduce`` with the defaults in a fresh copy of either checkout's tracked files, so there are no
-results, byte code or compiled kernels yet. The two alternate, and the order changes from turn to turn. Times are the
+results or byte code yet. The two alternate, and the order changes from turn to turn. Times are the
 user and system seconds of all processes. Flags after ``--`` go to ``outagefl reproduce``.
+
+Compiled kernels stay in the user's cache.
+To count their compilation in the first turn, set XDG_CACHE_HOME to a new folder.
 """
 
 import argparse
@@ -45,7 +48,7 @@ def first_run(checkout: Path, flags: Sequence[str]) -> Times:
     with tempfile.TemporaryDirectory() as scratch:
         folder, log = Path(scratch, "checkout"), Path(scratch, "output.log")
         copy_tracked_files(checkout, folder)
-        environment = os.environ | {"PYTHONPATH": str(folder / "workflow"), "XDG_CACHE_HOME": f"{scratch}/cache"}
+        environment = os.environ | {"PYTHONPATH": str(folder / "workflow")}
         environment.pop("PYTHONDONTWRITEBYTECODE", None)  # as the Makefile does
         command = [sys.executable, "-m", "outagefl", "reproduce", *flags]
         before, start = os.times(), time.monotonic()

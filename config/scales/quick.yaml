@@ -32,18 +32,18 @@ studies:
       outage_length: {factors: {rounds_offline: [4, 16]}, methods: [local, dfedavg, sfg_cut], seeds: 1, skip: true}
       returning: {seeds: 1, skip: true}
       clients: {factors: {clients: [10, 20]}, seeds: 1, skip: true}
-  # The paper's 2,000 rounds, local steps, learning rates and their decay, with 20 clients in place of 100.
+  # The paper's 2,000 rounds, local steps, learning rates and their decay, with 10 clients in place of 100.
   fedswe:
     setting:
       task: digits
-      clients: 20
+      clients: 10
       training: {batch_size: 16}
       evaluation: {every: 50, train_images: 400}
     presets:
       task:
         digits: {dataset: digits, model: *small, training.augmentation: none}
     methods:
-      fedswe_km: {rule: {kind: fedswe, k: 20, innovation_clip: 0.5}}      # k = m, the number of clients
+      fedswe_km: {rule: {kind: fedswe, k: 10, innovation_clip: 0.5}}      # k = m, the number of clients
       # The paper gives no rate for gFedAvg. This one cancels its tenfold amplification (docs/explanation/fedswe.md).
       gfedavg: {server_learning_rate: 0.1}
     seeds: 3
@@ -66,7 +66,7 @@ studies:
         methods: [fedswe_k0, fedswe_km]
       interpolation:
         setting: *turns
-        factors: {task: [digits], availability: [periodic], rule.k: [0, 20, 200]}
+        factors: {task: [digits], availability: [periodic], rule.k: [0, 10, 100]}
         seeds: 2
         skip: true
       nonstationarity: {setting: {task: digits}, factors: {availability.probability.gamma: [0.3, 0.1]}, seeds: 1, skip: true}

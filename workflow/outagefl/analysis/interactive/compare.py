@@ -46,6 +46,7 @@ SHORT: dict[str, dict[str, Any]] = {
     "sfg": {"setting": {"rounds": 30, "evaluation": {"every": 2}}},
     "fedswe": {
         "setting": {
+            "clients": 20,
             "rounds": 20,
             "training": {"steps": 5, "learning_rate": 0.1},
             "evaluation": {"every": 4, "last": 0},
@@ -57,7 +58,7 @@ SHORT: dict[str, dict[str, Any]] = {
             }
         },
         "methods": {
-            "fedswe_km": {"server_learning_rate": 2},
+            "fedswe_km": {"rule": {"kind": "fedswe", "k": 20, "innovation_clip": 0.5}, "server_learning_rate": 2},
             "gfedavg": {"rule": {"kind": "gfedavg", "period": 2, "amplification": 10}},
         },
         "analysis": {"tail": 0.25},

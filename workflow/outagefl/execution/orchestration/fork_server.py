@@ -41,14 +41,16 @@ ONE_THREAD = dict.fromkeys(
 )
 # Slow modules that a script imports only while it runs. The server also imports those at the top of the script.
 # A module that is missing here costs time, and changes no result.
-_DRAWING = ("matplotlib.backends.backend_agg", "matplotlib.backends.backend_pdf")
-_READING = ("pyarrow.parquet", "pyarrow.dataset", "pyarrow.pandas_compat")
+_READING = ("pyarrow.parquet", "pyarrow.dataset", "pyarrow.acero", "pyarrow.pandas_compat")
+_TABULATING = (*_READING, "statsmodels.stats.weightstats", "statsmodels.stats.multitest", "pandas.io.formats.style")
+_DRAWING = (*_TABULATING, "seaborn", "matplotlib.backends.backend_agg", "matplotlib.backends.backend_pdf")
 LATE_IMPORTS = {
-    "train.py": ("outagefl.execution.training.train_job",),
+    "scenarios.py": ("networkx",),
+    "train.py": ("outagefl.execution.training.train_job", "llvmlite.binding", *_READING),
+    "comparisons.py": _TABULATING,
+    "table.py": _TABULATING,
+    "figure.py": _DRAWING,
     "theory.py": _DRAWING,
-    "figure.py": (*_DRAWING, *_READING),
-    "table.py": _READING,
-    "comparisons.py": _READING,
 }
 
 
@@ -164,7 +166,7 @@ def _fork_jobs(requests: socket.socket) -> Request | None:
 def _import_for(script: Path) -> None:
     """Import the modules that a script needs. If an import fails, the job repeats it and reports the error."""
     with suppress(Exception):
-        for module in ("snakemake.iocontainers", *_imports(script), *LATE_IMPORTS.get(script.name, ())):
+        for module in ("snakemake.io", "snakemake.iocontainers", *_imports(script), *LATE_IMPORTS.get(script.name, ())):
             import_module(module)
     # Otherwise every job would look for garbage among the imports, and unregister PyTorch's operators when it ends.
     gc.freeze()
