@@ -8,7 +8,9 @@ from pathlib import Path
 
 import pandas as pd
 import pytest
+import yaml
 
+from outagefl.analysis.interactive.compare import SHORT
 from tests.gpu.build import build, obstacle
 from tests.workflow import warm
 from tests.workflow.conftest import Project
@@ -30,12 +32,26 @@ def test_training_on_the_fake_gpu(fake_gpu: dict[str, str]) -> None:
     assert done.returncode == 0, done.stdout + done.stderr
 
 
+def shortened_quick(root: Path) -> Project:
+    """Scale quick with short schedules. The emulation is slow, and long runs amplify differences in rounding."""
+    project = Project.new(root, ("sfg", "fedswe", "dflaa"))
+    experiments = {
+        "bias": {"setting": {"rounds": 20}},
+        "periodic": {"setting": {"rounds": 60, "evaluation": {"every": 3}}, "analysis": {"tail": 0.2}},
+    }
+    overrides = {**SHORT, "fedswe": {**SHORT["fedswe"], "experiments": experiments}}
+    overrides = {name: {**study, "seeds": 5} for name, study in overrides.items()}
+    (root / "config" / "local.yaml").write_text(yaml.safe_dump({"overrides": overrides}))
+    return project
+
+
 @pytest.mark.skipif("CI" not in os.environ, reason="takes minutes, so CI alone runs it")
 def test_quick_gives_the_answers_of_a_cpu(
     fake_gpu: dict[str, str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Those to the headline claims, which the README shows. Two jobs share the GPU."""
-    project = Project.new(tmp_path / "project", ("sfg", "fedswe", "dflaa"))
+    """Those to the headline claims. Two jobs share the GPU."""
+    on_cpu, project = (shortened_quick(tmp_path / name) for name in ("cpu", "gpu"))
+    on_cpu.finish("--cores", "2", "results/quick/claims.csv", scale="quick", config="device=cpu")
     with (project.root / "config" / "config.yaml").open("a") as settings:
         settings.write("jobs_per_gpu: 2\n")
     script = project.root / "workflow/outagefl/execution/cache/fill.py"
@@ -53,6 +69,7 @@ def test_quick_gives_the_answers_of_a_cpu(
     monkeypatch.undo()
     runs = (project.root / "results" / "runs").glob("*/*/run.json")
     assert {json.loads(run.read_text())["device"] for run in runs} == {"Fake GPU"}
-    tables = project.root / "results" / "quick" / "claims.csv", HERE.parent / "data" / "quick.csv"
-    found, expected = (pd.read_csv(table, index_col="id")[["verdict", "ours"]] for table in tables)
-    pd.testing.assert_frame_equal(found.loc[expected.index], expected, atol=0.2)
+    tables = (pd.read_csv(each.root / "results/quick/claims.csv", index_col="id") for each in (project, on_cpu))
+    found, expected = (table.query("family == 'headline'")[["verdict", "ours"]] for table in tables)
+    assert expected["ours"].count() >= 10
+    pd.testing.assert_frame_equal(found, expected, atol=0.2)

@@ -19,6 +19,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
+from outagefl.execution.cache.fingerprint import SCRIPTS
 from tests.workflow import workspaces
 from tests.workflow.conftest import Project, kill_group, wait_for
 
@@ -36,12 +37,18 @@ def wait_for_jobs(process: subprocess.Popen[str], log: Path, count: int) -> None
     wait_for(lambda: process.poll() is not None or finished_jobs(log) >= count, PATIENCE)
 
 
+def is_script(process: Path) -> bool:
+    """A forked job has the name of its script. Any other has a copy of the script on its command line."""
+    is_forked = (process / "comm").read_text().strip() in {file.name[:15] for file in SCRIPTS.glob("*.py")}
+    return is_forked or b".snakemake/scripts/" in (process / "cmdline").read_bytes()
+
+
 def scripts(group: int) -> list[int]:
     """The processes of a group that run the scripts of jobs."""
     found = []
     for process in Path("/proc").glob("[0-9]*"):
         with suppress(OSError):
-            if os.getpgid(int(process.name)) == group and b".snakemake/scripts/" in (process / "cmdline").read_bytes():
+            if os.getpgid(int(process.name)) == group and is_script(process):
                 found.append(int(process.name))
     return found
 

@@ -11,7 +11,7 @@ import sys
 
 import pytest
 
-from outagefl.execution.orchestration import patches
+from outagefl.execution.orchestration import fork_server, patches
 from tests.slurm.test_faults import ASK_OFTEN
 from tests.workflow.conftest import REPOSITORY
 
@@ -72,13 +72,28 @@ def test_resources_of_a_rule_that_was_split_reach_its_parts(project):
     assert without(project, "inherit_resources").finish(*arguments).count(" mem_mb=4321") == 1
 
 
-def test_a_python_with_a_blank_in_its_path_runs_scripts(project):
+def test_a_python_with_a_blank_in_its_path_runs_scripts(project, monkeypatch):
     (folder := project.root / "my python").mkdir()
     (folder / "python").write_text(f'#!/bin/sh\nexec {sys.executable} "$@"\n')
     (folder / "python").chmod(0o755)
     append(project, "rules/library.smk", f"sys.executable = {str(folder / 'python')!r}")
     project.finish("--cores", "1", CONFIG)
+    monkeypatch.setenv(fork_server.SWITCH, "0")  # only a job that is not forked is started by a shell
+    project.finish("--cores", "1", CONFIG, "--force")
     without(project, "shorten_python_path").fail("--cores", "1", CONFIG, "--force")
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="jobs are forked only on Linux")
+def test_jobs_share_their_imports_unless_a_shell_prefix_may_change_them(project):
+    append(project, "outagefl/execution/provenance/steps.py", "print(f'imported by {os.getpid()}', flush=True)")
+
+    def imports():
+        targets = (CONFIG, "results/tiny/findings.csv")
+        return project.finish("--cores", "1", "--forceall", *targets).count("imported by")
+
+    assert imports() == 2  # by Snakemake and the server
+    append(project, "Snakefile", "shell.prefix('export MY_SETTING=1; ')")
+    assert imports() == 3  # by Snakemake and each job
 
 
 def test_no_timer_is_left_by_a_round_of_scheduling(project):
