@@ -44,8 +44,9 @@ studies:
         digits: {dataset: digits, model: *small, training.augmentation: none}
     methods:
       fedswe_km: {rule: {kind: fedswe, k: 10, innovation_clip: 0.5}}      # k = m, the number of clients
-      # The paper gives no rate for gFedAvg. This one cancels its tenfold amplification (docs/explanation/fedswe.md).
-      gfedavg: {server_learning_rate: 0.1}
+      # The paper gives no learning rate for gFedAvg. On small networks, amplifying the progress of 100 rounds tenfold leaves
+      # it near chance level (docs/explanation/fedswe.md). So it gets a short period, and a rate that cancels the amplification.
+      gfedavg: {rule: {kind: gfedavg, period: 2, amplification: 10}, server_learning_rate: 0.1}
     seeds: 3
     looks: []
     theory:

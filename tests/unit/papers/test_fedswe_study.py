@@ -45,6 +45,7 @@ def test_quick_has_the_published_schedule_with_fewer_clients():
         if method == "fedswe_km":
             expected["rule"] = {**expected["rule"], "k": spec["clients"]}
         if method == "gfedavg":  # the paper gives no rate for it
+            expected["rule"] = {**expected["rule"], "period": 2}
             expected["server_learning_rate"] = 1 / spec["rule"]["amplification"]
         assert schedule(spec) == expected
         assert spec["rounds"] == 2000

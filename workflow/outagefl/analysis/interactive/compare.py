@@ -59,7 +59,6 @@ SHORT: dict[str, dict[str, Any]] = {
         },
         "methods": {
             "fedswe_km": {"rule": {"kind": "fedswe", "k": 20, "innovation_clip": 0.5}, "server_learning_rate": 2},
-            "gfedavg": {"rule": {"kind": "gfedavg", "period": 2, "amplification": 10}},
         },
         "analysis": {"tail": 0.25},
     },
