@@ -39,7 +39,7 @@ def test_the_key_of_the_later_layer_wins():
     settings = fedswe("quick", analysis={"last_rounds": 3})
     assert tail_of(settings) == 3
     assert tail_of(merge(settings, {"analysis": {"tail": 0.5}})) == 0.5
-    assert tail_of(settings, "periodic") == 0.2  # the experiment's own
+    assert tail_of(settings, "periodic") == 500  # the experiment's own
     for name in ("dynamics", "periodic"):
         assert tail_of(fedswe("quick", experiments={name: {"analysis": {"last_rounds": 4}}}), name) == 4
 

@@ -44,7 +44,13 @@ def study(tune=TUNE, **experiment):
     """Two copies of FedAvg. With one local step, the step of one is exactly a sixteenth of the other's."""
     copies = {"title": "Copies", "methods": ["fast", "slow"], "seeds": 3, "analysis": {"baseline": "fast"}}
     own = {
-        "setting": {"clients": 4, "rounds": 12, "training": {"steps": 1, "learning_rate": 1}},
+        "setting": {
+            "clients": 4,
+            "rounds": 12,
+            "training": {"steps": 1, "learning_rate": 1},
+            "evaluation": {"every": 4, "last": 0},
+        },
+        "analysis": {"tail": 0.25},
         "methods": {
             "fast": {"rule": "fedavg_active"},
             "slow": {"rule": "fedavg_active", "server_learning_rate": 1 / 16},

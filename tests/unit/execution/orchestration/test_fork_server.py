@@ -58,7 +58,10 @@ def test_a_job_ends_like_an_interpreter(run, tmp_path):
     assert (tmp_path / "said").read_text() == "__main__"
 
 
-@pytest.mark.parametrize(("code", "error"), [("import absent", "No module named 'absent'"), ("def", "SyntaxError")])
+@pytest.mark.parametrize(
+    ("code", "error"),
+    [("raise SystemExit('why')", "why"), ("import absent", "No module named 'absent'"), ("def", "SyntaxError")],
+)
 def test_a_broken_script_fails_alone(run, capfd, code, error):
     assert run(code, "broken.py") == 1
     assert error in capfd.readouterr().err

@@ -27,8 +27,8 @@ def specs(study, factors, own, **more):
 @pytest.mark.parametrize(
     ("study", "factors", "own", "key"),
     [
-        ("fedswe", RATES, {}, "server_learning_rate"),
-        ("fedswe", {"server_learning_rate": [5]}, {}, "server_learning_rate"),
+        ("fedswe", RATES, {"server_learning_rate": 2}, "server_learning_rate"),
+        ("fedswe", {"server_learning_rate": [5]}, {"server_learning_rate": 2}, "server_learning_rate"),
         ("fedswe", {"protocol": ["paper", "released"]}, {"protocol": "paper"}, "protocol"),
         ("fedswe", {"head_init": ["kaiming", "pytorch"]}, {"protocol": "paper"}, "head_init"),
         ("sfg", {"training": [TRAINING, TRAINING | {"learning_rate": 1}]}, OWN_RATE, "training.learning_rate"),

@@ -23,8 +23,8 @@ from outagefl.live import View
 from outagefl.study.settings import Settings
 
 INPUT_SECONDS = 0.01
-STEP_SECONDS = {"index": 1.0, "theory": 4.0, "figure": 3.5, "claims": 10.0}  # including Python's start-up
-USUAL_SECONDS = 2.0  # for any other job that trains nothing
+STEP_SECONDS = {"index": 0.3, "scenarios": 0.3, "theory": 2.0, "figure": 1.5, "claims": 7.0}  # of forked jobs
+USUAL_SECONDS = 1.0  # for any other job that trains nothing
 ALONE = ("claims/", "report/")  # jobs that never run in parallel with others
 HALF_LIFE = 15.0  # seconds after which the weight of recorded costs halves, in favour of the observed speed
 

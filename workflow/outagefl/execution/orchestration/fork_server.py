@@ -13,7 +13,9 @@ for a job that writes its checkpoints after Ctrl-C has ended the server.
 """
 
 import ast
+import atexit
 import gc
+import io
 import json
 import os
 import runpy
@@ -23,6 +25,7 @@ import subprocess
 import sys
 import tempfile
 import threading
+import traceback
 import weakref
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, suppress
@@ -200,7 +203,7 @@ def _collect_monitors(options: int) -> None:
             pass
 
 
-def _run_job(request: Request) -> None:
+def _run_job(request: Request) -> NoReturn:
     """Run the job's file as ``python FILE`` would."""
     with suppress(OSError):  # the name that `top` and `ps -e` show
         Path("/proc/self/comm").write_text(Path(request.script).name, encoding="utf-8")
@@ -209,7 +212,32 @@ def _run_job(request: Request) -> None:
     os.environ.update(request.environment)
     tempfile.tempdir = None  # an import may have looked it up in the server's environment
     sys.argv = [request.file]
-    runpy.run_path(request.file, run_name="__main__")
+    status = 1
+    try:
+        runpy.run_path(request.file, run_name="__main__")
+        status = 0
+    except SystemExit as stop:
+        if stop.code is None or isinstance(stop.code, int):
+            status = stop.code or 0
+        else:
+            print(stop.code, file=sys.stderr)
+    except BaseException:
+        traceback.print_exc()
+    finally:
+        _exit(status)
+
+
+def _exit(status: int) -> NoReturn:
+    """End the process as Python would, except for freeing all modules, which would take half a second in every job."""
+    try:
+        threading._shutdown()  # type: ignore[attr-defined]
+        atexit._run_exitfuncs()
+        files = [each for each in gc.get_objects() if type(each) in (io.TextIOWrapper, io.BufferedWriter)]
+        for file in (*files, sys.stdout, sys.stderr):
+            with suppress(OSError, ValueError):  # the disk is full, or the file is closed
+                file.flush()
+    finally:
+        os._exit(status)
 
 
 if __name__ == "__main__":
