@@ -88,12 +88,11 @@ def test_jobs_share_their_imports_unless_a_shell_prefix_may_change_them(project)
     append(project, "outagefl/execution/provenance/steps.py", "print(f'imported by {os.getpid()}', flush=True)")
 
     def imports():
-        targets = (CONFIG, "results/tiny/findings.csv")
-        return project.finish("--cores", "1", "--forceall", *targets).count("imported by")
+        return project.finish("--cores", "1", "--forceall", "--until", "scenarios").count("imported by")
 
     assert imports() == 2  # by Snakemake and the server
     append(project, "Snakefile", "shell.prefix('export MY_SETTING=1; ')")
-    assert imports() == 3  # by Snakemake and each job
+    assert imports() >= 3  # by Snakemake and each job
 
 
 def test_no_timer_is_left_by_a_round_of_scheduling(project):

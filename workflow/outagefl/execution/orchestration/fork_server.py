@@ -122,7 +122,8 @@ class ForkServer:
             # PYTHONSAFEPATH keeps the files in this folder from hiding modules of the same names.
             environment = {**os.environ, **ONE_THREAD, "PYTHONSAFEPATH": "1"}
             with theirs:
-                self._running = subprocess.Popen([sys.executable, __file__], stdin=theirs, env=environment), ours
+                process = subprocess.Popen([sys.executable, __file__], stdin=theirs.fileno(), env=environment)
+            self._running = process, ours
         return self._running[1]
 
 
