@@ -7,6 +7,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
+import yaml
 
 from outagefl.analysis.claims.registry import declared_claims
 from outagefl.commands.common.arguments import load_config_and_plan
@@ -68,7 +69,10 @@ def call(project, command: str) -> str:
 
 def test_the_commands_for_running_work_as_printed(as_it_is, tiny_everywhere, subtests):
     setup, submit, *_ = commands(REPOSITORY / "docs/how_to/cluster.md")
-    printed = [*commands(REPOSITORY / "README.md"), *commands(RUNNING), setup, submit]
+    first_run = commands(REPOSITORY / "docs/tutorials/first_run.md")
+    sharing = [each for each in commands(REPOSITORY / "docs/how_to/share.md") if not re.search("<|workstation", each)]
+    printed = [*commands(REPOSITORY / "README.md"), *first_run, *commands(RUNNING), *sharing, setup, submit]
+    printed = list(dict.fromkeys(printed))
     assert len(printed) >= 10
     for command in printed:
         with subtests.test(command):
@@ -84,6 +88,14 @@ def test_the_commands_for_running_work_as_printed(as_it_is, tiny_everywhere, sub
     assert (results / "quick" / "report.html").stat().st_size > 50_000
     assert (results / "laptop" / "claims.csv").exists()
     assert (results / "outagefl-quick.zip").exists()
+    assert (tiny_everywhere.root / "again/results/quick/report.html").exists()
+
+
+def test_the_first_tutorials_change_adds_only_the_runs_of_one_seed():
+    [block] = re.findall(r"```yaml\n(.*?)```", (REPOSITORY / "docs/tutorials/first_run.md").read_text(), re.DOTALL)
+    before, after = (load_config_and_plan(given, REPOSITORY / "config")[1] for given in ({}, yaml.safe_load(block)))
+    assert before.runs.keys() < after.runs.keys()
+    assert all(re.match(r"runs/sfg/.*-s105-", run) for run in after.runs.keys() - before.runs.keys())
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(REPOSITORY)))
