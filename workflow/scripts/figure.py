@@ -7,4 +7,4 @@ from outagefl.execution.provenance.steps import script_step
 
 with script_step(snakemake) as step:
     settings = {"kind": step.wildcards["figure"], **step.params["options"]}
-    write_figure(step.output, snakemake.input.runs, Path("results"), settings)
+    write_figure(step.output, snakemake.input.runs, Path("results"), settings, title=step.params["title"])

@@ -97,7 +97,7 @@ def _write_experiments(results: Results, root: Path, notes: list[str]) -> None:
                 if step.script == "table":
                     write_table(step.output, index, root, settings, **caption)
                 else:
-                    write_figure(step.output, index, root, settings)
+                    write_figure(step.output, index, root, settings, title=caption["title"])
         except OutageflError as error:
             if is_old_name:
                 results.layers[name.partition("/")[0]].clear()  # so that the report does not wait for this file
