@@ -1,4 +1,4 @@
-# What the paper says, by id. docs/reference/claims.md has all keys. A study may do without this file.
+# The claims to test, each under an id. This file is optional. docs/reference/claims.md lists all keys.
 $claim-1:
   source: a placeholder for the paper's table or section
   text: The new rule ends with a higher accuracy than the baseline.

@@ -1,7 +1,8 @@
-# The study at full size: put the paper's settings here, and smaller ones into scales/. docs/reference/options.md has all keys.
+# The study at full size. Put your settings (or the paper's) here, and smaller ones into scales/.
+# docs/reference/options.md lists all keys.
 title: "$name"
 engine: events
-own_settings: true            # remove this once the settings are the paper's
+own_settings: true            # remove this line if the settings come from a paper
 
 setting:
   dataset: digits
@@ -16,12 +17,12 @@ setting:
   model: {kind: cnn, channels: [], hidden: [64]}
   training: {steps: 5, batch_size: 16, learning_rate: 0.1}
 
-methods:                      # the others are compared with the first
+methods:                      # every method is compared with the first one
   baseline: {rule: ad_psgd, label: AD-PSGD, colour: "#222222"}
   $rule: {rule: {kind: $rule, share: 0.8}, label: "$name", colour: "#d55e00"}
 
 seeds: 5
-looks: [5, 10, 20]            # an open headline claim is tested again with so many seeds
+looks: [5, 10, 20]            # numbers of seeds at which an undecided headline claim is tested again
 
 experiments:
   main:

@@ -6,5 +6,5 @@ OPTION_SCHEMA = {"power": {"type": "number", "minimum": 0, "description": "how f
 
 
 def scores(view: GossipView, *, power: float) -> Floats:
-    """Receivers × candidates, (N, N). The engine normalises each row."""
+    """Return an (N, N) matrix of scores, receivers by candidates. The engine normalises each row."""
     return view.candidates / (1.0 + view.lag) ** power

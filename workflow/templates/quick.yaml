@@ -1,3 +1,3 @@
-# Keys of study.yaml that scale quick, the default, replaces. A scale without a file runs the full study.
+# These keys override study.yaml at the default scale, quick. A scale without a file here runs the full study.
 setting:
   evaluation: {every: 10}

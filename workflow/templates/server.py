@@ -5,16 +5,16 @@ from torch import Tensor
 
 from outagefl.api import ServerMemory, ServerRound, combine
 
-OPTION_SCHEMA = {"momentum": {"type": "number", "minimum": 0, "exclusiveMaximum": 1, "description": "of the server"}}
+OPTION_SCHEMA = {"momentum": {"type": "number", "minimum": 0, "exclusiveMaximum": 1, "description": "server momentum"}}
 
 
 def memory(clients: int, model: Tensor, *, momentum: float) -> ServerMemory:
-    """What the server keeps between rounds."""
+    """Return the state that the server keeps between rounds."""
     return {"velocity": torch.zeros_like(model)}
 
 
 def step(view: ServerRound, memory: ServerMemory, *, momentum: float) -> Tensor:
-    """The global model after a round. An innovation is a client's model before its training minus that after it."""
+    """Return the next global model. An innovation is a client's model before training minus its model after it."""
     if not len(view.clients):
         return view.model
     assert view.sizes is not None
