@@ -152,7 +152,7 @@ def test_clients_that_do_not_fit_train_in_smaller_stacks(
     monkeypatch.setenv("FAKE_GPU_MB", "130")
     with caplog.at_level(logging.INFO):
         trained("cuda", {"kind": "mlp", "hidden": [4500]})
-    assert "no memory for 10 models at once" in caplog.text
+    assert "not enough memory for 10 models at once" in caplog.text
 
 
 def test_interrupted_runs_and_packs_give_what_was_recorded_on_a_cpu(

@@ -171,14 +171,14 @@ def test_names_of_every_kind_are_seen_where_they_are_bound(tmp_path):
 
 def test_a_folder_in_which_nothing_is_read_is_refused(tmp_path):
     mine = write(tmp_path / "mine", {"gossip/own.py": "def scores(view):\n    return 1\n"})
-    with pytest.raises(ConfigError, match=f"{mine}: .*nothing.*expected a file.* {mine}/simulation"):
+    with pytest.raises(ConfigError, match=f"{mine}: .*no plug-in.*expected a file.* {mine}/simulation"):
         plugins.use([str(mine)])
 
 
 def test_two_folders_with_a_module_of_one_name_are_refused(tmp_path):
     one, two = (str(write(tmp_path / name, FILES)) for name in ("one", "two"))
     with pytest.raises(
-        ConfigError, match=f"{two}/simulation/rules/gossip/helping.py: {one} has a module of this name, too"
+        ConfigError, match=f"{two}/simulation/rules/gossip/helping.py: {one} already has a module of this name"
     ):
         plugins.use([one, two])
 

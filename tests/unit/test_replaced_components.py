@@ -94,13 +94,13 @@ def test_the_other_packaged_rules_are_untouched(tmp_path):
     ["simulation/rules/server/fedavg_active.py", "simulation/rules/server_round.py", "simulation/engines/events.py"],
 )
 def test_a_module_that_packaged_code_relies_on_cannot_be_replaced(tmp_path, path):
-    with pytest.raises(ConfigError, match=f"{tmp_path / path}: .* has a module of this name"):
+    with pytest.raises(ConfigError, match=f"{tmp_path / path}: .* already has a module of this name"):
         plugins.use([str(write(tmp_path, {path: RULE}))])
 
 
 def test_two_plug_ins_cannot_replace_the_same_component(tmp_path):
     one, two = (str(write(tmp_path / name, {"simulation/rules/server/fedadam.py": RULE})) for name in ("one", "two"))
-    with pytest.raises(ConfigError, match=f"{two}/.*fedadam.py: {one} has a module of this name"):
+    with pytest.raises(ConfigError, match=f"{two}/.*fedadam.py: {one} already has a module of this name"):
         plugins.use([one, two])
 
 

@@ -22,7 +22,7 @@ def test_a_folder_with_capitals_and_a_space_reaches_its_report(project):
 def test_check_names_the_data_that_an_offline_start_would_lack(project):
     done = outagefl(project, "check", "--scale", "laptop", "--study", "dflaa", "--offline", "--no-trial")
     assert done.returncode == 1
-    assert "offline: true forbids to download what is missing (emnist" in done.stdout
+    assert "offline: true forbids downloading the missing files (emnist" in done.stdout
 
 
 def test_a_full_disk_at_the_start_is_named_with_advice(project):

@@ -75,7 +75,7 @@ def test_reproduce_ends_with_the_answers_and_the_report(tmp_path, monkeypatch, k
     assert set(pd.read_csv(empty / "results" / "quick" / "runs.csv")["seed"]) == {7}
     assert not (empty / "config").exists()
     assert "Nothing would be run" in call(tmp_path / "venv" / "bin" / "outagefl", "why", "--configfile", mine)
-    assert "all as they were made" in outagefl("verify")
+    assert "all files match their records" in outagefl("verify")
     outagefl("init")
     assert (empty / outagefl("archive", "--configfile", mine).strip()).is_file()
 

@@ -92,7 +92,7 @@ def test_a_rule_that_fails_stops_no_other_method_and_is_named_at_the_end(project
     scores = pd.read_csv(project.root / outages / "comparisons.csv")
     assert {"half_life", f"'{wild}"} <= set(scores["method"])
     page = (project.root / outages / "comparison.html").read_text()
-    assert re.search(rf"guessing.*{re.escape(wild)} \(1\)", page)
+    assert re.search(rf"chance level.*{re.escape(wild)} \(1\)", page)
 
 
 def test_a_folder_that_is_not_there_is_named(project):

@@ -71,7 +71,7 @@ def test_a_search_is_estimated_resumed_extended_and_verified(project: Project):
     assert tidy["trials"].between(4, 39).all()
     assert missing_runs() == 0
     assert project.planned() == {}
-    assert "all as they were made" in outagefl(project, "verify")
+    assert "all files match their records" in outagefl(project, "verify")
 
     outagefl(project, "orphans", "--remove", "--yes")
     assert len(finished()) == tidy.groupby("method")["trials"].first().sum() + 2 * 2
@@ -80,4 +80,4 @@ def test_a_search_is_estimated_resumed_extended_and_verified(project: Project):
     assert missing_runs() == 1
     project.finish("--cores", "1")
     assert trial in finished()
-    assert "all as they were made" in outagefl(project, "verify")
+    assert "all files match their records" in outagefl(project, "verify")

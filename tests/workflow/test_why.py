@@ -25,7 +25,7 @@ def append(project, module, text):
 @pytest.mark.parametrize("target", [[], ["sfg/outages"], ["results/tiny/sfg/outages/runs.csv"]])
 def test_nothing_would_be_run_when_all_is_finished(finished, target):
     told = why(finished, *target)
-    assert told.startswith(f"Nothing would be run: {target[0] if target else 'everything'} is there")
+    assert told.startswith(f"Nothing would be run: {target[0] if target else 'everything'} is up to date")
 
 
 def test_an_edited_rule_is_named_and_what_follows_from_it_too(finished):
@@ -33,7 +33,7 @@ def test_an_edited_rule_is_named_and_what_follows_from_it_too(finished):
     told = why(finished)
     assert re.search("2 × train: new.*other code", told)
     assert ": outagefl.simulation.rules.gossip.sfg\n" in told
-    assert "figure: its input is made again: results/tiny/sfg/outages/runs.csv\n" in told
+    assert "figure: its input will be made again: results/tiny/sfg/outages/runs.csv\n" in told
 
 
 def test_a_changed_setting_is_told_with_both_values(finished):
@@ -53,13 +53,13 @@ def test_a_new_seed_and_a_damaged_run_are_told(finished):
     finished.change(lambda study: study.update(seeds=3))
     told = why(finished)
     assert f"1 × train: its folder lacks run.json\n    {run}\n" in told
-    assert re.search("new.*seed.*finished: 100, 101", told)
+    assert re.search("new.*seed.*finished seeds: 100, 101", told)
 
 
 def test_code_of_a_figure_that_was_edited_is_named(finished):
     append(finished, "analysis/drawing.py", "\nUNUSED = 1\n")
     told = why(finished)
-    assert "4 × figure: made with other code: outagefl.analysis.drawing\n" in told
+    assert "4 × figure: made with different code: outagefl.analysis.drawing\n" in told
     assert "Runs to train: 0 of 8." in told
     shutil.rmtree(finished.root / "results/provenance/figure")
     assert "4 × figure: no record" in why(finished)

@@ -175,7 +175,7 @@ def _plugin_functions(place: str, roots: tuple[Path, ...]) -> dict[str, Path]:
         for node in parse_module(file).body:
             is_public = isinstance(node, ast.FunctionDef) and (name := node.name)[0] != "_"
             if is_public and not (file == ours and name in NEWER_MEASURES) and owners.setdefault(name, file) != file:
-                raise ConfigError(f"{file}: {owners[name]} has a function {name!r}, too; expected another name")
+                raise ConfigError(f"{file}: {owners[name]} already defines a function {name!r}; expected another name")
     return {name: file for name, file in owners.items() if file != ours}
 
 

@@ -63,14 +63,16 @@ def use(named: Iterable[str], base: Path = Path()) -> None:
             )
         if not modules(folder) and not (folder / STUDY).is_file():
             example = f"{folder}/simulation/rules/gossip/my_rule.py"
-            raise ConfigError(f"config: plugins: {folder}: has nothing that is read; expected a file such as {example}")
+            raise ConfigError(f"config: plugins: {folder}: contains no plug-in; expected a file such as {example}")
     used = list(dict.fromkeys([*folders(), *new]))
     owners: dict[str, Path] = {}  # module → the folder that has it
     for folder in (PACKAGE, *used):
         for module, file in files(folder).items():
             owner = owners.get(module, folder)
             if owner != folder and not (owner == PACKAGE and is_replaceable(PACKAGE / module)):
-                raise ConfigError(f"config: plugins: {file}: {owner} has a module of this name, too")
+                raise ConfigError(
+                    f"config: plugins: {file}: {owner} already has a module of this name; rename the file"
+                )
             owners[module] = folder
     os.environ[VARIABLE] = os.pathsep.join(map(str, used))
     for folder in new:

@@ -9,14 +9,14 @@ from pathlib import Path
 WORKFLOW = Path(workflow.current_basedir.get_path_or_uri(secret_free=True)).parent
 
 if not WORKFLOW.is_dir():
-    how = 'install the one of the version of the workflow (docs/how_to/add_a_study.md, "Use it from your own workflow")'
+    how = 'install the package in the same version as the workflow (docs/how_to/add_a_study.md, "Use it from your own workflow")'
     if not (installed := find_spec("outagefl")):
         sys.exit(f"outagefl: the Python package outagefl is not installed; {how}")
     WORKFLOW = Path(installed.origin).parents[1]
     for file in (*WORKFLOW.glob("rules/*.smk"), *WORKFLOW.glob("scripts/*.py")):
         hosted = Path(workflow.source_path(f"../{file.relative_to(WORKFLOW)}"))
         if hosted.read_text(encoding="utf-8").strip() != file.read_text(encoding="utf-8").strip():
-            sys.exit(f"outagefl: {file} differs from the workflow's; {how}")
+            sys.exit(f"outagefl: {file} differs from the workflow's copy of this file; {how}")
 
 # Snakemake treats braces in a script's path as wildcards, and a colon separates the paths in PYTHONPATH.
 if forbidden := set(str(WORKFLOW)) & set("{}:"):

@@ -62,7 +62,7 @@ def test_two_evaluations_have_no_area_and_no_jumps(run):
     pd.read_parquet(run / "metrics.parquet").head(2).to_parquet(run / "metrics.parquet")
     with pytest.raises(measures.InsufficientDataError, match=r"area .*5 evaluations\D+2"):
         measures.area(run, 0.1, metric="accuracy")
-    with pytest.raises(measures.InsufficientDataError, match="jumps need 4 evaluations"):
+    with pytest.raises(measures.InsufficientDataError, match="jumps needs 4 evaluations"):
         measures.jumps(run, 0.1, metric="accuracy", apart=2)
 
 

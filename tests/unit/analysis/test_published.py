@@ -131,7 +131,7 @@ HEADER = "table,partition.alpha,method,metric,target,mean,sd\n"
         (HEADER + "2,0.1,mifa,test,,84.1,0.4\n2,0.1,mifa,train,,84.l,0.4\n", "line 3: mean: '84.l'"),
         (HEADER + "2,0.1,mifa,test,,,0.4\n", "line 2: mean: ''"),
         (HEADER + "7,0.1,mifa,rounds,,20,\n", "line 2: target: ''"),
-        (HEADER + "2,0.1,mifa,test,,84.1,0.4\n8,0.1,mifa,test,,84.2,0.4\n", "line 3: another value"),
+        (HEADER + "2,0.1,mifa,test,,84.1,0.4\n8,0.1,mifa,test,,84.2,0.4\n", "line 3: repeats an earlier line"),
         ("", "not a table of published values"),
     ],
 )

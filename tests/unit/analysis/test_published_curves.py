@@ -66,7 +66,7 @@ HEADER = "figure,links.loss,method,time,time_error,accuracy\n"
         ("figure,method,time,accuracy\n", "lacks the column 'time_error'"),
         (HEADER + "4,0.1,swift,49,0,2O\n", "line 2: accuracy: '2O'"),
         (HEADER + "4,0.1,swift,49,0,20\n4,0.1,swift,,0,30\n", "line 3: time: ''"),
-        (HEADER + "4,0.1,swift,49,0,20\n4,0.1,swift,49,0,30\n", "line 3: another value"),
+        (HEADER + "4,0.1,swift,49,0,20\n4,0.1,swift,49,0,30\n", "line 3: repeats an earlier line"),
         ("", "not a table of published curves"),
     ],
 )

@@ -80,7 +80,7 @@ def test_others_can_unpack_check_and_verify_it(project, tmp_path, with_inputs):
     environment = {**os.environ, "PYTHONPATH": str(there / "workflow")}
     done = subprocess.run(call, cwd=there, env=environment, capture_output=True, encoding="utf-8", check=False)
     assert (done.returncode, done.stderr) == (0, "")
-    assert "all as they were made" in done.stdout
+    assert "all files match their records" in done.stdout
 
 
 def test_the_metadata_is_that_of_a_research_object(archive, tmp_path):
@@ -105,7 +105,7 @@ def test_nothing_tells_of_this_machine(project):
 
 def test_a_text_with_a_path_of_this_machine_is_not_packed(project):
     Path("config/notes.yaml").write_text(f"note: {project}/results")
-    with pytest.raises(DataError, match=r"config/notes\.yaml: tells the path"):
+    with pytest.raises(DataError, match=r"config/notes\.yaml: contains the local path"):
         packed(project)
     assert not (project.parent / "archive.zip").exists()
 
@@ -131,7 +131,7 @@ def test_the_command_packs_what_verify_has_nothing_against(project, monkeypatch,
 
 def test_the_command_refuses_what_verify_finds_fault_with(project, monkeypatch, capsys):
     Path(COMPARISONS).write_text("method,difference\nsfg,9\n")
-    with pytest.raises(SystemExit, match="not packed"):
+    with pytest.raises(SystemExit, match="not archived"):
         command(monkeypatch, "archive", "results/quick")
     assert COMPARISONS in capsys.readouterr().out
     assert not Path("results/outagefl-quick.zip").exists()

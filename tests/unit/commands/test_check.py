@@ -194,7 +194,7 @@ def test_code_that_gives_other_numbers_twice_gets_one_warning(check, in_rule, in
     network(in_network)
     status, said = check()
     assert status == 0, said
-    assert [culprit in line for line in said.splitlines() if "played twice" in line] == ([True] if culprit else [])
+    assert [culprit in line for line in said.splitlines() if "repeating a round" in line] == ([True] if culprit else [])
 
 
 def test_a_network_that_is_not_finite_gets_a_warning(check):

@@ -42,7 +42,7 @@ def test_locks_must_reach_the_job(tmp_path, monkeypatch):
     file = tmp_path / "lock"
     with locked(file):
         assert node.check_locks(file).verdict == "ok"
-    assert re.search("locks do not reach.*machine", node.check_locks(file).found)
+    assert re.search("locks are not shared between machines", node.check_locks(file).found)
     monkeypatch.setattr(fcntl, "flock", failing(errno.ENOLCK))
     assert node.check_locks(file).found == "the file system has no locks"
     monkeypatch.setattr(fcntl, "flock", failing(errno.EIO))

@@ -162,7 +162,7 @@ def test_the_command_tells_what_is_missing(folder: Path, monkeypatch: pytest.Mon
     for name in ("metrics.parquet", "run.json"):
         write(f"results/{next(iter(plan.runs))}/{name}", "")
     command(monkeypatch, "--config", "scale=quick", "studies=[dflaa]", "device=cpu", ONE)
-    tables = capsys.readouterr().out.split("Everything, with what is finished:")
+    tables = capsys.readouterr().out.split("Everything, including what is finished:")
     assert [next(line.split()[1] for line in table.splitlines() if line.startswith("all ")) for table in tables] == [
         "15",
         "16",
@@ -171,14 +171,14 @@ def test_the_command_tells_what_is_missing(folder: Path, monkeypatch: pytest.Mon
 
 def test_downloads_are_told_with_their_sizes(folder: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any) -> None:
     command(monkeypatch, "--config", "scale=laptop", "studies=[dflaa]", "overrides={dflaa: {seeds: 2}}")
-    assert re.search(r"Downloads.*at most.*: emnist 562 MB\.", capsys.readouterr().out)
+    assert re.search(r"Downloads.*upper bound.*: emnist 562 MB\.", capsys.readouterr().out)
 
 
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
         (["--config", "studies=[dflab]"], "did you mean 'dflaa'"),
-        (["--config", "studies=[dflaa]", ONE, "scale"], "'scale' is no key=value"),
+        (["--config", "studies=[dflaa]", ONE, "scale"], "'scale' is not of the form key=value"),
         (["--config", "scale=[quick"], "scale: not valid YAML"),
         (["--cores", "0"], "--cores 0: expected all or a number above 0"),
         (

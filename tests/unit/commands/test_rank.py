@@ -249,7 +249,7 @@ def test_other_formats_are_recognised():
         ("--trace bad", "device,start,end\na,0,86400000", "line 2.*Read as seconds"),
         ("--trace-option unit=weeks", "", "unit: unknown value 'weeks'"),
         ("--trace-option units=minutes", "", "did you mean 'unit'"),
-        ("--trace-option minutes", "", "is no key=value"),
+        ("--trace-option minutes", "", "is not of the form key=value"),
         ("--format fedscal", "", "did you mean 'fedscale'"),
         ("--methods mifa,fedvar", "", "did you mean 'fedvarp'"),
         ("--methods mifa,fedavg_known", "", "two or more to rank.*fedavg_known needs"),
@@ -263,7 +263,7 @@ def test_other_formats_are_recognised():
         ("--speeds 0", "", "--speeds 0: expected a number"),
         ("--speeds 50 --speeds-option upload=2", "", "did you mean 'upload_mbps'"),
         ("--speeds 50 --speeds-option upload_mbps=-2", "", "--speeds-option.*upload_mbps: -2"),
-        ("--speeds-option upload_mbps=2", "", "expected --speeds"),
+        ("--speeds-option upload_mbps=2", "", "only together with --speeds"),
         ("--data bad --images bad", "", "--data and --images"),
         ("--data none.csv", "", "--data none.csv: no such file"),
         ("--data bad", "a,b\n1,2\n", "label_column"),
@@ -310,10 +310,12 @@ def test_the_words_name_ties_and_every_caveat():
     rows = {"label": list("ABC"), "tied": [True, True, False], "rising": [False, False, True], "diverged": [0, 1, 0]}
     tidy = pd.DataFrame(rows).assign(setting="one", accuracy=90, n=5, tuned="", left_out="", edge="")
     leader, rising, maybe_rising, diverged = ranking.describe_ranking(tidy.assign(late_gain=[0, 15, 15]))
-    assert re.search(r"^A .*highest.*90\.0 %.*5 seeds cannot.* B\..*significantly ahead of C\.", leader)
+    assert re.search(
+        r"^A .*highest.*90\.0 %.*With 5 seeds, it is not significantly ahead of B\..*significantly ahead of C\.", leader
+    )
     assert re.search(r"is still rising for C\b.*more rounds", rising)
     assert re.search(r"may still be rising for B\b.*too few", maybe_rising)
-    assert re.search(r"of B diverged.*guessing", diverged)
+    assert re.search(r"of B diverged.*chance level", diverged)
 
 
 @pytest.mark.parametrize(
@@ -326,7 +328,7 @@ def test_no_winner_is_declared_while_a_best_value_is_not_enclosed(edges, name, a
         setting="one", accuracy=90, n=5, tuned="mu 1", left_out="", rising=False, diverged=0, late_gain=0
     )
     leader, caveat = ranking.describe_ranking(tidy)[:2]
-    assert re.search(rf"^No winner.*not enclosed.* {name}\. A .*highest.*equal tuning.*90\.0 %", leader)
+    assert re.search(rf"^No winner.*may not have found.* {name}\. A .*highest.*equal tuning.*90\.0 %", leader)
     assert re.findall(r"significantly ahead of (.*)\.", leader) == ahead_of
     assert re.search(rf"of {name} .*not enclosed.*lowest mu.*more trials", caveat)
 

@@ -37,7 +37,7 @@ def require_only_edited(project: Path, path: str) -> None:
     """Assert that the only fault is that the bytes of this file have changed."""
     [(faulty, (kind, reason))] = found(project).items()
     assert (faulty, kind) == (path, "edited")
-    assert "bytes" in reason
+    assert "checksum differs" in reason
 
 
 def edit(path: str, before: str, after: str) -> None:
@@ -112,7 +112,7 @@ def test_a_truncated_record_of_a_run_is_damaged(project, size):
 def test_an_edited_record_of_a_run_is_named(project):
     path = f"results/{run_folder('sfg')}/run.json"
     edit(path, '"seed": 0', '"seed": 1')
-    assert found(project)[path] == ("edited", "its content is not what was recorded")
+    assert found(project)[path] == ("edited", "its content differs from what was recorded")
 
 
 def test_a_run_of_an_earlier_version_has_no_checksums(project):
@@ -177,7 +177,7 @@ def command(project: Path, *arguments: str, **environment: str) -> subprocess.Co
 def test_the_command_tells_in_words_and_by_its_status(project):
     done = command(project, "results/quick")
     assert (done.returncode, done.stderr) == (0, "")
-    assert "checked: 2 runs, 2 inputs, 1 choices" in done.stdout
+    assert "checked: 2 runs, 2 inputs, 1 tuning result," in done.stdout
     edit(f"{OUTAGES}/comparisons.csv", "0.0123", "0.0321")
     done = command(project, "results/quick")
     assert done.returncode == 1
@@ -209,7 +209,7 @@ def test_what_holds_no_results_is_refused(project, path):
 
 def test_what_was_never_made_is_told_by_the_report_that_is_lacking(project):
     [note] = verify.unfinished(Path("results/quick"))
-    assert re.search("not all there.*`outagefl reproduce --scale quick`", note)
+    assert re.search("incomplete.*`outagefl reproduce --scale quick`", note)
     Path("results/quick/report.html").touch()
     assert not list(verify.unfinished(Path("results/quick")))
 

@@ -50,9 +50,9 @@ def test_code_and_inputs_that_differ_are_named():
 
 
 def test_a_run_is_held_against_the_nearest_finished_one(tmp_path):
-    assert why_run(FOLDER, RUN, tmp_path) == "new; no such run is finished"
+    assert why_run(FOLDER, RUN, tmp_path) == "new; no run with this setting has finished"
     finish(tmp_path, "sfg-digits-markov-s7-22222222")
-    assert re.search(r"^new; .*this seed.*finished: 7\)$", why_run(FOLDER, RUN, tmp_path))
+    assert re.search(r"^new; .*this seed.*finished seeds: 7\)$", why_run(FOLDER, RUN, tmp_path))
     finish(tmp_path, "sfg-digits-markov-s3-33333333", spec={**SPEC, "training": {"steps": 1}, "rule": {"kind": "sfg"}})
     finish(tmp_path, "sfg-digits-markov-s3-44444444", spec={**SPEC, "training": {"steps": 4}})
     assert re.search(r"^new; .*nearest[^:]* training\.steps: 4 → 5$", why_run(FOLDER, RUN, tmp_path))

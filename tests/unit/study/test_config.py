@@ -83,7 +83,7 @@ def setting(**values):
         ({"sfg": {"methods": {"sfg": {"rule": {"kind": "sfg", "gamma": 1.5}}}}}, ["rule.gamma", "1.5", "at most 1"]),
         ({"sfg": {"seeds": 0}}, ["seeds", "0", "number of seeds"]),
         ({"sfg": {"looks": [10, "many"]}}, ["looks", "'many'", "whole number"]),
-        ({"sfg": {"looks": [5, 3]}}, ["studies.sfg.looks: [5, 3]", "numbers of seeds that rise"]),
+        ({"sfg": {"looks": [5, 3]}}, ["studies.sfg.looks: [5, 3]", "increasing numbers of seeds"]),
         ({"sfg": {"engine": "gosip"}}, ["engine", "gosip", "did you mean 'gossip'"]),
         (
             {"sfg": {"experiments": {"outages": {"methods": ["sfg", "dfedavgg"]}}}},
@@ -129,9 +129,9 @@ def test_a_mistake_in_the_main_configuration_is_one_clear_line(changes, parts):
         (b"a: [1\nb: 2\n", "in line 2"),
         (b"a: 1\nb: {c: 1, d: 2,\n  c: 3}\n", "'c' .*twice.*line 2, column 5.*line 3, column 3"),
         (b"a:\n  3: 1\n", "key '3' .*quotes.*line 2, column 3"),
-        (b"a: 1\non: 2\n", "the key 'on' is no text"),
+        (b"a: 1\non: 2\n", "the key 'on' is not read as a string"),
         (b"clients: 010\n", "010 .*plain number.*line 1, column 10"),
-        (b"rounds: 1:30\n", "1:30 is no plain number"),
+        (b"rounds: 1:30\n", "1:30 is not a plain number"),
         (b"plugins: [2023_01]\n", "2023_01 .*plain number.*quotes"),
         (b"a: !!int x\n", "invalid literal"),
     ],
@@ -159,16 +159,16 @@ def test_a_list_can_be_added_to():
 @pytest.mark.parametrize(
     ("added", "parts"),
     [
-        ({"methods+": "a, b"}, ["config: overrides: sfg.experiments.outages.methods+", "'a, b'", "no list"]),
+        ({"methods+": "a, b"}, ["config: overrides: sfg.experiments.outages.methods+", "'a, b'", "not a list"]),
         (
             {"analysis": {"figures+": ["self_weight"]}},
             ["sfg.experiments.outages.analysis.figures+", "no list 'figures'"],
         ),
         ({"factors": {"clients+": [10]}}, ["factors.clients+", "no list 'clients' here to add to"]),
         ({"seeds+": [77]}, ["outages.seeds+", "no list 'seeds'"]),
-        ({"methods+": ["sfg"], "methods": ["dfedavg"]}, ["'methods' and 'methods+' stand beside each other"]),
-        ({"factors": {1: [10]}}, ["outages.factors.1", "the key 1 is no text"]),
-        ({"factors": {True: [10]}}, ["outages.factors.True", "the key True is no text"]),
+        ({"methods+": ["sfg"], "methods": ["dfedavg"]}, ["'methods' and 'methods+' are both given"]),
+        ({"factors": {1: [10]}}, ["outages.factors.1", "the key 1 is not a string"]),
+        ({"factors": {True: [10]}}, ["outages.factors.True", "the key True is not a string"]),
         ({"methods+": ["sgf"]}, ["'sgf'", "did you mean 'sfg'"]),
         ({"method+": ["sfg"]}, ["'method'", "did you mean 'methods'"]),
     ],
@@ -275,7 +275,7 @@ def test_text_that_spells_no_plain_scalar_stays_text(text):
         ({"sfg": {"experiments": {"outages": {"factors": {"partition.alpha": [1, 1]}}}}}, ["alpha", "more than once"]),
         (
             {"sfg": {"experiments": {"outages": {"factors": {"topology": ["ring", {"kind": "ring"}]}}}}},
-            ["factors.topology", "'ring' stands twice"],
+            ["factors.topology", "'ring' occurs twice"],
         ),
         ({"sfg": setting(topology={"degree": 3})}, ["topology", "no kind", "random_regular"]),
         ({"sfg": {"experiments": {"outages": {"methods": ["dfedavg", "SFG"]}}}}, ["'SFG'", "did you mean 'sfg'"]),
@@ -294,7 +294,7 @@ def test_a_bad_value_in_the_overrides_is_one_clear_line(overrides, parts):
         ("studies: {}\n", "'runs_per_job' is missing"),
         ("runs_per_job: 1\nstudies:\n", "studies: None is not a mapping"),
         ("runs_per_job: 1\nstudies: {sgf: {}}\n", "unknown study 'sgf'; did you mean 'sfg'?"),
-        ("runs_per_job: 1\nruns_per_job: 2\nstudies: {}\n", "the key 'runs_per_job' stands twice"),
+        ("runs_per_job: 1\nruns_per_job: 2\nstudies: {}\n", "the key 'runs_per_job' occurs twice"),
     ],
 )
 def test_a_bad_scale_file_is_one_clear_line(tmp_path, text, message):

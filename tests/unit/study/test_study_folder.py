@@ -152,7 +152,7 @@ def test_a_folder_has_scales_of_its_own(outagefl, folder):
 def test_a_measure_may_not_hide_one_of_the_library(folder):
     (folder / "analysis").mkdir()
     (folder / "analysis/my_measures.py").write_text("def final(folder, tail):\n    return 1\n")
-    with pytest.raises(ConfigError, match="has a function 'final', too"):
+    with pytest.raises(ConfigError, match="already defines a function 'final'"):
         planned()
 
 

@@ -39,7 +39,9 @@ def area(folder: Path, tail: float, *, metric: str) -> float:
     """
     curve = runs.curve(folder, metric)
     if len(curve) < AREA_EVALUATIONS:
-        raise InsufficientDataError(f"an area needs {AREA_EVALUATIONS} evaluations, and these runs have {len(curve)}")
+        raise InsufficientDataError(
+            f"the area under the curve needs {AREA_EVALUATIONS} evaluations, and these runs have {len(curve)}"
+        )
     return runs.area(curve)
 
 
@@ -68,7 +70,8 @@ def jumps(folder: Path, tail: float, *, metric: str, apart: int) -> float:
     second_half = curve.loc[curve["time"] > curve["time"].max() / 2, "value"]
     if len(second_half) < apart + 2:
         raise InsufficientDataError(
-            f"jumps need {apart + 2} evaluations in a run's second half, not {len(second_half)}"
+            f"measuring jumps needs {apart + 2} evaluations in the second half of a run, and this run has "
+            f"{len(second_half)}"
         )
     return float(second_half.diff(apart).std())
 
@@ -99,10 +102,13 @@ def accuracy_at(folder: Path, tail: float, *, seconds: float) -> float:
     curve = _accuracy_over_seconds(folder)
     first, last = curve["time"].min(), curve["time"].max()
     if seconds > last:
-        raise InsufficientDataError(f"a run ends after {last:g} s, before the {seconds:g} s; it needs more rounds")
+        raise InsufficientDataError(
+            f"a run ends after {last:g} s, before the requested {seconds:g} s; give it more rounds"
+        )
     if seconds < first:
         raise InsufficientDataError(
-            f"a run is first evaluated after {first:g} s, later than the {seconds:g} s; lower evaluation.every"
+            f"a run is first evaluated after {first:g} s, later than the requested {seconds:g} s; lower "
+            "evaluation.every"
         )
     return _at_round(curve, "value", curve.loc[curve["time"] <= seconds, "round"].max())
 

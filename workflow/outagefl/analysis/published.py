@@ -123,4 +123,4 @@ def _read_facts(
 def _require_different(facts: pd.DataFrame, values: Collection[str], path: Path | str) -> None:
     """Raise DataError for two lines that differ in their ``values`` alone."""
     if (repeated := facts.duplicated([column for column in facts if column not in values])).any():
-        raise DataError(f"{path}: line {facts.index[repeated][0] + 2}: another value for what an earlier line has")
+        raise DataError(f"{path}: line {facts.index[repeated][0] + 2}: repeats an earlier line with a different value")

@@ -44,7 +44,7 @@ def _evaluates_by_client(spec: Spec) -> bool:
 
 SECONDS = Requirement(
     lambda spec: has_devices(spec) or "horizon" in spec,
-    "simulated seconds, which a server run has with the key 'devices'",
+    "simulated seconds, which a server run records only with the key 'devices'",
 )
 COSTS = Requirement(_has_fleet, "a server run with the key 'cohort', 'devices' or 'clock'")
 BY_CLIENT = Requirement(_evaluates_by_client, "a server run with 'evaluation: {by_client: true}'")

@@ -50,11 +50,14 @@ def execute(arguments: argparse.Namespace) -> int:
     checked, faults = check(folder)
     results, scale = folder.absolute().parent, folder.absolute().name
     if results.parent.name == KEPT:
-        raise DataError(f"{folder}: a kept report has no configuration; pack what `outagefl report {folder}` makes")
+        raise DataError(
+            f"{folder}: this copy of an earlier report has no configuration; run `outagefl report {folder}` and "
+            "archive its output"
+        )
     lock_results(results)
     if faults:
         show(format_faults(checked, faults, SHOWN))
-        raise DataError(f"{folder}: not packed, because of what was found")
+        raise DataError(f"{folder}: not archived, because of the problems listed above")
     for note in unfinished(folder):
         print(note, file=sys.stderr)
     target = arguments.output or folder.parent / f"outagefl-{scale}.zip"
@@ -93,7 +96,9 @@ def _require_studies(resolved: Path, files: Mapping[str, Any]) -> None:
     settings = read_yaml(resolved) if resolved.is_file() else {}
     for name in set(settings.get("studies", [])) & set(settings.get("plugins", [])):
         if files.keys().isdisjoint([f"config/studies/{name}.yaml", f"plugins/{name}/{plugins.STUDY}"]):
-            raise ConfigError(f"{resolved}: has the study {name}; expected its folder: outagefl archive path/to/{name}")
+            raise ConfigError(
+                f"{resolved}: the results include the study {name}, so give its folder: outagefl archive path/to/{name}"
+            )
 
 
 def _crate(scale: str, files: Mapping[str, Path | bytes]) -> Any:
@@ -104,7 +109,7 @@ def _crate(scale: str, files: Mapping[str, Path | bytes]) -> Any:
     crate = ROCrate()
     crate.name = f"Results of outagefl at scale {scale}"
     crate.description = (
-        "Published claims about federated learning with unreliable clients, held against runs of our own."
+        "Published claims about federated learning with unreliable clients, tested against our own runs."
     )
     crate.license = "https://spdx.org/licenses/MIT"
     crate.mainEntity = crate.add(ComputationalWorkflow(crate, files[WORKFLOW], WORKFLOW))
@@ -197,4 +202,7 @@ def _require_no_path(path: str, content: bytes, project: Path) -> None:
     """Raise DataError for a text that tells where the project or the user's folder lies on this machine."""
     for folder in (project.resolve(), Path(os.path.expanduser("~"))):
         if folder != folder.parent and f"{folder}/".encode() in content:
-            raise DataError(f"{path}: tells the path {folder} of this machine; an archive is to be given to others")
+            raise DataError(
+                f"{path}: contains the local path {folder}, which must not appear in an archive that is shared with "
+                "others"
+            )

@@ -103,7 +103,7 @@ def _check_studies(
     for folder in locator.folders.values():
         for file, meant in _misnamed_files(folder):
             with mistakes.noted():
-                raise ConfigError(f"{file}: is not read; did you mean {meant}?")
+                raise ConfigError(f"{file}: a file with this name is not read; did you mean {meant}?")
     by_scale = {main["scale"]: list(main["studies"])}
     for study in main["studies"]:
         if study in locator.folders and "scale" not in given:
@@ -151,7 +151,7 @@ def _try_plans(plans: list[Plan], inputs: TrialInputs, mistakes: Mistakes) -> It
     not_downloaded = {
         "tried with random images of the same shape": inputs.replaced,
         "tried with random weights": trials.untrained,
-        "what is made from it was not tried": inputs.absent,
+        "the inputs made from it were not tried": inputs.absent,
     }
     for consequence, names in not_downloaded.items():
         if names:
@@ -171,7 +171,8 @@ def _describe_plan(project: Project, plan: Plan) -> Iterator[str]:
     """Yield the number of planned runs and the notes on the plan."""
     yield f"{', '.join(project.config.studies)} at scale {project.scale}: {counted(f'{len(plan.runs):,}', 'runs')}"
     if plan.searches:
-        yield f"  and at most {sum(search.most_runs for search in plan.searches.values()):,} runs of tuning trials"
+        most = sum(search.most_runs for search in plan.searches.values())
+        yield f"  and at most {counted(f'{most:,}', 'runs')} of tuning trials"
     yield from (f"  note: {note}" for note in project.notes(plan))
 
 

@@ -69,7 +69,7 @@ def _findings(launch: Launch, plan: Plan) -> Iterator[Finding]:
         yield Finding("jobs", "ok", f"all have finished {'on the cluster' if report.is_remote else 'on this machine'}")
     else:
         remedy = "leave out targets and options such as --until, or raise latency-wait in the profile"
-        yield Finding("jobs", "failed", "Snakemake has ended without their results", remedy)
+        yield Finding("jobs", "failed", "Snakemake ended without producing the jobs' results", remedy)
     yield check_downloads(plan, launch.project.config.offline)
     if report is None:
         return
@@ -79,7 +79,9 @@ def _findings(launch: Launch, plan: Plan) -> Iterator[Finding]:
         costs.store(COSTS[0], report.device, report.costs)
         yield Finding("costs", "ok", f"networks timed on {report.costs['device']}: {len(timed)}, in {COSTS[0]}")
     for name in unknown:
-        yield Finding("costs", "warning", f"not timed on {name}", f"give {name} the key images in config/sources.yaml")
+        yield Finding(
+            "costs", "warning", f"not timed on {name}", f"add the key images to {name} in config/sources.yaml"
+        )
     if report.is_complete:
         jobs = (report.is_remote and getattr(launch.parsed, "jobs", None)) or launch.cores
         at_once = jobs * (runs_per_job if report.gpu_memory else 1)
@@ -97,7 +99,7 @@ def format_findings(findings: Sequence[Finding]) -> str:
             lines.append(f"{' ' * len(start)}-> {finding.remedy}")
     verdicts = {finding.verdict for finding in findings}
     if "failed" in verdicts:
-        conclusion = f"Not ready. The logs are in {FOLDER}, until the next `outagefl doctor`."
+        conclusion = f"Not ready. The logs are kept in {FOLDER} until the next `outagefl doctor`."
     else:
         ready = "Ready, with warnings" if "warning" in verdicts else "Ready"
         conclusion = f"{ready}. `outagefl estimate` with the same configuration says how long the runs will take."

@@ -109,22 +109,25 @@ def estimate(settings: Settings, plan: Plan, cores: int) -> str:
         wall_seconds = max(wall_seconds, missing["longest"]["all"])
     lines = [f"What is missing at scale {settings.scale}:\n", f"{_table(missing, on_gpu)}\n"]
     if missing["runs"]["all"] < everything["runs"]["all"]:
-        lines += ["Everything, with what is finished:\n", f"{_table(everything, on_gpu)}\n"]
+        lines += ["Everything, including what is finished:\n", f"{_table(everything, on_gpu)}\n"]
     lines += [
         f"Wall time of training on {where}: about {duration(wall_seconds)}, within a factor of two.",
-        "Inputs, theory, tables and figures take minutes more.",
+        "Inputs, theory checks, tables and figures take additional minutes.",
     ]
     if plan.searches:
-        lines.append("Searches with ranges count with their whole budget until they end, which may be much earlier.")
+        lines.append(
+            "The estimate assumes that each unfinished tuning search uses its whole budget; a search may end much "
+            "earlier."
+        )
     unmade = [made for path, made in plan.inputs.items() if made.source and not (RESULTS / path).exists()]
     if downloads := [f"{name} {format_bytes(count)}" for name, count in missing_downloads(plan).items()]:
         prepared = sum(data_bytes(published_images(plan, made.spec)) for made in unmade if made.what == "dataset")
-        lines.append(f"Downloads (at most, where no size is published): {', '.join(downloads)}.")
-        lines.append(f"Prepared data sets take {format_bytes(prepared)} of disk more.")
+        lines.append(f"Downloads (an upper bound where no size is published): {', '.join(downloads)}.")
+        lines.append(f"Prepared data sets take another {format_bytes(prepared)} of disk space.")
     measured = f"{costs.section['device']}, torch {costs.section['torch']}, {costs.section['date']} ({costs.file})"
     lines.append(f"Times were measured on {measured}; `outagefl costs` measures them on this machine.")
     if not on_gpu:
-        lines.append("GPU times are unknown until `outagefl costs --device cuda` was run on one, at this scale.")
+        lines.append("GPU times are unknown until `outagefl costs --device cuda` has been run on a GPU at this scale.")
     return "\n".join(lines)
 
 

@@ -36,7 +36,7 @@ def execute(arguments: argparse.Namespace) -> int:
     checked, faults = check(folder)
     if faults:
         show(format_faults(checked, faults, SHOWN))
-        raise DataError(f"{folder}: not recorded, because of what was found")
+        raise DataError(f"{folder}: not recorded, because of the problems listed above")
     output.parent.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(dir=output.parent) as scratch:
         write_evidence(folder.absolute(), Path(scratch), arguments.figure, arguments.beside)
@@ -44,7 +44,8 @@ def execute(arguments: argparse.Namespace) -> int:
         for file in made:
             if (output / file.name).exists() and not (output / ORIGIN).exists():
                 raise ConfigError(
-                    f"--output: {arguments.output / file.name} exists (expected: a new folder, or one of evidence)"
+                    f"--output: {arguments.output / file.name} exists (expected: a new folder, or one that `outagefl "
+                    "evidence` wrote)"
                 )
         output.mkdir(exist_ok=True)
         for file in made:

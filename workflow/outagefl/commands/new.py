@@ -39,7 +39,7 @@ def execute(arguments: argparse.Namespace) -> int:
             (new / path).write_text(text, encoding="utf-8")
     show("\n".join(f"wrote  {folder / path}" for path in texts))
     quoted = shlex.quote(str(folder))
-    show(f"Next: `outagefl reproduce {quoted}`. After an edit, `outagefl check {quoted}` names all mistakes.")
+    show(f"Next: `outagefl reproduce {quoted}`. After an edit, `outagefl check {quoted}` lists any mistakes.")
     return 0
 
 

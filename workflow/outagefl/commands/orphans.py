@@ -16,6 +16,7 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
+from outagefl.analysis.styles import counted
 from outagefl.commands.common.arguments import (
     CONFIG,
     RESULTS,
@@ -134,5 +135,5 @@ def format_orphans(orphans: Iterable[tuple[str, Path]], kept: int) -> Iterator[s
         modified = datetime.fromtimestamp(_modified(path))
         yield f"{format_bytes(sizes[-1]):>7}  {modified:%Y-%m-%d %H:%M}  {kind:6}  {path}"
     if kept:
-        yield f"kept: {kept:,} runs that no experiment has, but that existing results were made from"
-    yield f"{len(sizes):,} orphans, {format_bytes(sum(sizes))}"
+        yield f"kept: {counted(f'{kept:,}', 'runs')} that no experiment uses, but that existing results were made from"
+    yield f"{counted(f'{len(sizes):,}', 'orphans')}, {format_bytes(sum(sizes))}"

@@ -25,9 +25,13 @@ def read_spec(path: Path) -> dict[str, Any]:
     spec: dict[str, Any] = content.get("spec", content) if isinstance(content, dict) else content
     check_spec(spec, str(path))
     if (option := chosen_option(spec)) and spec["seed"] in (seeds := spec["rule"][option]["seeds"]):
-        raise ConfigError(f"{path}: rule.{option}.seeds: {seeds} hold the seed of the run itself; expected others")
+        raise ConfigError(
+            f"{path}: rule.{option}.seeds: {seeds} include the seed of the run itself; expected different seeds"
+        )
     if TUNING in spec and spec["seed"] in (seeds := spec[TUNING]["seeds"]):
-        raise ConfigError(f"{path}: {TUNING}.seeds: {seeds} hold the seed of the run itself; expected others")
+        raise ConfigError(
+            f"{path}: {TUNING}.seeds: {seeds} include the seed of the run itself; expected different seeds"
+        )
     return expand_components(spec, spec["engine"], {}, str(path))
 
 

@@ -9,15 +9,16 @@ import argparse
 from collections.abc import Collection, Iterator, Mapping
 from pathlib import Path
 
+from outagefl.analysis.styles import counted
 from outagefl.commands.common.arguments import add_folder, results_folder, show
 from outagefl.errors import ConfigError
 from outagefl.execution.provenance.records import SHARED, InvalidRecordError, Record, Records, checksum
 from outagefl.execution.provenance.stored import manifest_faults, open_results, scale_folders
 
-MISSING = "missing: it was made, or results were made from it"
+MISSING = "missing: a record lists it as an output or an input"
 REMEDY = (
-    "Missing files are made again by `outagefl reproduce`, or delete their records, too.\n"
-    "Delete the others, and start the workflow again."
+    "`outagefl reproduce` makes missing files again; if you no longer want them, delete their records too.\nDelete "
+    "the other files listed above, and start the workflow again."
 )
 SHOWN = 10  # files named of those that one thing is wrong with
 
@@ -41,7 +42,7 @@ def execute(arguments: argparse.Namespace) -> int:
             checked |= paths
             faults |= found
         notes = [note for folder in folders for note in unfinished(folder)]
-    remedy = "Get the archive again from where it was made." if is_archive else REMEDY
+    remedy = "Get a new copy of the archive from its source." if is_archive else REMEDY
     show("\n".join([format_faults(checked, faults, None if arguments.all else SHOWN, remedy), *notes]))
     return 1 if faults else 0
 
@@ -88,7 +89,7 @@ def _fault(path: str, file: Path, record: Record | None) -> str:
     if record is None:
         return "unrecorded: no record says how it was made"
     try:
-        return "" if checksum(file) == record.made.get(path) else "edited: its bytes are not those that were made"
+        return "" if checksum(file) == record.made.get(path) else "edited: its checksum differs from the recorded one"
     except OSError as error:
         return f"damaged: it cannot be read ({error.strerror})"
 
@@ -96,8 +97,8 @@ def _fault(path: str, file: Path, record: Record | None) -> str:
 def unfinished(folder: Path) -> Iterator[str]:
     """A note where the report is missing, which is made last: ``check`` does not miss what was never made."""
     if not (folder / "report.html").is_file():
-        note = "note: there is no report among the results, which is made last: they are not all there"
-        yield f"{note}; `outagefl reproduce --scale {folder.absolute().name}` goes on"
+        note = "note: the results are incomplete, since the report, which is made last, is missing"
+        yield f"{note}; `outagefl reproduce --scale {folder.absolute().name}` completes them"
 
 
 def format_faults(checked: Collection[str], faults: Mapping[str, str], most: int | None, remedy: str = REMEDY) -> str:
@@ -108,9 +109,9 @@ def format_faults(checked: Collection[str], faults: Mapping[str, str], most: int
         lines += [fault, *(f"    {path}" for path in paths[:most])]
         if most and len(paths) > most:
             lines.append(f"    and {len(paths) - most:,} more (--all)")
-    kinds = ("runs", "inputs", "choices")
-    counts = {kind: sum(path.startswith(f"results/{kind}/") for path in checked) for kind in kinds}
-    counts["files of results"] = len(checked) - sum(counts.values())
-    lines.append(f"checked: {', '.join(f'{count:,} {kind}' for kind, count in counts.items())}")
-    lines.append(f"{len(faults):,} of them are not as they should be.\n{remedy}" if faults else "all as they were made")
+    kinds = {"runs": "runs", "inputs": "inputs", "choices": "tuning results"}  # folder → name in the output
+    counts = {kind: sum(path.startswith(f"results/{folder}/") for path in checked) for folder, kind in kinds.items()}
+    counts["result files"] = len(checked) - sum(counts.values())
+    lines.append("checked: " + ", ".join(counted(f"{count:,}", kind) for kind, count in counts.items()))
+    lines.append(f"{len(faults):,} of them failed the check.\n{remedy}" if faults else "all files match their records")
     return "\n".join(lines)

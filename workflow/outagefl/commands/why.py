@@ -59,47 +59,47 @@ def execute(arguments: argparse.Namespace) -> int:
             show(f"Runs of tuning trials to train: at most {most:,}.")
     else:
         target = arguments.target or "everything"
-        show(f"Nothing would be run: {target} is there, made with this configuration, code and data.")
+        show(f"Nothing would be run: {target} is up to date with the configuration, code and data.")
     return 0
 
 
 def _why_search(path: str, plan: Plan) -> str:
     state = progress(path, plan.searches[path], RESULTS)
     if not state.left(RESULTS):
-        return "a search with ranges has all its trials, and has yet to record its choice"
+        return "the tuning search has finished its trials, but has not yet recorded the tuned values"
     if not state.further and (RESULTS / path).exists():
-        return "a search with ranges has lost some of its trials"
+        return "some trials of the tuning search are missing"
     cached = sum(is_finished(RESULTS / run) for run in state.runs)
-    return f"a search with ranges has not ended; {cached:,} runs of its trials are cached"
+    return f"the tuning search has not finished (cached trial runs: {cached:,})"
 
 
 def _why_input(path: str, plan: Plan) -> str:
     misread = misreading(plan.inputs[path], plan) if path in plan.inputs else ""
-    return f"there is none yet, and {misread}" if misread else "there is none yet"
+    return f"it does not exist yet, and {misread}" if misread else "it does not exist yet"
 
 
 def _why_step(step: Step, job: Event) -> str:
     """Snakemake's reason. It sees only digests of code and settings, so the step's record says what differs."""
     if missing := [path for path in step.output.values() if not Path(path).exists()]:
-        return "there is none yet" if len(missing) == len(step.output) else f"missing: {listed(missing)}"
+        return "it does not exist yet" if len(missing) == len(step.output) else f"missing: {listed(missing)}"
     try:
         record = read(step.record_file)
     except InvalidRecordError:
         return "no record says how it was made"
     if edited := differing_keys(planned_digests(step.params["code"]), record.code):
-        return f"made with other code: {listed(edited)}"
+        return f"made with different code: {listed(edited)}"
     if changed := list(describe_changes(record.content["settings"], step.settings)):
         return (
             "its list of runs has changed"
             if "rows" in step.params
-            else f"made with other settings: {listed(changed, 8)}"
+            else f"made with different settings: {listed(changed, 8)}"
         )
     return _snakemakes_reason(job)
 
 
 def _snakemakes_reason(job: Event) -> str:
     if job.remade:
-        return f"its input is made again: {listed(job.remade)}"
+        return f"its input will be made again: {listed(job.remade)}"
     if job.params_changed:
         return "its inputs or settings have changed since it was last made or touched"
     return "Snakemake has no metadata of a finished job for it" if job.is_forced else job.reason
@@ -152,5 +152,5 @@ def why_run(path: str, run: Run, root: Path) -> str:
         return f"new; the nearest finished run has {'; '.join(nearest)}"
     others = folder.parent.glob(f"{setting.rpartition('-s')[0]}-s*-????????/run.json")
     if seeds := sorted({int(file.parent.name.split("-")[-2][1:]) for file in others}):
-        return f"new; no such run with this seed (finished: {listed(list(map(str, seeds)), 8)})"
-    return "new; no such run is finished"
+        return f"new; this setting has not been run with this seed (finished seeds: {listed(list(map(str, seeds)), 8)})"
+    return "new; no run with this setting has finished"

@@ -126,7 +126,10 @@ def sources(file: Path, local: Mapping[str, str]) -> dict[str, Source]:
         if name not in entries:
             raise ConfigError(f"config: local: {unknown('source', name, entries)}")
         if entries[name].get("bundled"):
-            raise ConfigError(f"config: local: {name}: {local[name]} would not be read; this source is bundled")
+            raise ConfigError(
+                f"config: local: {name}: {local[name]} would not be read, because this source is bundled with a "
+                "package; remove the entry"
+            )
     paths = {name: Path(os.path.expanduser(path)) for name, path in local.items()}
     return {name: Source(name, entry, paths.get(name)) for name, entry in entries.items()}
 

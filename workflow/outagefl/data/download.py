@@ -80,7 +80,7 @@ def fetch(file: File | Mapping[str, Any], target: Path, *, offline: bool = False
         f"or put the file at {target}"
     )
     if offline and not target.exists():
-        raise DataError(f"{target}: missing, and `offline: true` forbids to fetch {file.urls[0]}; {remedy}")
+        raise DataError(f"{target}: missing, and `offline: true` forbids downloading {file.urls[0]}; {remedy}")
     if not target.exists():
         part = target.with_name(f"{target.name}.part")
         try:
@@ -105,7 +105,7 @@ def _client() -> httpx.Client:
         variables = [name for name in os.environ if name.upper() in ENVIRONMENT]
         reason = " ".join(str(error).split())
         raise DataError(
-            f"the network cannot be used as the environment asks ({reason}); correct or unset {', '.join(variables)}"
+            f"the network settings in the environment do not work ({reason}); correct or unset {', '.join(variables)}"
         ) from error
 
 

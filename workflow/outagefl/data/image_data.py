@@ -212,8 +212,8 @@ def _check_writers(images: Images, writers: Writers, where: object) -> None:
     for part, indices, labels in (("training", writers.train, images.train[1]), ("test", writers.test, images.test[1])):
         if indices.shape != labels.shape or not 0 <= indices.min() <= indices.max() < len(writers.names):
             raise DataError(
-                f"{where}: the users of the {part} part do not fit it; "
-                f"expected {len(labels):,} indices from 0 to {len(writers.names) - 1}"
+                f"{where}: the user indices of the {part} part do not match its samples; expected {len(labels):,} "
+                f"indices from 0 to {len(writers.names) - 1}"
             )
 
 

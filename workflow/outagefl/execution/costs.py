@@ -133,7 +133,8 @@ def published_images(plan: Plan, spec: Spec) -> ImageFacts:
         )
     if "images" not in source.entry:
         raise ConfigError(
-            f"config/sources.yaml: {source.name}: has no images; expected the shape of one, classes, train and test"
+            f"config/sources.yaml: {source.name}: lacks the key images; expected it with the shape of an image and "
+            "the keys classes, train and test"
         )
     images = cast("ImageFacts", dict(source.entry["images"]))
     if size := spec["dataset"].get("image_size"):

@@ -126,7 +126,9 @@ class Project:
             return None
         file = Path(os.environ[VARIABLE])
         if not wait_for_file(file):
-            raise ConfigError(f"{file}: missing; it had the configuration of this workflow, so start that again")
+            raise ConfigError(
+                f"{file}: missing; this file held the workflow's configuration, so start the workflow again"
+            )
         content = json.loads(file.read_text(encoding="utf-8"))
         plugins.use(content["settings"].get("plugins", []))
         return cls(content["main"], content["settings"], Path(content["folder"]))
@@ -212,8 +214,8 @@ class Project:
         has_packaged = any(study not in self.shelf.folders for study in self.config.studies)
         for source in self.resolved.without if has_packaged else ():
             yield (
-                f"{source} has no local path, and offline is true or other downloads have one; "
-                f"its runs are replaced or left out, as `without` in {self.shelf.scale(self.scale)} says"
+                f"{source} is not downloaded, since it has no local path while offline is true or other sources have "
+                f"local paths; its runs are replaced or left out, as `without` in {self.shelf.scale(self.scale)} says"
             )
         for source in sorted(self.config.local.keys() - plan.sources):
             yield f"local: {source}: not read, since no run at scale {self.scale} uses it"

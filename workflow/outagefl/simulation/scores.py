@@ -143,5 +143,7 @@ def read_choice(path: Path) -> Choice:
     try:
         choice: Choice = json.loads(path.read_text(encoding="utf-8"))
     except (OSError, ValueError) as error:
-        raise DataError(f"{path}: not the record of a choice ({error}); delete it and run again") from None
+        raise DataError(
+            f"{path}: not a valid record of tuned hyperparameters ({error}); delete it and run again"
+        ) from None
     return choice

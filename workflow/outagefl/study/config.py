@@ -84,9 +84,9 @@ def _appended(base: Mapping[str, Any], overlay: Mapping[str, Any], key: str, pla
     name = key.removesuffix(MORE)
     value = overlay[key] if name in NO_LIST_OF_ONE else as_list(overlay[key])
     if name in overlay:
-        raise ConfigError(f"{place}: {name!r} and {key!r} stand beside each other; expected one of them")
+        raise ConfigError(f"{place}: {name!r} and {key!r} are both given; expected only one of them")
     if not isinstance(value, list):
-        raise ConfigError(f"{place}: {value!r} is no list; expected what the list {name!r} gets in addition")
+        raise ConfigError(f"{place}: {value!r} is not a list; expected the entries to append to the list {name!r}")
     if not isinstance(base.get(name), list):
         raise _no_list_error(f"there is no list {name!r} here to add to", "key", name, base, place)
     return [*base[name], *(each for each in value if each not in base[name])]
@@ -128,7 +128,7 @@ def parse_pairs(pairs: Iterable[str]) -> dict[str, Any]:
     for pair in pairs:
         key, equals, value = pair.partition("=")
         if not equals:
-            raise ConfigError(f"--config: {pair!r} is no key=value")
+            raise ConfigError(f"--config: {pair!r} is not of the form key=value")
         values[key] = parse(value, f"--config: {key}")
     return values
 
@@ -152,7 +152,7 @@ def _parse_scalars(value: Any, where: str, keys: tuple[str, ...]) -> Any:
     if isinstance(value, Mapping):
         for key in value:
             if not isinstance(key, str):
-                raise ConfigError(f"{where}.{key}: the key {key!r} is no text; expected it in quotes")
+                raise ConfigError(f"{where}.{key}: the key {key!r} is not a string; expected it in quotes")
         return {
             key: _parse_scalars(inner, f"{where}.{key}", (*keys, key.removesuffix(MORE)))
             for key, inner in value.items()

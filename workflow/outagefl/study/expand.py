@@ -155,7 +155,7 @@ def _check_names(settings: StudyContent, declared: Mapping[str, Any], fields: It
             raise ConfigError(f"{where}.factors.{key}: tables have a column {key!r} already; expected another name")
         labels = [_label(level) for level in levels]
         if twice := [label for label in labels if labels.count(label) > 1]:
-            raise ConfigError(f"{where}.factors.{key}: {twice[0]!r} stands twice")
+            raise ConfigError(f"{where}.factors.{key}: {twice[0]!r} occurs twice")
 
 
 def _label(level: Any) -> str:
@@ -177,7 +177,7 @@ def check_declarations(study: str, settings: StudyContent) -> None:
     """Raise ConfigError for a mistake in what a study declares, even if no experiment uses it yet."""
     where, named, counts = f"studies.{study}", settings.get("named", {}), settings.get("looks", [])
     if counts != sorted(counts):
-        raise ConfigError(f"{where}.looks: {counts} (expected: numbers of seeds that rise)")
+        raise ConfigError(f"{where}.looks: {counts} (expected: increasing numbers of seeds)")
     require_known("engine", [settings["engine"]], RUNS, f"{where}.engine")
     protocols = settings.get("presets", {}).get("protocol", {})
     require_known("protocol", settings.get("protocols", []), protocols, f"{where}.protocols")
@@ -195,8 +195,8 @@ def check_declarations(study: str, settings: StudyContent) -> None:
         spec, _ = resolve(study, settings, merge(setting, method), {}, f"{where}.methods.{name}")
         if "rounds" in method and "devices" not in spec:
             raise ConfigError(
-                f"{where}.methods.{name}.rounds: {method['rounds']} (expected: the setting's rounds; methods can only "
-                "differ in them where devices let them be compared in simulated time)"
+                f"{where}.methods.{name}.rounds: {method['rounds']} (expected: the setting's rounds; methods may "
+                "differ in rounds only in a setting with devices, where they are compared in simulated time)"
             )
     for field, choices in settings.get("presets", {}).items():
         for name, preset in choices.items():

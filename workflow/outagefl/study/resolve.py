@@ -198,7 +198,10 @@ def component(value: Any, family: str, named: Named, where: str) -> dict[str, An
         if family.endswith(" rule") and isinstance(part, Mapping)
     }
     if len(choices) > 1:
-        message = f"{where}: {' and '.join(choices)} are to be chosen; expected one such option or none"
+        message = (
+            f"{where}: {' and '.join(choices)} are each to be chosen on validation seeds; expected at most one such "
+            "option"
+        )
         raise ConfigError(Mistake(message, MistakeKind.BAD_VALUE, where, subject=repr(list(choices))))
     full = {}
     for option, nested in NESTED.items():

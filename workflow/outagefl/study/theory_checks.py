@@ -54,7 +54,10 @@ def _rules_of_methods(settings: ResolvedStudy, methods: Any, where: str) -> dict
     declared = settings.content["methods"]
     for method in methods:
         if option := chosen_option(declared[method]):
-            raise ConfigError(f"{where}: {method!r}: {option} is chosen from runs, and a theory check has none")
+            raise ConfigError(
+                f"{where}: {method!r}: {option} is chosen from training runs, but a theory check trains nothing; "
+                "expected a fixed value"
+            )
     family, named = f"{settings.engine} rule", settings.content.get("named", {})
     return {name: component(declared[name]["rule"], family, named, where) for name in methods}
 

@@ -193,8 +193,8 @@ def _budget(tune: Tune, spaces: Mapping[str, Space], where: str) -> int:
         if size < count:
             raise ConfigError(
                 f"{where}: the grid of {method} has size {size}, and every method gets {count} trials (expected: "
-                f"{count} to {limits.GRID.most:,} combinations of values in the keys that it has; give it more under "
-                "method_spaces, or set other trials)"
+                f"{count} to {limits.GRID.most:,} combinations of values of the keys that apply to the method; add "
+                "values under method_spaces, or change trials)"
             )
     limits.TRIALS.require(count, f"{where}.trials", "without this key, the whole grid")
     return count

@@ -54,7 +54,7 @@ class _Loader(yaml.CSafeLoader):  # written in C: ten times as fast as SafeLoade
     def construct_number(self, node: yaml.ScalarNode) -> int | float:
         """Construct a number, but refuse ambiguous ones: YAML reads 010 as 8, 1:30 as 90 and 2023_01 as 202301."""
         if re.search(r"[:_]|^[-+]?0[\dxb]", node.value) and not THOUSANDS.fullmatch(node.value):
-            problem = f"{node.value} is no plain number: write one such as 10 or 0.5, or put a name into quotes,"
+            problem = f"{node.value} is not a plain number: write one such as 10 or 0.5, or put a name into quotes,"
             raise ConstructorError(None, None, problem, node.start_mark)
         limits.DIGITS.require(len(node.value), f"line {node.start_mark.line + 1}")
         return self.construct_yaml_float(node) if node.tag == f"{TAG}float" else self.construct_yaml_int(node)
@@ -75,12 +75,14 @@ def _check_keys(keys: list[yaml.Node]) -> None:
     seen: dict[str, yaml.Node] = {}
     for key in keys:
         if not isinstance(key, yaml.ScalarNode):
-            raise ConstructorError(None, None, "a list or mapping stands in the place of a key,", key.start_mark)
+            raise ConstructorError(None, None, "a list or mapping is used as a key,", key.start_mark)
         if key.tag != f"{TAG}str":
-            problem = f"the key {key.value!r} is no text to YAML: put it into quotes, or give it another name,"
+            problem = (
+                f"the key {key.value!r} is not read as a string by YAML: put it into quotes, or give it another name,"
+            )
             raise ConstructorError(None, None, problem, key.start_mark)
         if first := seen.get(key.value):
-            raise ConstructorError(f"the key {key.value!r} stands twice,", first.start_mark, "and", key.start_mark)
+            raise ConstructorError(f"the key {key.value!r} occurs twice,", first.start_mark, "and", key.start_mark)
         seen[key.value] = key
 
 
@@ -188,7 +190,7 @@ def _with_plain_spaces(text: str) -> str:
 
 def _likely_cause(text: str, error: Exception) -> str:
     """Return a hint to append to the parser's message if a line that it points to has a common typing error."""
-    if not isinstance(error, yaml.MarkedYAMLError) or "stands twice" in str(error.context):
+    if not isinstance(error, yaml.MarkedYAMLError) or "occurs twice" in str(error.context):
         return ""
     lines = text.splitlines()
     numbers = [mark.line for mark in (error.problem_mark, error.context_mark) if mark and mark.line < len(lines)]
@@ -219,7 +221,9 @@ def _limited_events(text: str) -> Iterator[yaml.Event]:
         if isinstance(event, yaml.AliasEvent):
             size = anchors.get(str(event.anchor), _Size())  # the loader reports an alias without an anchor
             if size.is_open:
-                raise ConfigError(f"{where}: the alias *{event.anchor} stands within its own anchor, so it never ends")
+                raise ConfigError(
+                    f"{where}: the alias *{event.anchor} is used inside its own anchor, so it would expand forever"
+                )
         elif isinstance(event, yaml.NodeEvent):
             size = _Size(characters=len(event.value)) if isinstance(event, yaml.ScalarEvent) else _Size(is_open=True)
             if event.anchor:

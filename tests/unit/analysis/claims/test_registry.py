@@ -107,7 +107,7 @@ THEORY = {"source": "s", "text": "t", "published": None, "unit": "share"}
             {"sfg": {"S3": GAIN}, "dflaa": {"S3": THEORY | {"finding": {"check": "a", "statement": "b"}}}},
             "stands twice",
         ),
-        ("sfg:\n  S3: {}\n  S3: {}\n", "claims.yaml: not valid YAML: the key 'S3' stands twice, in line 2"),
+        ("sfg:\n  S3: {}\n  S3: {}\n", "claims.yaml: not valid YAML: the key 'S3' occurs twice, in line 2"),
         ({"sfg": {"s3": GAIN}}, "expected: an id such as S3"),
         (
             {"sfg": {"T": THEORY | {"finding": {"check": "scalar_toys", "statement": "b"}}}},

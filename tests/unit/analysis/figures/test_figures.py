@@ -20,6 +20,7 @@ from outagefl.analysis import curves, drawing, styles
 from outagefl.analysis.figures import accuracy_over_time, effective_lag, paired_differences, self_weight
 from outagefl.analysis.runs import collect, level_names, read_index
 from outagefl.analysis.stats.effects import over_seeds
+from outagefl.analysis.write import figure as write
 from outagefl.components import signatures
 from outagefl.files import checksum
 from outagefl.study.config import read_yaml
@@ -151,7 +152,7 @@ def test_paired_differences_show_every_seed(tmp_path):
 def test_the_baseline_alone_is_said_to_be_alone(tmp_path):
     index = read_index(write_runs(tmp_path, {"dfedavg": 0.0}))
     axes = paired_differences.draw(index, tmp_path, baseline=["dfedavg"], tail=0.1).axes[0]
-    assert [text.get_text() for text in axes.texts] == ["no method beside the baseline"]
+    assert [text.get_text() for text in axes.texts] == ["no method other than the baseline"]
 
 
 def test_self_weight_is_that_of_returns_by_length_of_outage(tmp_path):
@@ -296,3 +297,14 @@ def test_drawing_leaves_global_settings_alone(tmp_path):
     index = read_index(write_runs(tmp_path, TWO))
     drawing.save(accuracy_over_time.draw(index, tmp_path, score="accuracy"), tmp_path / "f.pdf", tmp_path / "f.png")
     assert dict(mpl.rcParams) == before
+
+
+@pytest.mark.parametrize(("settings", "expected"), [([{}], "The rule under outages"), (ONE, "Markov")])
+def test_a_panel_without_factors_shows_the_title_of_its_experiment(tmp_path, monkeypatch, settings, expected) -> None:
+    saved = []
+    monkeypatch.setattr(write, "data_note", lambda index, root: "")  # synthetic runs have no run.json
+    monkeypatch.setattr(write, "save", lambda figure, *files, note: saved.append(figure))
+    index = write_runs(tmp_path, TWO, settings=settings, seeds=2)
+    output = {"pdf": "", "png": ""}
+    write.write_figure(output, index, tmp_path, {"kind": "effective_lag"}, title="The rule under outages")
+    assert expected in saved[0].axes[0].get_title()

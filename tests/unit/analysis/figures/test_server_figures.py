@@ -141,7 +141,7 @@ def test_each_end_of_a_window_has_its_panel(runs):
 
 @pytest.mark.parametrize(
     ("rounds", "spec", "message"),
-    [([50, 100], server_spec(), "not available by turns"), ([100, 200], server_spec(**TURNS), "every group's window")],
+    [([50, 100], server_spec(), "not available in turns"), ([100, 200], server_spec(**TURNS), "every group's window")],
 )
 def test_runs_without_both_ends_of_windows_are_refused(tmp_path, rounds, spec, message):
     settings = [({"availability": "sine"}, spec)]

@@ -90,11 +90,11 @@ def test_best_and_second_best_are_marked_without_the_aided(table):
 
 
 def test_the_caption_says_what_was_run(table, two):
-    for words in ("last 10 % of the rounds", "over 3 seeds", "all but MIFA", "†: training diverged", "Paper:"):
+    for words in ("last 10 % of the rounds", "over 3 seeds", "all except MIFA", "†: training diverged", "Paper:"):
         assert words in table.caption
     index, root = two
     plain = accuracy_table.tabulate(index[index["method"] != "fedau"], root, tail=1.0)
-    for words in ("all but", "†", "Paper"):
+    for words in ("all except", "†", "Paper"):
         assert words not in plain.caption
     assert "best and the second best." in plain.caption
 
@@ -105,7 +105,8 @@ def test_equal_accuracies_share_a_mark_and_a_single_seed_has_no_deviation(tmp_pa
     table = accuracy_table.tabulate(index, tmp_path, tail=0.1)
     assert list(table.marks["sine availability", "test", "ours"]) == ["bold", "bold", "underline"]
     assert list(table.shown["sine availability", "test", "ours"]) == ["70.0", "70.0", "60.0"]
-    assert "over 1 seed." in table.caption
+    assert "from 1 seed." in table.caption
+    assert "±" not in table.caption
 
 
 def test_other_factors_make_blocks_of_rows(tmp_path):

@@ -131,7 +131,7 @@ def save_with_title(title, png):
 @pytest.mark.filterwarnings("error")
 def test_without_a_font_there_is_one_note_and_no_warning(tmp_path, monkeypatch, capsys):
     monkeypatch.setattr(font_manager, "findSystemFonts", list)
-    note = "no installed font has (CJK)"
+    note = "no installed font contains them (CJK)"
     for name in ("one.png", "two.png"):
         assert note in save_with_title("我的", tmp_path / name).get_suptitle()
     show_results(tmp_path)

@@ -130,7 +130,7 @@ def pictures(last: bytes | None) -> list[dict[str, Any]]:
         ({"image": pictures(None)}, "image 8: an empty file"),
         ({"image": [*rows([3, 3, 2])["image"], None]}, "image 8: an empty file"),
         ({"image": pictures(encode(picture(8)[1:]))}, "image 8: grey, 28 × 27 pixels; expected grey, 28 × 28"),
-        ({"writer_id": [*"abcdefgh", None]}, "column writer_id has gaps"),
+        ({"writer_id": [*"abcdefgh", None]}, "column writer_id has missing values"),
         ({"writer_id": [*"abcdefghi"]}, "holds no test images"),
         ({"character": ["A"] * 9}, "damaged, truncated or not as expected"),
         ({"character": [62] * 9}, "training labels from 62 to 62, expected 0 to 61"),

@@ -160,12 +160,12 @@ def test_a_class_may_be_called_train(tmp_path, layout):
 @pytest.mark.parametrize(
     ("layout", "message"),
     [
-        ("train test", "its images are in no class folders"),
+        ("train test", "its images are not in class folders"),
         ("a/* a/a/*", "occur again .*a/cat, a/dog.* dataset.class_folder to inner"),
         ("train/images train/masks test/images test/masks", "segmentation masks .* but no classes"),
         ("train_images train_masks test_images", "segmentation masks .* but no classes"),
         ("train_data test_data", "the one class data"),
-        (".", "its images are in no class folders"),
+        (".", "its images are not in class folders"),
         ("train/* test_a/* test_b/*", "test_a, test_b .*part test"),
         ("train/* unseen/*", "images beside train/ .*unseen/cat.* dataset.test_share"),
         ("north/* south/*", r"outer folders \(north, south\).* inner .*\(cat, dog\).* dataset.class_folder"),

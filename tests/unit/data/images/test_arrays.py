@@ -81,7 +81,7 @@ def test_an_option_names_the_axis_of_many_channels(tmp_path, axis, shape):
     [
         ({"y": np.ones((20, 14))}, "y_train: row 0 .* not multi-label"),
         ({"y": Y / 2}, "y_train: the label 0.5; expected whole numbers"),
-        ({"y": Y - 1}, "the label -1 .*class or .*none"),
+        ({"y": Y - 1}, "the label -1 .*class or .*unlabelled"),
         ({"y": X[..., 0]}, "y_train: .* expected one class for each image"),
         ({"y_test": Y[:10] % 9}, "y_test lacks the classes 9$"),
         ({"y_test": np.array(CLASSES)}, "one holds names and the other numbers"),

@@ -86,7 +86,7 @@ def test_without_class_folders_the_message_leads_to_the_table(tmp_path, follow, 
     source = images(tmp_path / "scans", folders.split())
     written(source / "metadata.csv", TABLE)
     message = refusal(source)
-    assert "no class folders" in message
+    assert "has no class folders" in message or "are not in class folders" in message
     follow(message)
 
 

@@ -54,7 +54,7 @@ LABELS = np.array([0, 1])
         (np.float32([[1], [np.inf]]), {}, {}, "training sample 1 holds inf.*finite"),
         (np.int32([[1], [3]]), {"vocabulary": 3}, {}, "training sample 1 holds 3.*0 to 2"),
         (np.float32([[1], [2]]), {}, {"image_size": 8}, "image_size: 8.*float32.*8-bit images"),
-        (np.float32([[1], [2]]), {"writers": Writers(("a",), LABELS, LABELS)}, {}, "users.*training.*0 to 0"),
+        (np.float32([[1], [2]]), {"writers": Writers(("a",), LABELS, LABELS)}, {}, "user indices.*training.*0 to 0"),
     ],
 )
 def test_unfit_samples_of_any_reader_are_refused(tmp_path, monkeypatch, x, fields, options, message):

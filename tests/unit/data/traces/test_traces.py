@@ -259,7 +259,7 @@ def test_a_part_of_a_trace_in_which_no_device_is_online_is_refused(tmp_path, bus
     devices = 3 if unknown == "offline" else 2
     message = str(caught.value)
     assert message.startswith("availability.start_slot: 2:")
-    for fact in ("4 slots", f"none of {devices} devices", f"unknown: {unknown}"):
+    for fact in ("4 slots", f"none of the {devices} devices", f"unknown: {unknown}"):
         assert fact in message
     assert message.endswith(told)
     assert online(tmp_path / "t.npz", rounds=4, **options | {"unknown": "online"}).any()

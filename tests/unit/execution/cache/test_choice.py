@@ -205,7 +205,7 @@ def test_no_experiment_may_have_a_validation_seed_even_if_it_is_not_run():
 
 def test_one_option_at_most_is_chosen():
     rule = {"kind": "sfg_cut", "gamma": {**CHOICE, "candidates": [0.5, 0.9]}, "margin": CHOICE}
-    with pytest.raises(ConfigError, match=r"rule: gamma and margin .*expected one"):
+    with pytest.raises(ConfigError, match=r"rule: gamma and margin .*expected at most one"):
         plan_with({"methods": {"sfg_validated": {"rule": rule}}})
 
 
@@ -245,7 +245,9 @@ def test_another_component_than_a_rule_has_no_choice():
 @pytest.mark.parametrize("content", ["", '{"value"'])
 def test_a_record_that_is_damaged_is_refused(tmp_path, content):
     (tmp_path / "choice.json").write_text(content)
-    with pytest.raises(DataError, match=r"choice\.json: not the record of a choice .*; delete it and run again"):
+    with pytest.raises(
+        DataError, match=r"choice\.json: not a valid record of tuned hyperparameters .*; delete it and run again"
+    ):
         read_choice(tmp_path / "choice.json")
 
 

@@ -116,7 +116,7 @@ def test_a_damaged_file_is_told_and_not_used(tmp_path: Path, caplog: pytest.LogC
         (tmp_path / "sfg-s0.pt").write_bytes(content)
         found, told = resumed(tmp_path, caplog)
         assert found is None, number
-        assert re.search(r"sfg-s0\.pt: damaged.*not used.*starts again", told)
+        assert re.search(r"sfg-s0\.pt: damaged.*ignored.*starts again", told)
 
 
 def test_a_folder_in_place_of_the_checkpoint_stops_nothing(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
@@ -153,11 +153,11 @@ def test_a_checkpoint_of_another_device_or_version_is_reported_and_not_used(
     file = keep(tmp_path)
     found, told = resumed(tmp_path, caplog, device="NVIDIA A100")
     assert found is None
-    assert re.search(f"{re.escape(str(file))}: .*device cpu.*not used.*starts again", told)
+    assert re.search(f"{re.escape(str(file))}: .*device cpu.*ignored.*starts again", told)
     monkeypatch.setattr(checkpoints.np, "__version__", "9.0")
     found, told = resumed(tmp_path, caplog)
     assert found is None
-    assert f"{file}: made with numpy {np.version.version}; not used" in told
+    assert f"{file}: made with numpy {np.version.version}; the checkpoint is ignored" in told
 
 
 def test_a_run_goes_on_on_another_model_of_gpu(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
@@ -330,7 +330,9 @@ def test_a_signal_ends_a_job_at_once_before_training(tmp_path: Path, sent: signa
     with begin(tmp_path, "reading") as work:
         work.send_signal(sent)
         assert work.wait(timeout=300) == os.EX_TEMPFAIL
-    assert (tmp_path / "log").read_text() == f"ready\noutagefl: interrupted by {sent.name}; the next start goes on\n"
+    assert (
+        tmp_path / "log"
+    ).read_text() == f"ready\noutagefl: interrupted by {sent.name}; start the same command again to continue\n"
 
 
 @pytest.mark.slow

@@ -156,7 +156,7 @@ def test_an_asynchronous_server_fills_a_free_place_when_a_client_comes_online():
 def test_an_asynchronous_server_that_gets_no_updates_stops_with_a_message(monkeypatch):
     monkeypatch.setattr(buffered, "MOST_EVENTS", 50)
     monkeypatch.setattr("outagefl.simulation.fleet.selection.checked_cohort", lambda _, view: view.candidates[:0])
-    with pytest.raises(InputError, match=r"clock.buffer: 1: round 1 has 0 updates"):
+    with pytest.raises(InputError, match=r"clock.buffer: 1: round 1 has received 0 updates"):
         rounds_of([10], {"kind": "buffered", "buffer": 1}, cohort={"kind": "uniform", "size": 1})
 
 

@@ -117,7 +117,7 @@ def test_more_groups_than_clients_are_refused():
 
 @pytest.mark.parametrize("labels", ["drawn", "realised"])
 def test_a_partition_without_label_mixes_is_refused(labels):
-    with pytest.raises(InputError, match=f"knows no {labels} label mixes"):
+    with pytest.raises(InputError, match=f"provides no {labels} label mixes"):
         label_mix.probabilities(2, Partition(TWO_CLIENTS.train, TWO_CLIENTS.test), 0, labels=labels)
 
 

@@ -181,7 +181,7 @@ def test_a_single_client_is_a_connected_graph_without_edges():
             random_regular,
             7,
             {"degree": 3},
-            r"random_regular with 7 clients and degree 3: .* take degree 2 or 4, or an even",
+            r"random_regular with 7 clients and degree 3: .* use degree 2 or 4, or an even",
         ),
         (random_regular, 7, {"degree": 7}, "topology.degree.*7 clients: 7 .*whole number.*2 to 6"),
         (random_regular, 8, {"degree": 1}, "topology.degree with 8 clients: 1 is not"),

@@ -58,7 +58,7 @@ def notes(code):
         ("[random.random() for _ in view.lag]", "random.random() draws from a global generator"),
         ("torch.randn_like(view.model)", "torch.randn_like() draws from a global generator"),
         ("view.model.normal_()", "normal_() draws from a global generator"),
-        ("RNG.random()\nRNG = make(0)", "one generator for all runs"),
+        ("RNG.random()\nRNG = make(0)", "a generator that all runs share"),
     ],
 )
 def test_a_call_that_no_seed_fixes_is_named(line, finding):

@@ -25,7 +25,7 @@ def draw(index: pd.DataFrame, root: Path, *, level: str | None = None) -> Figure
     with_metric = {name: [has_metric(Path(root) / run, name) for run in index["run"]] for name in METRICS}
     metric = next((name for name in METRICS if any(with_metric[name])), None)
     if metric is None:
-        keeps_none = "its clients keep no models of their own"
+        keeps_none = "the clients do not keep models of their own"
         raise DataError(f"no run of the experiment has the metric {METRICS[0]!r}: {keeps_none}")
     index = index[with_metric[metric]]
     look: Callable[[str], dict[str, Any]] = styles.line_style

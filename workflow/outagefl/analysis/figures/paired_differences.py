@@ -35,7 +35,7 @@ def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: floa
         if methods:
             _panel(axes, pairs[pairs["setting"] == where], methods)
         if not methods:
-            axes.text(0.5, 0.5, "no method beside the baseline", ha="center", transform=axes.transAxes)
+            axes.text(0.5, 0.5, "no method other than the baseline", ha="center", transform=axes.transAxes)
         axes.set_ylim(max(len(methods), 1) - 0.5, -0.5)
     drawing.name_rows(figure, panels, range(len(methods)), styles.labels(methods).values(), ROW)
     entries = [drawing.SEED]

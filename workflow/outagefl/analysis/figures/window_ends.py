@@ -25,12 +25,17 @@ def draw(index: pd.DataFrame, root: Path, *, score: str) -> Figure:
         spec = read_record(folder, "spec")
         window, groups = (get_dotted(spec, f"availability.probability.{name}") for name in ("window", "groups"))
         if window is None or groups is None:
-            raise DataError(f"{folder}: its clients are not available by turns, so there are no ends of windows")
+            raise DataError(
+                f"{folder}: the clients of this run are not available in turns, so there are no availability windows "
+                "to plot"
+            )
         frame = metrics(folder, ["accuracy"], mean=True)
         ends = frame[frame["round"] % window == 0]
         group = (ends["round"] // window - 1) % groups + 1
         if group.nunique() < groups:
-            raise DataError(f"{folder}: not evaluated at the end of every group's window, of {window} rounds")
+            raise DataError(
+                f"{folder}: the run was not evaluated at the end of every group's window of {window} rounds"
+            )
         return pd.DataFrame(ends.assign(end="after a window of group " + group.astype(str), groups=groups))
 
     accuracy = split_settings(collect(index, root, of_run), "end")

@@ -22,8 +22,8 @@ UNTUNED_NOTE = (
     "Call compare with tune=True to get a verdict."
 )
 TUNED_NOTE = (
-    "Stars and verdicts are given only to tuned methods whose best step sizes are enclosed by worse trials, "
-    "and only for differences larger than what one step of the search changes."
+    "Stars and verdicts are given only to tuned methods whose best step sizes have worse trials on both sides, and "
+    "only for differences that exceed the effect of one step of the search."
 )
 
 

@@ -113,7 +113,7 @@ def _recommendation(choice: Recommendation, rows: pd.DataFrame) -> Iterator[str]
         )
         return
     if not choice.is_supported:
-        yield f"No recommendation: {counted(str(seeds), 'seeds')} cannot tell which rule to use."
+        yield f"No recommendation: {counted(str(seeds), 'seeds')} are not enough to tell which rule to use."
         if not choice.is_best and ranking.is_informative(rule["low"], rule["high"]):
             yield (
                 f"{rule['label']} is the simplest rule that is not significantly behind {best['label']}, but its "
@@ -125,10 +125,10 @@ def _recommendation(choice: Recommendation, rows: pd.DataFrame) -> Iterator[str]
     heading = "Provisional recommendation" if (rows["edge"] != "").any() else "Recommendation"
     yield f"{heading}: use {rule['label']}" + (f", with {rule['tuned']}." if rule["tuned"] else ".")
     if rule["tuned"] and rule.get("training"):
-        yield f"These values belong to {rule['training']}; tune them again for another task."
+        yield f"These values were tuned for {rule['training']}; tune them again for another task."
     if not choice.is_best:
         yield (
-            f"It is the simplest rule that {seeds} seeds cannot tell from the best, {best['label']} "
+            f"It is the simplest rule that, with {seeds} seeds, is not significantly behind the best, {best['label']} "
             f"({rule['accuracy']:.1f} % against {best['accuracy']:.1f} %). That does not prove them equal: the "
             f"interval allows a loss of up to {choice.loss:.1f} points."
         )

@@ -124,7 +124,7 @@ def _describe_loss(row: pd.Series) -> str:
     verb = "loses" if row["cost"] >= 0 else "gains"
     sign = 1 if row["cost"] >= 0 else -1
     interval = ranking.format_interval(*sorted(sign * row[end] for end in ("cost_low", "cost_high")))
-    doubt = "" if row["cost_low"] > 0 or row["cost_high"] < 0 else ", which these seeds cannot tell from no change"
+    doubt = "" if row["cost_low"] > 0 or row["cost_high"] < 0 else ", which is not significant with these seeds"
     return f"{row['label']} {verb} {abs(row['cost']):.1f} points (95 % interval: {interval}){doubt}"
 
 

@@ -212,13 +212,16 @@ def _describe_leader(rows: pd.DataFrame) -> str:
     is_complete = (rows["edge"] == "").all()
     if not is_complete:
         unenclosed = join_labels(rows[rows["edge"] != ""])
-        text = f"No winner is declared, because tuning has not enclosed the best values of {unenclosed}. {text}"
+        text = f"No winner is declared, because tuning may not have found the best values for {unenclosed}. {text}"
         if best["edge"]:
             return text
         others = others[others["edge"] == ""]
     is_tied = others["tied"].astype(bool)
     if is_tied.any():
-        text += f" {counted(str(int(best['n'])), 'seeds')} cannot tell it from {join_labels(others[is_tied])}."
+        text += (
+            f" With {counted(str(int(best['n'])), 'seeds')}, it is not significantly ahead of "
+            f"{join_labels(others[is_tied])}."
+        )
     if not is_tied.all():
         behind = "every other rule" if is_complete and not is_tied.any() else join_labels(others[~is_tied])
         text += f" It is significantly ahead of {behind}."
@@ -231,8 +234,8 @@ def _warnings(rows: pd.DataFrame) -> Iterator[str]:
         seeds = int(rows["n"].iloc[0])
         enough = fewest_seeds(len(rows)) if seeds < fewest_seeds(len(rows)) else 2 * seeds
         yield (
-            f"No interval is shown for {whose}: one that is over {WIDEST} points wide is {NOT_INFORMATIVE}. "
-            f"Use {enough} seeds or more."
+            f"No interval is shown for {whose}: an interval more than {WIDEST} points wide is {NOT_INFORMATIVE}. Use "
+            f"{enough} seeds or more."
         )
     rising = rows[rows["rising"].astype(bool)]
     if len(rising):
@@ -242,12 +245,12 @@ def _warnings(rows: pd.DataFrame) -> Iterator[str]:
         yield f"Accuracy may still be rising for {join_labels(doubtful)}; the seeds are too few to tell."
     for edge, at_edge in rows[rows["edge"] != ""].groupby("edge", sort=False):
         advice = "more trials or a wider search may do better"
-        yield f"The best trial of {join_labels(at_edge)} is not enclosed ({edge}), so {advice}."
+        yield f"The best trial of {join_labels(at_edge)} is not enclosed by worse trials ({edge}), so {advice}."
     if "untuned" in rows and len(partly_tuned := rows[rows["untuned"] != ""]):
         named = partly_tuned.assign(label=partly_tuned["label"] + " [" + partly_tuned["untuned"] + "]")
-        yield f"Options were left untuned in {join_labels(named)}, so a low rank is no verdict on such a rule."
+        yield f"Options were left untuned in {join_labels(named)}, so a low rank does not show that the rule is worse."
     if len(diverged := rows[rows["diverged"] > 0]):
-        yield f"Some runs of {join_labels(diverged)} diverged, and count as guessing."
+        yield f"Some runs of {join_labels(diverged)} diverged and are scored at chance level."
 
 
 def join_labels(rows: pd.DataFrame) -> str:

@@ -73,7 +73,7 @@ class Stored:
         if path in self.used:
             return file
         if not file.is_file():
-            raise DataError(f"{file}: missing, and the report is made from it")
+            raise DataError(f"{file}: missing, but the report needs this file")
         try:
             record = self.records.record(path)
         except InvalidRecordError as error:
@@ -147,7 +147,7 @@ class Stored:
             kinds = dict.fromkeys(analysis[key])
             analysis[key] = [kind for kind in kinds if kind in known]
             for kind in sorted(kinds.keys() - known.keys()):
-                self.notes.append(f"The {family} {kind} is left out: it is of a plug-in or of another release.")
+                self.notes.append(f"The {family} {kind} is left out: it comes from a plug-in or from another release.")
         return analysis
 
     def _copy_published(self, path: str, project: Path) -> str | None:
@@ -161,7 +161,9 @@ class Stored:
                 (project / path).parent.mkdir(parents=True, exist_ok=True)
                 shutil.copyfile(file, project / path)
                 return path
-        self.notes.append(f"The published values of {Path(path).name} are left out: it is not beside the results.")
+        self.notes.append(
+            f"The published values of {Path(path).name} are left out: the file was not stored with the results."
+        )
         return None
 
     def checks(self) -> dict[str, dict[str, Any]]:

@@ -64,14 +64,17 @@ def _caption(tidy: pd.DataFrame, tail: float, aided: Sequence[str]) -> str:
     few, many = tidy["n"].min(), tidy["n"].max()
     seeds = f"{few} seed{'s' if few > 1 else ''}" if few == many else f"{few} to {many} seeds"
     metrics = "accuracy (%) and loss (nats)" if "loss" in set(tidy["metric"]) else "accuracy (%)"
-    parts = [f"{metrics} over the {last_rounds(tail)}, mean ± standard deviation over {seeds}."]
+    statistic = "mean ± standard deviation over" if many > 1 else "from"
+    parts = [f"{metrics} over the {last_rounds(tail)}, {statistic} {seeds}."]
     if AREA in set(tidy["metric"]):
         parts.append(f"{AREA}: the area under the curve of the test accuracy (% · virtual seconds).")
     all_but = ", ".join(map(label, aided))
-    among = f" of the methods without the aid of memory or known statistics (all but {all_but})" if aided else ""
+    among = f" of the methods that use neither memory nor known statistics (all except {all_but})" if aided else ""
     parts.append(f"Bold and underlined: the best and the second best{among}.")
     if tidy["published_mean"].notna().any():
-        parts.append("Paper: the published values, at the paper's size of the study.")
+        parts.append("Paper: the published values, which come from the full-size study.")
     if tidy["diverged"].any():
-        parts.append(f"{DIVERGED}: training diverged in at least one run, which counts as guessing from there on.")
+        parts.append(
+            f"{DIVERGED}: training diverged in at least one run, which is scored at chance level from then on."
+        )
     return " ".join(parts)

@@ -85,10 +85,14 @@ def _caption(tidy: pd.DataFrame, baseline: str, control: str, tail: float) -> st
         f"{name}'s lead in accuracy (points, mean over the {last_rounds(tail)}) over each method, "
         "± half the 95 % t interval over seeds; stars: Holm-corrected paired t-test of zero (* < .05, ** < .01, "
         "*** < .001).",
-        f"Lead, paper = rule (the lead over {label(control)}, which averages evenly) + self weight (what that gains "
-        "over the method). Each quirk of the released code: by how much it alone changes the lead, 0 where it touches "
-        "neither method.",
+        "The lead under the paper's protocol (lead, paper) is the sum of two parts: rule (the lead over "
+        f"{label(control)}, which averages evenly) and self weight (that control's lead over the method). For each "
+        "quirk of the released code, the table shows how much the quirk alone changes the lead, which is 0 if it "
+        "affects neither method.",
     ]
     if REST in shown:
-        parts.append("Lead, released = lead, paper + quirks + rest (quirks not listed, and how all work together).")
+        parts.append(
+            "The lead with the released code (lead, released) is the sum of the lead under the paper's protocol, the "
+            "quirks, and a rest that covers unlisted quirks and interactions."
+        )
     return " ".join(parts)

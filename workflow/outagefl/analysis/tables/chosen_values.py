@@ -40,6 +40,6 @@ def tabulate(index: pd.DataFrame, root: Path) -> Table:
 def _caption(tidy: pd.DataFrame) -> str:
     seeds = " or ".join(map(str, sorted(tidy["n"].unique())))
     return (
-        f"mean accuracy (%) of each candidate over {seeds} validation seed{'' if seeds == '1' else 's'}, "
-        "which no run of the comparison has; bold: the candidate that was chosen for the setting."
+        f"mean accuracy (%) of each candidate over {seeds} validation seed{'' if seeds == '1' else 's'}, not used in "
+        "the comparison itself. The candidate chosen for each setting is bold."
     )

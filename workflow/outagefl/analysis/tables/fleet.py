@@ -227,9 +227,9 @@ def _difference_text(entry: Mapping[Any, Any], size: float, digits: int) -> str:
 def _caption(tidy: pd.DataFrame, tail: float, baselines: Sequence[str], diverged: str) -> str:
     parts = [
         "mean ± half the 95 % t interval over seeds. Δ: the paired difference to "
-        f"{' and to '.join(labels(baselines).values())} with its 95 % interval; paired t-test, Holm-corrected for each "
-        "measure: * p < .05, ** p < .01, *** p < .001. Intervals need three seeds. Final accuracies and those of "
-        f"clients are means over the {runs.last_rounds(tail)}."
+        f"{' and to '.join(labels(baselines).values())} with its 95 % interval; paired t-test, Holm-corrected for "
+        "each measure: * p < .05, ** p < .01, *** p < .001. With fewer than three seeds, only means are shown. Final "
+        f"accuracies and per-client accuracies are means over the {runs.last_rounds(tail)}."
     ]
     if (tidy["reached"] < tidy["n"]).any():
         parts.append(
@@ -238,8 +238,8 @@ def _caption(tidy: pd.DataFrame, tail: float, baselines: Sequence[str], diverged
             "before it has spent what the other needed."
         )
     if ((tidy["test"] == "sign") & tidy["reached"].isna()).any():
-        parts.append("A difference that is the same for every seed has the sign test.")
+        parts.append("The sign test is used where the difference is the same for every seed.")
     if diverged:
-        parts.append(f"Runs whose training diverged, and which count as guessing from then on: {diverged}.")
+        parts.append(f"Runs that diverged and are scored at chance level from then on: {diverged}.")
         parts.append("Their traffic and work are counted only until they diverged.")
     return " ".join(parts)

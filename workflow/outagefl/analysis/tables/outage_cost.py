@@ -24,7 +24,7 @@ def tabulate(index: pd.DataFrame, root: Path, *, tail: float, target: float | No
     rule = next(iter(tidy.loc[tidy["same_rule"], "label"]), "the reference")
     caption = (
         f"points of accuracy lost and delay to the target, against {rule} on a fleet that is always online, with "
-        "paired 95 % intervals that each hold alone."
+        "paired 95 % intervals that are not corrected for multiple comparisons."
     )
     return Table(tidy, shown, caption)
 

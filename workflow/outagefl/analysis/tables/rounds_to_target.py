@@ -66,8 +66,11 @@ def _cells(tidy: pd.DataFrame) -> pd.DataFrame:
 def _caption(tidy: pd.DataFrame, chance: float, targets: Mapping[str, Mapping[str, Any]]) -> str:
     parts = ["first round at which the test accuracy, mean over seeds, reaches the target."]
     if declared := [f"{targets[name]['every']} ({name})" for name in tidy["dataset"].unique() if name in targets]:
-        parts.append(f"Looked at every {', '.join(declared)} rounds.")
-    parts.append(f"0: at most {chance:g} %, what guessing gives, so met at the start. {NEVER}: never.")
+        parts.append(f"Accuracy is checked every {', '.join(declared)} rounds.")
+    parts.append(
+        f"0: the target is at most chance level ({chance:g} %), so it is met from the start. {NEVER}: the target is "
+        "never reached."
+    )
     if tidy["published_rounds"].notna().any():
         parts.append(f"Paper: the published rounds ({DASH}: none published).")
     return " ".join(parts)

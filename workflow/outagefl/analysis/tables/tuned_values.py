@@ -65,11 +65,17 @@ def _caption(found: list[Search]) -> str:
     text = "chosen values, and accuracy (%) on held-out training images."
     at_edge = ", ".join(dict.fromkeys(label(search.method) for search in found if search.edges))
     if budget := found[0].budget:
-        text += f" Each method had a budget of {budget} trials of {seeds}, and stopped early if its best was enclosed."
+        text += (
+            f" Each method had a budget of {budget} trials of {seeds}, and stopped early once its best trial was "
+            "enclosed by worse ones."
+        )
         if at_edge:
-            text += f" Warning: the best values of {at_edge} are not enclosed. Allow more trials, or widen their keys."
+            text += (
+                f" Warning: the best values of {at_edge} are not enclosed by worse trials. Allow more trials, or "
+                "widen the ranges."
+            )
         return text
-    text += f" Each method had {len(trials)} trials of {seeds}."
+    text += f" Each method had {counted(str(len(trials)), 'trials')} of {seeds}."
     grids = {label(search.method): math.prod(len(search.tried(key)) for key in search.chosen) for search in found}
     if thin := [f"{name} ({len(trials)} of {size})" for name, size in grids.items() if size > len(trials)]:
         text += f" Only some combinations of these values were tried for {', '.join(thin)}; more trials may do better."

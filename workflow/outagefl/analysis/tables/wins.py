@@ -42,12 +42,12 @@ def _shown(tidy: pd.DataFrame) -> pd.DataFrame:
 
 
 def _caption(baselines: Sequence[str], tail: float, margin: float) -> str:
-    name = label(baselines[0]) if len(baselines) == 1 else "the one it is held against"
+    name = label(baselines[0]) if len(baselines) == 1 else "its baseline"
     return (
         f"in how many pairs of runs a method is more accurate than {name} (mean over the {last_rounds(tail)}), and by "
-        "how many points on average, with the 95 % t interval. Decision: better or worse where the paired t-test is "
-        f"significant, else equivalent where the difference is significantly within ±{margin:g} points, else "
-        "unresolved. Sign tests are exact; all p-values are Holm-corrected, significant is below 0.05. Pairs of a seed "
-        f"are not independent: in the rows {ALL} all tests count seeds, for the sign test each on the side of most of "
-        "its pairs."
+        "how many points on average, with the 95 % t interval. The decision is better or worse if the paired t-test "
+        f"is significant, equivalent if the difference is significantly within ±{margin:g} points, and otherwise "
+        "unresolved. Sign tests are exact. All p-values are Holm-corrected, and the significance level is 0.05. "
+        f"Pairs with the same seed are not independent, so in the rows {ALL} all tests count seeds, and the sign test "
+        "counts a seed for the method that wins most of its pairs."
     )

@@ -13,7 +13,10 @@ def font_note(characters: str) -> str:
     """A sentence that can itself be drawn: it names the scripts, such as CJK or THAI."""
     names = [unicodedata.name(each, f"U+{ord(each):04X}") for each in characters]
     scripts = dict.fromkeys(name.split()[0] for name, each in zip(names, characters, strict=True) if each.isalpha())
-    return f"Boxes stand for characters that no installed font has ({', '.join(scripts or names[:3])})."
+    return (
+        "Some characters are drawn as boxes, because no installed font contains them "
+        f"({', '.join(scripts or names[:3])})."
+    )
 
 
 def note_on_figures(results: Path) -> str:
@@ -25,5 +28,8 @@ def note_on_figures(results: Path) -> str:
                 lacking[str(file)] = image.info[KEY]
     if not lacking:
         return ""
-    advice = "Install one (Debian: fonts-noto-core, fonts-noto-cjk), delete these figures and run the command again:"
+    advice = (
+        "Install a suitable font (Debian: fonts-noto-core, fonts-noto-cjk), delete these figures and run the command "
+        "again:"
+    )
     return "\n  ".join([f"{font_note(''.join(lacking.values()))} {advice}", *lacking])

@@ -79,7 +79,10 @@ def check(
                     rows.append((kind, name, level, draw_number, share_fresher(lag, online)))
     values = pd.DataFrame(rows, columns=["topology", "method", "correlation", "draw", "share"])
     if values["share"].isna().any():
-        raise InputError(f"theory.rounds: {rounds} are too few: in some draw no client returns")
+        raise InputError(
+            f"theory.rounds: {rounds} are too few, since no client returns in at least one draw of the outages; use "
+            "more rounds"
+        )
     graph = topology["kind"]
     outages = f"independent outages against a correlation of {correlation:g} within communities, mean over both graphs"
     graphs_compared = f"{graph.replace('_', ' ')} graph against a ring, mean over both kinds of outages"

@@ -54,7 +54,7 @@ def check(
     if len(levels) != len(published):
         raise InputError(f"theory.published: {published!r} is not a list of one mean age for each of {levels!r}")
     if time <= max(map(max, levels)):
-        raise InputError(f"theory.time: {time!r} is not beyond every interval of {levels!r}")
+        raise InputError(f"theory.time: {time!r} must be longer than every interval of {levels!r}")
     rows = []
     for graph in range(graphs):
         senders = directed_erdos_renyi.edges(nodes, rng, degree=degree, cycle=cycle)[:, 0]

@@ -70,7 +70,9 @@ def check(
     for key, name in (("baseline", baseline), ("received", received)):
         checks.choice(f"theory.{key}", name, methods)
     if any(isinstance(option, Mapping) for option in availability.values()):
-        raise InputError(f"theory.availability: {availability['kind']} is made from a file; take one that is drawn")
+        raise InputError(
+            f"theory.availability: {availability['kind']} is read from a file; expected a kind that is drawn at random"
+        )
     edges, of_graph = components.load("topology", topology)
     matrix, of_outages = components.load("availability", availability)
     graphs = [gossip.adjacency(edges(clients, rng, **of_graph), clients) for _ in range(repetitions)]

@@ -40,7 +40,7 @@ def write_comparisons(
         f"{' and to '.join(map(label, baselines))}; paired t-test, Holm-corrected: * p < .05, ** p < .01, *** p < .001."
     )
     if diverged := divergence_note(index, root):
-        caption += f" Runs whose training diverged, and which count as guessing from then on: {diverged}."
+        caption += f" Runs that diverged and are scored at chance level from then on: {diverged}."
     if idle := no_update_note(index, root):
         caption += f" Runs in which no update ever arrived, and which kept their initial model: {idle}."
     if note := data_note(index, root):

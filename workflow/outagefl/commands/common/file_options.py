@@ -59,9 +59,11 @@ def parse_options(arguments: argparse.Namespace, flag: str, schema_name: str) ->
     for pair in vars(arguments).get(f"{flag}_option", []):
         key, equals, value = pair.partition("=")
         if not vars(arguments)[flag]:
-            raise ConfigError(f"--{flag}-option: expected --{flag} beside it; a study has its options in its file")
+            raise ConfigError(
+                f"--{flag}-option: works only together with --{flag}; for a study, set these options in its file"
+            )
         if not equals:
-            raise ConfigError(f"--{flag}-option: {pair!r} is no key=value, such as {EXAMPLES[flag]}")
+            raise ConfigError(f"--{flag}-option: {pair!r} is not of the form key=value, such as {EXAMPLES[flag]}")
         schema = definitions()[schema_name]["properties"].get(key, {})
         kind = schema.get("type", undeclared)
         if kind == "array" and schema.get("items", {}).get("type") == "integer":

@@ -46,7 +46,7 @@ def compare_losses(
     """
     check = f"{engine}, {precision}"
     gap = np.abs(np.divide(found, expected) - 1).max() if found and len(found) == len(expected) else np.inf
-    text = f"{trainer}: the loss is {gap:.3%} off the CPU reference"
+    text = f"{trainer}: the loss differs from the CPU reference by {gap:.3%}"
     if gap <= TOLERANCE[precision]:
         return Finding(check, "ok", text)
     remedy = "try --config backend=autograd, or --device cpu"

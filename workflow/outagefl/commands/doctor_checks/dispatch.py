@@ -8,6 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from outagefl import packaged, plugins
+from outagefl.analysis.styles import counted
 from outagefl.commands.common.launch import Launch
 from outagefl.commands.doctor_checks.protocol import Finding
 from outagefl.execution.cache.plan import Plan
@@ -40,7 +41,7 @@ REMEDIES = {  # a pattern in the output of Slurm, its plug-in or Snakemake → a
     ),
     r"Missing files after|missing locally": f"raise latency-wait {IN_PROFILE}",
     r"python\S*: No such file|ModuleNotFoundError|couldn't chdir": (
-        "put outagefl, its Python and --directory on a file system that the nodes have"
+        "put outagefl, its Python and --directory on a file system that the nodes can access"
     ),
     r"torch (cannot use|finds no)": "set device to cpu, or choose another GPU with gpu_model or CUDA_VISIBLE_DEVICES",
     r"No space left|quota exceeded": "make space, or work on another file system with --directory",
@@ -90,9 +91,12 @@ def run_workflow(launch: Launch, tiny: Project, folder: Path) -> int:
     def lines() -> Iterator[str]:
         running_logs = [folder / logs[job] for job in logs if states[job] == events.STARTED]
         if logs:
-            yield f"{sum(states[job] in (events.FINISHED, events.FAILED) for job in logs)} of {len(logs)} jobs ended."
+            yield (
+                f"{sum(states[job] in (events.FINISHED, events.FAILED) for job in logs)} of "
+                f"{counted(str(len(logs)), 'jobs')} ended."
+            )
             yield from [line for log in running_logs for line in last_lines(log, 0)[-1:]] or [
-                "Waits for the next to start."
+                "Waiting for the next job to start."
             ]
 
     with open(folder / OUTPUT, "w", encoding="utf-8", buffering=1) as output:

@@ -105,7 +105,7 @@ def check_locks(held: Path) -> Finding:
         return Finding("locks", "ok", "jobs see the lock that the workflow holds")
     except OSError as error:
         return Finding("locks", "failed", f"a job cannot lock a file: {error}", OTHER_DISK)
-    found = "locks do not reach from one machine to another" if has_locks else "the file system has no locks"
+    found = "file locks are not shared between machines" if has_locks else "the file system has no locks"
     return Finding("locks", "warning", found, f"never start two workflows in this folder, or {OTHER_DISK}")
 
 
@@ -126,9 +126,14 @@ def check_time_limit_signal(granted: Mapping[str, Any]) -> Finding:
     """Check that a training job's resources (``granted``) ask Slurm for a signal before the time limit."""
     extra = str(granted.get("slurm_extra", ""))
     if any(f"--signal{gap}{name}" in extra for gap in "= " for name in ("TERM", "SIGTERM", "15")):
-        return Finding("time limit", "ok", "jobs ask for SIGTERM before it, and then leave checkpoints")
+        return Finding("time limit", "ok", "jobs get SIGTERM before the time limit and then save checkpoints")
     remedy = "put --signal=TERM@120 into set-resources: train: slurm_extra in the profile"
-    return Finding("time limit", "warning", "jobs get no warning, and lose the work since their checkpoint", remedy)
+    return Finding(
+        "time limit",
+        "warning",
+        "jobs get no signal before the time limit, so they lose the work since their last checkpoint",
+        remedy,
+    )
 
 
 def _device(report: Report, asked: str, has_gpu: bool) -> Finding:
@@ -138,9 +143,16 @@ def _device(report: Report, asked: str, has_gpu: bool) -> Finding:
         )
     found = f"the CPU of {report.host}"
     if has_gpu:
-        return Finding("device", "warning", f"{found}: torch cannot use the GPU", "--device cuda says why")
+        return Finding(
+            "device", "warning", f"{found}: torch cannot use the GPU", "run again with --device cuda to see why"
+        )
     if report.is_remote and asked == "auto":
-        return Finding("device", "warning", f"{found}: auto asks a cluster for no GPU", "set device to cuda or cpu")
+        return Finding(
+            "device",
+            "warning",
+            f"{found}: with device auto, no GPU is requested from a cluster",
+            "set device to cuda or cpu",
+        )
     return Finding("device", "ok", found)
 
 

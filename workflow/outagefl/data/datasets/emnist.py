@@ -87,7 +87,8 @@ def _read_merged(source: Path, names: Collection[str], published: Published) -> 
     images, labels, mapping = read_limited(source, "x", "y", "mapping")
     if not np.array_equal(mapping.ravel(), [ord(name) for name in published.classes]):
         raise DataError(
-            f"{source}: its mapping is not that of EMNIST ByMerge, the codes of {''.join(published.classes)}"
+            f"{source}: its class mapping differs from that of EMNIST ByMerge; expected the character codes of "
+            f"{''.join(published.classes)}"
         )
     x, y = as_split(images, labels)
     train, test = balanced(y)

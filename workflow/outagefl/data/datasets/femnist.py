@@ -39,7 +39,7 @@ def read(source: Path, *, test_share: float) -> Images:
         raise DataError(f"{source}: holds no *.parquet")
     columns = dataset(files, format="parquet").to_table(columns=["writer_id", "character"])
     if columns["writer_id"].null_count:
-        raise DataError(f"{source}: column writer_id has gaps")
+        raise DataError(f"{source}: column writer_id has missing values")
     names, writer = np.unique(columns["writer_id"].to_numpy().astype(str), return_inverse=True)
     labels = columns["character"].to_numpy().astype(np.int64)
     test = held_out(writer, test_share, generator(0, "femnist test split"))

@@ -153,8 +153,8 @@ def _read_folders(
     beside = [folder for folder in beside if ROLES.keys().isdisjoint(folder.lower().split("/")[-2:])]
     if len(parts) == 1 and len(beside) > 1 and not test_share:
         raise DataError(
-            f"{source}: has no test part, but images beside {layout.train.folder}/ ({format_names(beside, 3)}); "
-            "name their folder test, or set dataset.test_share to do without them"
+            f"{source}: has no test part, but images beside {layout.train.folder}/ ({format_names(beside, 3)}); name "
+            "their folder test, or set dataset.test_share to ignore them and split off a test part"
         )
     classes = sorted({name for part in parts for name in part.classes})
     ordered = [part.ordered(source, classes, NAME) for part in parts]

@@ -24,7 +24,7 @@ from outagefl.errors import DataError
 CONTENTS = {"x": "x|images?|imgs?|data|inputs?", "y": "y|labels?|targets?"}
 CLASS_NAMES = ("classes", "class_names", "label_names", "target_names")
 CHANNELS = 4  # a longer axis could be the height or width of an image
-OTHER_SAMPLES = "the data set own_data reads other samples, and tables of labels"
+OTHER_SAMPLES = "for other kinds of samples or a table of labels, use the data set own_data"
 SAVE_LESS = "save fewer or smaller images, or image files, which dataset.image_size shrinks one by one"
 
 

@@ -154,7 +154,7 @@ def layout_of(
     train = _assign_classes(source, first, trees.pop(first, tree), class_folder)
     if all(name.lower() in ROLES for name in train.classes) and first != "train":
         found = format_names(sorted(_names(tree) or hidden), 2)
-        raise DataError(f"{source}: its images are in no class folders ({found}); {EXPECTED}")
+        raise DataError(f"{source}: its images are not in class folders ({found}); {EXPECTED}")
     notes = _assumption_notes(train, "train") if first else []
     test = Part("test", {})
     for role in ("test", "val"):

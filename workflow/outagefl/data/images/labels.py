@@ -41,7 +41,10 @@ def encode_labels(
     elif classes:
         indices = _indices_of_numbers(values, classes, where)
     elif values[0] < 0 and 0 in values:
-        raise DataError(f"{where}: the label {values[0]} could be a class or mean none; expected labels from 0 up")
+        raise DataError(
+            f"{where}: the label {values[0]} could be a class or could mark unlabelled images; expected labels from 0 "
+            "up"
+        )
     else:
         classes = names
         indices = np.arange(len(values))

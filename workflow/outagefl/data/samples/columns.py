@@ -114,7 +114,7 @@ class Columns:
             return None
         cells = self.table.cells(self.roles["split"])
         parts = cells.text.str.lower().map({word: PARTS.index(role) for word, role in ROLES.items()})
-        cells.refuse(parts.isna(), "names no part; expected train, test or validation")
+        cells.refuse(parts.isna(), "is not the name of a split; expected train, test or validation")
         return np.asarray(parts, dtype=np.int64)
 
     def skip_others(self, reason: str) -> None:
@@ -151,8 +151,8 @@ class Columns:
             )
         if first_row_is_values(table):
             raise DataError(
-                f"{table.source}: has no header, since its first row ({format_names(table.names, 5):.100}) is like the "
-                "rows below it; add a first row with the names of the columns, and call that of the classes label"
+                f"{table.source}: has no header, since its first row ({format_names(table.names, 5):.100}) looks like "
+                "the rows below it; add a first row with the names of the columns, and name the class column label"
             )
         for name, count in Counter(filter(None, table.names)).items():
             if count > 1:

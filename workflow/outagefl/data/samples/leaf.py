@@ -125,7 +125,10 @@ def _users_in(file: Path, part: int | None, content: bytes) -> Iterator[_User]:
             raise DataError(f"{where}: expected once in users, and with the lists x and y in user_data")
         x, y = entry["x"], entry["y"]
         if len(x) != len(y) or count not in (None, len(y)):
-            raise DataError(f"{where}: {len(x):,} in x, {len(y):,} in y and {count} in num_samples; expected one count")
+            raise DataError(
+                f"{where}: {len(x):,} in x, {len(y):,} in y and {count} in num_samples; expected the same number in "
+                "all three"
+            )
         yield _User(file, name, part, _as_array(x, where), y)
 
 
@@ -165,7 +168,7 @@ def _check_alike(users: list[_User]) -> None:
     first = users[0]
     for user in users:
         if _form(user) != _form(first):
-            raise DataError(f"{user.where}: x holds {_form(user)}; expected {_form(first)}, as of user {first.name}")
+            raise DataError(f"{user.where}: x holds {_form(user)}; expected {_form(first)}, as for user {first.name}")
         if (user.part is None) != (first.part is None):
             outside = user if user.part is None else first
             raise DataError(f"{outside.file}: is in neither train/ nor test/; expected all files in these, or none")

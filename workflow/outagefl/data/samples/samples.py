@@ -73,8 +73,8 @@ def encode_classes(labels: NDArray[Any], where: str, place: Place) -> tuple[NDAr
             raise DataError(f"{place(row)}: the label is {labels[row]}; {expected}")
         for row in np.flatnonzero((labels != np.rint(labels)) | (np.abs(labels) > 2.0**53))[:1].tolist():
             raise DataError(
-                f"{place(row)}: the label {labels[row]:g} is a continuous number; {expected}, "
-                "since outagefl does not train regression"
+                f"{place(row)}: the label {labels[row]:g} is a continuous number; {expected}, since outagefl does not "
+                "support regression"
             )
         labels = labels.astype(np.int64)
     indices, classes = numbered(labels)

@@ -106,7 +106,11 @@ def _written_by_people(cells: Cells, decimal: str | None, usual: str | None, not
     is_marked = cells.text.str.contains("[.,]").to_numpy(bool)
     if not decimal and is_marked.any():
         if not usual and all(fit.all() for fit in fits.values()):
-            cells.refuse(is_marked, f"may have decimals or thousands; set {section}.decimal to '.' or ','")
+            cells.refuse(
+                is_marked,
+                f"is ambiguous, since its separator may mark decimals or thousands; set {section}.decimal to '.' or "
+                "','",
+            )
         notes.append(f"{cells.text[is_marked].iloc[0]!r} is read with the decimal mark {mark!r} ({section}.decimal)")
     text = cells.text.str.replace(GROUPING[mark], "", regex=True).str.replace(",", ".", regex=False)
     return np.asarray(pa.array(text).cast(pa.float64()))

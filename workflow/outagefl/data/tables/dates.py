@@ -202,5 +202,8 @@ def _in_zone(cells: Cells, local: Floats, zone: tzinfo) -> Floats:
         return local - fixed.total_seconds()
     times = pd.DatetimeIndex(np.rint(local * 1e6).astype("datetime64[us]"))
     seconds = _since_1970(times.tz_localize(zone, ambiguous="NaT", nonexistent="NaT"))
-    cells.refuse(np.isnan(seconds), f"occurs twice or never in {zone}, as clocks change; add its offset, as in +01:00")
+    cells.refuse(
+        np.isnan(seconds),
+        f"is ambiguous or does not exist in {zone}, because the clocks change then; add its offset, as in +01:00",
+    )
     return seconds

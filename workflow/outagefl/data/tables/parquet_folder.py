@@ -25,7 +25,9 @@ def read(source: Path) -> pa.Table:
     Folders with plain names become the column ``folder``, since they may tell devices apart.
     """
     if (source / "_delta_log").exists():
-        raise DataError(f"{source}: a Delta table, whose files hold deleted rows, too; export it as plain Parquet")
+        raise DataError(
+            f"{source}: is a Delta table, whose files also contain deleted rows; export it as plain Parquet"
+        )
     names = [name for name in in_folder(source).names if not any(map(_is_no_part, name.split("/")))]
     check_table_size(source, sum((source / name).stat().st_size for name in names))
     rows = texts = 0

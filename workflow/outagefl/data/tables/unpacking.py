@@ -36,7 +36,7 @@ def unpacked(source: Path, content: bytes | None = None) -> bytes:
         if inner is None:
             return content
         content = inner
-    raise DataError(f"{source}: packed {MOST_LAYERS} times or more; expected a table, so unpack it")
+    raise DataError(f"{source}: compressed or archived {MOST_LAYERS} times or more; expected a table, so unpack it")
 
 
 def _unpack_layer(source: Path, content: bytes) -> bytes | None:

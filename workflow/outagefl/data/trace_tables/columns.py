@@ -158,9 +158,9 @@ class Columns:
             events = "trace.layout: events" if "time" in self else "trace.time_column"
             intervals = (
                 f"If rows are intervals, set {self._option('start', 'start', 'begin', 'from')} and "
-                f"{self._option('end', 'end', 'stop', 'until', 'to')}, or trace.duration_column for the latter, "
-                "with trace.intervals: offline if they are outages. "
-                f"If they are events, set {events}" + ("" if "state" in self else " and trace.state_column")
+                f"{self._option('end', 'end', 'stop', 'until', 'to')}, or trace.duration_column in place of the end, "
+                f"with trace.intervals: offline if they are outages. If they are events, set {events}"
+                + ("" if "state" in self else " and trace.state_column")
             )
             advice += [] if role == "device" and "time" in self else [intervals]
         if role == "state" or not advice:
@@ -169,7 +169,10 @@ class Columns:
         if dates and role in TIME_ROLES:
             advice.append(f"Dates are in {some(dates)}")
         if not self.of_roles("device", *TIME_ROLES) or any(map(is_time, names)):
-            advice.append("If the first row holds values, add a header above it, or give places such as 'column 1'")
+            advice.append(
+                "If the first row holds values, add a header above it, or refer to columns by position, such as "
+                "'column 1'"
+            )
         return DataError(
             f"{self.table.source}: no column {role!r} {found}; expected device,start,end or device,start,duration "
             f"or device,time,state or a matrix. {'. '.join(advice)}"

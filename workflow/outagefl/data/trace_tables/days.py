@@ -27,7 +27,7 @@ def cells_of(columns: Columns, roles: Sequence[str]) -> Cells:
         return days
     months = table.cells(*[columns.take("month")] * len(roles))
     if "year" not in columns:
-        months.refuse(months.text != months.text.iloc[0], "is a second month; expected a column year, too")
+        months.refuse(months.text != months.text.iloc[0], "is in a second month; expected a column year as well")
         return days
     years = table.cells(*[columns.take("year")] * len(roles))
     return replace(days, text=years.text + "-" + months.text + "-" + days.text)

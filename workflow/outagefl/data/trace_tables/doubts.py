@@ -185,7 +185,7 @@ def require_no_unread_states(columns: Columns, device: Indices) -> None:
             raise DataError(
                 f"{table.source}: the column {name!r} ({states.listed(cells)}) may say whether a device is online. If "
                 f"so, set trace.state_column: {name} and list its values in trace.online and trace.offline.{outages} "
-                f"If it has no bearing on that, set trace.ignore_columns: {name}"
+                f"If not, set trace.ignore_columns: {name}"
             )
 
 

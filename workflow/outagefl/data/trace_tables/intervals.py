@@ -88,7 +88,7 @@ def _leave_open(table: Table, column: int, device: Indices, start: Seconds, end:
     is_open = np.isnan(end)
     latest = np.full(device.max() + 1, -np.inf)
     np.maximum.at(latest, device, start)
-    reason = "is no end, but the device has a later row; only its last interval may be open"
+    reason = "is not an end time, but the device has a later row; only its last interval may be open"
     table.cells(column).refuse(is_open & (start < latest[device]), reason)
     end[is_open] = np.inf
     told = table.warnings if is_open.all() else table.notes

@@ -49,8 +49,8 @@ def read_spans(columns: Columns) -> Spans:
 
 def _unused(columns: Columns, layout: str, option: str, value: object) -> DataError:
     return DataError(
-        f"{columns.table.source}: trace.{option}: {value!r} has no use in the layout {layout}; "
-        "set trace.layout, or remove the option"
+        f"{columns.table.source}: trace.{option}: {value!r} does not apply to the layout {layout}; set trace.layout, "
+        "or remove the option"
     )
 
 

@@ -46,7 +46,7 @@ def cache_job(snakemake: Any, *missing: MissingEntries) -> Iterator[CacheJob]:
             needs=list(snakemake.input),
             missing={path: fields for group in groups for path, fields in group.items()},
         )
-        log.info("%s: %d of %d are to be made", job.name, len(job.missing), len(job.entries))
+        log.info("%s: %d of %d still have to be made", job.name, len(job.missing), len(job.entries))
         yield job
         # The checksums change the manifest, and so make the tables out of date, if a retrained run has other metrics.
         runs = {path: checksum(ROOT / path / "metrics.parquet") for path in job.entries if path.startswith("runs/")}

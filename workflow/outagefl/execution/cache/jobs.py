@@ -353,7 +353,7 @@ def require_sources(plan: Plan, root: Path) -> None:
     missing = {name: [str(path) for path in plan.sources[name].paths if not path.exists()] for name in sorted(needed)}
     if files := "; ".join(f"{name}: {', '.join(paths)}" for name, paths in missing.items() if paths):
         raise DataError(
-            f"config: offline: true forbids to download what is missing ({files}); put the files there (addresses: "
-            "config/sources.yaml), set the key `local` for these sources to copies you have "
-            "(forms: docs/reference/data.md), or set offline to false"
+            f"config: offline: true forbids downloading the missing files ({files}); put the files there (their URLs "
+            "are in config/sources.yaml), set the key `local` for these sources to copies you have (forms: "
+            "docs/reference/data.md), or set offline to false"
         )

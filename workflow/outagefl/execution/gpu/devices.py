@@ -26,7 +26,7 @@ log = logging.getLogger(__name__)
 
 POLL = 1.0  # seconds between checks for a free GPU
 PATIENCE = 1800.0  # seconds that a job waits for a GPU that another program occupies
-BUSY = "it is busy: another process has it in exclusive mode, or has all its memory"
+BUSY = "it is busy: another process holds it in exclusive mode or uses all its memory"
 CHECKED = "OUTAGEFL_GPU_CHECKED"  # set for the jobs once the workflow knows that torch can use the GPU
 NOT_GIVEN = (
     "device: 'cuda' asked for, but Slurm has given this job no GPU (CUDA_VISIBLE_DEVICES is not set); ask Slurm for "
@@ -96,7 +96,7 @@ def one_gpu(device: str, jobs: JobsPerGpu = 1) -> Iterator[str]:
     if device != "cpu" and _slurm_gave_none():
         if device == "cuda":
             raise ConfigError(NOT_GIVEN)
-        log.info("takes no GPU: Slurm has given it none (CUDA_VISIBLE_DEVICES is not set)")
+        log.info("uses no GPU, since Slurm has given this job none (CUDA_VISIBLE_DEVICES is not set)")
         os.environ["CUDA_VISIBLE_DEVICES"] = ""
     visible = visible_devices() if device != "cpu" else {}
     if not visible:
@@ -108,13 +108,15 @@ def one_gpu(device: str, jobs: JobsPerGpu = 1) -> Iterator[str]:
         os.environ.update(CUDA_VISIBLE_DEVICES=chosen, CUDA_DEVICE_ORDER="PCI_BUS_ID")
         if not (fault := _fault_once_free(chosen)):
             limit_memory(slots[chosen])
-            log.info("has the GPU %s, with jobs_per_gpu %d", chosen, slots[chosen])
+            log.info("uses the GPU %s, with jobs_per_gpu %d", chosen, slots[chosen])
             yield device
             return
     if device == "cuda":
         raise ConfigError(f"device: 'cuda' asked for, but torch cannot use the GPU {chosen}: {fault}")
     if os.environ.get(CHECKED):
-        raise ConfigError(f"torch cannot use the GPU {chosen}: {fault}; name the others in CUDA_VISIBLE_DEVICES")
+        raise ConfigError(
+            f"torch cannot use the GPU {chosen}: {fault}; list only the other GPUs in CUDA_VISIBLE_DEVICES"
+        )
     log.warning("trains on the CPU, since torch cannot use the GPU %s: %s", chosen, fault)
     yield "cpu"
 

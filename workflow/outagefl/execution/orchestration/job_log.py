@@ -181,6 +181,8 @@ def repeat_failures(root: Path, failed: Collection[str]) -> None:
         elif not has_error_line and "\nTraceback (most recent call last):" in text:
             cause = last_line
         elif not has_error_line and name in failed:
-            cause = f"killed by SIGKILL, perhaps for its memory: {MORE_MEMORY}. Its last line: {last_line}"
+            cause = (
+                f"killed by SIGKILL, perhaps because it ran out of memory: {MORE_MEMORY}. Its last line: {last_line}"
+            )
         if cause != text:
             print(f"outagefl: {name}: {cause}", file=sys.stderr)

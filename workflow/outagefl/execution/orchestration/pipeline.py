@@ -38,7 +38,7 @@ class Pipeline:
     def step(self, name: str) -> Step:
         """Return the step with this name. Raises ConfigError if the configuration does not ask for it."""
         if name not in self.steps:
-            raise ConfigError(f"{name}: the configuration asks for no such result")
+            raise ConfigError(f"{name}: this result is not part of the configuration")
         return self.steps[name]
 
     def job(self, name: str) -> CacheJob:

@@ -29,7 +29,7 @@ def check_folders(root: Path, notes: Path = Path(".snakemake")) -> None:
     if not os.access(place := notes if notes.exists() else notes.parent, os.W_OK):
         owner = _user_name(place.stat().st_uid)
         raise DataError(
-            f"{notes.absolute()}: cannot be written (it belongs to {owner}), and Snakemake keeps its notes there"
+            f"{notes.absolute()}: cannot be written (it belongs to {owner}), and Snakemake keeps its metadata there"
         )
 
 
@@ -44,7 +44,7 @@ def lock_results(root: Path) -> None:
         return
     pid, host, now = os.getpid(), socket.gethostname(), datetime.now().strftime("%Y-%m-%d %H:%M:%S")
     holder = f"process {pid} of {_user_name(os.getuid())} on {host} since {now}"
-    advice = [f"look at it there: ps -fp {pid}", f"or end it there: kill {pid} (jobs that run are finished first)"]
+    advice = [f"inspect it on that host: ps -fp {pid}", f"or end it there: kill {pid} (running jobs finish first)"]
     try:
         stream = _open_lock_file(file)
         exclusive = lock(stream, wait=False)

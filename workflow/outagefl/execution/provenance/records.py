@@ -217,7 +217,7 @@ def read(path: Path) -> Record:
     if CHECKSUM_KEY not in content:
         raise InvalidRecordError("unrecorded: it holds no checksums, such as the record of an earlier version")
     if content[CHECKSUM_KEY] != seal:
-        raise InvalidRecordError("edited: its content is not what was recorded")
+        raise InvalidRecordError("edited: its content differs from what was recorded")
     return Record(content["made"], content["from"], content["code"], content)
 
 

@@ -61,7 +61,9 @@ def snapshot_entries(results: Path) -> set[str]:
     for folder in snapshot_folders(results):
         records = Records(folder)
         for path, error in records.unsound.items():
-            raise DataError(f"{records.at(path)}: {error}; the runs behind this kept report cannot be told")
+            raise DataError(
+                f"{records.at(path)}: {error}; cannot determine which runs this earlier report was made from"
+            )
         for scale in records.scales():
             paths.update(map(cache_entry, records.behind(records.made(scale), strict=False)))
     return paths

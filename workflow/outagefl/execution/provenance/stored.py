@@ -53,7 +53,10 @@ def _unpack(path: Path, folder: Path) -> None:
         needed = sum(member.file_size for member in archive.infolist())
         free = shutil.disk_usage(folder).free
         if needed > free:
-            raise DataError(f"{path}: unpacks to {needed:,} bytes, and {folder.parent} has {free:,}; set TMPDIR")
+            raise DataError(
+                f"{path}: unpacks to {needed:,} bytes, but {folder.parent} has only {free:,} free; set TMPDIR to a "
+                "folder with more space"
+            )
         archive.extractall(folder)
 
 
@@ -89,16 +92,16 @@ def manifest_faults(folder: Path) -> dict[str, str]:
     """Compare an unpacked archive with its manifest, and describe each missing, additional or edited file by path."""
     manifest = folder / MANIFEST
     if not manifest.is_file():
-        return {MANIFEST: "missing: an archive lists its files there"}
+        return {MANIFEST: "missing: an archive needs this list of its files"}
     with faults_named(manifest):
         lines = [line.split("  ", 1) for line in manifest.read_text(encoding="utf-8").splitlines()]
         listed = {path: digest for digest, path in lines}
     present = {file.relative_to(folder).as_posix() for file in folder.rglob("*") if file.is_file()}
     edited = [path for path in present & listed.keys() if checksum(folder / path) != listed[path]]
     return {
-        **dict.fromkeys(listed.keys() - present, "missing: it was packed"),
+        **dict.fromkeys(listed.keys() - present, "missing: the archive's list of files names it"),
         **dict.fromkeys(
             present.difference(listed, UNLISTED), "additional: it was put there after the archive was made"
         ),
-        **dict.fromkeys(edited, "edited: its bytes are not those that were packed"),
+        **dict.fromkeys(edited, "edited: its checksum differs from the one in the archive's list"),
     }

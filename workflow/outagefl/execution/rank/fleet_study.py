@@ -83,7 +83,7 @@ def _check_server(setting: Mapping[str, Any]) -> None:
         raise ConfigError(f"--cohort: {size} is more than the {setting['clients']} clients; expected more --clients")
     for flag in ("deadline", "interval"):
         if value_at(setting, f"clock.{flag}") and "devices" not in setting:
-            raise ConfigError(f"--{flag}: the devices have no speeds; expected --speeds beside it, such as --speeds 50")
+            raise ConfigError(f"--{flag}: the devices have no speeds; expected --speeds as well, such as --speeds 50")
 
 
 def _yield_to_factors(study: dict[str, Any]) -> None:

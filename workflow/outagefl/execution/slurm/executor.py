@@ -132,7 +132,9 @@ class Executor(plugin.Executor):  # type: ignore[misc]
             self._waiting.clear()
             for job in waiting:
                 if self.workflow.scheduler._user_kill:  # after SIGTERM, Snakemake waits for all scheduled jobs
-                    self.report_job_error(plugin.SubmittedJobInfo(job), msg="The workflow ends before this job. ")
+                    self.report_job_error(
+                        plugin.SubmittedJobInfo(job), msg="The workflow is ending before this job has finished. "
+                    )
                 else:
                     self.run_job(job)
 

@@ -102,7 +102,7 @@ class RunCheckpoint(Checkpoint):
         except FileNotFoundError:
             pass
         except (UnusableCheckpointError, OSError) as error:
-            log.warning("%s: %s; not used, training starts again", self._file, error)
+            log.warning("%s: %s; the checkpoint is ignored and training starts again", self._file, error)
         else:
             self.began = self._saved_round = header["round"]
             self.resumed_from = [*header["resumed_from"], self.began]

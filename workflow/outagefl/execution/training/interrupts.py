@@ -59,4 +59,4 @@ def _handle_signal(number: int, _: object) -> None:
 
 def _raise_if_interrupted() -> None:
     if _process.asked:
-        raise Interrupted(f"interrupted by {_process.asked}; the next start goes on")
+        raise Interrupted(f"interrupted by {_process.asked}; start the same command again to continue")

@@ -289,7 +289,7 @@ def _retry_batches(errors: Mapping[str, BaseException]) -> list[list[str]]:
     out_of_memory = [path for path, error in errors.items() if is_out_of_memory(error)]
     half = (len(out_of_memory) + 1) // 2
     if len(out_of_memory) > 1:
-        log.warning("no memory for %d runs at once; going on with %d", len(out_of_memory), half)
+        log.warning("not enough memory for %d runs at once; continuing with %d", len(out_of_memory), half)
     halves = [paths for paths in (out_of_memory[:half], out_of_memory[half:]) if paths]
     return halves + [[path] for path in errors if path not in out_of_memory]
 
@@ -357,5 +357,5 @@ def _summarise_failures(failures: Mapping[str, str], runs: Mapping[str, Run], ro
     causes: dict[str, list[str]] = {}
     for path, cause in failures.items():
         causes.setdefault(cause, []).append(_describe_run(path, runs[path], root))
-    lines = [f"{len(failures)} of {len(runs)} runs failed, {len(runs) - len(failures)} finished"]
+    lines = [f"{len(failures)} of {len(runs)} run{'s' * (len(runs) != 1)} failed, {len(runs) - len(failures)} finished"]
     return "\n".join([*lines, *(line for cause, names in causes.items() for line in (*names, f"    {cause}"))])

@@ -231,7 +231,7 @@ class Trials:
             return
         is_own = file is not None and plugins.PACKAGE not in file.parents
         if is_own and not metrics.equals(again()) and self._is_new("differs", str(file)):
-            self.warnings.append(f"{place} ({file}): a round gives other numbers when it is played twice, {ADVICE}")
+            self.warnings.append(f"{place} ({file}): repeating a round gives different numbers, {ADVICE}")
 
     def _without_download(self, model: Spec) -> Spec:
         """Return a network's settings, without published weights that torchvision would have to download."""

@@ -24,6 +24,7 @@ def play(fleet: Fleet, *, buffer: int) -> None:
         events = 0 if len(fleet.arrived) > arrived else events + 1
         if events > MOST_EVENTS:
             raise InputError(
-                f"clock.buffer: {buffer}: round {fleet.number + 1} has {arrived} updates after {state.time:,.0f} "
-                "simulated seconds and gets no more; expected a cohort whose clients stay online for a whole round"
+                f"clock.buffer: {buffer}: round {fleet.number + 1} has received {arrived} updates after "
+                f"{state.time:,.0f} simulated seconds, and no more will arrive; expected a cohort whose clients stay "
+                "online for a whole round"
             )

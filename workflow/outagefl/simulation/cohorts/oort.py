@@ -26,8 +26,18 @@ FLAT = 0.1  # the utility has stopped changing if two successive windows differ 
 TINY = 1e-12  # in place of a zero, by which one cannot divide
 
 OPTION_SCHEMA = {
-    "exploration": {"type": "number", "minimum": 0, "maximum": 1, "description": "first share of untried clients"},
-    "exploration_decay": {"type": "number", "minimum": 0, "maximum": 1, "description": "its factor in each round"},
+    "exploration": {
+        "type": "number",
+        "minimum": 0,
+        "maximum": 1,
+        "description": "initial share of the cohort that is drawn from untried clients",
+    },
+    "exploration_decay": {
+        "type": "number",
+        "minimum": 0,
+        "maximum": 1,
+        "description": "factor by which the share of untried clients decays in each round",
+    },
     "min_exploration": {"type": "number", "minimum": 0, "maximum": 1, "description": "share at which the decay ends"},
     "penalty": {"type": "number", "minimum": 0, "description": "exponent α of the penalty for slow devices; 0 is none"},
     "duration_quantile": {

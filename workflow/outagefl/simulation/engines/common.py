@@ -117,7 +117,7 @@ def divergence_noted(state: State) -> Iterator[None]:
     try:
         yield
     except TrainingError as error:
-        log.warning("training diverged, the run counts as guessing from here on: %s", error)
+        log.warning("training diverged, so the run is scored at chance level from here on: %s", error)
         state.diverged = True
 
 

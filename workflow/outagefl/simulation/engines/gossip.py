@@ -86,8 +86,8 @@ def run(
     common.check_edges(topology, clients)
     if not any(map(len, trainer.partition.test)):
         raise InputError(
-            "partition: gives the clients no test samples, but the gossip engine tests each client on its own; "
-            "expected by_user, or a partition with the option test_images, such as dirichlet"
+            "partition: gives the clients no test samples, but the gossip engine tests each client on its own "
+            "samples; expected by_user, or a partition with the option test_images, such as dirichlet"
         )
     scores, options = components.load("gossip rule", spec.rule)
     neighbours = adjacency(topology, clients)

@@ -32,6 +32,6 @@ def fluid(edges: Edges, clients: int, rng: np.random.Generator, *, count: int) -
                 community_of[list(community)] = number
             return community_of
     raise InputError(
-        f"availability.communities.count: {count}: none of {ATTEMPTS} divisions of the {clients} clients was into "
-        "connected communities; take fewer"
+        f"availability.communities.count: {count}: none of {ATTEMPTS} attempts divided the {clients} clients into "
+        "connected communities; use fewer communities"
     )

@@ -62,5 +62,5 @@ def erdos_renyi(
     return require_connected(
         draw,
         f"{'directed_' * directed}erdos_renyi with {clients} clients and mean degree {degree}",
-        f"a mean degree above ln(clients) = {log(clients):.1f} mostly is",
+        f"a graph with a mean degree above ln(clients) = {log(clients):.1f} is usually connected",
     )

@@ -103,7 +103,9 @@ def with_tests(data: ImageData, partition: Partition, test_images: int | None, r
     if test_images is None:
         return partition
     if not len(data.y_test):
-        raise InputError("partition: the data set has no test images to mirror the clients' labels with")
+        raise InputError(
+            "partition: the data set has no test images from which to draw a test set with each client's labels"
+        )
     held = label_counts(partition.train, data.y_train, len(data.classes))
     images = [np.flatnonzero(data.y_test == label) for label in range(len(data.classes))]
     supply = np.array([len(of_class) for of_class in images])

@@ -51,7 +51,7 @@ class Finding(TypedDict):
     """A check and a statement."""
 
     check: Annotated[str, Field(description="a theory check of the study")]
-    statement: Annotated[Text, Field(description="how the statements begin that must hold")]
+    statement: Annotated[Text, Field(description="the beginning of the statements that must hold")]
 
 
 @with_config(ConfigDict(**STRICT, extra="allow"))
@@ -96,7 +96,7 @@ class Claim:
     quote: Annotated[Text, Field(description="the paper's own words, … for what is left out")] = ""
     headline: Annotated[Text, Field(max_length=56, description="what is measured, in words for a newcomer")] = ""
     role: Annotated[str, _checked_as(Literal["lead", "reason"])] = ""
-    misprint: Annotated[Text, Field(description="where the same paper has it right")] = ""
+    misprint: Annotated[Text, Field(description="where the same paper states it correctly")] = ""
     note: str = ""
     finding: Annotated[Mapping[str, str], _checked_as(Finding)] = field(default_factory=dict)
     experiment: Annotated[str, Field(description="an experiment of the study")] = ""
@@ -107,7 +107,8 @@ class Claim:
     says: Annotated[str, _checked_as(Literal[EFFECT, AT_LEAST, AT_MOST, ABOUT, WINS])] = EFFECT
     ratio: Annotated[bool, Field(description="whether values are compared as ratios, not as differences")] = False
     within: Annotated[
-        NotNegative | Unset, Field(description="how far off may count as none, in the unit; of ratios a factor from 1")
+        NotNegative | Unset,
+        Field(description="the largest deviation that counts as none, in the unit; for ratios, a factor of 1 or more"),
     ] = None
     size_within: Annotated[
         float,
@@ -116,14 +117,14 @@ class Claim:
         ),
     ] = 0.25
     least: Annotated[bool, Field(description="whether the published value is the least of several")] = False
-    any: Annotated[bool, Field(description="whether the claim says it of at least one contrast only")] = False
+    any: Annotated[bool, Field(description="whether the claim needs to hold for only one of its contrasts")] = False
     each: Annotated[
         Sequence[str], Field(min_length=1, description="factors; the claim is about each of their levels")
     ] = ()
     where: Annotated[
         Mapping[str, Levels], Field(description="factors and the levels of them that the claim is about")
     ] = field(default_factory=dict)
-    scale: Annotated[str, Field(description="the only scale that has the setting the published value belongs to")] = ""
+    scale: Annotated[str, Field(description="the only scale whose setting matches that of the published value")] = ""
 
     @property
     def family(self) -> str:
@@ -215,14 +216,19 @@ def _conflicts(claim: Claim, *, has_size: bool) -> Iterator[tuple[str, str]]:
         for key in OF_EXPERIMENTS:
             yield key, "no such key beside 'finding': a claim rests on a finding or on an experiment"
         return
-    yield "misprint", "no such key without 'finding': a computation shows a misprint"
+    yield "misprint", "no such key without 'finding': only a theory check can show a misprint"
     if claim.says == WINS:
         for key in ("any", "each", "ratio", "within"):
             yield key, "no such key in a claim that counts pairs"
         if not 50 <= (claim.published or 0) <= 100:
             yield "published", "a share of the pairs from 50 to 100"
     if claim.published is None and (has_size or claim.says != EFFECT):
-        yield "published", "the size that size_within is a share of" if has_size else f"a number, with {claim.says!r}"
+        yield (
+            "published",
+            "a number, since size_within is a share of the published value"
+            if has_size
+            else f"a number, with {claim.says!r}",
+        )
     if claim.ratio and (claim.within or 0) < 1:
         yield "within", "a factor of 1 or more, since values are compared as ratios"
     if has_size and claim.says not in (EFFECT, WINS):

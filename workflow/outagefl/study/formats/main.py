@@ -12,7 +12,7 @@ LocalPath = Annotated[str, Field(description="<source>: <path>, with a space aft
 Auto = Annotated[str, Field(pattern="^auto$")]  # in the editors' schema, a Literal would also exclude numbers
 Overlays = dict[str, dict[str, Any]]
 
-OVERLAYS = "a mapping of a study's name to settings laid over it"
+OVERLAYS = "a mapping of a study's name to settings that override the study's"
 RUNS_PER_JOB = "how many runs of a study on one data set a training job takes, 1 or more"
 JOBS_PER_GPU = "how many training jobs share a GPU, 1 or more, or auto for as many as its memory allows"
 
@@ -58,5 +58,6 @@ class Scale(FileModel):
     hours: NotNegative | Unset = Field(default=None, description="hours that `reproduce` may take for more seeds")
     studies: Overlays = Field(description=OVERLAYS)
     without: dict[str, Overlays] = Field(
-        default={}, description="a mapping of a source's name to more such studies, for when it is out of reach"
+        default={},
+        description="a mapping of a source's name to further overrides, which apply when that source is unavailable",
     )

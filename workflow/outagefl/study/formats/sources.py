@@ -9,7 +9,7 @@ from outagefl.study.spec import Count, Index
 
 # A Literal alone would also accept 1, even in strict mode.
 OnlyTrue = Annotated[Literal[True], BeforeValidator(TypeAdapter(StrictBool).validate_python)]
-Url = Annotated[str, Field(pattern="^https?://", description="an address that begins with https:// or http://")]
+Url = Annotated[str, Field(pattern="^https?://", description="a URL that begins with https:// or http://")]
 
 
 class File(FileModel):
@@ -21,7 +21,7 @@ class File(FileModel):
         default=None, description="the size of the file in bytes, left out where it is not published"
     )
     bytes_at_most: Count | Unset = Field(
-        default=None, description="in place of bytes, the number of bytes after which no more are received"
+        default=None, description="the largest size in bytes that a download may have, given in place of bytes"
     )
     checksum: str = Field(
         pattern="^(md5:[0-9a-f]{32}|sha256:[0-9a-f]{64}|git-blob:[0-9a-f]{40})$",

@@ -20,7 +20,7 @@ Percentage = Annotated[float, Field(ge=0, le=100, description="a number from 0 t
 Levels = Annotated[Some[Any], Field(description="a list of the values this factor takes")]
 Preset = Annotated[
     dict[str, Any],
-    Field(description="a mapping of keys, dotted where they are within others (training.clip_norm), to values"),
+    Field(description="a mapping of keys, dotted if they are nested (training.clip_norm), to values"),
 ]
 
 COMPONENT = "a name, or a mapping with a kind and its options"
@@ -115,11 +115,15 @@ class Method(Style):
 
     rule: str | RuleOptions = Field(description=COMPONENT)
     availability: Part[spec.Availability] | Unset = Field(default=None, description="its own availability")
-    training: Part[spec.Training] | Unset = Field(default=None, description="its own keys of training")
+    training: Part[spec.Training] | Unset = Field(
+        default=None, description="training keys that apply to this method only"
+    )
     server_learning_rate: Positive | Unset = Field(default=None, description="a number above 0: the server's step size")
-    cohort: Part[spec.Cohort] | Unset = Field(default=None, description="its own selection of clients")
-    clock: Part[spec.Clock] | Unset = Field(default=None, description="its own end of a round")
-    rounds: Count | Unset = Field(default=None, description="its own number of rounds, in a setting with devices")
+    cohort: Part[spec.Cohort] | Unset = Field(default=None, description="the client selection of this method only")
+    clock: Part[spec.Clock] | Unset = Field(default=None, description="how a round ends, for this method only")
+    rounds: Count | Unset = Field(
+        default=None, description="the number of rounds of this method only, in a setting with devices"
+    )
 
 
 class Targets(FileModel):
@@ -138,8 +142,10 @@ class Analysis(FileModel):
     )
     tail: Positive | Unset = Field(
         default=None,
-        description="the last rounds that a score, the mean accuracy over all clients, is averaged over: "
-        "a share of all up to 1, above 1 so many",
+        description=(
+            "the last rounds over which a score (the mean accuracy of all clients) is averaged: a share of all "
+            "rounds if at most 1, otherwise a number of rounds"
+        ),
     )
     last_rounds: Count | Unset = Field(
         default=None,
@@ -154,12 +160,14 @@ class Analysis(FileModel):
         default=None,
         description="columns of the accuracy table: accuracy on training and test images, loss, area under the curve",
     )
-    aided: Distinct[str] = Field(default=[], description="a list of names of methods that tables rank apart")
-    left_out: dict[str, str] = Field(default={}, description="method → why the table ranking lacks it")
+    aided: Distinct[str] = Field(
+        default=[], description="a list of names of methods that tables leave out when they mark the best"
+    )
+    left_out: dict[str, str] = Field(default={}, description="method → why it is left out of the table ranking")
     published: str | None = Field(default=None, description="the path of a table of published values")
     curves: str | None = Field(default=None, description="the path of a table of published curves")
     control: str = Field(
-        default="", description="the method that is the baseline without what it adds to plain averaging"
+        default="", description="the control method: the baseline without its additions to plain averaging"
     )
     level: str = Field(default="", description="a factor whose levels are numbers")
     levels: Annotated[Distinct[str], Field(min_length=2, max_length=2)] | Unset = Field(
@@ -211,12 +219,12 @@ class Experiment(FileModel):
     )
     methods: Some[str] = Field(description="a list of methods of the study")
     method_settings: dict[str, dict[str, Any]] = Field(
-        default={}, description="what some methods have otherwise in this experiment, laid over their settings"
+        default={}, description="method → settings that override its own in this experiment"
     )
     seeds: Count | Some[Index] | Unset = Field(default=None, description=SEEDS)
-    setting: CheckedSetting | Unset = Field(default=None, description="keys laid over the study's setting")
+    setting: CheckedSetting | Unset = Field(default=None, description="keys that override the study's setting")
     tune: Tune | Unset = Field(default=None, description="a mapping with a search space, for equal tuning")
-    analysis: Analysis | Unset = Field(default=None, description="keys laid over the study's analysis")
+    analysis: Analysis | Unset = Field(default=None, description="keys that override the study's analysis")
 
 
 class Study(FileModel):
@@ -235,7 +243,9 @@ class Study(FileModel):
     caveats: str = Field(default="", description="a paragraph that the report shows above its results")
     protocols: Some[str] = Field(
         default=list(PROTOCOLS),
-        description="the levels of the factor protocol that decide claims; paper gives the answer, else the first",
+        description=(
+            "the levels of the factor protocol that decide claims; paper, or else the first, gives the verdict"
+        ),
     )
     styles: dict[str, Style] = Field(default={}, description="a method or a factor's level → label, colour and dash")
     setting: CheckedSetting = Field(
@@ -248,7 +258,8 @@ class Study(FileModel):
     methods: dict[str, Method] = Field(min_length=1, description="a mapping of names to methods")
     seeds: Count | Some[Index] = Field(default=5, description=SEEDS)
     looks: Distinct[Count] = Field(
-        default=[], description="a list of numbers of seeds with which headline claims are tested that are still open"
+        default=[],
+        description="a list of numbers of seeds, one for each interim analysis of undecided headline claims",
     )
     analysis: StudyAnalysis | Unset = Field(default=None, description="the analysis of every experiment")
     calibration: Calibration | Unset = Field(

@@ -70,7 +70,7 @@ class Tune(FileModel):
         description="a mapping of dotted keys, such as training.learning_rate, to lists of values or to ranges",
     )
     method_spaces: dict[str, dict[str, Values]] = Field(
-        default={}, description="method → keys that are laid over the space for it"
+        default={}, description="method → keys that override the search space for that method"
     )
     trials: Annotated[Count, Field(ge=2)] | Unset = Field(
         default=None,
@@ -83,7 +83,8 @@ class Tune(FileModel):
     )
     seeds: Some[Index] = Field(default=[1000, 1001], description="a list of seeds that no experiment of the study has")
     holdout: Holdout = Field(
-        default=0.2, description="a number above 0 and at most 0.5: the share of training images that scores trials"
+        default=0.2,
+        description="a number above 0 and at most 0.5: the share of training images that is held out to score trials",
     )
     keep_untuned: bool = Field(
         default=True, description="true or false: whether the methods also run with the study's own values"

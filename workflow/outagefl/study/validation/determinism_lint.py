@@ -19,7 +19,7 @@ from typing import Any
 from outagefl import plugins
 from outagefl.errors import ConfigError
 
-ADVICE = 'so the same seed may give other results (docs/reference/plugins.md, "Random numbers")'
+ADVICE = 'so the same seed may give different results (docs/reference/plugins.md, "Random numbers")'
 CLOCK = re.compile(r"time\.(time|monotonic|perf_counter|process_time)(_ns)?|(datetime|pandas)\.\w+\.(now|utcnow|today)")
 ENTROPY = re.compile(r"os\.(urandom|getrandom|getpid)|uuid\.uuid[14]|secrets\.\w+|random\.SystemRandom|torch\.seed")
 GENERATOR = re.compile(r"numpy\.random\.(default_rng|[A-Z]\w+)|random\.Random|outagefl\.randomness\.generator")
@@ -55,7 +55,7 @@ def function_notes(rule: Callable[..., Any]) -> Iterator[str]:
             yield f"{function.__name__}: {finding}, {ADVICE}"
         for name, value in used.items():
             if GENERATOR.fullmatch(_dotted_name(type(value))):
-                yield f"{function.__name__}: {name} is one generator for all runs, {ADVICE}"
+                yield f"{function.__name__}: {name} is a generator that all runs share, {ADVICE}"
             if isinstance(value, FunctionType) and value.__module__ == function.__module__ and value not in functions:
                 functions.append(value)
 
@@ -144,7 +144,7 @@ def _diagnose(call: ast.Call, name: str, seeded: set[str], *, on_import: bool) -
     if GENERATOR.fullmatch(name) or SEEDING.fullmatch(name):
         if not keywords and all(ast.unparse(each) == "None" for each in call.args):
             return "has no seed"
-        return "seeds one generator for all runs" if on_import else ""
+        return "seeds a generator that all runs share" if on_import else ""
     package = "torch" if TORCH_DRAW.fullmatch(name) else name.partition(".")[0]
     is_draw = DRAW.fullmatch(name) or TORCH_DRAW.fullmatch(name)
     has_seed = (package in seeded and not on_import) or keywords & {"generator", "random_state"}

@@ -25,10 +25,16 @@ def fleet_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     elif clock.get("kind") in ("synchronous", "buffered") and not spec.get("devices"):
         yield "devices", f"the speeds that the clock {clock['kind']} needs, such as {EXAMPLE_DEVICES}"
     if clock.get("kind") == "synchronous" and clock.get("late") == "partial" and clock.get("deadline") is None:
-        yield "clock.deadline", "the seconds into which clients fit their steps, since clock.late is partial"
+        yield "clock.deadline", "a deadline in seconds, into which clients fit their steps, since clock.late is partial"
     for key in ("slot_minutes", "slots"):
         if key in spec and not spec.get("devices"):
-            yield key, "no such key, or devices beside it: without them a row of the availability is a round"
+            yield (
+                key,
+                (
+                    "this key only together with devices, since without devices each slot of the availability is one "
+                    "round"
+                ),
+            )
     minutes = slots.trace_slot_minutes(spec)
     if spec.get("devices") and minutes and minutes != spec.get("slot_minutes", SLOT_MINUTES):
         yield "slot_minutes", f"{minutes:g}, the length of the trace's slots"

@@ -61,7 +61,7 @@ def spelling_hint(value: Any, declared: ValueType) -> str:
     if isinstance(value, str) and _LOOKS_LIKE_NUMBER.fullmatch(value):
         return "; write a number like 0.05, -2 or 1000, and a list like [1, 2]"
     if accepted == {list} and isinstance(value, str | int | float):
-        return f"; a list stands in brackets: [{value}]"
+        return f"; write a list in brackets: [{value}]"
     if accepted == {str} and isinstance(value, int | float):
         return "; put text into quotes where YAML would read a number, true or false"
     return ""

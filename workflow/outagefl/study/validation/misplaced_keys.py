@@ -15,7 +15,7 @@ _ENGINES = {model.__name__: engine for engine, model in RUNS.items()}
 
 # What other tools call the parts of a fleet, and the keys here. The nearest spelling, ``clients``, would mislead.
 _KNOWN_ELSEWHERE = {
-    **dict.fromkeys(("clients_per_round", "cohort_size", "fraction_fit"), "a server's cohort.size sets that"),
+    **dict.fromkeys(("clients_per_round", "cohort_size", "fraction_fit"), "in a server study, use cohort.size"),
     **dict.fromkeys(("deadline", "quorum", "over_selection", "buffer"), "it belongs under a server's clock"),
 }
 

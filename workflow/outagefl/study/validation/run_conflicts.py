@@ -14,15 +14,15 @@ def find_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """For each conflict in a valid spec, yield the dotted key of one of its values and what is expected there."""
     training = DEFAULTS | spec["training"]
     if training["unit"] == "epochs" and training["order"] == "fresh":
-        yield "training.order", "persistent or whole_epochs, for a fresh order has no epochs to count"
+        yield "training.order", "persistent or whole_epochs, since the order fresh has no epochs to count"
     if training["optimiser"] == "adam" and training["momentum"]:
-        yield "training.momentum", "0, for adam takes no momentum"
+        yield "training.momentum", "0, since adam takes no momentum"
     if training["nesterov"] and not training["momentum"]:
         yield "training.momentum", "a number above 0, with nesterov"
     yield from unmet_needs(spec)
     options = components.signatures("partition")[spec["partition"]["kind"]]
     if spec["engine"] == "gossip" and "test_images" in options.keys() - spec["partition"]:
-        yield "partition", "the option test_images, too, for clients of this engine are tested on images of their own"
+        yield "partition", "the option test_images, too, since clients of this engine are tested on images of their own"
     if "topology" in spec and is_directed(spec["topology"]["kind"]) != (spec["engine"] == "events"):
         yield "topology.kind", f"a kind of {'directed' if spec['engine'] == 'events' else 'undirected'} graph"
     yield from _graph_conflicts(spec.get("topology", {}), spec["clients"])
@@ -43,7 +43,7 @@ def _graph_conflicts(topology: Mapping[str, Any], clients: int) -> Iterator[tupl
 def _outage_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     availability = spec.get("availability", {})
     if spec["engine"] == "server" and "communities" in availability:
-        yield "availability.communities", "nothing, for the clients of this engine form no graph"
+        yield "availability.communities", "no such key, since the clients of this engine form no graph"
     base = availability.get("of", {})
     if base.get("kind") == "coupled":
         yield "availability.of.kind", "another kind of availability"

@@ -30,7 +30,7 @@ OPTION_SCHEMA = {
         "type": "number",
         "exclusiveMinimum": 0,
         "maximum": 1,
-        "description": "smallest reception rate that is divided by",
+        "description": "lower bound on the reception rate that a weight is divided by",
     },
     "update_on": {
         "enum": ["reception", "aggregation"],

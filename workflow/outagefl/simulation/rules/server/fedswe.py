@@ -7,10 +7,14 @@ from torch import Tensor
 from outagefl.simulation.rules.server_round import CLIENT_MODELS, Memory, ServerRound, combine
 
 OPTION_SCHEMA = {
-    "k": {"type": "number", "minimum": 0, "description": "weight of the current global model, in clients"},
+    "k": {
+        "type": "number",
+        "minimum": 0,
+        "description": "weight of the current global model, as a number of virtual clients",
+    },
     "innovation_clip": {
         "anyOf": [{"exclusiveMinimum": 0, "type": "number"}, {"type": "null"}],
-        "description": "largest norm of the mean innovation, or null for any",
+        "description": "largest norm of the mean innovation, or null for no limit",
     },
 }
 

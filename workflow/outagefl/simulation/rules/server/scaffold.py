@@ -6,7 +6,7 @@ from torch import Tensor
 from outagefl.simulation.rules.server import fedavg_active
 from outagefl.simulation.rules.server_round import Memory, ServerRound
 
-NEEDS = {"takes updates for sums of gradients": {"training.optimiser": ["sgd"], "training.momentum": [0]}}
+NEEDS = {"treats updates as sums of gradients": {"training.optimiser": ["sgd"], "training.momentum": [0]}}
 MODELS_PER_MESSAGE = 2  # a control variate travels with every model
 
 

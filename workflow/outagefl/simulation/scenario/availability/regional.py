@@ -61,8 +61,8 @@ def of_communities(
     anew = 1 / mean_on + 1 / mean_off
     if anew > 1:
         raise InputError(
-            f"availability.mean_on, availability.mean_off: 1/{mean_on:g} + 1/{mean_off:g} is above 1; "
-            "expected longer runs"
+            f"availability.mean_on, availability.mean_off: 1/{mean_on:g} + 1/{mean_off:g} is above 1; expected longer "
+            "mean online or offline periods"
         )
     shared = correlation * (2 - anew) / (1 + correlation * (1 - anew))
     levels = [anew * mean_on / (mean_on + mean_off), anew]

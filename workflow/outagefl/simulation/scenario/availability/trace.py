@@ -72,6 +72,7 @@ def _nobody(state: NDArray[np.int8], unknown: str, start_slot: int, rounds: int)
     busy = np.flatnonzero(_online(state, unknown).any(axis=1))
     where = f"in {len(busy)} of {len(state)} slots, from {busy[0]} to {busy[-1]}" if len(busy) else "in no slot"
     return (
-        f"availability.start_slot: {start_slot}: in the {rounds} slots followed from there on, one a round, none of "
-        f"{state.shape[1]} devices is ever online (unknown: {unknown}); in the whole trace one is {where}"
+        f"availability.start_slot: {start_slot}: none of the {state.shape[1]} devices is ever online in the {rounds} "
+        f"slots that the run uses from there on, one per round (unknown: {unknown}); in the whole trace, devices are "
+        f"online {where}"
     )

@@ -20,7 +20,7 @@ def probabilities(clients: int, partition: Partition, seed: int, *, labels: str)
     """
     mix = partition.drawn_mix() if labels == "drawn" else partition.realised_mix()
     if mix is None:
-        raise InputError(f"availability.probability.base.labels: the partition knows no {labels} label mixes")
+        raise InputError(f"availability.probability.base.labels: the partition provides no {labels} label mixes")
     return mix @ class_contributions(mix.shape[1], seed)
 
 

@@ -19,8 +19,8 @@ def edges(clients: int, rng: np.random.Generator, *, degree: int) -> Edges:
     description = f"random_regular with {clients} clients and degree {degree}"
     if clients * degree % 2:
         raise InputError(
-            f"topology {description}: clients * degree is odd, there is no such graph; "
-            f"take degree {degree - 1} or {degree + 1}, or an even number of clients"
+            f"topology {description}: clients * degree is odd, so there is no such graph; use degree {degree - 1} or "
+            f"{degree + 1}, or an even number of clients"
         )
     complement = 2 * degree >= clients
     drawn = clients - 1 - degree if complement else degree
@@ -29,4 +29,4 @@ def edges(clients: int, rng: np.random.Generator, *, degree: int) -> Edges:
         graph: nx.Graph[int] = nx.random_regular_graph(drawn, clients, seed=rng)
         return nx.complement(graph) if complement else graph
 
-    return require_connected(draw, description, "with degree 3 or more nearly all are")
+    return require_connected(draw, description, "nearly all graphs of degree 3 or more are connected")

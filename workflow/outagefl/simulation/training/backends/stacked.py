@@ -77,7 +77,7 @@ class Stacked(Backend):
                 if len(stack) == 1:
                     raise
             self._most_models = -(-len(stack) // 2)
-            log.info("no memory for %d models at once; going on with %d", len(stack), self._most_models)
+            log.info("not enough memory for %d models at once; continuing with %d", len(stack), self._most_models)
             torch.cuda.empty_cache()
         return torch.cat(results) if results else torch.empty(0, 0)
 

@@ -79,7 +79,9 @@ def cached(name: str, make: Callable[[], bytes]) -> bytes:
                 with replacing(file) as new:
                     new.write_bytes(hashlib.sha256(make()).digest() + make())
                 return make()
-    log.warning("compiled code cannot be kept, so every job compiles; set XDG_CACHE_HOME to a folder of your own")
+    log.warning(
+        "compiled code cannot be cached, so every job compiles it again; set XDG_CACHE_HOME to a folder of your own"
+    )
     return make()
 
 
