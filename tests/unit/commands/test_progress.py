@@ -106,7 +106,8 @@ echo "outagefl: note: local: svhn: not read"; echo "Building DAG of jobs..."
 echo '{Event(PLANNED, 7, missing=["runs/sfg/a"]).line()}'; echo '{Event(STARTED, 7).line()}'; sleep 0.5
 echo "Error in rule train:"; echo '{Event(FAILED, 7).line()}'
 echo "08:00:00 a: round 1/2"; echo "outagefl: 1 of 2 runs failed"; echo "    no idea"; echo "===="
-echo "Exiting because a job execution failed."; echo "outagefl: results/logs/train/sfg.log: 1 of 2 runs failed"; exit 1
+echo "Exiting because a job execution failed."; echo "outagefl: results/logs/train/sfg.log: 1 of 2 runs failed"
+echo "    no idea"; exit 1
 """
 
 
@@ -128,7 +129,7 @@ def printed(script: str, terminal: str) -> tuple[int, str]:
 def test_notes_and_errors_stay_and_all_else_is_drawn_again_in_place() -> None:
     status, text = printed(FAILS, "xterm")
     assert status == 1
-    assert "0 of 1 runs are trained" in text
+    assert "0 of 1 run is trained" in text
     kept = [""]  # the screen
     for part in re.split(r"(\x1b\[[\d;?]*\w|\n)", text):
         if part == "\n":
@@ -146,7 +147,7 @@ def test_notes_and_errors_stay_and_all_else_is_drawn_again_in_place() -> None:
 @pytest.mark.slow
 def test_without_a_terminal_a_line_says_how_far_it_is() -> None:
     _, text = printed(FAILS, "dumb")
-    assert re.search(r"^\d\d:\d\d  About \S+ s left. 0 of 1 runs are trained.  Snakemake prepares", text, re.MULTILINE)
+    assert re.search(r"^\d\d:\d\d  About \S+ s left. 0 of 1 run is trained.  Snakemake prepares", text, re.MULTILINE)
     assert "\x1b" not in text
 
 

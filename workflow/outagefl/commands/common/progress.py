@@ -52,6 +52,8 @@ class Progress:
         self._began: dict[int, float] = {}  # job → start time
         self._ended: dict[int, float] = {}
         self._is_error = False
+        self._is_repeat = False  # whether the current error was shown before, and the workflow repeats it at its end
+        self._shown: set[str] = set()  # the first lines of the notes and errors that were shown
         self.share = 0.0  # between 0 and 1
 
     def read(self, line: str, view: View) -> bool:
@@ -66,6 +68,12 @@ class Progress:
         is_note = line.startswith(("outagefl: note: ", "outagefl: warning: "))
         error_continues = self._is_error and not line.startswith("===")  # "===" ends the log of a failed job
         self._is_error = not is_note and (error_continues or line.startswith("outagefl: "))
+        if line.startswith("outagefl: "):
+            message = line.removeprefix("outagefl: ")
+            self._is_repeat = message.partition(".log: ")[2] in self._shown
+            self._shown.add(message)
+        elif self._is_error and self._is_repeat:
+            return True  # the first line has named the log, and the failed runs are listed above
         if is_note or self._is_error:
             view.say(line)
         return is_note or self._is_error
@@ -101,11 +109,8 @@ class Progress:
             for job, parts in self._seconds.items()
         }
         self.share = sum(done.values()) / (sum(sum(parts.values()) for parts in self._seconds.values()) or 1)
-        count = (
-            f"{len(self._runs & self._finished)} of {len(self._runs)} runs are trained"
-            if self._runs
-            else "No run is missing"
-        )
+        runs = "1 run is" if len(self._runs) == 1 else f"{len(self._runs)} runs are"
+        count = f"{len(self._runs & self._finished)} of {runs} trained" if self._runs else "No run is missing"
         yield f"About {duration(self._seconds_left(done, max(self._cores, len(logs))))} left. {count}."
         yield from [f"  {log[-1]}" for log in logs.values()] or ["  Snakemake prepares the next jobs."]
 
