@@ -75,7 +75,7 @@ properties:
       additionalProperties: true
       type: object
     default: {}
-    description: a mapping of a study's name to settings laid over it
+    description: a mapping of a study's name to settings that override the study's
     type:
     - object
     - 'null'

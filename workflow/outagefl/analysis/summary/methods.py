@@ -101,7 +101,7 @@ def _notes(index: pd.DataFrame, root: Path) -> list[str]:
     notes = []
     with suppress(DataError, OSError):  # a kept report has no runs beside it
         if diverged := runs.divergence_note(index, root):
-            notes.append(f"Runs that diverged, and count as guessing from then on: {diverged}.")
+            notes.append(f"Runs that diverged, and are scored at chance level from then on: {diverged}.")
     if tuning.FACTOR not in index and index["method"].nunique() > 1:
         notes.append("The methods were not tuned equally, so a difference may come from their learning rates.")
     return notes
