@@ -1,4 +1,4 @@
-"""The study and the selection of docs/how_to/fleets.md, exactly as the page prints them."""
+"""The study of docs/how_to/fleets.md and the selection of the plug-in reference, exactly as they are printed."""
 
 import json
 import re
@@ -18,7 +18,8 @@ def study(project):
     folder = project.root / "buffering"
     (folder / "simulation" / "cohorts").mkdir(parents=True)
     (folder / "study.yaml").write_text(printed("yaml", PAGE, "A complete study"))
-    (folder / "simulation" / "cohorts" / "longest_waiting.py").write_text(printed("python", PAGE, "Cohorts"))
+    selection = printed("python", "docs/reference/plugins.md", "Cohorts and clocks")
+    (folder / "simulation" / "cohorts" / "longest_waiting.py").write_text(selection)
     return folder
 
 

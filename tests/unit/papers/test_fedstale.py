@@ -45,5 +45,5 @@ def test_the_expected_step_is_that_of_full_participation(beta):
 
 def test_the_page_shows_the_example_as_it_is():
     blocks = (REPOSITORY / "docs/how_to/add_a_study.md").read_text(encoding="utf-8").split("```")[1::2]
-    for block, file in zip(blocks, ("simulation/rules/server/fedstale.py", "study.yaml", "claims.yaml"), strict=False):
+    for block, file in zip(blocks, ("study.yaml", "claims.yaml"), strict=False):
         assert block.partition("\n")[2] in (EXAMPLE / file).read_text(encoding="utf-8")

@@ -9,7 +9,6 @@ from matplotlib.figure import Figure
 from outagefl import hooks
 from outagefl.analysis.distinct_styles import distinct_looks
 from outagefl.analysis.drawing import save, theme
-from outagefl.analysis.looks import distinct_looks
 from outagefl.analysis.runs import data_note, factors, read_index
 from outagefl.analysis.text.figure_text import drawn_by, literal
 
