@@ -157,11 +157,11 @@ fedswe:
     least: true
     unit: points
   F2-km:
-    headline: Lead over the best method without extra information
+    headline: Lead over the best comparable baseline
     role: lead
     source: Table 2 and text of 7.2
     quote: FedSWE consistently outperforms the algorithms not aided by heavy memory or known statistics
-    text: FedSWE (k = 100) is at least 1.2 points ahead of every method without stored updates or known availability
+    text: FedSWE is at least 1.2 points ahead of every method that neither stores updates nor knows the availability
     experiment: dynamics
     statistic: {kind: ordering, order: [fedswe_km, *unaided]}
     each: [task, availability]
@@ -926,7 +926,7 @@ dflaa:
     unit: points
     note: the paper infers it from the lead over SWIFT, which also weighs a node's own model differently; these runs isolate the factor
   D3-weights:
-    headline: Smallest lead over plain averaging
+    headline: Gain from its weights over equal weights (worst case)
     role: reason
     source: VI-A, Table III
     quote: DFL-AA achieves the highest accuracy in every configuration across both datasets.

@@ -154,7 +154,7 @@ calibration:
 
 experiments:
   dynamics:                   # Tables 2 and 7
-    title: Every algorithm under three dynamics of unavailability
+    title: The methods under changing availability
     factors:
       task: [svhn, cifar10, cinic10]
       availability: [stationary, staircase, sine]
@@ -180,7 +180,7 @@ experiments:
     methods: [fedswe_k0, fedavg_active, fedavg_all, fedau, f3ast, fedavg_known, mifa]
     analysis: {baseline: fedswe_k0, level: partition.alpha, figures: [accuracy_over_time, accuracy_by_level]}
   bias:                       # Figure 3, which shows only FedAvg
-    title: FedAvg under ever less stationary unavailability
+    title: FedAvg as availability varies more over time
     setting: {task: svhn, availability: common_sine, rounds: 1000}
     factors:
       availability.probability.base.probability: [0.1, 0.5, 0.9]

@@ -3,7 +3,7 @@
 # These are the numbers of the full study. A smaller scale replaces some of them. "Our choice" marks values on which the
 # article is silent.
 title: "SFG: self-inclusive freshness-weighted gossip under client outages"
-idea: Clients average models with their neighbours, and weight each model, their own too, by how fresh it is.
+idea: Clients weight their neighbours' models and their own by freshness; SFG-Cut also drops very stale models.
 engine: gossip
 own_settings: true            # the article gives no settings
 caveats: >-

@@ -7,7 +7,7 @@ import pandas as pd
 import pytest
 import yaml
 
-from tests.workflow.conftest import outagefl
+from tests.workflow.conftest import REPOSITORY, outagefl
 from tests.workflow.test_ones_own import printed
 
 PAGE = "docs/how_to/fleets.md"
@@ -18,7 +18,8 @@ def study(project):
     folder = project.root / "buffering"
     (folder / "simulation" / "cohorts").mkdir(parents=True)
     (folder / "study.yaml").write_text(printed("yaml", PAGE, "A complete study"))
-    selection = printed("python", "docs/reference/plugins.md", "Cohorts and clocks")
+    reference = (REPOSITORY / "docs/reference/plugins.md").read_text()
+    selection = reference.partition("# simulation/cohorts/longest_waiting.py\n")[2].partition("```")[0]
     (folder / "simulation" / "cohorts" / "longest_waiting.py").write_text(selection)
     return folder
 

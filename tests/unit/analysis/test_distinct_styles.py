@@ -34,6 +34,11 @@ def test_a_few_methods_without_a_style_differ_in_colour():
     assert len({look["color"] for look in looks([f"rule_{number}" for number in range(8)]).values()}) == 8
 
 
+def test_a_method_without_a_style_gives_way_to_a_packaged_one_of_a_near_colour():
+    own, packaged = (np.array(to_rgb(look["color"])) for look in looks(["fedavg", "mifa"]).values())
+    assert np.linalg.norm(own - packaged) > 0.45
+
+
 def test_declared_colours_and_labels_stay():
     styles = {"a": {"colour": "#222222"}, "b": {"colour": "#222222", "label": "Second"}}
     first, second = looks(["a", "b"], styles).values()

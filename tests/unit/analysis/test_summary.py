@@ -38,7 +38,7 @@ def finding(*claims):
     return findings(to_table(claims))["mine"]
 
 
-def store(folder, studies, claims=None, settings=("only",), tuned=False):
+def store(folder, studies, claims=None, settings=("only",), tuned=False, baselines="a"):
     """Write results in which method ``b`` is two points ahead of the baseline ``a``, and ``c`` one point behind."""
     for study, content in studies.items():
         for experiment in content["experiments"]:
@@ -53,7 +53,7 @@ def store(folder, studies, claims=None, settings=("only",), tuned=False):
                 for method, gain in (("a", 0), ("b", 2), ("c", -1))
                 for seed in range(3)
             )
-            write_csv(comparisons(scores, ["a"], 0.5), folder / study / experiment / "comparisons.csv")
+            write_csv(comparisons(scores, list(baselines), 0.5), folder / study / experiment / "comparisons.csv")
             index = scores[["method", "seed"]].assign(study=study, experiment=experiment, run="runs/none", checksum="")
             write_csv(
                 index.assign(hyperparameters="tuned") if tuned else index, folder / study / experiment / "runs.csv"
@@ -94,11 +94,11 @@ def test_every_verdict_has_one_of_five_outcomes_as_the_manual_says():
     ("changes", "label"),
     [
         ({}, "Holds."),
-        ({"verdict": "direction holds, size open"}, "Holds (size not confirmed)."),
+        ({"verdict": "direction holds, size open"}, "Holds (size uncertain)."),
         ({"verdict": "direction only"}, "Holds but smaller."),
         ({"verdict": "negligible"}, "Holds but smaller (too small to matter)."),
         ({"verdict": "not reproduced"}, "Does not hold."),
-        ({"verdict": "too close to call here", "seeds_needed": 61}, "Undecided (about 61 seeds needed)."),
+        ({"verdict": "too close to call here", "seeds_needed": 61}, "Undecided (about 61 seeds would decide)."),
     ],
 )
 def test_a_judged_claim_has_its_outcome_and_both_values(changes, label):
@@ -156,9 +156,15 @@ def test_the_main_result_hides_no_other():
         "Does not hold. Ablation",
     ]
     assert found.tally == "Of 4 tested claims, 1 holds, 2 do not hold, 1 is undecided."
+    assert found.details["Claims that do not hold"].startswith("A: Mine wins. O: ")
     agreeing = finding(LEAD, replace(ablation, verdict="reproduced"))
     assert len(agreeing.statements) == 1
     assert agreeing.details["Ablation"].startswith("Holds. Ablation")
+
+
+def test_an_uncertain_size_says_what_would_confirm_it():
+    found = finding(replace(LEAD, verdict="direction holds, size open", size_low=3, size_high=5))
+    assert "between 3.0 and 5.0" in found.details["Size"]
 
 
 def test_of_several_main_claims_the_first_with_a_verdict_leads():
@@ -187,13 +193,33 @@ def test_a_study_without_claims_ends_with_its_ranked_methods(tmp_path, capsys):
         ["My study"],
         [""],
         ["Three rules, 3 seeds"],
-        ["method", "accuracy (%)", "points over Base [95 % CI]", "paired test"],
-        ["b", "83.0", "+2.00 [+1.95, +2.05]", "better"],
+        ["method", "accuracy (%)", "points over Base [95 % CI]"],
+        ["b", "83.0", "+2.00 [+1.95, +2.05] better"],
         ["Base", "81.0", "baseline"],
-        ["c", "80.0", "−1.00 [−1.02, −0.98]", "worse"],
+        ["c", "80.0", "−1.00 [−1.02, −0.98] worse"],
     ]
     assert "not tuned equally" in lines[7][0]
     assert lines[-1][0].startswith(f"{tmp_path / 'report.html'}: ")
+
+
+def test_every_baseline_gets_a_column(tmp_path):
+    [study] = read_summaries(store(tmp_path, mine(), baselines="ca"))
+    assert [heading.split()[2] for heading in study.methods.headings[2:]] == ["c", "a"]
+    rows = [[cell.split()[0] for cell in row.cells] for row in study.methods.overall]
+    assert rows == [
+        ["b", "83.0", "+3.00", "+2.00"],
+        ["a", "81.0", "+1.00", "baseline"],
+        ["c", "80.0", "baseline", "−1.00"],
+    ]
+
+
+def test_a_table_without_a_significant_difference_says_so(tmp_path):
+    file = store(tmp_path, mine()) / "mine/main/comparisons.csv"
+    assert "No difference is significant" not in format_summaries(read_summaries(tmp_path))
+    file.write_text(re.sub("better|worse", "unresolved", file.read_text()))
+    text = format_summaries(read_summaries(tmp_path))
+    assert "] undecided" in text
+    assert "No difference is significant" in text
 
 
 def test_few_settings_are_ranked_one_by_one_and_many_by_their_mean(tmp_path):

@@ -17,6 +17,7 @@ from outagefl.study.styles import style_of, styles_in_use, use_styles
 COLOURS = (*OTHER_COLOURS, "#ee7733", "#0077bb", "#33bbee", "#ee3377", "#cc3311", "#009988", "#222222", "#999999")
 DASHES: tuple[Dash, ...] = ("-", "--", "-.", ":", *OTHER_DASHES)
 SIMILAR = 0.18  # a distance in the unit cube of red, green and blue, below which thin lines are hard to tell apart
+CLEARLY_APART = 0.45  # the distance that a colour must keep if we are free to choose it
 
 Look = tuple[str, Dash]
 
@@ -31,7 +32,7 @@ def distinct_looks(methods: Sequence[str]) -> Iterator[None]:
     for method in ordered:
         style = line_style(method)
         colour, dash = style["color"], style["linestyle"]
-        if "colour" not in style_of(method) and _distance(colour, taken) < SIMILAR:
+        if "colour" not in style_of(method) and _distance(colour, taken) < CLEARLY_APART:
             colour = max(COLOURS, key=lambda each: _distance(each, taken))
         dash = next((each for each in (dash, *DASHES) if not _is_taken(colour, each, taken)), dash)
         taken.append((colour, dash))

@@ -72,6 +72,9 @@ def _cells(row: ClaimResult) -> tuple[str, ...]:
 
 
 def _aligned(rows: Sequence[Sequence[str]], width: int) -> Iterator[str]:
+    # A column without any value, such as the p-values of a demonstration, only makes the lines longer.
+    filled = [place for place in range(len(rows[0])) if any(row[place] != DASH for row in rows[1:])]
+    rows = [[row[place] for place in filled] for row in rows]
     longest = [max(len(row[place]) for row in rows) for place in range(len(rows[0]))]
     for row in rows:
         line = "  ".join(cell.ljust(room) for cell, room in zip(row, longest, strict=True)).rstrip()

@@ -22,7 +22,7 @@ DESCRIPTIONS = "describe/report.html"
 REPORT = "report.html"
 INDEX = "runs.csv"
 FILES = {
-    REPORT: "the report, with the curves and everything behind these answers",
+    REPORT: "the report, with the curves and the details of these answers",
     INDEX: "all runs",
     DESCRIPTIONS: "data sets, partitions and traces",
 }

@@ -84,7 +84,8 @@ class Source:
             return f"sha256:{_local_checksum(self.local)}"
         if advice := self.entry.get("local_only"):
             raise DataError(
-                f"config: local: the source {self.name!r} has no download; expected {self.name}: <path>. {advice}"
+                f"config: local: the source {self.name!r} has no download; expected {self.name}: <path>. "
+                f"Pass --local {self.name}=PATH. {advice}"
             )
         return self.official_identity
 

@@ -90,9 +90,7 @@ def test_lines_fit_a_terminal_and_show_every_claim_that_was_tested():
     assert max(map(len, lines)) <= 120
     assert max(map(len, format_claims(evaluated(), 160).splitlines())) == 160
     assert all((f"X{place}-claim" in "\n".join(lines)) == (place % 5 != 4) for place in range(40))
-    assert [
-        line for line in lines if line.startswith("X1-claim ") and "≈" in line and "holds (size not confirmed)" in line
-    ]
+    assert [line for line in lines if line.startswith("X1-claim ") and "≈" in line and "holds (size uncertain)" in line]
     assert [line for line in lines if line.startswith("sfg: 21 of 26 claims") and "report.html" in line]
 
 

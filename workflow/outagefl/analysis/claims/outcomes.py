@@ -30,7 +30,7 @@ OF_VERDICTS = {
     verdicts.TOO_CLOSE: UNDECIDED,
 }
 _QUALIFIERS = {  # what a reader would lose by seeing the outcome alone
-    verdicts.SIZE_OPEN: "size not confirmed",
+    verdicts.SIZE_OPEN: "size uncertain",
     verdicts.LARGER: "larger than published",
     verdicts.NEGLIGIBLE: "too small to matter",
     verdicts.UNCALIBRATED: "baselines miss their published values",
@@ -53,11 +53,11 @@ def qualifier(result: ClaimResult) -> str:
     if result.fidelity == fidelity.DEMONSTRATION:
         return _QUALIFIERS[verdicts.DEMONSTRATION]
     if outcome(result) == UNDECIDED and not math.isnan(result.seeds_needed):
-        return f"about {result.seeds_needed:,.0f} seeds needed"
+        return f"about {result.seeds_needed:,.0f} seeds would decide"
     return _QUALIFIERS.get(result.verdict, "")
 
 
 def describe_outcome(result: ClaimResult, *limits: str) -> str:
-    """Return the outcome with its qualifier and any further limits in brackets: ``holds (size not confirmed)``."""
+    """Return the outcome with its qualifier and any further limits in brackets: ``holds (size uncertain)``."""
     remarks = ", ".join(filter(None, [qualifier(result), *limits]))
     return f"{outcome(result)} ({remarks})" if remarks else outcome(result)

@@ -18,6 +18,7 @@ from outagefl.study import tuning
 ALL = "all settings"
 BETTER = "better"
 WORSE = "worse"
+UNRESOLVED = "unresolved"
 SIGNIFICANT = (BETTER, WORSE)  # the results of ``decide`` that report a significant difference
 TESTS = ["p_t", "p_wilcoxon", "p_sign", "p_equivalence"]
 COMPARED = ["n", "wins", "losses", "difference", "low", "high", "effect", *TESTS]  # what ``compare`` returns
@@ -129,7 +130,12 @@ def decide(difference: float, p: float, p_equivalence: float) -> str:
         return ""
     if p < effects.ALPHA:
         return BETTER if difference > 0 else WORSE
-    return "equivalent" if p_equivalence < effects.ALPHA else "unresolved"
+    return "equivalent" if p_equivalence < effects.ALPHA else UNRESOLVED
+
+
+def decision_label(decision: str) -> str:
+    """Return a result of ``decide`` in the word that readers know from the outcomes of claims."""
+    return "undecided" if decision == UNRESOLVED else decision
 
 
 def comparison_table(comparisons: pd.DataFrame) -> pd.DataFrame:

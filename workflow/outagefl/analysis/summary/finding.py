@@ -71,11 +71,13 @@ class Finding:
         lead: The main claim.
         others: The same claim under equal tuning, and the claims with the role ``reason``, where these were run.
         counts: How many of all the study's claims have each outcome, among those that training runs have tested.
+        failed: All its claims that do not hold, including those of the theory.
     """
 
     lead: ClaimResult
     others: tuple[ClaimResult, ...]
     counts: Counter[str]
+    failed: tuple[ClaimResult, ...]
 
     @property
     def has_verdict(self) -> bool:
@@ -126,7 +128,9 @@ class Finding:
             "Claim": f"{lead.text} ({lead.source})" if lead.source else lead.text,
             "Comparison shown": lead.comparison,
             "Confidence level": "" if math.isnan(lead.level) else f"{100 * lead.level:.4g}{NO_BREAK}%",
+            "Size": _describe_size(lead),
             "Ablation": ablations,
+            "Claims that do not hold": " ".join(f"{each.id}: {each.text.removesuffix('.')}." for each in self.failed),
             "Runs of this comparison": conditions(lead),
             "Differences from the paper": describe_fidelity(lead),
             "Calibration": calibration(lead),
@@ -146,14 +150,17 @@ def findings(evaluated: pd.DataFrame) -> dict[str, Finding]:
     claims = sorted(
         headline_claims(evaluated), key=lambda each: (each.verdict == verdicts.NOT_RUN, not has_verdict(each))
     )
-    tested = [each for each in verdicts.from_table(evaluated) if each.n and has_verdict(each)]
+    judged = [each for each in verdicts.from_table(evaluated) if has_verdict(each)]
     found = {}
     for study in evaluated["study"].unique():
         own = [each for each in claims if each.study == study]
         if leads := _first_claim(own, "lead"):
             others = [*leads[1:], *_first_claim(own, "reason")]
-            counts = Counter(outcomes.outcome(each) for each in tested if each.study == study)
-            found[study] = Finding(leads[0], tuple(each for each in others if each.verdict != verdicts.NOT_RUN), counts)
+            counts = Counter(outcomes.outcome(each) for each in judged if each.study == study and each.n)
+            failed = tuple(each for each in judged if each.study == study and outcomes.outcome(each) == outcomes.FAILS)
+            found[study] = Finding(
+                leads[0], tuple(each for each in others if each.verdict != verdicts.NOT_RUN), counts, failed
+            )
     return found
 
 
@@ -161,6 +168,17 @@ def _first_claim(results: list[ClaimResult], role: str) -> list[ClaimResult]:
     """Return the results of the first claim with a role. There are two if it was judged both untuned and tuned."""
     with_role = [each for each in results if each.role == role]
     return [each for each in with_role if each.id == with_role[0].id]
+
+
+def _describe_size(result: ClaimResult) -> str:
+    """Say what would confirm the size of an effect, if that is still open."""
+    if result.verdict != verdicts.SIZE_OPEN or math.isnan(result.size_low):
+        return ""
+    low, high = format_number(result.size_low), format_number(result.size_high)
+    wanted = f"above {low}" if math.isinf(result.size_high) else f"between {low} and {high}"
+    return (
+        f"It is confirmed once the effect lies significantly {wanted}. These seeds neither show that nor rule it out."
+    )
 
 
 def _describe_measurement(result: ClaimResult) -> str:

@@ -2,7 +2,6 @@
 
 import textwrap
 from collections.abc import Iterator, Sequence
-from dataclasses import astuple
 
 from outagefl.analysis.summary.finding import Finding
 from outagefl.analysis.summary.methods import RankedMethods
@@ -50,7 +49,8 @@ def _labelled_texts(study: StudySummary, *, is_brief: bool) -> dict[str, list[st
         texts["Claims"] = ["`outagefl claims` lists them. One with `headline` and `role: lead` would stand here."]
     if study.methods and is_brief:
         ranked = [f"{row.method} {row.accuracy}".replace(" ", NO_BREAK) for row in study.methods.overall]
-        texts["Accuracy"] = [f"{', '.join(ranked)}{NO_BREAK}%"]
+        mean = f" (means of {study.methods.averaged} settings)" if study.methods.averaged > 1 else ""
+        texts["Accuracy"] = [f"{', '.join(ranked)}{NO_BREAK}%{mean}"]
     return texts
 
 
@@ -67,12 +67,14 @@ def _hanging_lines(heading: str, texts: Sequence[str], width: int) -> list[str]:
 
 
 def _table(methods: RankedMethods, width: int) -> Iterator[str]:
-    cells = {setting: [astuple(row) for row in rows] for setting, rows in methods.settings.items()}
+    cells = {setting: [row.cells for row in rows] for setting, rows in methods.settings.items()}
     everything = [methods.headings, *(row for rows in cells.values() for row in rows)]
-    name, accuracy, difference, _ = (max(map(len, column)) for column in zip(*everything, strict=True))
+    widths = [max(map(len, column)) for column in zip(*everything, strict=True)]
 
     def line(row: Sequence[str]) -> str:
-        return f"    {row[0]:<{name}}  {row[1]:>{accuracy}}  {row[2]:<{difference}}  {row[3]}".rstrip()
+        padded = [cell.ljust(room) for cell, room in zip(row, widths, strict=True)]
+        padded[1] = row[1].rjust(widths[1])  # the accuracies
+        return f"    {'  '.join(padded)}".rstrip()
 
     yield from _indented(methods.title, width)
     yield line(methods.headings)

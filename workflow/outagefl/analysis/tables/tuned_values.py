@@ -62,7 +62,7 @@ def _cells(search: Search, keys: list[str]) -> dict[str, str]:
 def _caption(found: list[Search]) -> str:
     trials = found[0].trials
     seeds = counted(str(len(trials[0]["scores"])), "seeds")
-    text = "chosen values, and accuracy (%) on held-out training images."
+    text = "chosen values, and accuracy (%) on held-out training samples."
     at_edge = ", ".join(dict.fromkeys(label(search.method) for search in found if search.edges))
     if budget := found[0].budget:
         text += (

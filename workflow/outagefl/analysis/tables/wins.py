@@ -7,9 +7,14 @@ import pandas as pd
 
 from outagefl.analysis.layout import signed
 from outagefl.analysis.runs import last_rounds, scores
-from outagefl.analysis.stats.comparisons import ALL, comparisons
+from outagefl.analysis.stats.comparisons import ALL, comparisons, decision_label
 from outagefl.analysis.styles import label, labels
 from outagefl.analysis.writers import DASH, NO_BREAK, Table, p_value
+
+POOLED = (
+    f" Pairs with the same seed are not independent, so in the rows {ALL} all tests count seeds, and the sign test "
+    "counts a seed for the method that wins most of its pairs."
+)
 
 
 def tabulate(
@@ -17,7 +22,8 @@ def tabulate(
 ) -> Table:
     """A row per baseline, setting and other method; tidy: as ``comparisons.comparisons`` has them."""
     tidy = comparisons(scores(index, root, tail), baseline, equivalence_margin).dropna(subset="n")
-    return Table(tidy, _shown(tidy), _caption(baseline, tail, equivalence_margin))
+    is_pooled = tidy["setting"].str.startswith(ALL).any()
+    return Table(tidy, _shown(tidy), _caption(baseline, tail, equivalence_margin) + (POOLED if is_pooled else ""))
 
 
 def _shown(tidy: pd.DataFrame) -> pd.DataFrame:
@@ -31,7 +37,8 @@ def _shown(tidy: pd.DataFrame) -> pd.DataFrame:
             "mean difference": tidy["difference"].map(signed),
             "95 % interval": intervals,
             "p (sign test)": tidy["p_sign_holm"].map(p_value),
-            "decision": tidy["decision"],
+            "p (t-test)": tidy["p_t_holm"].map(p_value),
+            "decision": tidy["decision"].map(decision_label),
         }
     )
     rows = [tidy["setting"], tidy["method"].map(labels(tidy["method"]))]
@@ -47,7 +54,6 @@ def _caption(baselines: Sequence[str], tail: float, margin: float) -> str:
         f"in how many pairs of runs a method is more accurate than {name} (mean over the {last_rounds(tail)}), and by "
         "how many points on average, with the 95 % t interval. The decision is better or worse if the paired t-test "
         f"is significant, equivalent if the difference is significantly within ±{margin:g} points, and otherwise "
-        "unresolved. Sign tests are exact. All p-values are Holm-corrected, and the significance level is 0.05. "
-        f"Pairs with the same seed are not independent, so in the rows {ALL} all tests count seeds, and the sign test "
-        "counts a seed for the method that wins most of its pairs."
+        "undecided. The p-values are Holm-corrected and the intervals are not, so the interval of an undecided "
+        "difference may exclude zero."
     )

@@ -55,5 +55,8 @@ def curves(
             axes.set(**{f"{axis}scale": "log"})
             drawing.plain_numbers(getattr(axes, f"{axis}axis"))
     dotted = [Line2D([], [], label=reference, **DOTTED)] if reference else []
-    drawing.legend(figure, [*(drawing.lines(entries, look) if by else []), *dotted])
+    has_lines = "low" not in values or "expected" in values
+    dots: dict[str, Any] = {} if has_lines else {"linestyle": "", "marker": "o", "markersize": 4}
+    named = drawing.lines(entries, lambda entry: {**look(entry), **dots}) if by else []
+    drawing.legend(figure, [*named, *dotted])
     return figure

@@ -6,7 +6,7 @@ from pathlib import Path
 from outagefl.analysis.runs import data_note, divergence_note, no_update_note, read_index, scores
 from outagefl.analysis.stats.comparisons import comparison_table, comparisons
 from outagefl.analysis.styles import label
-from outagefl.analysis.writers import write_csv, write_html, write_latex
+from outagefl.analysis.writers import DASH, write_csv, write_html, write_latex
 from outagefl.conversion import accepts_mappings
 from outagefl.study.settings import ExperimentAnalysis
 
@@ -35,10 +35,12 @@ def write_comparisons(
     index = read_index(index_file)
     table = comparisons(scores(index, root, analysis.tail), baselines, analysis.equivalence_margin)
     spread = " ± half the 95 % t interval" if table["mean_low"].notna().any() else ""
-    caption = (
-        f"{title}: mean{spread} over seeds, paired differences to "
-        f"{' and to '.join(map(label, baselines))}; paired t-test, Holm-corrected: * p < .05, ** p < .01, *** p < .001."
+    is_alone = table["method"].nunique() == 1
+    tests = (
+        f", paired differences to {' and to '.join(map(label, baselines))}; "
+        "paired t-test, Holm-corrected: * p < .05, ** p < .01, *** p < .001"
     )
+    caption = f"{title}: mean{spread} over seeds{'' if is_alone else tests}."
     if diverged := divergence_note(index, root):
         caption += f" Runs that diverged and are scored at chance level from then on: {diverged}."
     if idle := no_update_note(index, root):
@@ -47,5 +49,7 @@ def write_comparisons(
         caption += f" Data: {note}."
     write_csv(table, output["comparisons"])
     shown = comparison_table(table)
+    if is_alone:
+        shown = shown.loc[:, (shown != DASH).any()]
     write_latex(shown, output["tex"], caption, experiment.replace("/", "-"))
     write_html(shown, output["html"], caption)

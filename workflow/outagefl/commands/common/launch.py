@@ -15,7 +15,7 @@ from snakemake.common import SNAKEFILE_CHOICES
 from outagefl import packaged
 from outagefl.commands.common.arguments import add_config, add_cores, enter, given_settings
 from outagefl.commands.common.display import display
-from outagefl.commands.common.progress import Progress, job_seconds
+from outagefl.commands.common.progress import Progress, has_recorded_costs, job_seconds
 from outagefl.commands.estimate import count_cores
 from outagefl.errors import OutageflError
 from outagefl.execution.cache.plan import Plan
@@ -71,7 +71,10 @@ class Launch:
 
     def run(self, plan: Plan, *targets: str) -> int:
         """Make the targets, by default the report, while showing progress. Return Snakemake's exit status."""
-        progress = Progress(job_seconds(self.project.resolved, plan, self.cores), self.cores)
+        settings = self.project.resolved
+        progress = Progress(
+            job_seconds(settings, plan, self.cores), self.cores, has_costs=has_recorded_costs(settings, plan)
+        )
         os.environ[events.VARIABLE] = "1"
         with display(lambda: progress.share) as view:
             read = partial(progress.read, view=view)

@@ -36,13 +36,15 @@ class Progress:
         share: The fraction of all work that is done. ``lines`` updates it.
     """
 
-    def __init__(self, cost: Callable[[Event], dict[str, float]], cores: int) -> None:
+    def __init__(self, cost: Callable[[Event], dict[str, float]], cores: int, *, has_costs: bool = True) -> None:
         """Start with no known jobs.
 
         Args:
             cost: Returns the expected core-seconds of each part of a planned job (see ``job_seconds``).
             cores: The number of cores that the workflow uses.
+            has_costs: Whether ``cost`` rests on measurements. If not, no time is shown until the speed is observed.
         """
+        self._has_costs = has_costs
         self._cost = cost
         self._cores = cores
         self._seconds: dict[int, dict[str, float]] = {}  # job → expected seconds of each of its parts
@@ -111,7 +113,10 @@ class Progress:
         self.share = sum(done.values()) / (sum(sum(parts.values()) for parts in self._seconds.values()) or 1)
         runs = "1 run is" if len(self._runs) == 1 else f"{len(self._runs)} runs are"
         count = f"{len(self._runs & self._finished)} of {runs} trained" if self._runs else "No run is missing"
-        yield f"About {duration(self._seconds_left(done, max(self._cores, len(logs))))} left. {count}."
+        if self._has_costs or time() - min(self._began.values()) > 2 * HALF_LIFE:
+            yield f"About {duration(self._seconds_left(done, max(self._cores, len(logs))))} left. {count}."
+        else:
+            yield f"Measuring the speed. {count}."
         yield from [f"  {log[-1]}" for log in logs.values()] or ["  Snakemake prepares the next jobs."]
 
     def _seconds_left(self, done: dict[int, float], at_once: int) -> float:
@@ -131,6 +136,16 @@ class Progress:
         speed = (sum(done.values()) / elapsed) ** (1 - 0.5 ** (elapsed / HALF_LIFE)) if elapsed else 1.0
         waiting = {job: sum(self._seconds[job].values()) for job in self._seconds.keys() - self._ended.keys()}
         return sum(total - done[job] or total / 10 for job, total in waiting.items()) / speed / at_once
+
+
+def has_recorded_costs(settings: Settings, plan: Plan) -> bool:
+    """Return whether the time of any run is known beforehand. It is not for a user's own data or network."""
+    costs = recorded_costs(settings.device)
+    for run in plan.runs.values():
+        with suppress(ConfigError):
+            costs.run(run.settings, published_images(plan, run.spec))
+            return True
+    return not plan.runs
 
 
 @accepts_mappings(settings=Settings)
