@@ -27,9 +27,9 @@ SECONDS = {
 }
 
 
-def planned() -> Progress:
+def planned(*, has_costs: bool = True) -> Progress:
     """The jobs of ``SECONDS``, numbered from 7."""
-    shown = Progress(lambda job: SECONDS[job.name], 1)
+    shown = Progress(lambda job: SECONDS[job.name], 1, has_costs=has_costs)
     for number, (name, parts) in enumerate(SECONDS.items(), 7):
         shown.update(Event(PLANNED, number, name, f"results/logs/{name}.log", [run for run in parts if run in RUNS]))
     return shown
@@ -60,6 +60,14 @@ def log(job: str, text: str, clock: Clock) -> None:
 def minutes_left(shown: Progress) -> float:
     count, unit = next(iter(shown.lines())).split()[1:3]
     return float(count) / {"s": 60, "min": 1, "h": 1 / 60}[unit]
+
+
+def test_no_time_is_promised_for_unknown_data_until_the_speed_is_observed(clock: Clock) -> None:
+    shown = planned(has_costs=False)
+    shown.update(Event(STARTED, 7))
+    assert next(shown.lines()) == "Measuring the speed. 0 of 4 runs are trained."
+    clock.now += 60
+    assert next(shown.lines()).startswith("About ")
 
 
 def test_the_time_left_follows_the_speed_of_this_machine(clock: Clock) -> None:

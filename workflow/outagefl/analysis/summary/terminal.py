@@ -23,8 +23,8 @@ def format_summaries(summaries: Sequence[StudySummary], width: int = WIDTH) -> s
     for study in summaries:
         is_brief = study.is_packaged and len(summaries) > 1
         lines = textwrap.wrap(study.title, width)
-        for heading, texts in _labelled_texts(study, is_brief=is_brief).items():
-            lines += _hanging_lines(heading, texts, width)
+        for heading, text in _labelled_texts(study, is_brief=is_brief).items():
+            lines += _hanging_lines(heading, text, width)
         if study.methods and not is_brief:
             lines += ["", *_table(study.methods, width)]
             if study.other_experiments:
@@ -36,33 +36,30 @@ def format_summaries(summaries: Sequence[StudySummary], width: int = WIDTH) -> s
     return "\n\n".join(paragraphs)
 
 
-def _labelled_texts(study: StudySummary, *, is_brief: bool) -> dict[str, list[str]]:
-    texts = {"Idea": [study.idea], "Claim": [study.claim]}
+def _labelled_texts(study: StudySummary, *, is_brief: bool) -> dict[str, str]:
+    texts = {"Idea": study.idea, "Claim": study.claim}
     if study.recorded:
-        texts["Recorded"] = _sentences(study.recorded.finding)
+        texts["Recorded"] = _paragraph(study.recorded.finding)
     elif study.lacks_evidence:
-        texts["Recorded"] = [NO_EVIDENCE]
+        texts["Recorded"] = NO_EVIDENCE
     if study.finding:
-        texts["This run"] = _sentences(study.finding)
-        texts["All claims"] = [study.finding.tally]
+        texts["This run"] = _paragraph(study.finding)
+        texts["All claims"] = study.finding.tally
     elif study.claims:
-        texts["Claims"] = ["`outagefl claims` lists them. One with `headline` and `role: lead` would stand here."]
+        texts["Claims"] = "`outagefl claims` lists them. One with `headline` and `role: lead` would stand here."
     if study.methods and is_brief:
         ranked = [f"{row.method} {row.accuracy}".replace(" ", NO_BREAK) for row in study.methods.overall]
         mean = f" (means of {study.methods.averaged} settings)" if study.methods.averaged > 1 else ""
-        texts["Accuracy"] = [f"{', '.join(ranked)}{NO_BREAK}%{mean}"]
+        texts["Accuracy"] = f"{', '.join(ranked)}{NO_BREAK}%{mean}"
     return texts
 
 
-def _sentences(finding: Finding) -> list[str]:
-    statements = [str(each) for each in finding.statements]
-    if len(statements) == 1 and not finding.has_verdict:
-        return [f"{statements[0]} {finding.caveat}"]
-    return [*statements, finding.caveat]
+def _paragraph(finding: Finding) -> str:
+    return " ".join([*map(str, finding.statements), finding.caveat])
 
 
-def _hanging_lines(heading: str, texts: Sequence[str], width: int) -> list[str]:
-    lines = [line for text in texts for line in textwrap.wrap(text, width - _INDENT - 1, break_on_hyphens=False)]
+def _hanging_lines(heading: str, text: str, width: int) -> list[str]:
+    lines = textwrap.wrap(text, width - _INDENT - 1, break_on_hyphens=False)
     return [f"{'  ' + heading if number == 0 else '':<{_INDENT}} {line}" for number, line in enumerate(lines)]
 
 
