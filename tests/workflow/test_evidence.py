@@ -48,7 +48,7 @@ def test_evidence_is_recorded_and_then_quoted_apart_from_what_was_measured(finis
     origin = page.split('class="facts recorded"')[1].split("</dl>")[0]
     assert "(8 runs)" in origin
     assert "outagefl reproduce --scale tiny --study sfg" in origin
-    assert "A demonstration" in here
+    assert "A demonstration" in " ".join(here.split())
     assert "−7.5" not in here
 
 

@@ -22,7 +22,7 @@ def trained(project: Project) -> set[tuple[str, int]]:
 
 
 def seeds_of_the_claim(project: Project) -> int:
-    return pd.read_csv(project.root / "results/tiny/claims.csv").set_index("headline").loc[WINS, "n"]
+    return pd.read_csv(project.root / "results/tiny/claims.csv").set_index("id").loc["S3-wins", "n"]
 
 
 @pytest.mark.slow

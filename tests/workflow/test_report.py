@@ -113,7 +113,7 @@ def test_markup_in_titles_and_claims_is_shown_as_text(opened):
 
 
 def test_what_was_run_is_what_is_shown(opened):
-    facts = script(opened, "[...document.querySelectorAll('.facts dd')].map(each => each.textContent)")
+    facts = script(opened, "[...document.querySelectorAll('#run .facts dd')].map(each => each.textContent)")
     assert facts[0] == "sfg: 8 runs, seeds 100, 101"
 
 

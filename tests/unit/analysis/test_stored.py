@@ -50,6 +50,15 @@ def unpack(release, folder="."):
         archive.extractall(folder, filter="data")
 
 
+def unpack_with_its_scale(release):
+    """Unpack results together with the file of scale quick that they were trained with, as a user's own copy."""
+    unpack(release)
+    with tarfile.open(STORED / "configs.tar.xz") as archive:
+        scale = archive.extractfile(f"{release}/config/scales/quick.yaml").read()
+    Path("config/scales").mkdir()
+    Path("config/scales/quick.yaml").write_bytes(scale)
+
+
 def contents(folder):
     return {path.relative_to(folder): checksum(path) for path in folder.rglob("*") if path.is_file()}
 
@@ -128,7 +137,7 @@ def test_stored_results_open_and_verify(command, release):
 
 
 def test_todays_plan_finds_all_runs_of_the_second_release():
-    unpack(SECOND)
+    unpack_with_its_scale(SECOND)
     assert set(load_config_and_plan({"overrides": AS_STORED})[1].runs) == set(pd.read_csv(QUICK / "runs.csv")["run"])
 
 
@@ -215,7 +224,7 @@ def keep(**outages):
 @pytest.mark.slow
 @pytest.mark.parametrize("change", [{}, {"seeds": 3}, {"seeds": 1}])
 def test_nothing_is_kept_without_training_or_for_further_seeds(change):
-    unpack(SECOND)
+    unpack_with_its_scale(SECOND)
     before = contents(RESULTS)
     assert keep(**change) == ""
     assert contents(RESULTS) == before
@@ -224,7 +233,7 @@ def test_nothing_is_kept_without_training_or_for_further_seeds(change):
 @pytest.mark.slow
 @pytest.mark.parametrize("change", [{"setting": {"rounds": 6}}, {"methods": ["dfedavg", "sfg_cut", "local"]}])
 def test_a_report_that_training_replaces_is_kept_once_and_holds_its_runs(change):
-    unpack(SECOND)
+    unpack_with_its_scale(SECOND)
     before = contents(QUICK)
     note = keep(**change)
     (QUICK / "runs.csv").write_text("of training that was interrupted")
