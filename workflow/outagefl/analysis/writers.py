@@ -19,7 +19,8 @@ NEVER = "—"  # in place of the round at which something happens that never doe
 NO_BREAK = "\u00a0"  # a space at which no line ends
 
 LONG = 48  # characters of a cell or heading in one line
-MOST_COLUMNS = 8  # of an HTML table with grouped columns; further groups continue in a table below it
+MOST_COLUMNS = 11  # of an HTML table; further ones continue in a table below it
+MOST_GROUPED_COLUMNS = 8  # these are wider, since they hold intervals
 # Shrinks a table that is wider than the line, and leaves others alone.
 FIT = r"\resizebox{\ifdim\width>\linewidth\linewidth\else\width\fi}{!}{%"
 
@@ -131,14 +132,13 @@ def write_html(frame: pd.DataFrame, path: Path | str, caption: str, marks: pd.Da
 
 
 def _column_parts(frame: pd.DataFrame) -> list[slice]:
-    """Split a table with grouped columns into parts that fit a page, keeping each group of columns together."""
-    if frame.columns.nlevels == 1:
-        return [slice(None)]
+    """Split the columns of a table into parts that fit a page, keeping each group of columns together."""
+    most = MOST_GROUPED_COLUMNS if frame.columns.nlevels > 1 else MOST_COLUMNS
     parts = [slice(0, 0)]
     for _, group in groupby(frame.columns.get_level_values(0)):
         last = parts[-1]
         end = last.stop + len(list(group))
-        if end - last.start > MOST_COLUMNS and last.stop > last.start:
+        if end - last.start > most and last.stop > last.start:
             parts.append(slice(last.stop, end))
         else:
             parts[-1] = slice(last.start, end)

@@ -269,7 +269,13 @@ def test_a_caption_explains_the_upper_bound_only_if_the_table_has_it(method):
     assert ("Always on" in caption) == (method == "Always on")
 
 
-def test_a_wide_table_continues_below_with_every_cell(tmp_path):
+def test_a_table_of_many_plain_columns_continues_below(tmp_path):
+    write_html(pd.DataFrame([list("abcdefghijklmn")], ["method"]), tmp_path / "a.html", "")
+    tables = sections.read_html(tmp_path / "a.html").split("</table>")[:-1]
+    assert ["".join(re.findall("<td>(.*)</td>", table)) for table in tables] == ["abcdefghijk", "lmn"]
+
+
+def test_a_wide_table_continues_below_with_whole_groups_of_columns(tmp_path):
     columns = pd.MultiIndex.from_product([list("abcde"), ["x", "y", "z"]])
     frame = pd.DataFrame([[f"{one}{other}" for one, other in columns]], ["method"], columns)
     write_html(frame, tmp_path / "a.html", "Caption", frame.map(lambda cell: "bold" if cell == "ez" else ""))
