@@ -1,8 +1,7 @@
 """Print the outcome of every claim that was measured, from stored results.
 
-Each line shows the published value (≥, ≤ and ≈ mean at least, at most and about), our value with its confidence
-interval, the corrected p-values for the claim, against it and for its size, and the number of seeds. Decided claims
-come first. The report also lists the claims that were not run.
+Each line also shows the finer verdict, the published value (≥, ≤ and ≈ mean at least, at most and about), our value
+with its interval, the corrected p-values for the claim, against it and for its size, and the number of seeds.
 """
 
 import argparse
@@ -14,6 +13,7 @@ from collections.abc import Iterator, Sequence
 import pandas as pd
 
 from outagefl.analysis.claims.answers import calibration, describe_basis, describe_fidelity, notices
+from outagefl.analysis.claims.outcomes import outcome
 from outagefl.analysis.claims.verdict_table import LEGEND, name, numbers, qualified_verdict, read_claims, sort_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, TUNING_INCOMPLETE, ClaimResult, from_table
 from outagefl.analysis.summary.finding import findings
@@ -22,7 +22,7 @@ from outagefl.commands.common.arguments import add_folder, show
 from outagefl.commands.results import stored_folder
 from outagefl.study.formats.claim import ERRATA
 
-HEADINGS = ("claim", "outcome", "published", "ours", "p", "p against", "p size", "n", "")
+HEADINGS = ("claim", "outcome", "verdict", "published", "ours", "p", "p against", "p size", "n", "")
 NARROWEST = 140  # characters; the numbers need most of them
 
 add_arguments = add_folder
@@ -57,18 +57,19 @@ def format_claims(claims: pd.DataFrame, width: int) -> str:
 
 def _calibrations(results: Sequence[ClaimResult], width: int) -> Iterator[str]:
     """Our baselines beside their published values, once for all claims that rest on the same ones."""
-    claims_by_outcome: dict[str, list[str]] = {}
+    claims_by_calibration: dict[str, list[str]] = {}
     for result in results:
         if result.baselines:
-            claims_by_outcome.setdefault(calibration(result), []).append(name(result))
-    for outcome, names in claims_by_outcome.items():
-        yield from textwrap.wrap(f"Calibration of {', '.join(names)}. {outcome}", width, subsequent_indent="  ")
+            claims_by_calibration.setdefault(calibration(result), []).append(name(result))
+    for text, names in claims_by_calibration.items():
+        yield from textwrap.wrap(f"Calibration of {', '.join(names)}. {text}", width, subsequent_indent="  ")
 
 
 def _cells(row: ClaimResult) -> tuple[str, ...]:
     published, ours, interval, *others = numbers(row, row.unit).values()
     ours += f" [{interval}]" if interval != DASH else ""
-    return name(row), qualified_verdict(row), published, ours, *others, row.text
+    # Scripts search this output for the finer verdicts, so these stand beside the outcome.
+    return name(row), outcome(row), qualified_verdict(row), published, ours, *others, row.text
 
 
 def _aligned(rows: Sequence[Sequence[str]], width: int) -> Iterator[str]:

@@ -1,6 +1,7 @@
 """Claims as readers see them: table, figure, and lines in a terminal."""
 
 import os
+import re
 import subprocess
 import sys
 from contextlib import suppress
@@ -90,7 +91,11 @@ def test_lines_fit_a_terminal_and_show_every_claim_that_was_tested():
     assert max(map(len, lines)) <= 120
     assert max(map(len, format_claims(evaluated(), 160).splitlines())) == 160
     assert all((f"X{place}-claim" in "\n".join(lines)) == (place % 5 != 4) for place in range(40))
-    assert [line for line in lines if line.startswith("X1-claim ") and "≈" in line and "holds (size uncertain)" in line]
+    assert [
+        line
+        for line in lines
+        if line.startswith("X1-claim ") and "≈" in line and re.search("holds +direction holds, size open", line)
+    ]
     assert [line for line in lines if line.startswith("sfg: 21 of 26 claims") and "report.html" in line]
 
 
@@ -152,7 +157,7 @@ def test_a_verdict_names_its_limits_and_the_runs():
     told = format_claims(
         evaluated(4).assign(fidelity="reduced", differences="any wording", settings_run=1, settings_claimed=12), 999
     )
-    assert "holds (reduced, 1 of 12 settings)" in told
+    assert re.search(r"holds +reproduced \(reduced, 1 of 12 settings\)", told)
     assert "theory, reduced" in told
     assert "Runs: digits; JPEG" in told
 

@@ -96,8 +96,9 @@ def _variants(row: ClaimResult) -> list[str]:
 
 
 def qualified_verdict(row: ClaimResult) -> str:
-    """Return the outcome with its qualifier and limits: theory only, reduced runs, or only some of the settings."""
-    return outcomes.describe_outcome(row, _verdict_limits(row))
+    """Return the verdict with its limits: theory only, reduced runs, or only some of the claim's settings."""
+    limits = _verdict_limits(row)
+    return f"{row.verdict} ({limits})" if limits else row.verdict
 
 
 def _verdict_limits(row: ClaimResult) -> str:
@@ -207,7 +208,8 @@ def claims_table(evaluated: pd.DataFrame) -> pd.DataFrame:
     for row in results:
         claimed = f"{row.text} ({row.source}; unit: {row.unit})"
         values = numbers(row, unit="").values()
-        rows.append([row.study, claimed, qualified_verdict(row), row.fidelity or DASH, *values])
+        outcome = outcomes.describe_outcome(row, _verdict_limits(row))
+        rows.append([row.study, claimed, outcome, row.fidelity or DASH, *values])
     return pd.DataFrame(rows, index=[name(row) for row in results], columns=columns)
 
 
