@@ -87,11 +87,11 @@ def test_the_users_files_come_before_packaged_ones():
 
 
 def test_experiments_that_keep_their_seeds_are_named():
-    overrides = {"fedswe": {"seeds": 2, "experiments": {"bias": {"seeds": 3}}}}
-    notes = Project.resolve({"studies": ["fedswe"], "overrides": overrides}).notes(Plan())
+    overrides = {"fedswe": {"seeds": 2, "experiments": {"dynamics": {"seeds": 3}}}}
+    notes = Project.resolve({"scale": "full_cpu", "studies": ["fedswe"], "overrides": overrides}).notes(Plan())
     [note] = [note for note in notes if "keep their own seeds" in note]
-    assert "dynamics (40)" in note
-    assert "bias" not in note
+    assert "first_seed (" in note
+    assert "dynamics" not in note
 
 
 def test_init_changes_no_default_and_replaces_nothing(outagefl):

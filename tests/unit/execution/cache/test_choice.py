@@ -191,7 +191,7 @@ def test_a_validation_run_without_a_result_is_told(tmp_path):
 def test_a_mistake_in_a_choice_is_one_clear_line(changes, parts):
     overrides = study(**changes)
     with pytest.raises(ConfigError) as caught:
-        plan_with({**overrides, "seeds": 5, **only(margins={"seeds": None})})
+        plan_with({**overrides, "seeds": 5, "looks": [5, 40], **only(margins={"seeds": None})})
     assert_one_line_with(str(caught.value), ["studies.sfg.methods.sfg_validated", *parts])
 
 
