@@ -358,7 +358,14 @@ def test_a_rule_of_ones_own_is_ranked_and_the_stored_results_open_without_it():
     advice = ["ecommendation:", "Cost of the outages", "What to try next"]
     assert [printed.index(each) for each in advice] == sorted(printed.index(each) for each in advice)
     assert printed.index("report.html") < printed.index(advice[0])
-    on_page = [*advice, 'id="fleet/rules/tables/ranking"', 'id="fleet/rules/tables/outage_cost"', 'id="run"']
+    on_page = [
+        advice[0],
+        "<img",
+        'id="fleet/rules/tables/ranking"',
+        *advice[1:],
+        'id="fleet/rules/tables/outage_cost"',
+        'id="run"',
+    ]
     assert [page.index(each) for each in on_page] == sorted(page.index(each) for each in on_page)
     table = ranking.read_ranking(Path("results/rank-my/fleet/rules/tables/ranking.csv")).set_index("method")
     parameters = 65 * 64 + 65 * 10
