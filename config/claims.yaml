@@ -136,7 +136,7 @@ sfg:
     unit: "% of returns"
   S5-coupling:
     source: results, and the follow-up that the article asks for
-    text: SFG-Cut gains less over DFedAvg where phones of similar habits are neighbours
+    text: Our own prediction is that SFG-Cut gains less over DFedAvg where phones of similar habits are neighbours
     quote: "topology and outage correlation decide whether the method has fresh candidates to use."
     experiment: coupling
     statistic: {kind: change, method: sfg_cut, baseline: dfedavg, factor: availability.coupling, base: 1, level: 0}

@@ -124,7 +124,7 @@ def test_a_claim_that_is_only_measured_is_not_compared_with_the_paper(changes, l
 @pytest.mark.parametrize(
     ("changes", "caveat"),
     [
-        ({}, "From 5 seeds on digits; the baselines match their published values."),
+        ({}, "From 5 seeds on digits; the checked baselines match their published values."),
         ({"fidelity": "demonstration", "n": 1}, "A demonstration (1 seed on digits), not a test."),
         (
             {"fidelity": "reduced", "data": "JPEG", "differences": "JPEG", "calibration": ""},

@@ -26,7 +26,7 @@ from outagefl.analysis.styles import counted
 from outagefl.analysis.writers import DASH, NO_BREAK
 
 _CALIBRATION = {
-    verdicts.CALIBRATED: "the baselines match their published values",
+    verdicts.CALIBRATED: "the checked baselines match their published values",
     verdicts.MISSED: "the baselines miss their published values",
     verdicts.NOTHING_PUBLISHED: "no baseline values are published",
 }
