@@ -14,7 +14,7 @@ import yaml
 from scipy.io import savemat
 
 from outagefl.data import image_data
-from tests.workflow.conftest import two_runs
+from tests.workflow.conftest import outagefl, two_runs
 
 COUNTS = {"train_32x32.mat": 80, "test_32x32.mat": 20}
 
@@ -109,6 +109,15 @@ def test_offline_a_dry_run_names_every_missing_file_and_a_local_folder_replaces_
     assert ", ".join(f"resources/svhn/{name}" for name in COUNTS) in line
     assert "Building DAG" not in output
     assert svhn.planned("--until", "data", config=f"local={{svhn: {mirror[0]}}}") == {"data": 1}
+
+
+def test_repeat_downloads_the_data_of_its_run(svhn):
+    svhn.finish("--cores", "2", "results/tiny/runs.csv")
+    shutil.rmtree(svhn.root / "resources")
+    run = f"results/{next(iter(svhn.metrics()))}"
+    assert "`offline: true` forbids downloading" in outagefl(svhn, "repeat", run, "--offline").stderr
+    done = outagefl(svhn, "repeat", run)
+    assert "the curves of all metrics are identical" in done.stdout, done.stderr
 
 
 def test_files_that_were_downloaded_serve_offline_when_the_results_are_gone(svhn):

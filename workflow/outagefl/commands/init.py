@@ -20,7 +20,7 @@ from outagefl.files import replacing
 
 PROFILE = Path("profiles/cluster")
 HEADER = "# Your changes to the configuration of outagefl. The comments below show every key with its default.\n"
-UNTRACKED = (f"/{CONFIG / LOCAL}", f"/{PROFILE}/", "/results/", "/resources/", "/.snakemake/")
+UNTRACKED = (f"/{CONFIG / LOCAL}", f"/{PROFILE}/", "/results/", "/resources/", "/repeated/", "/.snakemake/")
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

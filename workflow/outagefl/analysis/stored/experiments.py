@@ -12,7 +12,7 @@ from outagefl.analysis.runs import factors, read_index
 from outagefl.conversion import as_model
 from outagefl.errors import ConfigError, DataError
 from outagefl.execution.cache.plan import Experiment, Plan
-from outagefl.execution.provenance.records import RUNS, InvalidRecordError, Record, Records, checksum
+from outagefl.execution.provenance.records import RUNS, Record, Records
 from outagefl.packaged import ROOT
 from outagefl.study import expand
 from outagefl.study.config import read_yaml
@@ -69,19 +69,9 @@ class Stored:
 
     def _verified_file(self, path: str) -> Path:
         """Return the location of a file. Raise DataError if it is missing or does not match its record."""
-        file = self.records.at(path)
-        if path in self.used:
-            return file
-        if not file.is_file():
-            raise DataError(f"{file}: missing, but the report needs this file")
-        try:
-            record = self.records.record(path)
-        except InvalidRecordError as error:
-            raise DataError(f"{file.with_name('run.json')}: {error}") from None
-        if record is None or record.made.get(path) != checksum(file):
-            raise DataError(f"{file}: edited, damaged or without a record; see `outagefl verify`")
-        self.used[path] = record
-        return file
+        if path not in self.used:
+            self.used[path] = self.records.verified_record(path)
+        return self.records.at(path)
 
     def plan(self, project: Path) -> Plan:
         """Return a plan of the finished experiments, and copy their published values into the new ``project``."""

@@ -37,8 +37,12 @@ WITHDRAWN = (
 
 
 def _recorded_parameter(stored: Stored, key: str) -> Mapping[str, Any]:
-    """Return a parameter with which the stored claims were evaluated, by study."""
-    record = stored.records.record(f"results/{stored.scale}/claims.csv")
+    """Return a parameter with which the stored claims were evaluated, by study.
+
+    Recorded runs have no table of claims, so the record of their configuration holds these parameters.
+    """
+    folder = f"results/{stored.scale}"
+    record = stored.records.record(f"{folder}/claims.csv") or stored.records.record(f"{folder}/config.yaml")
     return dict(record.content["settings"].get(key, {})) if record else {}
 
 

@@ -150,6 +150,19 @@ class Records:
             return read(self.at(str(self.record_file(path))))
         return self._steps[path][1] if path in self._steps else None
 
+    def verified_record(self, path: str) -> Record:
+        """Return the record of a file. Raise DataError if the file is missing or does not match its record."""
+        file = self.at(path)
+        if not file.is_file():
+            raise DataError(f"{file}: missing, but other results need this file")
+        try:
+            record = self.record(path)
+        except InvalidRecordError as error:
+            raise DataError(f"{file.with_name('run.json')}: {error}") from None
+        if record is None or record.made.get(path) != checksum(file):
+            raise DataError(f"{file}: edited, damaged or without a record; see `outagefl verify`")
+        return record
+
     def behind(self, paths: Iterable[str], *, strict: bool = True) -> dict[str, Record | None]:
         """Return the given results and everything they were made from, directly or indirectly, with their records.
 
@@ -176,10 +189,8 @@ class Records:
     def copy(self, paths: Iterable[str], results: Path) -> None:
         """Copy files to the same relative paths in another results folder."""
         for path in paths:
-            source = self.at(path)
-            target = results / path.removeprefix("results/")
-            target.parent.mkdir(parents=True, exist_ok=True)
-            shutil.copyfile(source, target)
+            with files.replacing(results / path.removeprefix("results/")) as new:
+                shutil.copyfile(self.at(path), new)
 
 
 def cache_entry(path: str) -> str:

@@ -1,0 +1,95 @@
+"""Compare a stored run with its repetition."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from outagefl.analysis.runs import curve, last_rounds
+from outagefl.execution.provenance.records import read
+from outagefl.simulation.scores import means, score
+
+TAIL = 0.1  # the share of last rounds over which the final accuracy is averaged
+LIBRARIES = ("torch", "numpy", "numba")  # those that compute a run's numbers
+
+
+@dataclass(frozen=True)
+class Agreement:
+    """How far a repetition is from a stored run. Accuracies are in %, and their differences in points.
+
+    Attributes:
+        stored: The final accuracy of the stored run.
+        repeated: That of the repetition.
+        tolerance: The largest difference between the two that counts as agreement.
+        largest_gap: The largest difference between the curves of accuracy.
+        is_identical: Whether the means over clients are equal for every metric and round.
+        causes: What was different about the repetition, such as its data or its processor.
+    """
+
+    stored: float
+    repeated: float
+    tolerance: float
+    largest_gap: float
+    is_identical: bool
+    causes: tuple[str, ...]
+
+    @property
+    def agrees(self) -> bool:
+        """Whether the final accuracies are within the tolerance."""
+        return abs(self.repeated - self.stored) <= self.tolerance
+
+    def __str__(self) -> str:
+        accuracies = (
+            f"Accuracy in the {last_rounds(TAIL)}: {self.stored:.2f} % recorded, {self.repeated:.2f} % repeated."
+        )
+        if self.is_identical:
+            return f"{accuracies}\nThe repetition agrees with the record: the curves of all metrics are identical."
+        verdict = "agrees" if self.agrees else "does not agree"
+        lines = [accuracies, f"The curves of accuracy are at most {self.largest_gap:.2f} points apart."]
+        if self.causes:
+            lines += ["What was different this time:", *(f"  {cause}" for cause in self.causes)]
+        else:
+            lines.append("The data, code, libraries and hardware were the same.")
+        lines.append(
+            f"The repetition {verdict} with the record: the final accuracy differs by "
+            f"{abs(self.repeated - self.stored):.2f} points, and the tolerance is {self.tolerance:g}."
+        )
+        return "\n".join(lines)
+
+
+def compare_runs(stored: Path, repeated: Path, tolerance: float) -> Agreement:
+    """Compare two runs of the same settings, given their folders and the tolerance in points of accuracy."""
+    curves = [curve(folder, "accuracy").set_index("round")["value"] for folder in (stored, repeated)]
+    # A later release may record more metrics.
+    before, now = means(stored), means(repeated)
+    now = now[now["metric"].isin(before["metric"])].reset_index(drop=True)
+    return Agreement(
+        stored=score(stored, TAIL),
+        repeated=score(repeated, TAIL),
+        tolerance=tolerance,
+        largest_gap=float((curves[0] - curves[1]).abs().max()),
+        is_identical=before.equals(now),
+        causes=tuple(_differences(*(read(folder / "run.json").content for folder in (stored, repeated)))),
+    )
+
+
+def _differences(before: Mapping[str, Any], now: Mapping[str, Any]) -> Iterator[str]:
+    """Describe the differences between the records of two runs that can change their numbers."""
+    changed = [what for what, path in now["inputs"].items() if before["inputs"].get(what) != path]
+    if "dataset" in changed:
+        notes = [record["data_note"] or "no note on it" for record in (before, now)]
+        yield "the data set" + (f" (recorded: {notes[0]}; now: {notes[1]})" if notes[0] != notes[1] else "")
+    elif changed:  # another data set changes the inputs that are drawn from it, too
+        yield f"the inputs: {', '.join(changed)}"
+    if before.get("revision", before["code"]) != now["revision"]:
+        yield "the code of the simulator or of a plug-in"
+    then, today = _environment(before), _environment(now)
+    for name, value in then.items():
+        if value is not None and value != today[name]:  # earlier releases recorded less
+            yield f"{name} (recorded: {value}; now: {today[name]})"
+
+
+def _environment(record: Mapping[str, Any]) -> dict[str, str | None]:
+    keys = {"the device": "device", "the processor": "processor", "the back end": "backend"}
+    libraries = {f"the version of {name}": record["packages"].get(name) for name in LIBRARIES}
+    return {words: record.get(key) for words, key in keys.items()} | libraries

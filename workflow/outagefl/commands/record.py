@@ -1,0 +1,48 @@
+"""Keep the finished runs of a scale in a folder that is small enough to commit.
+
+Each run keeps its settings, its provenance and its curves as means over the clients. `outagefl report FOLDER` makes the
+tables and figures from them without data or training, and `outagefl repeat` checks a single run. Give the flags that
+you trained with. You can call the command while training goes on, and again later: it only adds runs.
+"""
+
+import argparse
+import logging
+from pathlib import Path
+
+from outagefl.analysis.styles import counted
+from outagefl.commands.common.arguments import RESULTS, add_config, given_settings, show
+from outagefl.errors import ConfigError
+from outagefl.execution.project import Project
+from outagefl.execution.provenance.records import require_readable
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Declare what the command takes."""
+    parser.add_argument("--output", type=Path, default=Path("recorded"), help="the folder; default: %(default)s")
+    add_config(parser)
+
+
+def execute(arguments: argparse.Namespace) -> int:
+    """Record the runs, and say how many each experiment has."""
+    output = arguments.output
+    _require_usable(output)
+    project = Project.resolve(given_settings(arguments))
+    for folder in (RESULTS, output):
+        require_readable(folder)
+    from outagefl.analysis.recorded.runs import record_scale  # noqa: PLC0415 (Matplotlib takes a second)
+
+    logging.getLogger("outagefl.execution.provenance.steps").setLevel(logging.WARNING)
+    coverage = record_scale(project, output)
+    lines = [f"  {name}: {present} of {planned} runs" for name, (present, planned) in coverage.experiments.items()]
+    show("\n".join([f"Added {counted(str(coverage.added), 'runs')} to {output}, which now has:", *lines]))
+    return 0
+
+
+def _require_usable(output: Path) -> None:
+    """Raise ConfigError unless the folder is new, empty or made by this command."""
+    if output.resolve().is_relative_to(RESULTS.resolve()):
+        raise ConfigError(f"--output: {output} (expected: a folder outside {RESULTS})")
+    names = {path.name for path in output.glob("[!.]*")} - {"README.md"}
+    is_recorded = "provenance" in names and "logs" not in names  # the workflow's own results have logs
+    if output.is_file() or (names and not is_recorded):
+        raise ConfigError(f"--output: {output} exists (expected: a new folder, or one that `outagefl record` wrote)")

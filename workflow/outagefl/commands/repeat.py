@@ -1,0 +1,96 @@
+"""Train one stored run again, and say whether the two agree.
+
+The run may come from results/ or from `outagefl record`. Its data are downloaded unless --local gives them. A tuned run
+is repeated with the values that were chosen for it. After Ctrl-C, the same command continues from a checkpoint. The
+exit status is 1 if the final accuracies differ by more than the tolerance.
+"""
+
+import argparse
+import math
+import os
+from pathlib import Path
+from typing import Any
+
+from outagefl.commands.common.arguments import RESULTS, add_config, given_settings, show
+from outagefl.commands.run import read_spec
+from outagefl.data.catalog import Source
+from outagefl.errors import ConfigError, DataError
+from outagefl.execution.cache.plan import Plan, is_finished
+from outagefl.execution.gpu.devices import one_gpu
+from outagefl.execution.project import Project
+from outagefl.execution.provenance.records import InvalidRecordError, checksum, read
+from outagefl.execution.training.interrupts import listen
+from outagefl.study.resolve import with_value
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Declare what the command takes."""
+    parser.add_argument("run", type=Path, metavar="RUN", help="the run's folder, such as recorded/runs/sfg/<name>")
+    what = "the folder for repetitions and their inputs; default: %(default)s"
+    parser.add_argument("--output", type=Path, default=Path("repeated"), help=what)
+    what = "the largest difference in final accuracy that counts as agreement; default: %(default)s"
+    parser.add_argument("--tolerance", type=float, default=1.0, metavar="POINTS", help=what)
+    add_config(parser)
+
+
+def execute(arguments: argparse.Namespace) -> int:
+    """Repeat the run and print the comparison."""
+    folder = arguments.run.parent if arguments.run.is_file() else arguments.run
+    output = arguments.output
+    if not 0 <= arguments.tolerance < math.inf:
+        raise ConfigError(f"--tolerance: {arguments.tolerance} (expected: points of accuracy, 0 or more)")
+    # In a folder of results, the stored run could pass for its own repetition.
+    if output.is_file() or (output / "provenance").exists() or folder.resolve().is_relative_to(output.resolve()):
+        raise ConfigError(f"--output: {output} (expected: a folder of its own, such as repeated)")
+    if output.resolve().is_relative_to(RESULTS.resolve()):
+        raise ConfigError(f"--output: {output} (expected: a folder outside {RESULTS})")
+    project = Project.resolve(given_settings(arguments))
+    plan = Plan(project.catalog)
+    path = plan.add_run(_spec_to_repeat(folder))
+    if is_finished(output / path):
+        show(f"This run was repeated before. To train it once more, delete {output / path}.")
+    else:
+        _train(plan, project, output)
+    from outagefl.analysis.recorded.agreement import compare_runs  # noqa: PLC0415 (pandas takes a second)
+
+    agreement = compare_runs(folder, output / path, arguments.tolerance)
+    show(f"Repetition: {output / path}\n{agreement}")
+    return 0 if agreement.agrees else 1
+
+
+def _spec_to_repeat(folder: Path) -> dict[str, Any]:
+    """Return a stored run's spec with any tuned values filled in. Raise DataError if the run is not intact."""
+    if not is_finished(folder):
+        raise DataError(f"{folder}: not a run; expected a folder with run.json and metrics.parquet")
+    try:
+        record = read(folder / "run.json")
+    except InvalidRecordError as error:
+        raise DataError(f"{folder / 'run.json'}: {error}") from None
+    if checksum(folder / "metrics.parquet") not in record.made.values():
+        raise DataError(f"{folder / 'metrics.parquet'}: edited or damaged; expected the checksum in run.json")
+    spec, choice = read_spec(folder / "run.json"), record.content.get("choice")
+    return with_value(spec, choice["value"]) if choice else spec
+
+
+def _train(plan: Plan, project: Project, output: Path) -> None:
+    config = project.config
+    sources = {
+        planned.what: _fetch(plan.sources[planned.source], offline=config.offline)
+        for planned in plan.inputs.values()
+        if planned.source and plan.sources[planned.source].paths
+    }
+    listen()
+    from outagefl.execution.training.train_job import make_inputs, train_missing  # noqa: PLC0415 (torch takes seconds)
+
+    with one_gpu(config.device) as device:
+        make_inputs(plan, output, device, sources, config.backend)
+        train_missing(plan.runs, output, device, config.checkpoint_minutes, config.backend)
+
+
+def _fetch(source: Source, *, offline: bool) -> Path:
+    """Download the missing files of a source, and return its file, or the folder of its several files."""
+    from outagefl.data.download import fetch  # noqa: PLC0415 (the other commands need no HTTP client)
+
+    for path, file in source.downloads.items():
+        fetch(file, Path(path), offline=offline)
+    return Path(os.path.commonpath(source.paths))
