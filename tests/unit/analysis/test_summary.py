@@ -213,6 +213,13 @@ def test_every_baseline_gets_a_column(tmp_path):
     ]
 
 
+def test_baselines_that_do_not_fit_are_mentioned(tmp_path, monkeypatch):
+    monkeypatch.setattr("outagefl.analysis.summary.methods.MOST_BASELINES", 2)
+    [study] = read_summaries(store(tmp_path, mine(), baselines="cab"))
+    assert len(study.methods.headings[2:]) == 2
+    assert "2 of 3 baselines are shown; comparisons.csv has all." in study.methods.notes
+
+
 def test_a_table_without_a_significant_difference_says_so(tmp_path):
     file = store(tmp_path, mine()) / "mine/main/comparisons.csv"
     assert "No difference is significant" not in format_summaries(read_summaries(tmp_path))

@@ -77,7 +77,8 @@ def read_methods(folder: Path, title: str) -> RankedMethods:
     table = runs.read_table(folder / "comparisons.csv", "a table of comparisons", _COLUMNS, texts=_COLUMNS[:3])
     if table.empty:
         raise DataError(f"{folder / 'comparisons.csv'}: has no rows; delete it and start the workflow again")
-    baselines = table["baseline"].unique()[:MOST_BASELINES]
+    all_baselines = table["baseline"].unique()
+    baselines = all_baselines[:MOST_BASELINES]
     table = table[table["baseline"].isin(baselines)].fillna({"setting": ""})
     names = labels(table["method"].unique())
     rows = {str(setting): _ranked_rows(own, names) for setting, own in table.groupby("setting", sort=False)}
@@ -87,13 +88,16 @@ def read_methods(folder: Path, title: str) -> RankedMethods:
     shown = single if len(single) <= MOST_SETTINGS else pooled
     decisions = set(table.loc[table["setting"].isin(shown)].get("decision", []))
     is_inconclusive = UNRESOLVED in decisions and decisions.isdisjoint(SIGNIFICANT)
+    notes = ["No difference is significant."] if is_inconclusive else []
+    if len(all_baselines) > MOST_BASELINES:
+        notes.append(f"{len(baselines)} of {len(all_baselines)} baselines are shown; comparisons.csv has all.")
     return RankedMethods(
         f"{title}, {counted(str(index['seed'].nunique()), 'seeds')}",
         ("method", "accuracy (%)", *(f"points over {names[name]} [95{NO_BREAK}%{NO_BREAK}CI]" for name in baselines)),
         {setting: rows[setting] for setting in shown},
         rows[(tuned or pooled)[-1]],
         len(single) // len(pooled),
-        ["No difference is significant."] * is_inconclusive + _notes(index, folder.parents[2]),
+        notes + _notes(index, folder.parents[2]),
     )
 
 
