@@ -1,7 +1,7 @@
 """Write the few files of a scale's results that a repository should keep.
 
-These are the claims, each run's score, the configuration, the headline effects by length of training, and figures of
-your choice. Other files in the folder stay. `outagefl record` keeps the runs themselves.
+These are the claims, each run's score, our values beside the published ones, the configuration, the headline effects by
+length of training, and figures of your choice. Other files in the folder stay. `outagefl record` keeps the runs.
 """
 
 import argparse

@@ -4,6 +4,7 @@ from outagefl import packaged
 from outagefl.files import checksum
 
 SHIPPED = packaged.ROOT / "docs" / "evidence"
+CALIBRATION = "calibration.csv"  # our value beside each published one
 CLAIMS = "claims.csv"
 CURVES = "accuracy_over_time"  # the figure that a summary shows
 ORIGIN = "origin.csv"  # a row for each study: who trained its runs, on what, and the command that repeats them

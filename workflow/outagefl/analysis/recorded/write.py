@@ -12,7 +12,7 @@ from outagefl.analysis import runs
 from outagefl.analysis.claims import stability_figure
 from outagefl.analysis.claims.stability import read_stability
 from outagefl.analysis.published import published_beside
-from outagefl.analysis.recorded.files import CLAIMS, ORIGIN
+from outagefl.analysis.recorded.files import CALIBRATION, CLAIMS, ORIGIN
 from outagefl.analysis.report.page import trained_by
 from outagefl.analysis.report.sections import require_record
 from outagefl.analysis.writers import write_csv
@@ -38,6 +38,8 @@ def write_evidence(folder: Path, target: Path, figures: Sequence[str] = (), besi
         shutil.copyfile(drawn[name], target / f"{name.replace('/', '-')}.png")
     for name in (CLAIMS, "claims.png", "config.yaml"):
         shutil.copyfile(folder / name, target / name)
+    if (folder / CALIBRATION).is_file():  # results of earlier releases have none
+        shutil.copyfile(folder / CALIBRATION, target / CALIBRATION)
     settings = read_yaml(folder / "config.yaml")
     scores = pd.DataFrame(_scores(folder, settings["study_settings"]))
     if scores.empty:
