@@ -6,11 +6,14 @@ import pandas as pd
 import pytest
 
 from outagefl.analysis.recorded.files import SHIPPED
+from outagefl.commands.verify import check
+from outagefl.simulation.scores import score
 from outagefl.study.config import load, read_yaml
 from outagefl.study.expand import experiment_runs
 from tests.unit.study.test_config import CONFIG, main_config
 
 SCRIPT = runpy.run_path(str(SHIPPED.parent / "write_evidence.py"))
+RECORDED = SHIPPED.parents[1] / "recorded"
 
 
 @pytest.mark.parametrize("page", SCRIPT["PAGES"], ids=["README", "evidence"])
@@ -27,6 +30,20 @@ def test_the_scale_repeats_the_recorded_runs():
         assert then["title"] == today[study]["title"]  # or reports would not quote it
         specs = [run.spec for run in experiment_runs(study, then, name)]
         assert [run.spec for run in experiment_runs(study, today[study], name)] == specs
+
+
+@pytest.mark.parametrize("scale", sorted(file.parent.name for file in RECORDED.glob("*/config.yaml")))
+def test_the_recorded_runs_match_their_checksums(scale):
+    checked, faults = check(RECORDED / scale)
+    assert not faults
+    assert any(path.startswith("results/runs/") for path in checked)
+
+
+def test_the_recorded_curves_give_the_scores_within_the_stated_difference():
+    scores = pd.read_csv(SHIPPED / "scores.csv").query("study == 'sfg'")
+    gaps = (scores["score"] - [score(RECORDED / run, 0.1) for run in scores["run"]]).abs()
+    stated = f"by {gaps.mean():.2f} points on average and by {gaps.max():.2f} at most"
+    assert stated in (SHIPPED / "README.md").read_text()
 
 
 def test_every_headline_claim_is_decided_or_says_what_it_needs():
