@@ -8,6 +8,7 @@ import sys
 
 import pandas as pd
 import yaml
+from matplotlib.image import imread
 
 from outagefl.execution.provenance.records import CHECKSUM_KEY, checksum, with_checksum
 from tests.workflow.conftest import Project, outagefl, two_runs, wait_for
@@ -44,7 +45,9 @@ def test_recorded_runs_give_the_same_tables_without_the_results(finished):
     kept = pd.read_parquet(a_run(finished) / "metrics.parquet")
     whole = pd.read_parquet(a_run(finished, "results") / "metrics.parquet")
     assert kept["value"].tolist() == whole.query("client == -1")["value"].tolist()
-    assert "all files match their records" in call(finished, "verify", "recorded")
+    assert call(finished, "verify", "recorded").endswith("all files match their records\n")
+    for command in ("results", "claims", "archive", "evidence"):
+        assert "`outagefl report recorded` makes" in call(finished, command, "recorded/tiny", status=1)
 
     original = (finished.root / "results").rename(finished.root / "original") / "tiny"
     registry = finished.root / "config" / "claims.yaml"  # a claim that the package lacks, like one of a user's study
@@ -60,7 +63,8 @@ def test_recorded_runs_give_the_same_tables_without_the_results(finished):
     verdicts = [pd.read_csv(each / "claims.csv", index_col="id").sort_index() for each in (again, original)]
     pd.testing.assert_frame_equal(*(each[["ours", "low", "high", "verdict"]] for each in verdicts))
     assert (again / "sfg/outages/figures/accuracy_over_time.png").is_file()
-    assert "The figure self_weight of sfg/outages is left out" in notes
+    assert "left out" not in notes
+    assert imread(again / "sfg/outages/figures/self_weight.png").shape[0] < 400  # a note in place of the figure
 
 
 def test_runs_are_added_as_they_finish_and_survive_the_loss_of_the_results(finished):
@@ -71,8 +75,8 @@ def test_runs_are_added_as_they_finish_and_survive_the_loss_of_the_results(finis
     assert not (finished.root / "recorded/tiny/sfg").exists()
 
     shutil.rmtree(finished.root / "results")
-    shutil.copytree(finished.root / "recorded" / "runs", finished.root / "results" / "runs")
-    finished.finish("--cores", "1", "results/tiny/runs.csv")
+    shutil.copytree(finished.root / "recorded", finished.root / "results")
+    finished.finish("--cores", "2")
     logs = "".join(log.read_text() for log in finished.root.glob("results/logs/train/*.log"))
     assert logs.count("trains study") == 1
     assert "Added 1 run to recorded, which now has:\n  sfg/outages: 8 of 8 runs" in call(finished, "record")
@@ -88,7 +92,7 @@ def test_other_flags_do_not_shrink_what_is_recorded(finished):
     call(finished, "record")
     before = contents(finished.root / "recorded")
     finished.change(two_runs)
-    assert "recorded/tiny/sfg/outages/runs.csv: 6 of its runs would be left out" in call(finished, "record", status=1)
+    assert "recorded/tiny/sfg/outages/runs.csv: lists 6 runs" in call(finished, "record", status=1)
     assert contents(finished.root / "recorded") == before
 
     shutil.rmtree(finished.root / "recorded" / "tiny")
@@ -96,11 +100,55 @@ def test_other_flags_do_not_shrink_what_is_recorded(finished):
     assert len(list(finished.root.glob("recorded/runs/sfg/*"))) == 8
 
 
+def test_studies_without_runs_do_not_change_the_record(finished):
+    call(finished, "record")
+    before = contents(finished.root / "recorded")
+    assert "fedswe" not in call(finished, "record", "--study", "sfg,fedswe")
+    assert contents(finished.root / "recorded") == before
+
+
+def test_a_damaged_or_interrupted_record_is_repaired(finished):
+    call(finished, "record")
+    recorded, run = finished.root / "recorded", a_run(finished)
+    before = contents(recorded / "runs")
+    (run / "metrics.parquet").write_bytes(b"cut off")
+    assert f"    {run.relative_to(finished.root)}/metrics.parquet" in call(finished, "verify", "recorded", status=1)
+    assert "Added 1 run" in call(finished, "record")
+    for name in ("tiny", "provenance"):
+        shutil.rmtree(recorded / name)
+    (run / "run.json").unlink()
+    assert "Added 1 run" in call(finished, "record")
+    assert contents(recorded / "runs") == before
+    call(finished, "verify", "recorded")
+
+    (run / "metrics.parquet").write_bytes(b"cut off")
+    shutil.rmtree(finished.root / "results")
+    assert f"{run.relative_to(finished.root)}/metrics.parquet: edited, damaged" in call(finished, "record", status=1)
+
+
+def test_a_checkout_with_windows_line_ends_keeps_the_checksums(finished):
+    call(finished, "record")
+    git = ["git", "-C", str(finished.root), "-c", "core.autocrlf=true"]
+    for arguments in (["init", "--quiet"], ["add", "recorded"], ["checkout-index", "--all", "--prefix=clone/"]):
+        subprocess.run([*git, *arguments], check=True, capture_output=True)
+    assert "all files match their records" in call(finished, "verify", "clone/recorded")
+
+
+def test_the_seeds_of_interim_analyses_are_recorded(finished):
+    finished.change(lambda study: study.update(looks=[3]))
+    call(finished, "reproduce", "--cores", "2", "--hours", "1")
+    assert "sfg/outages: 10 of 10 runs" in call(finished, "record")
+    shutil.rmtree(finished.root / "results")
+    assert "sfg/outages: 10 of 10 runs" in call(finished, "record")
+    call(finished, "report", "recorded", "--output", "again")
+    assert pd.read_csv(finished.root / "again/results/tiny/claims.csv", index_col="id").loc["S3-wins", "n"] == 3
+
+
 def test_a_refusal_records_nothing(finished):
     assert "expected: a folder outside results" in call(finished, "record", "--output", "results/kept", status=1)
     assert "--output: config exists" in call(finished, "record", "--output", "config", status=1)
     other = "overrides={sfg: {setting: {rounds: 7}}}"
-    assert "has none of the 8 runs of scale tiny" in call(finished, "record", "--config", other, status=1)
+    assert "has none of the 8 runs of sfg at scale tiny" in call(finished, "record", "--config", other, status=1)
     (a_run(finished, "results") / "metrics.parquet").write_bytes(b"cut off")
     assert "metrics.parquet: edited, damaged or without a record" in call(finished, "record", status=1)
     assert not (finished.root / "recorded").exists()
@@ -127,7 +175,7 @@ def test_a_repetition_is_compared_with_the_record(finished):
 
 def test_what_cannot_be_repeated_is_refused_before_training(finished):
     run = a_run(finished, "results")
-    assert "config: not a run; expected a folder with run.json" in call(finished, "repeat", "config", status=1)
+    assert "config: not a run; expected <results>/runs/<study>/<run>" in call(finished, "repeat", "config", status=1)
     assert "expected: a folder of its own" in call(finished, "repeat", str(run), "--output", "results", status=1)
     assert "--tolerance: -1.0 (expected" in call(finished, "repeat", str(run), "--tolerance", "-1", status=1)
     (run / "metrics.parquet").write_bytes(b"cut off")

@@ -2,6 +2,7 @@
 
 import argparse
 import logging
+import signal
 import sys
 from pathlib import Path
 
@@ -121,6 +122,9 @@ def main() -> int:
         sys.exit(f"outagefl: {error}")
     except OSError as error:  # the machine's, such as a full disk
         sys.exit(f"outagefl: {format_error(error)}")
+    except KeyboardInterrupt:
+        print("outagefl: interrupted", file=sys.stderr)
+        return 128 + signal.SIGINT
     return status
 
 

@@ -244,7 +244,7 @@ def test_the_main_experiment_is_that_of_the_main_claim_and_a_skipped_one_is_neve
     [without] = read_summaries(store(tmp_path, studies))
     [with_claim] = read_summaries(store(tmp_path, studies, to_table([LEAD])))
     assert (without.experiment, with_claim.experiment) == ("first", "main")
-    assert "also has the experiments first." in format_summaries([with_claim])
+    assert "also has the experiment first." in format_summaries([with_claim])
 
 
 def test_damaged_comparisons_are_named(tmp_path):

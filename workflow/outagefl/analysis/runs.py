@@ -22,7 +22,7 @@ from outagefl.analysis.styles import SEPARATOR, label, labels, symbol
 from outagefl.analysis.text.cells import unescape_formulas
 from outagefl.data.notes import JoinedNotes, Note, notes_from_record
 from outagefl.errors import DataError
-from outagefl.execution.provenance.records import check_format
+from outagefl.execution.provenance.records import WHOLE_METRICS, check_format
 from outagefl.files import checksum
 from outagefl.simulation.scores import diverged as diverged  # noqa: PLC0414 (figures and tables take it from here)
 from outagefl.simulation.scores import final, means, metrics, score
@@ -36,6 +36,11 @@ FINALS = {"train": "train_accuracy", "test": "accuracy", "loss": "loss", AREA: "
 DEVICE_TIME = "device_time"  # the column that marks curves over the seconds of simulated devices
 
 TIMES = ("seconds", "seconds_before", "packed_runs")  # the keys of a run's record that give its elapsed time
+
+
+class OnlyMeansError(DataError):
+    """The values of single clients are needed from a recorded run, which has only their means."""
+
 
 # The index
 
@@ -129,6 +134,16 @@ def curve(folder: Path, metric: str) -> pd.DataFrame:
     """Read a run's metric, averaged over clients, with the columns round, time (virtual seconds) and value."""
     require_metric(folder, metric)
     return metrics(folder, [metric], mean=True)
+
+
+def client_metrics(folder: Path, names: Sequence[str]) -> pd.DataFrame:
+    """Read metrics of a run's single clients. Raise OnlyMeansError for a run from ``outagefl record``."""
+    try:
+        return metrics(folder, names, mean=False)
+    except DataError:
+        if WHOLE_METRICS in _read_run_json(folder):
+            raise OnlyMeansError(f"{folder}: a recorded run has no values of single clients") from None
+        raise
 
 
 def last_value(curve: pd.DataFrame, tail: float) -> float:

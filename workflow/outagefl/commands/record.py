@@ -2,7 +2,7 @@
 
 Each run keeps its settings, its provenance and its curves as means over the clients. `outagefl report FOLDER` makes the
 tables and figures from them without data or training, and `outagefl repeat` checks a single run. Give the flags that
-you trained with. You can call the command while training goes on, and again later: it only adds runs.
+you trained with. You can call the command while training goes on, and again later: it never removes a run.
 """
 
 import argparse
@@ -14,6 +14,7 @@ from outagefl.commands.common.arguments import RESULTS, add_config, given_settin
 from outagefl.errors import ConfigError
 from outagefl.execution.project import Project
 from outagefl.execution.provenance.records import require_readable
+from outagefl.execution.provenance.stored import is_recorded
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -34,6 +35,7 @@ def execute(arguments: argparse.Namespace) -> int:
     logging.getLogger("outagefl.execution.provenance.steps").setLevel(logging.WARNING)
     coverage = record_scale(project, output)
     lines = [f"  {name}: {present} of {planned} runs" for name, (present, planned) in coverage.experiments.items()]
+    lines += [f"Wrote {file}" for file in coverage.rewritten]
     show("\n".join([f"Added {counted(str(coverage.added), 'runs')} to {output}, which now has:", *lines]))
     return 0
 
@@ -42,7 +44,5 @@ def _require_usable(output: Path) -> None:
     """Raise ConfigError unless the folder is new, empty or made by this command."""
     if output.resolve().is_relative_to(RESULTS.resolve()):
         raise ConfigError(f"--output: {output} (expected: a folder outside {RESULTS})")
-    names = {path.name for path in output.glob("[!.]*")} - {"README.md"}
-    is_recorded = "provenance" in names and "logs" not in names  # the workflow's own results have logs
-    if output.is_file() or (names and not is_recorded):
+    if output.is_file() or (any(output.glob("[!.]*")) and not is_recorded(output)):
         raise ConfigError(f"--output: {output} exists (expected: a new folder, or one that `outagefl record` wrote)")

@@ -1,13 +1,15 @@
 """Train one stored run again, and say whether the two agree.
 
-The run may come from results/ or from `outagefl record`. Its data are downloaded unless --local gives them. A tuned run
-is repeated with the values that were chosen for it. After Ctrl-C, the same command continues from a checkpoint. The
-exit status is 1 if the final accuracies differ by more than the tolerance.
+The run may come from results/ or from `outagefl record`. Its data are downloaded unless --local gives them. For a run
+of your own study, give the study's folder too, as in `outagefl repeat RUN --study ./mine`. A tuned run is repeated with
+the values that were chosen for it. After Ctrl-C, the same command continues from a checkpoint. The exit status is 1 if
+the final accuracies differ by more than the tolerance.
 """
 
 import argparse
 import math
 import os
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -61,29 +63,35 @@ def execute(arguments: argparse.Namespace) -> int:
 def _spec_to_repeat(folder: Path) -> dict[str, Any]:
     """Return a stored run's spec with any tuned values filled in. Raise DataError if the run is not intact."""
     if not is_finished(folder):
-        raise DataError(f"{folder}: not a run; expected a folder with run.json and metrics.parquet")
+        found = "not a run" if folder.exists() else "no such folder"
+        raise DataError(f"{folder}: {found}; expected <results>/runs/<study>/<run> with run.json and metrics.parquet")
     try:
         record = read(folder / "run.json")
     except InvalidRecordError as error:
         raise DataError(f"{folder / 'run.json'}: {error}") from None
     if checksum(folder / "metrics.parquet") not in record.made.values():
         raise DataError(f"{folder / 'metrics.parquet'}: edited or damaged; expected the checksum in run.json")
-    spec, choice = read_spec(folder / "run.json"), record.content.get("choice")
+    try:
+        spec = read_spec(folder / "run.json")
+    except ConfigError as error:
+        raise ConfigError(f"{error}; if this comes from a study of your own, add --study with its folder") from None
+    choice = record.content.get("choice")
     return with_value(spec, choice["value"]) if choice else spec
 
 
 def _train(plan: Plan, project: Project, output: Path) -> None:
     config = project.config
+    missing = {path: planned for path, planned in plan.inputs.items() if not (output / path).exists()}
     sources = {
         planned.what: _fetch(plan.sources[planned.source], offline=config.offline)
-        for planned in plan.inputs.values()
+        for planned in missing.values()
         if planned.source and plan.sources[planned.source].paths
     }
     listen()
     from outagefl.execution.training.train_job import make_inputs, train_missing  # noqa: PLC0415 (torch takes seconds)
 
     with one_gpu(config.device) as device:
-        make_inputs(plan, output, device, sources, config.backend)
+        make_inputs(replace(plan, inputs=missing), output, device, sources, config.backend)
         train_missing(plan.runs, output, device, config.checkpoint_minutes, config.backend)
 
 

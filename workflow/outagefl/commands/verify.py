@@ -13,7 +13,7 @@ from outagefl.analysis.styles import counted
 from outagefl.commands.common.arguments import add_folder, results_folder, show
 from outagefl.errors import ConfigError
 from outagefl.execution.provenance.records import SHARED, InvalidRecordError, Record, Records, checksum
-from outagefl.execution.provenance.stored import manifest_faults, open_results, scale_folders
+from outagefl.execution.provenance.stored import is_recorded, manifest_faults, open_results, scale_folders
 
 MISSING = "missing: a record lists it as an output or an input"
 REMEDY = (
@@ -31,7 +31,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def execute(arguments: argparse.Namespace) -> int:
     """Check and print; 1 where something is wrong."""
-    path = results_folder(arguments)
+    path = results_folder(arguments, may_be_recorded=True)
     is_archive = path.is_file()
     with open_results(path) as source:
         folders = scale_folders(source, arguments.scale if arguments.results else None)
@@ -42,7 +42,10 @@ def execute(arguments: argparse.Namespace) -> int:
             checked |= paths
             faults |= found
         notes = [note for folder in folders for note in unfinished(folder)]
-    remedy = "Get a new copy of the archive from its source." if is_archive else REMEDY
+        remedy = "Get a new copy of the archive from its source." if is_archive else REMEDY
+        if not is_archive and is_recorded(root := folders[0].parent):
+            faults = {str(root / path.removeprefix("results/")): fault for path, fault in faults.items()}
+            notes, remedy = [], "Restore them from version control, or call `outagefl record` where they were trained."
     show("\n".join([format_faults(checked, faults, None if arguments.all else SHOWN, remedy), *notes]))
     return 1 if faults else 0
 

@@ -9,10 +9,9 @@ from matplotlib.lines import Line2D
 
 from outagefl.analysis import drawing
 from outagefl.analysis.curves import INTERVAL, side_by_side
-from outagefl.analysis.runs import collect, require_metric
+from outagefl.analysis.runs import client_metrics, collect, require_metric
 from outagefl.analysis.stats.effects import PERCENT, over_seeds
 from outagefl.analysis.styles import line_style
-from outagefl.simulation.scores import metrics
 
 METRICS = ["online_share", "client_accuracy"]
 FEWEST_GROUPS, MOST_GROUPS = 4, 10
@@ -53,7 +52,7 @@ def draw(index: pd.DataFrame, root: Path) -> Figure:
 def _clients(folder: Path) -> pd.DataFrame:
     """Read the clients of a run that have an accuracy, with the columns share (%), value (%) and group."""
     require_metric(folder, "client_accuracy")
-    rows = metrics(folder, METRICS, mean=False)
+    rows = client_metrics(folder, METRICS)
     share, accuracy = (rows[rows["metric"] == name].set_index("client")["value"] for name in METRICS)
     clients = pd.DataFrame({"share": 100 * share, "value": accuracy}).dropna()
     count = np.clip(len(clients) // GROUP_SIZE, FEWEST_GROUPS, MOST_GROUPS)

@@ -7,8 +7,7 @@ import pandas as pd
 from matplotlib.figure import Figure
 
 from outagefl.analysis.curves import draw_panels
-from outagefl.analysis.runs import collect, has_metric, setting
-from outagefl.simulation.scores import metrics
+from outagefl.analysis.runs import client_metrics, collect, has_metric, setting
 
 OF_ONLINE = ("self_weight", "neighbours")
 FEWEST = 10  # our choice: fewer returns than this, over all seeds, make no point
@@ -21,7 +20,7 @@ def returns(folder: Path) -> pd.DataFrame:
     (our choice), since long outages are rare: class k holds outages of 2^(k−1) + 1 … 2^k missed rounds.
     """
     measured = [name for name in OF_ONLINE if has_metric(folder, name)]  # none where nobody is ever online
-    frame = metrics(folder, ["age", *measured], mean=False)
+    frame = client_metrics(folder, ["age", *measured])
     # Only online clients have a self weight, so what is left with an age of 1 or more is a return.
     both = frame.pivot(index=["round", "client"], columns="metric", values="value")
     both = both.reindex(columns=["age", *OF_ONLINE]).dropna()

@@ -7,6 +7,7 @@ from typing import Any
 
 from outagefl.analysis.runs import curve, last_rounds
 from outagefl.execution.provenance.records import read
+from outagefl.execution.provenance.steps import differing_keys, listed
 from outagefl.simulation.scores import means, score
 
 TAIL = 0.1  # the share of last rounds over which the final accuracy is averaged
@@ -81,8 +82,8 @@ def _differences(before: Mapping[str, Any], now: Mapping[str, Any]) -> Iterator[
         yield "the data set" + (f" (recorded: {notes[0]}; now: {notes[1]})" if notes[0] != notes[1] else "")
     elif changed:  # another data set changes the inputs that are drawn from it, too
         yield f"the inputs: {', '.join(changed)}"
-    if before.get("revision", before["code"]) != now["revision"]:
-        yield "the code of the simulator or of a plug-in"
+    if modules := differing_keys(now["revision"], before.get("revision", before["code"])):
+        yield f"the code of {listed(modules)}"
     then, today = _environment(before), _environment(now)
     for name, value in then.items():
         if value is not None and value != today[name]:  # earlier releases recorded less

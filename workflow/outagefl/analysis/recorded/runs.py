@@ -4,6 +4,8 @@ The folder has the layout of ``results/``, so ``outagefl report`` reads it like 
 the tuned values, and each scale's configuration and indexes. Everything else can be computed from these.
 """
 
+import json
+import shutil
 from collections.abc import Iterable, Mapping
 from contextlib import chdir
 from dataclasses import dataclass, replace
@@ -16,13 +18,14 @@ import pyarrow.parquet as pq
 from outagefl.analysis.outputs import result_steps
 from outagefl.analysis.write.configuration import write_configuration
 from outagefl.analysis.write.indexes import merge_indexes, write_index
-from outagefl.errors import ConfigError
+from outagefl.errors import ConfigError, DataError
 from outagefl.execution.cache.jobs import metrics_file
-from outagefl.execution.cache.plan import is_finished
+from outagefl.execution.cache.plan import Plan, is_finished, make_plan
 from outagefl.execution.project import RESULTS, Project
 from outagefl.execution.provenance.records import (
     CHECKSUM_KEY,
     RUNS,
+    WHOLE_METRICS,
     Record,
     Records,
     cache_entry,
@@ -30,10 +33,10 @@ from outagefl.execution.provenance.records import (
     with_checksum,
 )
 from outagefl.execution.provenance.steps import Step, recording
+from outagefl.execution.provenance.stored import mark_as_recorded
 from outagefl.files import replacing, write_json
 from outagefl.simulation.engines.common import MEAN
-
-WHOLE_METRICS = "whole_metrics"  # in a recorded run.json: the checksum of the metrics with the rows of single clients
+from outagefl.study.sequential import more_seeds_file
 
 
 @dataclass(frozen=True)
@@ -43,51 +46,84 @@ class Coverage:
     Attributes:
         added: The number of runs that were just added, including tuning trials.
         experiments: For each ``<study>/<experiment>``, the number of its recorded runs and of all its runs.
+        rewritten: The configuration and the indexes that were written because they were missing or had changed.
     """
 
     added: int
     experiments: dict[str, tuple[int, int]]
+    rewritten: list[Path]
 
 
 def record_scale(project: Project, target: Path) -> Coverage:
     """Add a project's finished runs to ``target``, and index the experiments whose runs are then all there.
 
-    A run that is recorded already is never replaced. A job may be training meanwhile.
+    A recorded run is replaced only if it is damaged. Studies without any finished run are ignored. A job may be
+    training meanwhile.
 
     Raises:
-        ConfigError: No run is finished, or the configuration would drop runs from an index. In the second
-            case the new runs have been added.
-        DataError: A run or tuning result does not match its provenance record. Nothing has been written.
+        ConfigError: No run is finished, or the configuration would drop runs from an index. In the second case the new
+            runs have been added.
+        DataError: A run or tuning result does not match its provenance record, and there is no intact copy. Nothing has
+            been written.
     """
-    plan = project.plan()
-    steps = result_steps(project.resolved, plan, project.folder)
-    recorded = {run for run in plan.runs if is_finished(target / run)}
-    finished = {run for run in plan.runs.keys() - recorded if is_finished(RESULTS / run)}
-    if not recorded and not finished:
+    plan = _plan(project, target)
+    present = {run for run in plan.runs if (target / run).exists() or is_finished(RESULTS / run)}
+    started = {plan.runs[run].spec["study"] for run in present}
+    if not started:
         raise ConfigError(
-            f"{RESULTS}: has none of the {len(plan.runs)} runs of scale {project.scale}; expected finished runs, and "
-            "the flags that they were trained with, such as --local"
+            f"{RESULTS}: has none of the {len(plan.runs)} runs of {', '.join(project.config.studies)} at scale "
+            f"{project.scale}; expected the study, scale and --local flags that you trained with"
         )
-    added = _add_runs(finished, target)
-    _write_scale(_steps_to_record(steps, recorded | finished, project.scale), project.scale, target)
+    if started != set(project.config.studies):
+        studies = [study for study in project.config.studies if study in started]
+        project = Project.resolve(project.main | {"studies": studies}, project.folder)
+        plan = _plan(project, target)
+    steps = _steps_to_record(result_steps(project.resolved, plan, project.folder), present, project.scale)
+    added = _add_runs(present, target)
+    rewritten = _write_scale(steps, project.scale, target)
     runs_of = {name: {run for run, _ in (*each.members, *each.more)} for name, each in plan.experiments.items()}
-    return Coverage(added, {name: (len(runs & (recorded | finished)), len(runs)) for name, runs in runs_of.items()})
+    return Coverage(added, {name: (len(runs & present), len(runs)) for name, runs in runs_of.items()}, rewritten)
+
+
+def _plan(project: Project, target: Path) -> Plan:
+    """Plan the runs, with the seeds that interim analyses have requested here or, failing that, in the record."""
+    requests = more_seeds_file(project.scale)
+    recorded = target / requests.relative_to(RESULTS)
+    if requests.exists() or not recorded.exists():
+        return project.plan()
+    return make_plan(project.resolved, project.catalog, json.loads(recorded.read_text(encoding="utf-8")))
 
 
 def _add_runs(runs: Iterable[str], target: Path) -> int:
-    """Copy runs with their tuning results, trials and the records of their inputs. Return the number of new runs."""
-    source = Records(RESULTS)
-    behind = source.behind(map(metrics_file, runs))
-    files = {path: source.verified_record(path) for path in behind if not path.startswith("results/inputs/")}
-    new = {path: run for path, run in files.items() if path.startswith(RUNS)}
-    new = {path: run for path, run in new.items() if not is_finished(target / cache_entry(path))}
-    others = [*files, *filter(None, map(source.record_file, behind))]
-    kept = Records(target)
-    source.copy((path for path in others if not path.startswith(RUNS) and not kept.at(path).exists()), target)
+    """Copy the runs that ``target`` lacks, with their tuning results, trials and the records of their inputs.
+
+    Returns:
+        The number of runs that were written.
+    """
+    source, recorded = Records(RESULTS), Records(target)
+    behind = source.behind(path for path in map(metrics_file, runs) if _is_needed(path, source, recorded))
+    wanted = [path for path in behind if not path.startswith("results/inputs/") and _is_needed(path, source, recorded)]
+    files = {path: source.verified_record(path) for path in wanted}
+    mark_as_recorded(target)
+    described = [path for path in behind if path in files or not recorded.record_file(path)]
+    others = [*files, *filter(None, map(source.record_file, described))]
+    source.copy((path for path in others if not path.startswith(RUNS)), target)
+    new_runs = [path for path in files if path.startswith(RUNS)]
     # Trials come before the runs that they tuned, so that an interruption leaves no run without its trials.
-    for path in sorted(new, key=lambda path: bool(new[path].content.get("choice"))):
-        _write_run(source.at(path), new[path], path, target / cache_entry(path))
-    return len(new)
+    for path in sorted(new_runs, key=lambda path: bool(files[path].content.get("choice"))):
+        _write_run(source.at(path), files[path], path, target / cache_entry(path))
+    return len(new_runs)
+
+
+def _is_needed(path: str, source: Records, recorded: Records) -> bool:
+    """Return whether the recorded copy of a file is missing or damaged. Raise DataError if the source lacks it too."""
+    try:
+        recorded.verified_record(path)
+    except DataError:
+        if not source.at(path).exists():
+            raise
+        return True
+    return False
 
 
 def _write_run(metrics: Path, record: Record, path: str, folder: Path) -> None:
@@ -99,6 +135,8 @@ def _write_run(metrics: Path, record: Record, path: str, folder: Path) -> None:
         new.mkdir()
         pq.write_table(table, new / metrics.name, compression="zstd")
         write_json(new / "run.json", with_checksum(content | {"made": {path: checksum(new / metrics.name)}}))
+        if folder.exists():  # a damaged copy
+            shutil.rmtree(folder)
 
 
 def _steps_to_record(steps: Mapping[str, Step], runs: set[str], scale: str) -> list[Step]:
@@ -111,10 +149,14 @@ def _steps_to_record(steps: Mapping[str, Step], runs: set[str], scale: str) -> l
     return [replace(configuration, params=params), *indexes, *([merged] if indexes else [])]
 
 
-def _write_scale(steps: list[Step], scale: str, target: Path) -> None:
-    """Carry out the steps in ``target``, except those whose files would not change."""
+def _write_scale(steps: list[Step], scale: str, target: Path) -> list[Path]:
+    """Carry out the steps in ``target``, except those whose files would not change. Return the written files."""
     records = Records(target.absolute())
     _require_indexed_runs_kept(steps, scale, target, records)
+    source, requests = Records(RESULTS), str(more_seeds_file(scale))
+    if source.at(requests).exists():
+        source.copy(filter(None, [requests, source.record_file(requests)]), target)
+    written = []
     with TemporaryDirectory() as project:  # the paths of steps begin with results/
         Path(project, RESULTS).symlink_to(target.absolute())
         with chdir(project):
@@ -122,6 +164,8 @@ def _write_scale(steps: list[Step], scale: str, target: Path) -> None:
                 if not _is_up_to_date(step, records):
                     with recording(step):
                         _write_file(step)
+                    written += [target / Path(path).relative_to(RESULTS) for path in step.output.values()]
+    return written
 
 
 def _require_indexed_runs_kept(steps: list[Step], scale: str, target: Path, records: Records) -> None:
@@ -132,8 +176,9 @@ def _require_indexed_runs_kept(steps: list[Step], scale: str, target: Path, reco
         runs = {each for each in record.inputs if each.startswith(RUNS)} if record else set()
         if lost := runs - planned.get(path, set()):
             raise ConfigError(
-                f"{target / path.removeprefix('results/')}: {len(lost)} of its runs would be left out; expected all "
-                f"studies and the flags that they were trained with. To change the design, delete {target / scale}"
+                f"{target / path.removeprefix('results/')}: lists {len(lost)} runs that this configuration does not "
+                "ask for; expected the studies and flags that you trained with. If you have changed the settings or "
+                f"the code on purpose, delete {target / scale} and record again"
             )
 
 

@@ -83,7 +83,7 @@ class Stored:
                     continue
                 index = self._read_index(f"{study}/{name}")
                 if index is None:
-                    self.notes.append(f"{study}/{name} is left out: it has no index of runs, so it was not finished.")
+                    self.notes.append(f"{study}/{name} is left out: not all of its runs were finished.")
                     continue
                 further_runs = []
                 if more_seeds_index is not None:
@@ -97,7 +97,8 @@ class Stored:
                 )
                 plan.experiments[f"{study}/{name}"] = experiment
         if not plan.experiments:
-            raise DataError(f"{self.records.results / self.scale}: has no finished experiment to report")
+            folder = self.records.results / self.scale
+            raise DataError(f"{folder}: has no finished experiment to report; expected one with all its runs")
         return plan
 
     def _read_index(self, name: str) -> pd.DataFrame | None:

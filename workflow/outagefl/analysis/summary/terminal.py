@@ -28,7 +28,8 @@ def format_summaries(summaries: Sequence[StudySummary], width: int = WIDTH) -> s
         if study.methods and not is_brief:
             lines += ["", *_table(study.methods, width)]
             if study.other_experiments:
-                others = f"The report also has the experiments {', '.join(study.other_experiments)}."
+                noun = "experiments" if len(study.other_experiments) > 1 else "experiment"
+                others = f"The report also has the {noun} {', '.join(study.other_experiments)}."
                 lines += _indented(others, width)
         paragraphs.append("\n".join(lines))
     if key := _key(summaries):

@@ -9,10 +9,11 @@ from matplotlib.figure import Figure
 from outagefl import hooks
 from outagefl.analysis.distinct_styles import distinct_looks
 from outagefl.analysis.drawing import save, theme
-from outagefl.analysis.runs import data_note, factors, read_index
+from outagefl.analysis.runs import OnlyMeansError, data_note, factors, read_index
 from outagefl.analysis.text.figure_text import drawn_by, literal
 
 TITLE_WIDTH = 48  # characters in a line above a single panel
+ONLY_MEANS = "This figure needs the values of single clients,\nwhich recorded runs do not keep."
 
 
 def write_figure(
@@ -30,7 +31,11 @@ def write_figure(
     index = read_index(index_file)
     draw, options = hooks.compatibility().load_output("figure", settings)
     with theme(), drawn_by("figure", settings["kind"]), distinct_looks(list(index["method"].unique())):
-        figure = draw(index, root, **options)
+        try:
+            figure = draw(index, root, **options)
+        except OnlyMeansError:  # the other results, and the report, do not need these values
+            figure = Figure(figsize=(6, 1))
+            figure.text(0.5, 0.5, ONLY_MEANS, ha="center", va="center")
         if title and not factors(index):
             _retitle(figure, str(index["experiment"].iloc[0]), title)
     save(figure, output["pdf"], output["png"], note=data_note(index, root))

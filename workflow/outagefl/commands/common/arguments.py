@@ -16,6 +16,7 @@ from outagefl.execution.project import CONFIG as CONFIG  # noqa: PLC0414 (comman
 from outagefl.execution.project import RESULTS as RESULTS  # noqa: PLC0414
 from outagefl.execution.project import Project, main_settings, merge_layers
 from outagefl.execution.provenance.records import require_readable
+from outagefl.execution.provenance.stored import is_recorded
 from outagefl.study import config
 from outagefl.study.folders import StudyLocator, is_study
 from outagefl.study.validation.checks import check
@@ -158,9 +159,15 @@ def add_folder(parser: argparse.ArgumentParser) -> None:
     add_config(parser)
 
 
-def results_folder(arguments: argparse.Namespace) -> Path:
-    """Return the given results folder, or else that of the configured scale. An unknown scale raises ConfigError."""
+def results_folder(arguments: argparse.Namespace, *, may_be_recorded: bool = False) -> Path:
+    """Return the given results folder, or else that of the configured scale.
+
+    Raises ConfigError for an unknown scale, and for a folder of recorded runs unless ``may_be_recorded`` is set.
+    """
     if arguments.results:
+        for folder in () if may_be_recorded else (arguments.results, arguments.results.parent):
+            if is_recorded(folder):
+                raise ConfigError(f"{folder}: has only recorded runs; `outagefl report {folder}` makes their results")
         if arguments.results.is_dir():
             require_readable(arguments.results.parent)
         return Path(arguments.results)

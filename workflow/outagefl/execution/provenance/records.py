@@ -32,6 +32,7 @@ PACKAGES = (
 # SLURM_STEP_GPUS has the node's GPU numbers. If a job sees only its own GPU, CUDA_VISIBLE_DEVICES is just 0.
 SLURM = ("SLURM_JOB_ID", "SLURM_JOB_PARTITION", "SLURMD_NODENAME", "SLURM_STEP_GPUS", "CUDA_VISIBLE_DEVICES")
 CHECKSUM_KEY = "seal"  # the key that holds the checksum of the rest of the record
+WHOLE_METRICS = "whole_metrics"  # in a recorded run: the checksum of its metrics with the rows of single clients
 RUNS = "results/runs/"
 # The folder in results/ with report snapshots. Each is a results folder that shares STORES with the enclosing one.
 KEPT = "kept"

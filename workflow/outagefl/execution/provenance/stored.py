@@ -10,10 +10,11 @@ from zipfile import ZipFile
 
 from outagefl.errors import ConfigError, DataError, OutageflError, faults_named, require_known
 from outagefl.execution.provenance.records import SHARED
-from outagefl.files import checksum
+from outagefl.files import checksum, replacing
 
 MANIFEST = "SHA256SUMS"
 UNLISTED = (MANIFEST, "ro-crate-metadata.json")
+RECORDED_MARK = "# Written by `outagefl record`. Git must not convert line ends, which would change the checksums."
 
 
 @contextmanager
@@ -86,6 +87,18 @@ def scale_folders(path: Path, scale: str | None = None) -> list[Path]:
         require_known("scale", [scale], folders, str(path))
         return [folders[scale]]
     return list(folders.values())
+
+
+def mark_as_recorded(folder: Path) -> None:
+    """Write the file that identifies a folder of recorded runs."""
+    with replacing(folder / ".gitattributes") as new:
+        new.write_text(f"{RECORDED_MARK}\n* -text linguist-generated\n", encoding="utf-8")
+
+
+def is_recorded(folder: Path) -> bool:
+    """Return whether ``outagefl record`` wrote a folder. A copy in which the workflow has run does not count."""
+    file = folder / ".gitattributes"
+    return file.is_file() and file.read_bytes().startswith(RECORDED_MARK.encode()) and not (folder / "logs").exists()
 
 
 def manifest_faults(folder: Path) -> dict[str, str]:
