@@ -47,7 +47,8 @@ def tiny_everywhere(tmp_path_factory):
     """A copy with scales of all names that take seconds."""
     project = whole(tmp_path_factory.mktemp("documentation") / "project")
     project.change(two_runs)
-    project.change(lambda study: study["experiments"]["outages"].update(analysis={"figures": ["self_weight"]}))
+    figures = ["self_weight", "accuracy_over_time"]
+    project.change(lambda study: study["experiments"]["outages"].update(analysis={"figures": figures}))
     for name in ("quick", "laptop", "workstation", "full_cpu", "paper"):
         shutil.copy(project.tiny, project.tiny.with_stem(name))
     return project
@@ -70,7 +71,7 @@ def call(project, command: str) -> str:
 def test_the_commands_for_running_work_as_printed(as_it_is, tiny_everywhere, subtests):
     setup, submit, *_ = commands(REPOSITORY / "docs/how_to/cluster.md")
     first_run = commands(REPOSITORY / "docs/tutorials/first_run.md")
-    sharing = [each for each in commands(REPOSITORY / "docs/how_to/share.md") if not re.search("<|workstation", each)]
+    sharing = [each for each in commands(REPOSITORY / "docs/how_to/share.md") if "<" not in each]
     printed = [*commands(REPOSITORY / "README.md"), *first_run, *commands(RUNNING), *sharing, setup, submit]
     printed = list(dict.fromkeys(printed))
     assert len(printed) >= 10
@@ -89,6 +90,7 @@ def test_the_commands_for_running_work_as_printed(as_it_is, tiny_everywhere, sub
     assert (results / "laptop" / "claims.csv").exists()
     assert (results / "outagefl-quick.zip").exists()
     assert (tiny_everywhere.root / "again/results/quick/report.html").exists()
+    assert (tiny_everywhere.root / "evidence/sfg-outages-accuracy_over_time.png").exists()
 
 
 def test_the_first_tutorials_change_adds_only_the_runs_of_one_seed():
