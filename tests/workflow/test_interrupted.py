@@ -7,6 +7,7 @@ import json
 import signal
 from pathlib import Path
 
+import pytest
 import yaml
 
 from tests.workflow.conftest import Project, outagefl, two_runs, wait_for
@@ -76,3 +77,25 @@ def test_a_run_goes_on_after_its_processes_were_killed_and_after_they_were_asked
     assert done.returncode == 0, done.stderr
     undisturbed = project.root / "again" / "run" / "metrics.parquet"
     assert undisturbed.read_bytes() == (project.root / "results" / run / "metrics.parquet").read_bytes()
+
+
+@pytest.mark.parametrize("begun", ["dfedavg", "sfg"])
+def test_an_interrupted_run_is_continued_before_another_begins(project, begun):
+    def train(*methods):
+        def change(study):
+            one_run(study)
+            study["experiments"]["outages"] |= {"methods": list(methods), "analysis": {"baseline": begun}}
+
+        project.change(change)
+
+    every(project, 1e-9)
+    main = project.root / "config" / "config.yaml"
+    main.write_text(yaml.safe_dump(yaml.safe_load(main.read_text()) | {"runs_per_job": 1}))
+    train(begun)
+    hit(project, 4, signal.SIGKILL)
+
+    train("dfedavg", "sfg")
+    hit(project, 7, signal.SIGKILL)
+
+    assert [file.name.partition("-")[0] for file in checkpoints(project)] == [begun]
+    assert f"{begun}-digits-bernoulli-s100" in next(line for line in log(project).splitlines() if "goes on" in line)

@@ -5,6 +5,7 @@ import re
 
 from outagefl.analysis.outputs import refuse_removed_results, result_steps
 from outagefl.execution.cache import jobs
+from outagefl.execution.cache.plan import checkpoint_file
 from outagefl.execution.orchestration import patches, startup
 from outagefl.execution.orchestration.pipeline import Pipeline, SharedPipeline
 from outagefl.execution.project import RESULTS
@@ -137,6 +138,12 @@ def gpus(wildcards):
     """Request one GPU if training uses GPUs and this job has something to train, and otherwise none."""
     has_gpu = SETTINGS["device"] == "cuda" or "gpu" in workflow.global_resources
     return int(has_gpu and bool(PIPELINE.job(wildcards.job).missing))
+
+
+def training_priority(wildcards):
+    """Continue interrupted runs before new ones begin, and train before the short jobs of figures fill the gaps."""
+    missing = PIPELINE.job(wildcards.job).missing
+    return 2 if any(checkpoint_file(RESULTS, path).is_file() for path in missing) else 1
 
 
 def manifest_if_missing(wildcards):

@@ -62,7 +62,7 @@ rule train:
         "results/benchmarks/{job}.tsv"
     wildcard_constraints:
         job="train/.+",
-    priority: 1  # training starts first; the short jobs of theory checks and figures fill the gaps
+    priority: training_priority
     conda:
         "../../envs/environment.yaml"
     threads: 1
