@@ -161,15 +161,17 @@ def test_a_repetition_is_compared_with_the_record(finished):
 
     rewrite(run, accuracy=0.004, processor="Other CPU")
     text = call(finished, "repeat", str(run / "run.json"))
-    assert "This run was repeated before" in text
+    assert "This run was repeated before, on cpu with the back end " in text
     assert "the processor (recorded: Other CPU; now: " in text
     assert "The repetition agrees with the record: the final accuracy differs by 0.40 points" in text
     assert "does not agree" in call(finished, "repeat", str(run), "--tolerance", "0.3", status=1)
 
-    inputs = json.loads((run / "run.json").read_text())["inputs"] | {"dataset": "inputs/dataset/other"}
+    inputs = json.loads((run / "run.json").read_text())["inputs"]
+    inputs |= {what: f"inputs/{what}/other" for what in ("dataset", "partition", "availability")}
     rewrite(run, accuracy=0.02, inputs=inputs, data_note="images JPEG-recompressed")
     text = call(finished, "repeat", str(run), status=1)
     assert "the data set (recorded: images JPEG-recompressed; now: " in text
+    assert "  the inputs: availability\n" in text  # the partition only follows from the data set
     assert "does not agree with the record: the final accuracy differs by 2.40 points, and the tolerance is 1" in text
 
 

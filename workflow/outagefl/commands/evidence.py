@@ -9,7 +9,7 @@ import tempfile
 from pathlib import Path
 
 from outagefl.analysis.recorded.files import ORIGIN
-from outagefl.commands.common.arguments import add_folder, results_folder, show
+from outagefl.commands.common.arguments import add_folder, require_output_outside, results_folder, show
 from outagefl.commands.verify import SHOWN, check, format_faults
 from outagefl.errors import ConfigError, DataError
 
@@ -28,9 +28,7 @@ def execute(arguments: argparse.Namespace) -> int:
     """Verify the results, and replace the files only when all are made."""
     folder = results_folder(arguments)
     output = arguments.output.resolve()
-    results = folder.absolute().parent
-    if output.is_file() or output.is_relative_to(results.resolve()):
-        raise ConfigError(f"--output: {arguments.output} (expected: a folder outside {results})")
+    require_output_outside(arguments.output, folder.absolute().parent)
     from outagefl.analysis.recorded.write import write_evidence  # noqa: PLC0415 (Matplotlib takes a second)
 
     checked, faults = check(folder)

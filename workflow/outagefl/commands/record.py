@@ -10,7 +10,7 @@ import logging
 from pathlib import Path
 
 from outagefl.analysis.styles import counted
-from outagefl.commands.common.arguments import RESULTS, add_config, given_settings, show
+from outagefl.commands.common.arguments import RESULTS, add_config, given_settings, require_output_outside, show
 from outagefl.errors import ConfigError
 from outagefl.execution.project import Project
 from outagefl.execution.provenance.records import require_readable
@@ -42,7 +42,6 @@ def execute(arguments: argparse.Namespace) -> int:
 
 def _require_usable(output: Path) -> None:
     """Raise ConfigError unless the folder is new, empty or made by this command."""
-    if output.resolve().is_relative_to(RESULTS.resolve()):
-        raise ConfigError(f"--output: {output} (expected: a folder outside {RESULTS})")
-    if output.is_file() or (any(output.glob("[!.]*")) and not is_recorded(output)):
+    require_output_outside(output, RESULTS)
+    if any(output.glob("[!.]*")) and not is_recorded(output):
         raise ConfigError(f"--output: {output} exists (expected: a new folder, or one that `outagefl record` wrote)")

@@ -13,11 +13,11 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from outagefl.commands.common.arguments import RESULTS, add_config, given_settings, show
+from outagefl.commands.common.arguments import RESULTS, add_config, given_settings, require_output_outside, show
 from outagefl.commands.run import read_spec
 from outagefl.data.catalog import Source
 from outagefl.errors import ConfigError, DataError
-from outagefl.execution.cache.plan import Plan, is_finished
+from outagefl.execution.cache.plan import Plan, is_finished, with_needs
 from outagefl.execution.gpu.devices import one_gpu
 from outagefl.execution.project import Project
 from outagefl.execution.provenance.records import InvalidRecordError, checksum, read
@@ -44,18 +44,23 @@ def execute(arguments: argparse.Namespace) -> int:
     # In a folder of results, the stored run could pass for its own repetition.
     if output.is_file() or (output / "provenance").exists() or folder.resolve().is_relative_to(output.resolve()):
         raise ConfigError(f"--output: {output} (expected: a folder of its own, such as repeated)")
-    if output.resolve().is_relative_to(RESULTS.resolve()):
-        raise ConfigError(f"--output: {output} (expected: a folder outside {RESULTS})")
+    require_output_outside(output, RESULTS)
     project = Project.resolve(given_settings(arguments))
     plan = Plan(project.catalog)
     path = plan.add_run(_spec_to_repeat(folder))
     if is_finished(output / path):
-        show(f"This run was repeated before. To train it once more, delete {output / path}.")
+        earlier = read(output / path / "run.json").content
+        show(
+            f"This run was repeated before, on {earlier['device']} with the back end {earlier['backend']}. That "
+            f"repetition is compared. To train it once more, delete {output / path}."
+        )
     else:
         _train(plan, project, output)
     from outagefl.analysis.recorded.agreement import compare_runs  # noqa: PLC0415 (pandas takes a second)
 
-    agreement = compare_runs(folder, output / path, arguments.tolerance)
+    inputs = plan.runs[path].inputs
+    drawn_from_data = [what for what, file in inputs.items() if inputs["dataset"] in with_needs(plan, file)]
+    agreement = compare_runs(folder, output / path, arguments.tolerance, drawn_from_data)
     show(f"Repetition: {output / path}\n{agreement}")
     return 0 if agreement.agrees else 1
 

@@ -1,6 +1,6 @@
 """Compare a stored run with its repetition."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -58,29 +58,38 @@ class Agreement:
         return "\n".join(lines)
 
 
-def compare_runs(stored: Path, repeated: Path, tolerance: float) -> Agreement:
-    """Compare two runs of the same settings, given their folders and the tolerance in points of accuracy."""
+def compare_runs(stored: Path, repeated: Path, tolerance: float, drawn_from_data: Collection[str] = ()) -> Agreement:
+    """Compare two runs of the same settings.
+
+    Args:
+        stored: The folder of the stored run.
+        repeated: The folder of its repetition.
+        tolerance: The largest difference in final accuracy that counts as agreement, in points.
+        drawn_from_data: The kinds of input that change with the data set, and so are no cause of their own.
+    """
     curves = [curve(folder, "accuracy").set_index("round")["value"] for folder in (stored, repeated)]
     # A later release may record more metrics.
     before, now = means(stored), means(repeated)
     now = now[now["metric"].isin(before["metric"])].reset_index(drop=True)
+    records = [read(folder / "run.json").content for folder in (stored, repeated)]
     return Agreement(
         stored=score(stored, TAIL),
         repeated=score(repeated, TAIL),
         tolerance=tolerance,
         largest_gap=float((curves[0] - curves[1]).abs().max()),
         is_identical=before.equals(now),
-        causes=tuple(_differences(*(read(folder / "run.json").content for folder in (stored, repeated)))),
+        causes=tuple(_differences(records[0], records[1], drawn_from_data)),
     )
 
 
-def _differences(before: Mapping[str, Any], now: Mapping[str, Any]) -> Iterator[str]:
+def _differences(before: Mapping[str, Any], now: Mapping[str, Any], drawn_from_data: Collection[str]) -> Iterator[str]:
     """Describe the differences between the records of two runs that can change their numbers."""
     changed = [what for what, path in now["inputs"].items() if before["inputs"].get(what) != path]
     if "dataset" in changed:
         notes = [record["data_note"] or "no note on it" for record in (before, now)]
         yield "the data set" + (f" (recorded: {notes[0]}; now: {notes[1]})" if notes[0] != notes[1] else "")
-    elif changed:  # another data set changes the inputs that are drawn from it, too
+        changed = [what for what in changed if what not in ("dataset", *drawn_from_data)]
+    if changed:
         yield f"the inputs: {', '.join(changed)}"
     if modules := differing_keys(now["revision"], before.get("revision", before["code"])):
         yield f"the code of {listed(modules)}"

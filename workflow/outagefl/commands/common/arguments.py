@@ -179,6 +179,12 @@ def results_folder(arguments: argparse.Namespace, *, may_be_recorded: bool = Fal
     return Path(RESULTS, settings["scale"])
 
 
+def require_output_outside(output: Path, results: Path) -> None:
+    """Raise ConfigError if ``--output`` names a file, or a folder within the results."""
+    if output.is_file() or output.resolve().is_relative_to(results.resolve()):
+        raise ConfigError(f"--output: {output} (expected: a folder outside {results})")
+
+
 def show(text: str) -> None:
     """Print text, tolerating a reader such as ``head`` that closes the pipe early."""
     try:
