@@ -5,7 +5,7 @@ import re
 
 from outagefl.analysis.outputs import refuse_removed_results, result_steps
 from outagefl.execution.cache import jobs
-from outagefl.execution.cache.plan import checkpoint_file
+from outagefl.execution.cache.unfinished import saved_round
 from outagefl.execution.orchestration import patches, startup
 from outagefl.execution.orchestration.pipeline import Pipeline, SharedPipeline
 from outagefl.execution.project import RESULTS
@@ -143,7 +143,7 @@ def gpus(wildcards):
 def training_priority(wildcards):
     """Continue interrupted runs before new ones begin, and train before the short jobs of figures fill the gaps."""
     missing = PIPELINE.job(wildcards.job).missing
-    return 2 if any(checkpoint_file(RESULTS, path).is_file() for path in missing) else 1
+    return 2 if any(saved_round(RESULTS, path) for path in missing) else 1
 
 
 def manifest_if_missing(wildcards):

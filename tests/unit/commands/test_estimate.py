@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import shutil
 import sys
@@ -167,6 +168,16 @@ def test_the_command_tells_what_is_missing(folder: Path, monkeypatch: pytest.Mon
         "15",
         "16",
     ]
+
+
+def test_rounds_in_a_checkpoint_are_not_missing(folder: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any) -> None:
+    _, plan = load_config_and_plan({"scale": "full_cpu", "studies": ["fedswe"]})
+    for path in plan.runs:
+        write(f"results/.checkpoints/{path.removeprefix('runs/')}.pt", 'digest\n{"round": 1500}\n')
+    command(monkeypatch, "--json", "--config", "scale=full_cpu", "studies=[fedswe]", "device=cpu")
+    estimate = json.loads(capsys.readouterr().out)
+    missing, everything = (estimate[part]["fedswe"]["seconds"]["cpu"] for part in ("missing", "everything"))
+    assert missing / everything == pytest.approx(500 / 2000, rel=0.01)
 
 
 def test_downloads_are_told_with_their_sizes(folder: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any) -> None:

@@ -89,6 +89,16 @@ def test_the_time_left_follows_the_speed_of_this_machine(clock: Clock) -> None:
     assert minutes_left(shown) == pytest.approx(4 * 130 / 60, rel=0.1)
 
 
+def test_rounds_from_a_checkpoint_do_not_count_as_speed(clock: Clock) -> None:
+    write("results/.checkpoints/sfg/sfg-digits-s0.pt", 'digest\n{"round": 80}\n')
+    shown = planned()
+    shown.update(Event(STARTED, 7))
+    clock.now += 30  # half of the 20 rounds that were left, in half of their expected time
+    log("train/sfg", "08:00:30 sfg-digits-s0: round 90/100, accuracy 0.512, ETA 30 s\n", clock)
+    assert minutes_left(shown) == pytest.approx(220 / 60, rel=0.1)
+    assert shown.share == pytest.approx(30 / 250)
+
+
 def test_a_job_that_fails_is_not_waited_for_unless_it_is_tried_again(clock: Clock) -> None:
     shown = planned()
     shown.update(Event(STARTED, 7))

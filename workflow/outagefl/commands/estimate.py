@@ -25,6 +25,7 @@ from outagefl.conversion import accepts_mappings
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.jobs import input_jobs, runs_by_job, seconds_of_runs, size_of_jobs
 from outagefl.execution.cache.plan import Plan, is_finished
+from outagefl.execution.cache.unfinished import share_left
 from outagefl.execution.costs import (
     COSTS,
     LABEL_MIX_ONLINE,
@@ -108,7 +109,7 @@ def estimate(settings: Settings, plan: Plan, cores: int) -> str:
     if plan.searches:  # the trials of a search follow each other, however many cores there are
         wall_seconds = max(wall_seconds, missing["longest"]["all"])
     lines = [f"What is missing at scale {settings.scale}:\n", f"{_table(missing, on_gpu)}\n"]
-    if missing["runs"]["all"] < everything["runs"]["all"]:
+    if missing["seconds"]["all"] < everything["seconds"]["all"]:
         lines += ["Everything, including what is finished:\n", f"{_table(everything, on_gpu)}\n"]
     lines += [
         f"Wall time of training on {where}: about {duration(wall_seconds)}, within a factor of two.",
@@ -224,7 +225,11 @@ def _missing_and_everything(settings: Settings, plan: Plan, costs: Costs) -> lis
     with_trials = replace(plan, runs=runs)
     for path, run in runs.items():
         run_costs[path]["disk_bytes"] = run_bytes(run.settings)
-    tables = [totals(with_trials, jobs, run_costs, costs.section["job_s"]) for jobs in (missing_jobs, all_jobs)]
+    remaining = {path: dict(cost) for path, cost in run_costs.items()}
+    for path in unfinished:
+        remaining[path]["seconds"] *= share_left(RESULTS, path, runs[path])
+    start = costs.section["job_s"]
+    tables = [totals(with_trials, missing_jobs, remaining, start), totals(with_trials, all_jobs, run_costs, start)]
     return [table.assign(at_most_runs=[uncertain[name] for name in table.index]) for table in tables]
 
 

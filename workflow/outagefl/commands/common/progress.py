@@ -16,6 +16,7 @@ from outagefl.conversion import accepts_mappings
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.keys import Run
 from outagefl.execution.cache.plan import Plan, is_finished
+from outagefl.execution.cache.unfinished import saved_round, share_left
 from outagefl.execution.orchestration import events
 from outagefl.execution.orchestration.events import Event
 from outagefl.execution.orchestration.job_log import last_lines, training_progress
@@ -50,6 +51,7 @@ class Progress:
         self._seconds: dict[int, dict[str, float]] = {}  # job → expected seconds of each of its parts
         self._logs: dict[int, Path] = {}
         self._runs: set[str] = set()
+        self._resumed: dict[str, int] = {}  # name of a run → the round of the checkpoint that it continues from
         self._finished: set[str] = set()  # runs and steps
         self._began: dict[int, float] = {}  # job → start time
         self._ended: dict[int, float] = {}
@@ -85,7 +87,9 @@ class Progress:
         if event.kind == events.PLANNED:
             self._seconds[event.job] = self._cost(event)
             self._logs[event.job] = Path(event.log or os.devnull)
-            self._runs.update(path for path in event.missing if path.startswith("runs/"))
+            runs = [path for path in event.missing if path.startswith("runs/")]
+            self._runs.update(runs)
+            self._resumed |= {Path(path).name: saved_round(RESULTS, path) for path in runs}
         elif event.kind == events.STARTED:
             self._began[event.job] = time()
             self._ended.pop(event.job, None)
@@ -102,7 +106,9 @@ class Progress:
         log_tails = {job: last_lines(self._logs[job], self._began[job]) for job in sorted(running)}
         logs = {job: log for job, log in log_tails.items() if log}
         trained = {
-            name: done / rounds for log in logs.values() for name, done, rounds, _ in training_progress("\n".join(log))
+            name: self._share_trained(name, done, rounds)
+            for log in logs.values()
+            for name, done, rounds, _ in training_progress("\n".join(log))
         }
         in_training = {path for job in logs for path in self._runs & self._seconds.get(job, {}).keys() - self._finished}
         self._finished |= {path for path in in_training if is_finished(RESULTS / path)}
@@ -118,6 +124,11 @@ class Progress:
         else:
             yield f"Measuring the speed. {count}."
         yield from [f"  {log[-1]}" for log in logs.values()] or ["  Snakemake prepares the next jobs."]
+
+    def _share_trained(self, run: str, done: int, rounds: int) -> float:
+        """Return the share that is done of those rounds that a run still had to train when the workflow started."""
+        resumed = self._resumed.get(run, 0)
+        return max(done - resumed, 0) / max(rounds - resumed, 1)  # an unusable checkpoint starts the run again
 
     def _seconds_left(self, done: dict[int, float], at_once: int) -> float:
         """Estimate the time until all jobs have ended, from the speed of those that have started.
@@ -152,8 +163,8 @@ def has_recorded_costs(settings: Settings, plan: Plan) -> bool:
 def job_seconds(settings: Settings, plan: Plan, cores: int) -> Callable[[Event], dict[str, float]]:
     """Return a function that estimates the core-seconds of a planned job.
 
-    That function returns the estimate of each run by path or, for a job without planned runs, one estimate under the
-    job's name.
+    That function returns the estimate for what is left of each run by path or, for a job without planned runs, one
+    estimate under the job's name.
     """
     costs = recorded_costs(settings.device)
     known: dict[str, float] = {}
@@ -169,7 +180,8 @@ def job_seconds(settings: Settings, plan: Plan, cores: int) -> Callable[[Event],
 
     def seconds_by_part(job: Event) -> dict[str, float]:
         if runs := [path for path in job.missing if path in plan.runs]:
-            return {path: known.get(path, usual) + costs.section["job_s"] / len(runs) for path in runs}
+            left = {path: known.get(path, usual) * share_left(RESULTS, path, plan.runs[path]) for path in runs}
+            return {path: seconds + costs.section["job_s"] / len(runs) for path, seconds in left.items()}
         if searches := [plan.searches[path] for path in job.missing if path in plan.searches]:
             return {job.name: sum(search.most_runs * trial_seconds(search.first[0]) for search in searches)}
         seconds = STEP_SECONDS.get(job.name.partition("/")[0], USUAL_SECONDS) + INPUT_SECONDS * len(job.missing)

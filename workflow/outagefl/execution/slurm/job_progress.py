@@ -1,12 +1,12 @@
 """Read from the disk how far the runs of a job have come, without importing PyTorch."""
 
-import json
 import math
 from pathlib import Path
 from typing import Any
 
 from outagefl.execution.cache.jobs import missing_parameters
-from outagefl.execution.cache.plan import RangeSearch, checkpoint_file, is_finished
+from outagefl.execution.cache.plan import RangeSearch, is_finished
+from outagefl.execution.cache.unfinished import saved_round
 
 
 def saved_rounds(job: Any, root: Path) -> dict[str, float]:
@@ -25,7 +25,7 @@ def saved_rounds(job: Any, root: Path) -> dict[str, float]:
         runs += missing.get("runs", {})
         for path, step in missing.get("searches", {}).items():
             runs += _trials(path, step["params"], root)
-    return {path: _saved_round(path, root) for path in runs}
+    return {path: math.inf if is_finished(root / path) else saved_round(root, path) for path in runs}
 
 
 def _trials(path: str, params: dict[str, Any], root: Path) -> list[str]:
@@ -33,14 +33,3 @@ def _trials(path: str, params: dict[str, Any], root: Path) -> list[str]:
     from outagefl.execution.training.search_job import progress  # noqa: PLC0415 (only searches need pandas)
 
     return list(progress(path, RangeSearch.from_json(params), root).runs)
-
-
-def _saved_round(run: str, root: Path) -> float:
-    if is_finished(root / run):
-        return math.inf
-    try:
-        with open(checkpoint_file(root, run), "rb") as stream:
-            stream.readline()  # skip the digest; see ``checkpoints``
-            return float(json.loads(stream.readline())["round"])
-    except (OSError, ValueError, KeyError, TypeError):
-        return 0

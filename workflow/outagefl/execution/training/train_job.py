@@ -24,6 +24,7 @@ from outagefl.errors import DataError, OutageflError, TrainingError
 from outagefl.execution.cache.jobs import batching_key
 from outagefl.execution.cache.keys import Run, run_code, run_path, run_revision
 from outagefl.execution.cache.plan import Plan, checkpoint_file, is_finished, make_input
+from outagefl.execution.cache.unfinished import total_rounds
 from outagefl.execution.gpu.memory import is_out_of_memory
 from outagefl.execution.orchestration.job_log import ROUND, format_error
 from outagefl.execution.provenance.input_summaries import summarise_prepared
@@ -171,8 +172,7 @@ def train(
     inputs = {what: root / where for what, where in run.inputs.items()}
     choice = read_choice(inputs.pop("choice")) if "choice" in inputs else None
     spec = typed_run(_tuned_spec(run, root))
-    # In virtual time, each evaluation counts as a round.
-    rounds = int(spec.horizon // spec.evaluation.every) if spec.engine == "events" else spec.rounds
+    rounds = total_rounds(spec)
     checkpoint = RunCheckpoint(file, device_name(device), rounds, checkpoint_minutes, packed)
     metrics = execute(
         spec, inputs, device, _progress_logger(folder.name, rounds, checkpoint), read, checkpoint, backend
