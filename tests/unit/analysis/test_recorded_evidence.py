@@ -1,11 +1,15 @@
 """The shipped evidence agrees with the pages that print it, with its own scores, and with the scale that repeats it."""
 
 import runpy
+import shutil
 
 import pandas as pd
 import pytest
 
+from outagefl.analysis.claims.verdicts import NOT_RUN
+from outagefl.analysis.recorded import files
 from outagefl.analysis.recorded.files import SHIPPED
+from outagefl.analysis.recorded.quote import recorded_findings
 from outagefl.commands.verify import check
 from outagefl.simulation.scores import score
 from outagefl.study.config import load, read_yaml
@@ -20,6 +24,27 @@ RECORDED = SHIPPED.parents[1] / "recorded"
 def test_the_pages_print_the_recorded_numbers(page):
     assert "<!-- table:" in page.read_text()
     assert SCRIPT["filled"](page) == page.read_text(), "run docs/write_evidence.py"
+
+
+def test_a_study_is_quoted_from_the_papers_own_networks_once_they_give_a_verdict(tmp_path, monkeypatch):
+    closer = tmp_path / "full_cpu"
+    closer.mkdir()
+    monkeypatch.setattr(files, "SHIPPED", tmp_path)
+    for name in ("claims.csv", "origin.csv"):
+        shutil.copy(SHIPPED / name, tmp_path)
+    before, checksums = recorded_findings(), files.shipped_checksums()
+
+    claims = pd.read_csv(SHIPPED / "claims.csv").assign(ours=-7.5)
+    claims.loc[claims["study"] == "dflaa", "verdict"] = NOT_RUN
+    claims.to_csv(closer / "claims.csv", index=False)
+    pd.read_csv(SHIPPED / "origin.csv").assign(command="the longer one").to_csv(closer / "origin.csv", index=False)
+    (closer / "sfg-outages-accuracy_over_time.png").touch()
+
+    quoted = {study: each for (study, _), each in recorded_findings().items()}
+    assert (quoted["sfg"].finding.lead.ours, quoted["sfg"].command) == (-7.5, "the longer one")
+    assert quoted["sfg"].curves.parent == closer
+    assert quoted["dflaa"].command == next(each.command for (study, _), each in before.items() if study == "dflaa")
+    assert len(files.shipped_checksums()) == len(checksums) + 3
 
 
 def test_the_scale_repeats_the_recorded_runs():

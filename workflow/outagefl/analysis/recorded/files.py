@@ -1,5 +1,7 @@
 """The names of the files of recorded evidence, and where those of the package are."""
 
+from pathlib import Path
+
 from outagefl import packaged
 from outagefl.files import checksum
 
@@ -10,7 +12,12 @@ CURVES = "accuracy_over_time"  # the figure that a summary shows
 ORIGIN = "origin.csv"  # a row for each study: who trained its runs, on what, and the command that repeats them
 
 
+def shipped_folders() -> list[Path]:
+    """Return the folders that hold evidence. That of the papers' own networks comes before that of smaller ones."""
+    return [folder for folder in (SHIPPED / "full_cpu", SHIPPED) if (folder / ORIGIN).is_file()]
+
+
 def shipped_checksums() -> list[str]:
     """Return the checksums of the files that reports show, so that new evidence makes the reports out of date."""
-    shown = [SHIPPED / CLAIMS, SHIPPED / ORIGIN, *sorted(SHIPPED.glob(f"*-{CURVES}.png"))]
-    return [checksum(file) for file in shown if file.is_file()]
+    patterns = (CLAIMS, ORIGIN, f"*-{CURVES}.png")
+    return [checksum(file) for folder in shipped_folders() for each in patterns for file in sorted(folder.glob(each))]

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from outagefl.analysis.claims.verdict_table import read_claims
-from outagefl.analysis.recorded.files import CLAIMS, CURVES, ORIGIN, SHIPPED
+from outagefl.analysis.recorded.files import CLAIMS, CURVES, ORIGIN, shipped_folders
 from outagefl.analysis.runs import read_table
 from outagefl.analysis.summary.finding import Finding, findings
 
@@ -27,16 +27,24 @@ class RecordedFinding:
 
 
 def recorded_findings() -> dict[tuple[str, str], RecordedFinding]:
-    """Return the recorded findings by name and title of the study, since a study with another title is another one."""
-    if not (SHIPPED / ORIGIN).is_file():
-        return {}
+    """Return the recorded findings by name and title of the study, since a study with another title is another one.
+
+    Each study's finding comes from the first of ``files.shipped_folders`` that has a verdict on it.
+    """
+    recorded: dict[tuple[str, str], RecordedFinding] = {}
+    for folder in shipped_folders():
+        recorded = _findings_in(folder) | recorded
+    return recorded
+
+
+def _findings_in(folder: Path) -> dict[tuple[str, str], RecordedFinding]:
     columns = ("study", "trained_by", "command")
-    origins = read_table(SHIPPED / ORIGIN, "the origin of recorded evidence", columns, dtype=str).set_index("study")
+    origins = read_table(folder / ORIGIN, "the origin of recorded evidence", columns, dtype=str).set_index("study")
     recorded = {}
-    for study, finding in findings(read_claims(SHIPPED / CLAIMS)).items():
+    for study, finding in findings(read_claims(folder / CLAIMS)).items():
         if finding.has_verdict:
             origin = origins.loc[study]
-            curves = SHIPPED / f"{study}-{finding.lead.experiment}-{CURVES}.png"
+            curves = folder / f"{study}-{finding.lead.experiment}-{CURVES}.png"
             recorded[study, finding.lead.paper] = RecordedFinding(
                 finding, str(origin["trained_by"]), str(origin["command"]), curves if curves.is_file() else None
             )
