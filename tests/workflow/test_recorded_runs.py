@@ -73,6 +73,9 @@ def test_runs_are_added_as_they_finish_and_survive_the_loss_of_the_results(finis
     late.rename(finished.root / "late")
     assert "sfg/outages: 7 of 8 runs" in call(finished, "record")
     assert not (finished.root / "recorded/tiny/sfg").exists()
+    (finished.root / "recorded" / runs[1] / "metrics.parquet").write_bytes(b"cut off")
+    assert f"recorded/{runs[1]}/metrics.parquet" in call(finished, "verify", "recorded", status=1)
+    assert "Added 1 run" in call(finished, "record")
 
     shutil.rmtree(finished.root / "results")
     shutil.copytree(finished.root / "recorded", finished.root / "results")

@@ -12,6 +12,7 @@ from pathlib import Path
 from outagefl.analysis.styles import counted
 from outagefl.commands.common.arguments import add_folder, results_folder, show
 from outagefl.errors import ConfigError
+from outagefl.execution.cache.jobs import metrics_file
 from outagefl.execution.provenance.records import SHARED, InvalidRecordError, Record, Records, checksum
 from outagefl.execution.provenance.stored import is_recorded, manifest_faults, open_results, scale_folders
 
@@ -68,6 +69,8 @@ def check(folder: Path) -> tuple[set[str], dict[str, str]]:
     }
     checked = set(faults)
     waiting = {*records.files(f"results/{scale}"), *records.made(scale)}
+    if is_recorded(results):  # no index lists the runs of an experiment until all of them are there
+        waiting |= {metrics_file(run.relative_to(results).as_posix()) for run in results.glob("runs/[!.]*/[!.]*/")}
     while waiting:
         checked.add(path := waiting.pop())
         try:
