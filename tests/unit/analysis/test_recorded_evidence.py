@@ -10,6 +10,7 @@ from outagefl.analysis.claims.verdicts import NOT_RUN
 from outagefl.analysis.recorded import files
 from outagefl.analysis.recorded.files import SHIPPED
 from outagefl.analysis.recorded.quote import recorded_findings
+from outagefl.analysis.runs import curve, first_round
 from outagefl.commands.verify import check
 from outagefl.simulation.scores import score
 from outagefl.study.config import load, read_yaml
@@ -69,6 +70,20 @@ def test_the_recorded_curves_give_the_scores_within_the_stated_difference():
     gaps = (scores["score"] - [score(RECORDED / run, 0.1) for run in scores["run"]]).abs()
     stated = f"by {gaps.mean():.2f} points on average and by {gaps.max():.2f} at most"
     assert stated in (SHIPPED / "README.md").read_text()
+
+
+@pytest.mark.parametrize(
+    ("method", "run"),
+    [
+        ("FedSWE (k = m)", "fedswe-cifar10-independent-sine-s300-89c0aa3d"),
+        ("FedAvg (active)", "fedavg_active-cifar10-independent-sine-s300-45d5379e"),
+    ],
+)
+def test_the_page_prints_what_the_recorded_curves_of_fedswe_give(method, run):
+    folder = RECORDED / "runs" / "fedswe" / run
+    rounds = ", ".join(f"{first_round(curve(folder, 'accuracy'), target):.0f}" for target in (15, 30, 45, 60))
+    (row,) = (line for line in (SHIPPED / "README.md").read_text().splitlines() if line.startswith(f"| {method} |"))
+    assert [cell.partition(" (")[0] for cell in row.split(" | ")[1:]] == [f"{score(folder, 50):.1f}", rounds]
 
 
 def test_every_headline_claim_is_decided_or_says_what_it_needs():

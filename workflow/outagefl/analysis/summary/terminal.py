@@ -9,7 +9,7 @@ from outagefl.analysis.summary.studies import StudySummary
 from outagefl.analysis.writers import NO_BREAK
 
 WIDTH = 120  # characters
-NO_EVIDENCE = "Not tested. No runs with the paper's own network and schedule are recorded yet."
+NO_EVIDENCE = "Not tested. Too few runs with the paper's own network and schedule are recorded yet."
 _INDENT = 12  # characters before the text of a labelled line
 
 
