@@ -4,7 +4,10 @@ The signal comes from within the run, at a round that the test names: it is alwa
 """
 
 import json
+import os
 import signal
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -19,6 +22,19 @@ _offer = RunCheckpoint.offer
 def _hit(self, number, state):
     if number == {number}:
         os.killpg(0, {sent})  # Snakemake and all its jobs
+    _offer(self, number, state)
+RunCheckpoint.offer = _hit
+"""
+KILL_THE_COMMAND = """
+import os, time
+from outagefl.execution.training import interrupts
+_offer = RunCheckpoint.offer
+def _hit(self, number, state):
+    if number == 7:
+        os.kill(os.getpgid(0), 15)  # only the process that the user started
+        deadline = time.monotonic() + 60
+        while not interrupts._process.asked and time.monotonic() < deadline:
+            time.sleep(0.02)
     _offer(self, number, state)
 RunCheckpoint.offer = _hit
 """
@@ -77,6 +93,28 @@ def test_a_run_goes_on_after_its_processes_were_killed_and_after_they_were_asked
     assert done.returncode == 0, done.stderr
     undisturbed = project.root / "again" / "run" / "metrics.parquet"
     assert undisturbed.read_bytes() == (project.root / "results" / run / "metrics.parquet").read_bytes()
+
+
+def test_killing_the_command_stops_its_training_at_a_checkpoint(project):
+    project.change(one_run)
+    every(project, 0)
+    module = project.root / "workflow/outagefl/execution/training/checkpoints.py"
+    module.write_text(module.read_text() + KILL_THE_COMMAND)
+
+    done = subprocess.run(
+        [sys.executable, "-m", "outagefl", "reproduce", "--scale", "tiny", "--cores", "1"],
+        cwd=project.root,
+        env=os.environ | {"PYTHONPATH": str(project.root / "workflow")},
+        capture_output=True,
+        text=True,
+        check=False,
+        start_new_session=True,
+    )
+
+    assert done.returncode == 1
+    assert "interrupted by SIGTERM; dfedavg-digits-bernoulli-s100" in done.stderr
+    assert "Traceback" not in done.stderr
+    assert checkpoints(project)
 
 
 @pytest.mark.parametrize("begun", ["dfedavg", "sfg"])

@@ -50,18 +50,19 @@ def follow(
     *,
     stdout: bool = False,
     if_killed: str = "",
+    terminate: Callable[[subprocess.Popen[bytes]], None] = subprocess.Popen.terminate,
 ) -> int:
     """Run a command and draw ``lines()`` until it ends; returns its exit status.
 
     ``read``: takes each line of its stderr, and of its ``stdout``, and says whether that line is of use. If the command
     fails, all lines after the last such one are printed. ``if_killed``: a last line for the case that a signal ends it,
-    with ``{}`` in place of the signal's name.
+    with ``{}`` in place of the signal's name. ``terminate``: ends the command when this process gets SIGTERM.
     """
     end, start = os.pipe()
     process = subprocess.Popen(command, stdout=start if stdout else None, stderr=start)
     os.close(start)
     # A terminal sends Ctrl-C to both.
-    handlers = {signal.SIGINT: lambda *_: None, signal.SIGTERM: lambda *_: process.terminate()}
+    handlers = {signal.SIGINT: lambda *_: None, signal.SIGTERM: lambda *_: terminate(process)}
     before = {number: signal.signal(number, handler) for number, handler in handlers.items()}
     output: SimpleQueue[str | None] = SimpleQueue()
 

@@ -5,11 +5,12 @@ import io
 import os
 import subprocess
 import sys
-from contextlib import redirect_stderr
+from contextlib import redirect_stderr, suppress
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
+import psutil
 from snakemake.common import SNAKEFILE_CHOICES
 
 from outagefl import packaged
@@ -78,7 +79,20 @@ class Launch:
         os.environ[events.VARIABLE] = "1"
         with display(lambda: progress.share) as view:
             read = partial(progress.read, view=view)
-            return follow(self.command(*targets), read, progress.lines, view, if_killed=KILLED)
+            command = self.command(*targets)
+            return follow(command, read, progress.lines, view, if_killed=KILLED, terminate=_terminate_with_jobs)
+
+
+def _terminate_with_jobs(snakemake: subprocess.Popen[bytes]) -> None:
+    """Send SIGTERM to Snakemake and to its local jobs, which then save checkpoints.
+
+    If only Snakemake got the signal, it would wait until the running jobs have finished, which can take hours.
+    """
+    snakemake.terminate()  # first, so that it starts no job in place of an ended one
+    with suppress(psutil.NoSuchProcess):
+        for process in psutil.Process(snakemake.pid).children(recursive=True):
+            with suppress(psutil.Error):  # it has ended meanwhile, or runs as another user
+                process.terminate()
 
 
 def pending(project: Project, *targets: str) -> list[events.Event]:
