@@ -177,11 +177,16 @@ def test_a_repetition_is_compared_with_the_record(finished):
     assert "  the inputs: availability\n" in text  # the partition only follows from the data set
     assert "does not agree with the record: the final accuracy differs by 2.40 points, and the tolerance is 1" in text
 
+    (repetition,) = finished.root.glob("repeated/runs/*/*/run.json")
+    repetition.write_text("{")
+    assert f"{repetition.relative_to(finished.root)}: damaged" in call(finished, "repeat", str(run), status=1)
+
 
 def test_what_cannot_be_repeated_is_refused_before_training(finished):
     run = a_run(finished, "results")
     assert "config: not a run; expected <results>/runs/<study>/<run>" in call(finished, "repeat", "config", status=1)
     assert "expected: a folder of its own" in call(finished, "repeat", str(run), "--output", "results", status=1)
+    assert "Snakefile is a file" in call(finished, "repeat", str(run), "--output", "Snakefile", status=1)
     assert "--tolerance: -1.0 (expected" in call(finished, "repeat", str(run), "--tolerance", "-1", status=1)
     (run / "metrics.parquet").write_bytes(b"cut off")
     assert "metrics.parquet: edited or damaged" in call(finished, "repeat", str(run), status=1)

@@ -20,7 +20,7 @@ from outagefl.errors import ConfigError, DataError
 from outagefl.execution.cache.plan import Plan, is_finished, with_needs
 from outagefl.execution.gpu.devices import one_gpu
 from outagefl.execution.project import Project
-from outagefl.execution.provenance.records import InvalidRecordError, checksum, read
+from outagefl.execution.provenance.records import InvalidRecordError, Record, checksum, read
 from outagefl.execution.training.interrupts import listen
 from outagefl.study.resolve import with_value
 
@@ -42,14 +42,14 @@ def execute(arguments: argparse.Namespace) -> int:
     if not 0 <= arguments.tolerance < math.inf:
         raise ConfigError(f"--tolerance: {arguments.tolerance} (expected: points of accuracy, 0 or more)")
     # In a folder of results, the stored run could pass for its own repetition.
-    if output.is_file() or (output / "provenance").exists() or folder.resolve().is_relative_to(output.resolve()):
+    if (output / "provenance").exists() or folder.resolve().is_relative_to(output.resolve()):
         raise ConfigError(f"--output: {output} (expected: a folder of its own, such as repeated)")
     require_output_outside(output, RESULTS)
     project = Project.resolve(given_settings(arguments))
     plan = Plan(project.catalog)
     path = plan.add_run(_spec_to_repeat(folder))
     if is_finished(output / path):
-        earlier = read(output / path / "run.json").content
+        earlier = _verified_record(output / path).content
         show(
             f"This run was repeated before, on {earlier['device']} with the back end {earlier['backend']}. That "
             f"repetition is compared. To train it once more, delete {output / path}."
@@ -65,8 +65,8 @@ def execute(arguments: argparse.Namespace) -> int:
     return 0 if agreement.agrees else 1
 
 
-def _spec_to_repeat(folder: Path) -> dict[str, Any]:
-    """Return a stored run's spec with any tuned values filled in. Raise DataError if the run is not intact."""
+def _verified_record(folder: Path) -> Record:
+    """Return the record of the run in a folder. Raise DataError if the run is not intact."""
     if not is_finished(folder):
         found = "not a run" if folder.exists() else "no such folder"
         raise DataError(f"{folder}: {found}; expected <results>/runs/<study>/<run> with run.json and metrics.parquet")
@@ -76,6 +76,12 @@ def _spec_to_repeat(folder: Path) -> dict[str, Any]:
         raise DataError(f"{folder / 'run.json'}: {error}") from None
     if checksum(folder / "metrics.parquet") not in record.made.values():
         raise DataError(f"{folder / 'metrics.parquet'}: edited or damaged; expected the checksum in run.json")
+    return record
+
+
+def _spec_to_repeat(folder: Path) -> dict[str, Any]:
+    """Return a stored run's spec with any tuned values filled in."""
+    record = _verified_record(folder)
     try:
         spec = read_spec(folder / "run.json")
     except ConfigError as error:

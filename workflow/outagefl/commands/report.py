@@ -11,7 +11,7 @@ from pathlib import Path
 
 from outagefl.analysis.summary.studies import read_summaries
 from outagefl.analysis.summary.terminal import format_summaries
-from outagefl.commands.common.arguments import show
+from outagefl.commands.common.arguments import require_output_outside, show
 from outagefl.errors import ConfigError
 from outagefl.execution.provenance.records import require_readable
 from outagefl.execution.provenance.stored import open_results, scale_folders
@@ -39,8 +39,7 @@ def execute(arguments: argparse.Namespace) -> int:
         # A scale may hold nothing but descriptions of data.
         folders = [folder for folder in folders if any(folder.glob("*/*/runs.csv"))] or folders
         results = folders[0].parent
-        if output.resolve().is_relative_to(results.resolve()):
-            raise ConfigError(f"--output: {output} lies in the stored results; expected a folder outside {results}")
+        require_output_outside(output, results)
         require_readable(results)
         from outagefl.analysis.stored.remake import remake  # noqa: PLC0415 (imports torch, which takes seconds)
 

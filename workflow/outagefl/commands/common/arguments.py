@@ -181,8 +181,10 @@ def results_folder(arguments: argparse.Namespace, *, may_be_recorded: bool = Fal
 
 def require_output_outside(output: Path, results: Path) -> None:
     """Raise ConfigError if ``--output`` names a file, or a folder within the results."""
-    if output.is_file() or output.resolve().is_relative_to(results.resolve()):
-        raise ConfigError(f"--output: {output} (expected: a folder outside {results})")
+    if output.is_file():
+        raise ConfigError(f"--output: {output} is a file (expected: a folder)")
+    if output.resolve().is_relative_to(results.resolve()):
+        raise ConfigError(f"--output: {output} lies in the stored results (expected: a folder outside {results})")
 
 
 def show(text: str) -> None:
