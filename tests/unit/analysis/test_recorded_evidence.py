@@ -12,6 +12,7 @@ from outagefl.analysis.recorded.files import SHIPPED
 from outagefl.analysis.recorded.quote import recorded_findings
 from outagefl.analysis.runs import curve, first_round
 from outagefl.commands.verify import check
+from outagefl.compat.answers import recorded_beside
 from outagefl.simulation.scores import score
 from outagefl.study.config import load, read_yaml
 from outagefl.study.expand import experiment_runs
@@ -46,6 +47,10 @@ def test_a_study_is_quoted_from_the_papers_own_networks_once_they_give_a_verdict
     assert quoted["sfg"].curves.parent == closer
     assert quoted["dflaa"].command == next(each.command for (study, _), each in before.items() if study == "dflaa")
     assert len(files.shipped_checksums()) == len(checksums) + 3
+    by_the_old_function = recorded_beside(claims.assign(verdict=NOT_RUN))
+    assert {study: each.command for study, each in by_the_old_function.items()} == {
+        study: each.command for study, each in quoted.items()
+    }
 
 
 def test_the_scale_repeats_the_recorded_runs():

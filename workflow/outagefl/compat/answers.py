@@ -21,7 +21,7 @@ from outagefl.analysis.claims.answers import (
 )
 from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import ClaimResult
-from outagefl.analysis.recorded.files import CLAIMS, ORIGIN, SHIPPED
+from outagefl.analysis.recorded.files import CLAIMS, ORIGIN, shipped_folders
 from outagefl.analysis.runs import read_table
 from outagefl.analysis.styles import counted
 from outagefl.study.formats.claim import EFFECT
@@ -233,15 +233,14 @@ def _aligned_lines(cells: Sequence[tuple[str, str]], width: int) -> list[str]:
 def recorded_beside(evaluated: pd.DataFrame) -> dict[str, Recorded]:
     """Study → its recorded answer, where ``evaluated`` has none. A study under another title is another study."""
     unanswered = {(each.study, each.title) for each in papers(evaluated) if not each.lead.has_verdict}
-    if not unanswered or not (SHIPPED / ORIGIN).is_file():
-        return {}
     columns = ("study", "scale", "trained_by", "command")
-    origins = read_table(SHIPPED / ORIGIN, "the origin of recorded evidence", columns, dtype=str).set_index("study")
-    found = {}
-    for paper in papers(read_claims(SHIPPED / CLAIMS)):
-        if (paper.study, paper.title) in unanswered and paper.lead.has_verdict:
-            origin = origins.loc[paper.study]
-            found[paper.study] = Recorded(
-                paper, str(origin["scale"]), str(origin["trained_by"]), str(origin["command"])
-            )
+    found: dict[str, Recorded] = {}
+    for folder in shipped_folders() if unanswered else ():
+        origins = read_table(folder / ORIGIN, "the origin of recorded evidence", columns, dtype=str).set_index("study")
+        for paper in papers(read_claims(folder / CLAIMS)):
+            if (paper.study, paper.title) in unanswered and paper.lead.has_verdict and paper.study not in found:
+                origin = origins.loc[paper.study]
+                found[paper.study] = Recorded(
+                    paper, str(origin["scale"]), str(origin["trained_by"]), str(origin["command"])
+                )
     return found
