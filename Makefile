@@ -39,7 +39,7 @@ $(error $(firstword $(filter-out $(KNOWN),$(GIVEN))): unknown variable; expected
 endif
 
 .DEFAULT_GOAL := help
-.PHONY: help setup doctor estimate costs init reproduce report watch describe claims dry-run why verify archive orphans test test-slow lint options declare site lock clean-results
+.PHONY: help setup doctor estimate costs init reproduce report watch describe claims dry-run why verify archive orphans test test-slow lint options evidence declare site lock clean-results
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 18
@@ -133,6 +133,15 @@ declare: $(VENV)/.ready ## for maintainers: mark the simulator as released, if i
 options: $(VENV)/.ready ## regenerate the reference of options and commands, and the schemas for editors
 	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_options.py
 	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_commands.py
+
+# An experiment has a runs.csv in recorded/ once all its runs are there.
+RECORDED_CURVES = $(patsubst recorded/full_cpu/%/runs.csv,--figure %/accuracy_over_time,$(wildcard recorded/full_cpu/*/*/runs.csv))
+
+evidence: $(VENV)/.ready ## regenerate docs/evidence/full_cpu from the runs in recorded/, and the tables of results in the docs
+	@scratch=$$(mktemp -d) && trap 'rm -r "$$scratch"' EXIT && \
+	$(OUTAGEFL) report recorded --scale full_cpu --output "$$scratch" >/dev/null && \
+	$(OUTAGEFL) evidence "$$scratch/results/full_cpu" --output docs/evidence/full_cpu $(RECORDED_CURVES)
+	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_evidence.py
 
 # Its pages lie as in the repository, so a link between files leads to the same place on both. Each layer of the library
 # gets a page with its docstrings.

@@ -1,6 +1,7 @@
 """Fill the tables of results in the README and in docs/evidence/README.md from the files of the recorded evidence.
 
-A table stands between ``<!-- table: KIND ARGUMENT … -->`` and ``<!-- end -->``. Call this after ``outagefl evidence``.
+A table stands between ``<!-- table: KIND ARGUMENT … -->`` and ``<!-- end -->``. A study's name may begin with a
+folder of docs/evidence, as in ``full_cpu/fedswe``. ``make evidence`` calls this script.
 """
 
 import json
@@ -12,11 +13,12 @@ from pathlib import Path
 import pandas as pd
 
 from outagefl import packaged
+from outagefl.analysis.claims import calibration_table
 from outagefl.analysis.claims.answers import format_number, unit
 from outagefl.analysis.claims.outcomes import describe_outcome
 from outagefl.analysis.claims.verdict_table import read_claims, sort_claims
 from outagefl.analysis.claims.verdicts import ClaimResult, from_table
-from outagefl.analysis.recorded.files import CLAIMS, SHIPPED
+from outagefl.analysis.recorded.files import CALIBRATION, CLAIMS, SHIPPED, shipped_folders
 from outagefl.analysis.recorded.quote import recorded_findings
 from outagefl.analysis.styles import label
 from outagefl.analysis.summary.terminal import NO_EVIDENCE
@@ -45,8 +47,9 @@ def findings(*studies: str) -> Rows:
 
 def claims(study: str) -> Rows:
     """The headline claims of a study that runs have tested."""
+    folder, study = _locate(study)
     yield ["claim", "comparison", "published", "ours [interval]", "outcome"]
-    for row in (each for each in _trained() if each.study == study and each.headline):
+    for row in (each for each in _trained(folder) if each.study == study and each.headline):
         comparison = row.headline + (", with equal tuning" if row.is_tuned else "")
         yield [row.id, comparison, _number(row.published), f"{_ours(row)} {unit(row)}", describe_outcome(row)]
 
@@ -59,8 +62,9 @@ def scores(study: str, experiment: str, *headings: str) -> Rows:
         experiment: The name of the experiment, or ``experiment/method`` for the row of one method.
         *headings: The headings of the settings, with underscores for spaces.
     """
+    folder, study = _locate(study)
     experiment, _, only = experiment.partition("/")
-    runs = pd.read_csv(SHIPPED / "scores.csv")
+    runs = pd.read_csv(folder / "scores.csv")
     runs = runs[(runs["study"] == study) & (runs["experiment"] == experiment) & (runs["role"] == "test")]
     counts = runs.groupby("seed")["run"].transform("size")
     runs = runs[counts == counts.max()]
@@ -71,8 +75,29 @@ def scores(study: str, experiment: str, *headings: str) -> Rows:
         yield [label(str(method)), *(_score(rows) for _, rows in of_method.groupby("setting", sort=False))]
 
 
-def _trained() -> list[ClaimResult]:
-    return [row for row in from_table(sort_claims(read_claims(SHIPPED / CLAIMS))) if row.n]
+def calibration(study: str, experiment: str) -> Rows:
+    """Our values beside the published ones, with a column for each method of an experiment with one setting."""
+    folder, study = _locate(study)
+    rows = pd.DataFrame(calibration_table.page_rows(folder / CALIBRATION))
+    rows = rows[rows["experiment"] == f"{study}/{experiment}"]
+    rows = rows.assign(cell=rows["ours"] + " (" + rows["published"] + ")")
+    methods = list(rows["method"].unique())
+    cells = rows.pivot(index="value", columns="method", values="cell").fillna(DASH)
+    yield ["ours (published)", *methods]
+    for value in rows["value"].unique():
+        yield [value, *cells.loc[value, methods]]
+    missed = [rows.loc[(rows["method"] == method) & ~rows["passed"], "value"] for method in methods]
+    yield ["within the tolerances", *(f"no: {', '.join(values)}" if len(values) else "yes" for values in missed)]
+
+
+def _locate(name: str) -> tuple[Path, str]:
+    """Split a name such as ``full_cpu/fedswe`` into the folder of the evidence and the study."""
+    folder, _, study = name.rpartition("/")
+    return SHIPPED / folder, study
+
+
+def _trained(folder: Path) -> list[ClaimResult]:
+    return [row for row in from_table(sort_claims(read_claims(folder / CLAIMS))) if row.n]
 
 
 def _number(value: float) -> str:
@@ -103,6 +128,7 @@ def _table(place: re.Match[str]) -> str:
         "findings": findings,
         "claims": claims,
         "scores": scores,
+        "calibration": calibration,
     }
     kind, *arguments = place[2].split()
     heading, *rows = kinds[kind](*arguments)
@@ -114,7 +140,8 @@ def _table(place: re.Match[str]) -> str:
 
 def filled(page: Path) -> str:
     """A page with its tables as the evidence has them."""
-    with use_styles(styles_of(read_yaml(SHIPPED / "config.yaml")["study_settings"].values())):
+    configurations = [read_yaml(folder / "config.yaml") for folder in shipped_folders()]
+    with use_styles(styles_of([study for each in configurations for study in each["study_settings"].values()])):
         return PLACE.sub(_table, page.read_text(encoding="utf-8"))
 
 

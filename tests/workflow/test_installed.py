@@ -13,7 +13,7 @@ import pytest
 import yaml
 
 from outagefl import __version__
-from outagefl.analysis.recorded.files import SHIPPED
+from outagefl.analysis.recorded.quote import recorded_findings
 from tests.workflow import warm, workspaces
 from tests.workflow.test_module import publish, run
 
@@ -65,10 +65,11 @@ def test_reproduce_ends_with_the_answers_and_the_report(tmp_path, monkeypatch, k
     output = outagefl("reproduce", "--cores", "2", "--hours", "0", *separator, "--configfile", mine)
     assert output.count("  This run ") == 1
     page = (empty / "results" / "quick" / "report.html").read_text()
-    has_evidence = study in set(pd.read_csv(SHIPPED / "origin.csv")["study"])
+    commands = [each.command for (name, _), each in recorded_findings().items() if name == study]
+    has_evidence = bool(commands)
     assert ("Recorded   Not tested" not in output) == has_evidence
     assert ('<figcaption class="badge recorded">' in page) == has_evidence
-    assert (f"outagefl reproduce --scale workstation --study {study}" in page) == has_evidence
+    assert all(command in page for command in commands)
     assert "sfg" not in output
     assert output.splitlines()[-2].startswith("results/quick/report.html: ")
     assert (empty / "results" / "quick" / "report.html").stat().st_size > 50_000

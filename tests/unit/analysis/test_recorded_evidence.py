@@ -1,7 +1,10 @@
 """The shipped evidence agrees with the pages that print it, with its own scores, and with the scale that repeats it."""
 
+import os
 import runpy
 import shutil
+import subprocess
+import sys
 
 import pandas as pd
 import pytest
@@ -10,7 +13,6 @@ from outagefl.analysis.claims.verdicts import NOT_RUN
 from outagefl.analysis.recorded import files
 from outagefl.analysis.recorded.files import SHIPPED
 from outagefl.analysis.recorded.quote import recorded_findings
-from outagefl.analysis.runs import curve, first_round
 from outagefl.commands.verify import check
 from outagefl.compat.answers import recorded_beside
 from outagefl.simulation.scores import score
@@ -25,7 +27,7 @@ RECORDED = SHIPPED.parents[1] / "recorded"
 @pytest.mark.parametrize("page", SCRIPT["PAGES"], ids=["README", "evidence"])
 def test_the_pages_print_the_recorded_numbers(page):
     assert "<!-- table:" in page.read_text()
-    assert SCRIPT["filled"](page) == page.read_text(), "run docs/write_evidence.py"
+    assert SCRIPT["filled"](page) == page.read_text(), "run `make evidence`"
 
 
 def test_a_study_is_quoted_from_the_papers_own_networks_once_they_give_a_verdict(tmp_path, monkeypatch):
@@ -53,10 +55,11 @@ def test_a_study_is_quoted_from_the_papers_own_networks_once_they_give_a_verdict
     }
 
 
-def test_the_scale_repeats_the_recorded_runs():
-    recorded = read_yaml(SHIPPED / "config.yaml")
+@pytest.mark.parametrize("folder", files.shipped_folders(), ids=lambda folder: folder.name)
+def test_the_scale_repeats_the_recorded_runs(folder):
+    recorded = read_yaml(folder / "config.yaml")
     today = load(main_config(scale=recorded["scale"], studies=recorded["studies"]), CONFIG)["study_settings"]
-    for (study, name), _ in pd.read_csv(SHIPPED / "scores.csv").groupby(["study", "experiment"]):
+    for (study, name), _ in pd.read_csv(folder / "scores.csv").groupby(["study", "experiment"]):
         then = recorded["study_settings"][study]
         assert then["title"] == today[study]["title"]  # or reports would not quote it
         specs = [run.spec for run in experiment_runs(study, then, name)]
@@ -77,18 +80,38 @@ def test_the_recorded_curves_give_the_scores_within_the_stated_difference():
     assert stated in (SHIPPED / "README.md").read_text()
 
 
-@pytest.mark.parametrize(
-    ("method", "run"),
-    [
-        ("FedSWE (k = m)", "fedswe-cifar10-independent-sine-s300-89c0aa3d"),
-        ("FedAvg (active)", "fedavg_active-cifar10-independent-sine-s300-45d5379e"),
-    ],
-)
-def test_the_page_prints_what_the_recorded_curves_of_fedswe_give(method, run):
-    folder = RECORDED / "runs" / "fedswe" / run
-    rounds = ", ".join(f"{first_round(curve(folder, 'accuracy'), target):.0f}" for target in (15, 30, 45, 60))
-    (row,) = (line for line in (SHIPPED / "README.md").read_text().splitlines() if line.startswith(f"| {method} |"))
-    assert [cell.partition(" (")[0] for cell in row.split(" | ")[1:]] == [f"{score(folder, 50):.1f}", rounds]
+@pytest.mark.slow
+def test_the_recorded_runs_give_the_evidence_of_full_cpu(tmp_path):
+    remade, evidence = tmp_path / "remade", tmp_path / "evidence"
+    for arguments in (
+        ("report", RECORDED, "--scale", "full_cpu", "--output", remade),
+        ("evidence", remade / "results" / "full_cpu", "--output", evidence),
+    ):
+        environment = os.environ | {"PYTHONPATH": str(RECORDED.parent / "workflow")}
+        subprocess.run([sys.executable, "-m", "outagefl", *arguments], cwd=tmp_path, env=environment, check=True)
+
+    columns = ["id", "n", "ours", "low", "high", "verdict", "calibration"]
+    for name in ("scores.csv", "calibration.csv", "origin.csv", "claims.csv"):
+        tables = [pd.read_csv(folder / name) for folder in (evidence, SHIPPED / "full_cpu")]
+        if name == "claims.csv":  # the checks of theory do not rest on runs
+            tables = [table.query("n > 0")[columns] for table in tables]
+        pd.testing.assert_frame_equal(*tables, obj=f"{name} (run `make evidence`)")
+
+
+def test_the_table_of_calibration_names_what_misses(tmp_path):
+    (tmp_path / "calibration.csv").write_text(
+        "experiment,setting,method,hyperparameters,metric,target,published,ours,seeds,passed\n"
+        "mine/main,digits,slow,,test,,60,50.04,1,False\n"
+        "mine/main,digits,slow,,rounds,55,120,inf,1,False\n"
+        "mine/main,digits,fast,,test,,62,62.5,1,True\n"
+        "mine/other,digits,fast,,test,,10,20,1,False\n"
+    )
+    assert list(SCRIPT["calibration"](f"{tmp_path}/mine", "main")) == [
+        ["ours (published)", "slow", "fast"],
+        ["final test accuracy (%)", "50.0 (60.0)", "62.5 (62.0)"],
+        ["first round at 55 %", "never (120)", "–"],
+        ["within the tolerances", "no: final test accuracy (%), first round at 55 %", "yes"],
+    ]
 
 
 def test_every_headline_claim_is_decided_or_says_what_it_needs():

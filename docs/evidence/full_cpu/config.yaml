@@ -1,0 +1,1395 @@
+runs_per_job:
+  cpu: 1
+  gpu: 12
+jobs_per_gpu: 1
+checkpoint_minutes: 10
+describe: []
+device: auto
+local:
+  cifar10: sha256:ef2b40c37da67ae4cafcd655e09e887f7e2ca1a53c9ae6d96e7d222436f37860
+  flash_matrix: sha256:0e1fd495d897be617a5b0bb280dd6c43b16774b4b22a7c5ae67b88d7d4285c84
+  emnist: not used
+offline: false
+overrides: {}
+plugins: []
+scale: full_cpu
+studies:
+- sfg
+- fedswe
+without: []
+study_settings:
+  sfg:
+    title: 'SFG: self-inclusive freshness-weighted gossip under client outages'
+    idea: Clients weight their neighbours' models and their own by freshness; SFG-Cut
+      also drops very stale models.
+    engine: gossip
+    own_settings: true
+    caveats: 'Threats to validity that the article states about itself, to be kept
+      in mind with every result: the cut margin was chosen by trial, and the pilot
+      was run after results for two candidate margins were known; the theory is about
+      the error of one aggregation, not about convergence; smartphone traces are laid
+      at random onto synthetic graphs.'
+    setting:
+      clients: 100
+      rounds: 200
+      order: mix_then_train
+      returning: trains_and_mixes
+      dataset: cifar10
+      partition:
+        kind: dirichlet
+        alpha: 0.3
+        test_images: 100
+      topology: regular4
+      availability: markov
+      model: cnn_cifar10
+      training:
+        steps: 5
+        batch_size: 32
+        learning_rate: 0.05
+      evaluation:
+        every: 5
+    presets:
+      task:
+        cifar10:
+          dataset: cifar10
+          model: cnn_cifar10
+        cifar100:
+          dataset: cifar100
+          model: cnn_cifar100
+        femnist:
+          dataset: femnist
+          model: cnn_femnist
+          partition:
+            kind: by_writer
+            min_images: 100
+        emnist:
+          dataset: emnist
+          model: mlp_emnist
+      rounds_offline:
+        '2':
+          availability.mean_on: 1
+          availability.mean_off: 2
+        '4':
+          availability.mean_on: 2
+          availability.mean_off: 4
+        '8':
+          availability.mean_on: 4
+          availability.mean_off: 8
+        '16':
+          availability.mean_on: 8
+          availability.mean_off: 16
+        '32':
+          availability.mean_on: 16
+          availability.mean_off: 32
+        '64':
+          availability.mean_on: 32
+          availability.mean_off: 64
+    named:
+      dataset:
+        femnist:
+          kind: femnist
+          test_share: 0.1
+      availability:
+        always:
+          kind: always
+        markov:
+          kind: markov
+          mean_on: 8
+          mean_off: 16
+        bernoulli:
+          kind: bernoulli
+          probability: 0.333
+        diurnal:
+          kind: diurnal
+          period: 48
+          low: 0.05
+          high: 0.62
+          phase_spread: 0.25
+        custom:
+          kind: trace
+          trace: custom
+          unknown: offline
+          start_slot: 0
+          min_coverage: 0
+          drop_never_online: true
+          replacement: when_needed
+        fedscale:
+          kind: trace
+          trace: fedscale
+          unknown: offline
+          start_slot: 0
+          min_coverage: 0
+          drop_never_online: true
+          replacement: when_needed
+        extrasensory:
+          kind: trace
+          trace: extrasensory
+          unknown: offline
+          start_slot: 0
+          min_coverage: 0
+          drop_never_online: true
+          replacement: when_needed
+        smartphone_flash:
+          kind: trace
+          trace: flash_matrix
+          unknown: offline
+          start_slot: 48
+          min_coverage: 0
+          drop_never_online: true
+          replacement: when_needed
+        flash_events:
+          kind: trace
+          trace: flash_events
+          unknown: offline
+          start_slot: 48
+          min_coverage: 0
+          drop_never_online: true
+          replacement: when_needed
+        smartphone_synthetic:
+          kind: smartphone
+          drop_never_online: true
+        regional:
+          kind: regional
+          mean_on: 8
+          mean_off: 16
+          correlation: 0.5
+          communities: five
+        coupled_flash:
+          kind: coupled
+          of: smartphone_flash
+          coupling: 1
+          communities: five
+      communities:
+        five:
+          kind: fluid
+          count: 5
+      trace:
+        flash_events:
+          kind: flash_events
+          slot_minutes: 30
+          idle: screen_off
+          start: 2020-01-29 00:00
+          days: 5
+          clock_tolerance_seconds: 60
+        fedscale:
+          kind: fedscale
+          slot_minutes: 30
+        extrasensory:
+          kind: extrasensory
+          slot_minutes: 30
+          days: 7
+          longest_gap_minutes: 10
+          time_zone: America/Los_Angeles
+        custom:
+          kind: custom
+          slot_minutes: 30
+          days: 7
+      topology:
+        regular4:
+          kind: random_regular
+          degree: 4
+        small_world:
+          kind: watts_strogatz
+          neighbors: 4
+          rewiring: 0.1
+        random:
+          kind: erdos_renyi
+          degree: 4
+        hub:
+          kind: barabasi_albert
+          attachments: 2
+        ring:
+          kind: ring
+        complete:
+          kind: complete
+      model:
+        cnn_cifar10:
+          kind: cnn
+          channels:
+          - 32
+          - 32
+          hidden:
+          - 256
+          - 64
+        cnn_cifar100:
+          kind: cnn
+          channels:
+          - 32
+          - 32
+          hidden:
+          - 256
+          - 128
+        cnn_femnist:
+          kind: cnn
+          channels:
+          - 32
+          - 32
+          hidden:
+          - 128
+        mlp_emnist:
+          kind: cnn
+          channels: []
+          hidden:
+          - 100
+    methods:
+      local:
+        rule:
+          kind: local
+      dfedavg:
+        rule:
+          kind: dfedavg
+      metropolis:
+        rule:
+          kind: metropolis
+      aoi_received:
+        rule:
+          kind: aoi_received
+          gamma: 0.5
+      aoi_inclusive:
+        rule:
+          kind: aoi_inclusive
+          gamma: 0.5
+      lag_received:
+        rule:
+          kind: lag_received
+          gamma: 0.5
+      sfg:
+        rule:
+          kind: sfg
+          gamma: 0.5
+      sfg_cut:
+        rule:
+          kind: sfg_cut
+          gamma: 0.5
+          margin: 3
+      sfg_online:
+        rule:
+          kind: sfg_online
+          gamma: 0.5
+      limited_merge:
+        rule:
+          kind: limited_merge
+          limit: 3
+      freshest:
+        rule:
+          kind: freshest
+      sfg_validated:
+        rule:
+          kind: sfg_cut
+          gamma: 0.5
+          margin:
+            kind: best_mean
+            candidates:
+            - 0
+            - 1
+            - 2
+            - 3
+            - 5
+            - 8
+            seeds:
+            - 1000
+            - 1001
+            - 1002
+            tail: 0.1
+      always_on:
+        rule:
+          kind: dfedavg
+        availability: always
+    styles:
+      local:
+        label: Local only
+        colour: '#949494'
+        dash: ':'
+      dfedavg:
+        label: DFedAvg
+        colour: '#222222'
+        dash: '-'
+      metropolis:
+        label: Metropolis
+        colour: '#ca9161'
+        dash: -.
+      aoi_received:
+        label: AoI (received)
+        colour: '#de8f05'
+        dash: --
+      aoi_inclusive:
+        label: AoI (inclusive)
+        colour: '#de8f05'
+        dash: '-'
+      lag_received:
+        label: Lag (received)
+        colour: '#0173b2'
+        dash: --
+      sfg:
+        label: SFG
+        colour: '#0173b2'
+        dash: '-'
+      sfg_cut:
+        label: SFG-Cut
+        colour: '#d55e00'
+        dash: '-'
+      sfg_validated:
+        label: SFG-Cut (validated)
+        colour: '#d55e00'
+        dash:
+        - 5
+        - 1
+      sfg_online:
+        label: SFG-Cut (online)
+        colour: '#56b4e9'
+        dash: '-'
+      limited_merge:
+        label: Limited merge
+        colour: '#029e73'
+        dash: '-'
+      freshest:
+        label: Freshest
+        colour: '#cc78bc'
+        dash: '-'
+      always_on:
+        label: Always on
+        colour: '#949494'
+        dash: -.
+      markov:
+        label: Markov outages
+      smartphone_flash:
+        label: outages of recorded phones
+      regular4:
+        label: 4 neighbours each
+      hub:
+        label: graph with hubs
+    seeds:
+    - 300
+    - 301
+    - 302
+    - 303
+    - 304
+    looks: []
+    analysis:
+      score: mean personalized accuracy
+      baseline: dfedavg
+      tail: 0.1
+      equivalence_margin: 0.5
+      figures:
+      - accuracy_over_time
+      - paired_differences
+      - self_weight
+      - effective_lag
+    experiments:
+      outages:
+        title: Every rule under outages
+        factors:
+          task:
+          - cifar10
+          availability:
+          - markov
+          - smartphone_flash
+          topology:
+          - regular4
+        methods:
+        - local
+        - dfedavg
+        - aoi_received
+        - aoi_inclusive
+        - sfg_cut
+        analysis:
+          tables:
+          - wins
+      topologies:
+        title: Topology and outages of whole communities
+        setting:
+          availability: regional
+        factors:
+          topology:
+          - ring
+          - regular4
+          - small_world
+          - random
+          - complete
+          - hub
+          availability.correlation:
+          - 0
+          - 0.5
+          - 1
+        methods:
+        - local
+        - dfedavg
+        - aoi_received
+        - sfg_cut
+        analysis:
+          level: availability.correlation
+          figures:
+          - gain_by_level
+        skip: true
+      coupling:
+        title: Phones of similar habits as neighbours
+        setting:
+          availability: coupled_flash
+        factors:
+          availability.coupling:
+          - 0
+          - 0.5
+          - 1
+        methods:
+        - local
+        - dfedavg
+        - aoi_received
+        - sfg_cut
+        analysis:
+          level: availability.coupling
+          figures:
+          - gain_by_level
+        skip: true
+      clients:
+        title: Number of clients
+        factors:
+          clients:
+          - 50
+          - 100
+          - 200
+          - 300
+        methods:
+        - local
+        - dfedavg
+        - aoi_received
+        - sfg
+        - sfg_cut
+        analysis:
+          level: clients
+          figures:
+          - gain_by_level
+          - accuracy_over_time
+        skip: true
+      outage_length:
+        title: Length of outages
+        factors:
+          rounds_offline:
+          - 2
+          - 4
+          - 8
+          - 16
+          - 32
+          - 64
+        methods:
+        - local
+        - dfedavg
+        - aoi_received
+        - sfg
+        - sfg_cut
+        analysis:
+          level: rounds_offline
+          figures:
+          - gain_by_level
+        skip: true
+      gamma_margin:
+        title: Discount and margin of SFG-Cut
+        factors:
+          rule.gamma:
+          - 0.1
+          - 0.3
+          - 0.5
+          - 0.7
+          - 1
+          rule.margin:
+          - 0
+          - 1
+          - 2
+          - 3
+          - 5
+          - 16
+        methods:
+        - local
+        - dfedavg
+        - sfg_cut
+        analysis:
+          levels:
+          - rule.gamma
+          - rule.margin
+          figures:
+          - gain_by_two_factors
+        skip: true
+      returning:
+        title: What a client does in its first round back
+        factors:
+          returning:
+          - trains_and_mixes
+          - only_mixes
+          - only_trains
+        methods:
+        - local
+        - dfedavg
+        - aoi_received
+        - sfg
+        - sfg_cut
+        skip: true
+      order_of_a_round:
+        title: Whether a round begins with mixing or with training
+        factors:
+          order:
+          - mix_then_train
+          - train_then_mix
+        methods:
+        - local
+        - dfedavg
+        - aoi_received
+        - sfg
+        - sfg_cut
+        skip: true
+      margins:
+        title: Fixed, validated and adaptive cut margins
+        factors:
+          availability:
+          - markov
+          - smartphone_flash
+          topology:
+          - regular4
+          - small_world
+        methods:
+        - local
+        - dfedavg
+        - sfg
+        - sfg_cut
+        - sfg_online
+        - sfg_validated
+        analysis:
+          figures:
+          - accuracy_over_time
+          - paired_differences
+          - self_weight
+          tables:
+          - chosen_values
+        skip: true
+    theory:
+      aggregation_bound:
+        kind: aggregation_bound
+        methods:
+        - local
+        - dfedavg
+        - metropolis
+        - aoi_received
+        - aoi_inclusive
+        - lag_received
+        - sfg
+        - sfg_cut
+        - limited_merge
+        - freshest
+        neighbours: 4
+        drift: 1
+        dispersion: 4
+        draws: 4000
+        outages:
+        - 0
+        - 1
+        - 2
+        - 3
+        - 4
+        - 5
+        - 6
+        - 8
+        - 10
+        - 12
+        - 16
+        - 20
+        - 24
+      scalar_toy:
+        kind: scalar_toy
+        methods:
+        - local
+        - dfedavg
+        - metropolis
+        - aoi_received
+        - aoi_inclusive
+        - lag_received
+        - sfg
+        - sfg_cut
+        - sfg_online
+        - limited_merge
+        - freshest
+        baseline: dfedavg
+        received: aoi_received
+        topology: ring
+        availability: markov
+        clients: 20
+        missed: 8
+        rounds: 60
+        repetitions: 10
+      fresh_candidates:
+        kind: fresh_candidates
+        methods:
+        - sfg_cut
+        topology: regular4
+        clients: 50
+        communities: 5
+        correlation: 1
+        mean_on: 8
+        mean_off: 16
+        rounds: 50
+        repetitions: 60
+  fedswe:
+    title: 'FedSWE: federated learning under non-stationary client availability'
+    idea: Clients scale their updates by the rounds they missed, so the server does
+      not favour those often online.
+    engine: server
+    protocols:
+    - released
+    setting:
+      task: cifar10
+      protocol: released
+      clients: 100
+      rounds: 2000
+      partition:
+        kind: dirichlet_common_test
+        alpha: 0.1
+        class_groups: 1
+      availability: sine
+      training:
+        steps: 10
+        batch_size: 128
+        learning_rate: 0.05
+        schedule: inverse_sqrt
+        clip_norm: null
+        order: persistent
+        augmentation: batch
+        flip: true
+      server_learning_rate: 1.0
+      head_init: pytorch
+      evaluated: client_mean
+      evaluation:
+        every: 20
+        last: 50
+        last_every: 2
+        train_images: 5000
+    presets:
+      protocol:
+        released: {}
+        paper:
+          training.clip_norm: 0.5
+          rule.innovation_clip: null
+          evaluated: global
+          availability.probability.base.labels: drawn
+          head_init: kaiming
+          training.augmentation: image
+          training.order: fresh
+        only_clipping:
+          training.clip_norm: null
+          rule.innovation_clip: 0.5
+          evaluated: global
+          availability.probability.base.labels: drawn
+          head_init: kaiming
+          training.augmentation: image
+          training.order: fresh
+        only_evaluated_model:
+          training.clip_norm: 0.5
+          rule.innovation_clip: null
+          evaluated: client_mean
+          availability.probability.base.labels: drawn
+          head_init: kaiming
+          training.augmentation: image
+          training.order: fresh
+        only_probabilities:
+          training.clip_norm: 0.5
+          rule.innovation_clip: null
+          evaluated: global
+          availability.probability.base.labels: realised
+          head_init: kaiming
+          training.augmentation: image
+          training.order: fresh
+        only_initialisation:
+          training.clip_norm: 0.5
+          rule.innovation_clip: null
+          evaluated: global
+          availability.probability.base.labels: drawn
+          head_init: pytorch
+          training.augmentation: image
+          training.order: fresh
+        only_augmentation:
+          training.clip_norm: 0.5
+          rule.innovation_clip: null
+          evaluated: global
+          availability.probability.base.labels: drawn
+          head_init: kaiming
+          training.augmentation: batch
+          training.order: fresh
+        only_batches:
+          training.clip_norm: 0.5
+          rule.innovation_clip: null
+          evaluated: global
+          availability.probability.base.labels: drawn
+          head_init: kaiming
+          training.augmentation: image
+          training.order: persistent
+      task:
+        svhn:
+          dataset: svhn
+          model: cnn_svhn
+          training.flip: false
+        cifar10:
+          dataset: cifar10
+          model: cnn_cifar10
+          evaluation.every: 10
+        cinic10:
+          dataset: cinic10
+          model: cnn_cinic10
+        svhn_long:
+          dataset: svhn
+          model: cnn_svhn
+          training.flip: false
+          rounds: 10000
+        cifar10_long:
+          dataset: cifar10
+          model: cnn_cifar10
+          rounds: 20000
+    named:
+      availability:
+        stationary:
+          kind: independent
+          probability: stationary
+        staircase:
+          kind: independent
+          probability: staircase
+        sine:
+          kind: independent
+          probability: sine
+        interleaved:
+          kind: independent
+          probability: interleaved
+        common_sine:
+          kind: independent
+          probability: common_sine
+        periodic:
+          kind: independent
+          probability: periodic
+        periodic_staircase:
+          kind: independent
+          probability: periodic_staircase
+      probability:
+        stationary:
+          kind: stationary
+          base: by_label
+        staircase:
+          kind: staircase
+          period: 20
+          base: by_label
+        sine:
+          kind: sine
+          gamma: 0.3
+          period: 20
+          base: by_label
+        interleaved:
+          kind: interleaved
+          gamma: 0.3
+          period: 20
+          threshold: 0.1
+          base: by_label
+        common_sine:
+          kind: sine
+          gamma: 0.3
+          period: 20
+          base:
+            kind: common
+            probability: 0.5
+        periodic:
+          kind: periodic
+          groups: 2
+          window: 50
+          within: stationary
+          base: by_label
+        periodic_staircase:
+          kind: periodic
+          groups: 2
+          window: 50
+          within: staircase
+          base: by_label
+      base:
+        by_label:
+          kind: label_mix
+          labels: realised
+      model:
+        cnn_svhn:
+          kind: cnn
+          channels:
+          - 32
+          - 32
+          hidden:
+          - 128
+        cnn_cifar10:
+          kind: cnn
+          channels:
+          - 32
+          - 32
+          hidden:
+          - 256
+          - 64
+        cnn_cinic10:
+          kind: cnn
+          channels:
+          - 32
+          - 32
+          hidden:
+          - 512
+          - 256
+          dropout: 0.2
+        cnn_emnist:
+          kind: cnn
+          channels:
+          - 16
+          - 32
+          hidden:
+          - 128
+    methods:
+      fedswe_k0:
+        rule:
+          kind: fedswe
+          k: 0
+          innovation_clip: 0.5
+        training:
+          learning_rate: 0.1
+      fedswe_km:
+        rule:
+          kind: fedswe
+          k: 100
+          innovation_clip: 0.5
+        training:
+          learning_rate: 0.1
+      fedswe:
+        rule:
+          kind: fedswe
+          k: 0
+          innovation_clip: 0.5
+        training:
+          learning_rate: 0.1
+      fedavg_active:
+        rule:
+          kind: fedavg_active
+      fedavg_all:
+        rule:
+          kind: fedavg_all
+      gfedavg:
+        rule:
+          kind: gfedavg
+          period: 100
+          amplification: 10
+      fedau:
+        rule:
+          kind: fedau
+          longest_interval: 50
+      f3ast:
+        rule:
+          kind: f3ast
+          beta: 0.001
+          initial: first_round
+      fedavg_known:
+        rule:
+          kind: fedavg_known
+        training:
+          learning_rate: 0.1
+      mifa:
+        rule:
+          kind: mifa
+      fedvarp:
+        rule:
+          kind: fedvarp
+      fedprox:
+        rule:
+          kind: fedprox
+          mu: 0.1
+      scaffold:
+        rule:
+          kind: scaffold
+    styles:
+      fedswe:
+        label: FedSWE
+        colour: '#cc3311'
+        dash:
+        - 5
+        - 1
+      fedswe_k0:
+        label: FedSWE (k = 0)
+        colour: '#cc3311'
+        dash: --
+      fedswe_km:
+        label: FedSWE (k = m)
+        colour: '#cc3311'
+        dash: '-'
+      fedavg_active:
+        label: FedAvg (active)
+        colour: '#000000'
+        dash: '-'
+      fedavg_all:
+        label: FedAvg (all)
+        colour: '#000000'
+        dash: ':'
+      gfedavg:
+        label: gFedAvg
+        colour: '#999999'
+        dash: '-'
+      fedau:
+        label: FedAU
+        colour: '#0077bb'
+        dash: '-'
+      f3ast:
+        label: F3AST
+        colour: '#33bbee'
+        dash: --
+      fedavg_known:
+        label: FedAvg (known p)
+        colour: '#ee7733'
+        dash: -.
+      mifa:
+        label: MIFA
+        colour: '#009988'
+        dash: -.
+      fedvarp:
+        label: FedVARP
+        colour: '#ee3377'
+        dash: -.
+      fedprox:
+        label: FedProx
+        colour: '#000000'
+        dash: --
+      scaffold:
+        label: SCAFFOLD
+        colour: '#000000'
+        dash: -.
+      sine:
+        label: sine availability
+      staircase:
+        label: staircase availability
+      stationary:
+        label: stationary availability
+      periodic:
+        label: cyclic participation
+      periodic_staircase:
+        label: cyclic participation, staircase
+      released:
+        label: released code
+      only_clipping:
+        label: paper, but clipping as released
+      only_evaluated_model:
+        label: paper, but evaluated model as released
+      only_probabilities:
+        label: paper, but probabilities as released
+      only_initialisation:
+        label: paper, but initialisation as released
+      only_augmentation:
+        label: paper, but augmentation as released
+      only_batches:
+        label: paper, but batches as released
+    seeds:
+    - 300
+    - 301
+    - 302
+    looks: []
+    analysis:
+      score: test accuracy
+      baseline:
+      - fedswe_km
+      - fedswe_k0
+      tail: 50
+      equivalence_margin: 0.5
+      figures:
+      - accuracy_over_time
+      - paired_differences
+      tables:
+      - accuracy_table
+      aided:
+      - fedavg_known
+      - mifa
+      - fedvarp
+      published: config/published/fedswe.csv
+    calibration:
+      baselines:
+      - fedavg_active
+      - fedavg_all
+      - gfedavg
+      - fedau
+      - f3ast
+      - fedavg_known
+      - mifa
+      - fedvarp
+      points: 4
+      round_factor: 2
+    experiments:
+      dynamics:
+        title: The methods under changing availability
+        factors:
+          task:
+          - cifar10
+          availability:
+          - sine
+        methods:
+        - fedswe_km
+        - fedau
+        analysis:
+          tables:
+          - accuracy_table
+          - rounds_to_target
+          targets:
+            svhn:
+              every: 20
+              accuracy:
+              - 20
+              - 40
+              - 60
+              - 80
+            cifar10:
+              every: 10
+              accuracy:
+              - 15
+              - 30
+              - 45
+              - 60
+            cinic10:
+              every: 20
+              accuracy:
+              - 10
+              - 20
+              - 30
+              - 40
+          chance: 10
+          baseline: fedswe_km
+      nonstationarity:
+        title: Degree of non-stationarity
+        setting:
+          task: svhn
+        factors:
+          availability.probability.gamma:
+          - 0.3
+          - 0.2
+          - 0.1
+        methods:
+        - fedswe_k0
+        - fedavg_active
+        - fedavg_all
+        - fedau
+        - f3ast
+        - fedavg_known
+        - mifa
+        analysis:
+          baseline: fedswe_k0
+          level: availability.probability.gamma
+          figures:
+          - accuracy_over_time
+          - accuracy_by_level
+        skip: true
+      heterogeneity:
+        title: Heterogeneity of the clients' data
+        setting:
+          task: svhn
+        factors:
+          partition.alpha:
+          - 0.05
+          - 0.1
+          - 1.0
+        methods:
+        - fedswe_k0
+        - fedavg_active
+        - fedavg_all
+        - fedau
+        - f3ast
+        - fedavg_known
+        - mifa
+        analysis:
+          baseline: fedswe_k0
+          level: partition.alpha
+          figures:
+          - accuracy_over_time
+          - accuracy_by_level
+        skip: true
+      bias:
+        title: FedAvg as availability varies more over time
+        setting:
+          task: svhn
+          availability: common_sine
+          rounds: 1000
+        factors:
+          availability.probability.base.probability:
+          - 0.1
+          - 0.5
+          - 0.9
+          availability.probability.gamma:
+          - 0.1
+          - 0.2
+          - 0.3
+          - 0.4
+          - 0.5
+        methods:
+        - fedavg_active
+        - fedswe_k0
+        analysis:
+          baseline: fedavg_active
+          level: availability.probability.gamma
+          figures:
+          - accuracy_by_level
+        skip: true
+      periodic:
+        title: Cyclic participation of two groups
+        setting:
+          partition:
+            kind: dirichlet_common_test
+            alpha: 0.1
+            class_groups: 2
+          availability: periodic
+          training:
+            schedule: constant
+          evaluation:
+            every: 50
+            last: 0
+        factors:
+          task:
+          - svhn_long
+          - cifar10_long
+          availability:
+          - periodic
+          - periodic_staircase
+        methods:
+        - fedswe_k0
+        - fedswe_km
+        - fedavg_active
+        - gfedavg
+        - fedau
+        - fedavg_known
+        - mifa
+        - fedvarp
+        analysis:
+          tail: 500
+          figures:
+          - window_ends
+          - consensus_over_time
+          - paired_differences
+        skip: true
+      interpolation:
+        title: Interpolation with the previous global model
+        setting:
+          partition:
+            kind: dirichlet_common_test
+            alpha: 0.1
+            class_groups: 2
+          availability: periodic
+          training:
+            schedule: constant
+          evaluation:
+            every: 50
+            last: 0
+        factors:
+          task:
+          - svhn_long
+          - cifar10_long
+          availability:
+          - periodic
+          - periodic_staircase
+          rule.k:
+          - 0
+          - 1
+          - 10
+          - 50
+          - 100
+          - 200
+          - 500
+          - 1000
+        methods:
+        - fedswe
+        - fedavg_active
+        analysis:
+          tail: 500
+          baseline: fedavg_active
+          level: rule.k
+          target: 40
+          figures:
+          - accuracy_by_level
+          - rounds_by_level
+          - consensus_over_time
+        skip: true
+      protocols:
+        title: The paper's protocol and the released code's
+        setting:
+          task: svhn
+        factors:
+          protocol:
+          - paper
+          - released
+          - only_clipping
+          - only_evaluated_model
+          - only_probabilities
+          - only_initialisation
+          - only_augmentation
+          - only_batches
+          availability:
+          - sine
+          - interleaved
+        methods:
+        - fedswe_k0
+        - fedavg_active
+        - fedau
+        - mifa
+        analysis:
+          baseline: fedswe_k0
+          figures:
+          - paired_differences
+          published: null
+        skip: true
+      tuning:
+        title: Learning rates after 500 rounds
+        setting:
+          rounds: 500
+        factors:
+          task:
+          - svhn
+          - cifar10
+          - cinic10
+          training.learning_rate:
+          - 0.1
+          - 0.05
+          - 0.01
+          - 0.005
+          - 0.001
+          - 0.0005
+          server_learning_rate:
+          - 0.5
+          - 1.0
+          - 1.5
+          - 5.0
+          - 10.0
+          - 50.0
+        methods:
+        - fedswe_k0
+        - fedswe_km
+        - fedavg_active
+        - fedavg_all
+        - gfedavg
+        - fedau
+        - f3ast
+        - fedavg_known
+        - mifa
+        - fedvarp
+        analysis:
+          baseline: fedavg_active
+          figures: []
+          published: null
+        skip: true
+      first_seed:
+        title: Four algorithms on CIFAR-10 under the sine dynamics, one seed
+        factors:
+          task:
+          - cifar10
+          availability:
+          - sine
+        methods:
+        - fedswe_km
+        - fedau
+        - fedswe_k0
+        - fedavg_active
+        seeds:
+        - 300
+        analysis:
+          baseline: fedswe_km
+          tables:
+          - accuracy_table
+          - rounds_to_target
+          targets:
+            cifar10:
+              every: 10
+              accuracy:
+              - 15
+              - 30
+              - 45
+              - 60
+          chance: 10
+    theory:
+      fedavg_bias:
+        kind: fedavg_bias
+        probabilities:
+        - 0.1
+        - 0.3
+        - 0.5
+        - 0.7
+        - 0.9
+        rounds: 200
+        repetitions: 1000
+        learning_rate: 0.05
+        steps: 10
+      mixing:
+        kind: mixing
+        clients: 10
+        virtual_clients:
+        - 0
+        - 1
+        - 2
+        - 5
+        - 10
+        - 20
+        - 50
+        - 100
+        probabilities:
+        - 0.1
+        - 0.3
+        - 0.5
+        - 0.7
+        - 0.9
+        - 1
+        group_probabilities:
+        - - 0.1
+          - 0.1
+        - - 0.1
+          - 0.9
+        - - 0.5
+          - 0.5
+        - - 0.9
+          - 0.9
+        group_rounds: 10
+        example_probability: 0.5
+        example_virtual_clients: 5
+      interpolation:
+        kind: interpolation
+        clients: 10
+        problems: 20
+        rounds: 5000
+        learning_rate: 0.1
+      echoing:
+        kind: echoing
+        rounds: 400
+        repetitions: 2000
+        probability: 0.15
+        gamma: 0.3
+        period: 20
+        window: 100
+      speed_up:
+        kind: speed_up
+        clients:
+        - 4
+        - 16
+        - 64
+        steps:
+        - 1
+        - 4
+        - 16
+        rounds: 1000
+        parameters: 20
+      memory:
+        kind: memory
+        methods:
+        - fedavg_active
+        - fedswe_km
+        - mifa
+        - fedvarp
+        heavy:
+        - mifa
+        - fedvarp
+        clients:
+        - 10
+        - 100
+        parameters: 273706
+      slips:
+        kind: fedswe_errata
+        available: 10
+        virtual_clients: 10
+        window: 100
+        alphas:
+        - 0.05
+        - 0.1
+        - 1
+        classes: 10
+        clients: 1000
+local_names:
+  cifar10: cifar10_jpeg.tar.xz
+  flash_matrix: flash_availability_matrix.npy
