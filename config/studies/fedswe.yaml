@@ -103,10 +103,10 @@ methods:
   scaffold: {rule: {kind: scaffold}}
 
 # Names in tables and figures. Colours: Paul Tol's vibrant scheme. Rules with the aid of memory or known
-# statistics are dash-dotted.
+# statistics are dash-dotted. k = 0 is pale red, since the marks of published values have a colour but no dash.
 styles:
   fedswe: {label: FedSWE, colour: "#cc3311", dash: [5, 1]}
-  fedswe_k0: {label: FedSWE (k = 0), colour: "#cc3311", dash: "--"}
+  fedswe_k0: {label: FedSWE (k = 0), colour: "#ee99aa", dash: "--"}
   fedswe_km: {label: FedSWE (k = m), colour: "#cc3311", dash: "-"}
   fedavg_active: {label: FedAvg (active), colour: "#000000", dash: "-"}
   fedavg_all: {label: FedAvg (all), colour: "#000000", dash: ":"}

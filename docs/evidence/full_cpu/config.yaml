@@ -905,7 +905,7 @@ study_settings:
         - 1
       fedswe_k0:
         label: FedSWE (k = 0)
-        colour: '#cc3311'
+        colour: '#ee99aa'
         dash: --
       fedswe_km:
         label: FedSWE (k = m)
