@@ -30,7 +30,7 @@ import os, time
 from outagefl.execution.training import interrupts
 _offer = RunCheckpoint.offer
 def _hit(self, number, state):
-    if number == 7:
+    if number == 1:
         os.kill(os.getpgid(0), 15)  # only the process that the user started
         deadline = time.monotonic() + 60
         while not interrupts._process.asked and time.monotonic() < deadline:
@@ -95,14 +95,14 @@ def test_a_run_goes_on_after_its_processes_were_killed_and_after_they_were_asked
     assert undisturbed.read_bytes() == (project.root / "results" / run / "metrics.parquet").read_bytes()
 
 
-def test_killing_the_command_stops_its_training_at_a_checkpoint(project):
+def killed_in_training(project: Project, command: str) -> subprocess.CompletedProcess[str]:
+    """Run a command that gets SIGTERM after the first round of training."""
     project.change(one_run)
     every(project, 0)
     module = project.root / "workflow/outagefl/execution/training/checkpoints.py"
     module.write_text(module.read_text() + KILL_THE_COMMAND)
-
-    done = subprocess.run(
-        [sys.executable, "-m", "outagefl", "reproduce", "--scale", "tiny", "--cores", "1"],
+    return subprocess.run(
+        [sys.executable, "-m", "outagefl", command, "--scale", "tiny", "--cores", "1"],
         cwd=project.root,
         env=os.environ | {"PYTHONPATH": str(project.root / "workflow")},
         capture_output=True,
@@ -111,10 +111,22 @@ def test_killing_the_command_stops_its_training_at_a_checkpoint(project):
         start_new_session=True,
     )
 
+
+def test_killing_the_command_stops_its_training_at_a_checkpoint(project):
+    done = killed_in_training(project, "reproduce")
+
     assert done.returncode == 1
     assert "interrupted by SIGTERM; dfedavg-digits-bernoulli-s100" in done.stderr
     assert "Traceback" not in done.stderr
     assert checkpoints(project)
+
+
+def test_killing_the_doctor_stops_its_jobs(project):
+    done = killed_in_training(project, "doctor")
+
+    assert done.returncode == 1
+    assert "interrupted by SIGTERM" in done.stdout
+    assert "Traceback" not in done.stderr
 
 
 @pytest.mark.parametrize("begun", ["dfedavg", "sfg"])

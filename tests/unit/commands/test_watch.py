@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
+import os
+import subprocess
 import sys
 from argparse import Namespace
 from pathlib import Path
 
 import pandas as pd
+import psutil
 import pytest
 from tensorboard.backend.event_processing.event_multiplexer import EventMultiplexer
 
 from outagefl.commands.watch import TAG, Curves, execute
 from outagefl.errors import OutageflError
 from tests.support.recorded_results import write
+from tests.workflow.conftest import REPOSITORY
 
 
 def curves(folder: Path) -> dict[str, list[tuple[int, float]]]:
@@ -48,6 +52,23 @@ def test_a_curve_grows_during_the_training_and_is_whole_afterwards(
     table.to_parquet(folder / "metrics.parquet")
     shown.update()
     assert curves(tmp_path / "curves") == {"sfg-s0.5": [(round_, 12.5 * round_) for round_ in range(1, 7)]}
+
+
+@pytest.mark.slow
+def test_killing_the_command_ends_its_server(tmp_path: Path) -> None:
+    environment = os.environ | {"PYTHONPATH": str(REPOSITORY / "workflow")}
+    words = [sys.executable, "-m", "outagefl", "watch", "--port", "0"]
+    with subprocess.Popen(words, cwd=tmp_path, env=environment, stderr=subprocess.PIPE, text=True) as command:
+        assert any("http://localhost:" in line for line in command.stderr)
+        servers = psutil.Process(command.pid).children(recursive=True)
+        command.terminate()
+        status = command.wait(60)
+
+    _, survivors = psutil.wait_procs(servers, timeout=10)
+    for server in survivors:
+        server.terminate()
+    assert servers
+    assert (status, survivors) == (0, [])
 
 
 def test_without_tensorboard_the_error_says_what_to_install(monkeypatch: pytest.MonkeyPatch) -> None:

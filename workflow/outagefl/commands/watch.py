@@ -5,6 +5,7 @@ itself may run elsewhere.
 """
 
 import argparse
+import signal
 import subprocess
 import sys
 import time
@@ -39,6 +40,7 @@ def execute(arguments: argparse.Namespace) -> int:
         curves = Curves(Path(folder))
         page = ["--logdir", folder, "--host", "localhost", "--port", arguments.port, "--reload_interval", str(SECONDS)]
         server = subprocess.Popen([sys.executable, "-m", "tensorboard.main", *page])
+        earlier_handler = signal.signal(signal.SIGTERM, signal.default_int_handler)  # `kill` acts like Ctrl-C
         try:
             while server.poll() is None:
                 curves.update()
@@ -49,6 +51,7 @@ def execute(arguments: argparse.Namespace) -> int:
         finally:
             server.terminate()
             server.wait()
+            signal.signal(signal.SIGTERM, earlier_handler)
 
 
 class Curves:

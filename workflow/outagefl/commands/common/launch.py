@@ -80,10 +80,10 @@ class Launch:
         with display(lambda: progress.share) as view:
             read = partial(progress.read, view=view)
             command = self.command(*targets)
-            return follow(command, read, progress.lines, view, if_killed=KILLED, terminate=_terminate_with_jobs)
+            return follow(command, read, progress.lines, view, if_killed=KILLED, terminate=terminate_with_jobs)
 
 
-def _terminate_with_jobs(snakemake: subprocess.Popen[bytes]) -> None:
+def terminate_with_jobs(snakemake: subprocess.Popen[bytes]) -> None:
     """Send SIGTERM to Snakemake and to its local jobs, which then save checkpoints.
 
     If only Snakemake got the signal, it would wait until the running jobs have finished, which can take hours.

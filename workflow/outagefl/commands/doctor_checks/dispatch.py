@@ -9,7 +9,7 @@ from pathlib import Path
 
 from outagefl import packaged, plugins
 from outagefl.analysis.styles import counted
-from outagefl.commands.common.launch import Launch
+from outagefl.commands.common.launch import Launch, terminate_with_jobs
 from outagefl.commands.doctor_checks.protocol import Finding
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.orchestration import events
@@ -115,7 +115,8 @@ def run_workflow(launch: Launch, tiny: Project, folder: Path) -> int:
         view = View()
         os.environ[events.VARIABLE] = "1"
         # Start in the user's folder, because the paths in their options are relative to it.
-        return follow([*command, str((folder / configuration).absolute())], read, lines, view, stdout=True)
+        command.append(str((folder / configuration).absolute()))
+        return follow(command, read, lines, view, stdout=True, terminate=terminate_with_jobs)
 
 
 def _absolute_path_options(launch: Launch) -> Iterator[str]:
