@@ -270,8 +270,9 @@ fedswe:
   F2-cell-known: {<<: *cell, text: "Test accuracy of FedAvg (known p) on SVHN, sine", statistic: {kind: value, method: fedavg_known}, where: {task: svhn, availability: sine}, published: 86.0}
   # --- Table 7: rounds to a target, sine. We take them from each run, the paper from the mean curve. A run that
   # never reaches the target counts as never. The targets belong to the paper's networks and images.
-  # The authors call the slowdowns of Table 7 slight, so a larger one speaks against them. The paper evaluates every 20 rounds
-  # (CIFAR-10: every 10). So its numbers are uncertain by about a quarter.
+  # The authors call the slowdowns of Table 7 slight, so a larger one speaks against them. The table is sampled every 20
+  # rounds, so its numbers are uncertain by about a quarter. The claims count only these rounds: with k = 0 the accuracy follows
+  # the sine dynamics, and evaluations in the middle of a period would favour it (docs/explanation/fedswe.md).
   F7-svhn-early: &slower
     source: Table 7 and text of appendix H.3
     quote: FedSWE slightly lags behind FedAvg over active clients
@@ -279,17 +280,17 @@ fedswe:
     experiment: dynamics
     scale: paper
     statistic: {kind: gain, method: fedswe_k0, baseline: fedavg_active}
-    measure: {kind: first_round, target: 60}
+    measure: {kind: first_round, target: 60, multiple_of: 20}
     ratio: true
     where: {task: svhn, availability: sine}
     says: at most
     within: 1.25
     published: 1.25
     unit: ×
-  F7-slowdown: {<<: *slower, quote: there is no significant slowdown for FedSWE when compared to the baseline algorithms, text: "On SVHN FedSWE (k = 0) needs at most 1.5 times the rounds of FedAvg (active) to reach 40 %, which the authors call no significant slowdown", measure: {kind: first_round, target: 40}, published: 1.5}
-  F7-cifar10-early: {<<: *slower, text: On CIFAR-10 FedSWE (k = 0) needs at most 1.67 times the rounds of FedAvg (active) to reach 45 %, measure: {kind: first_round, target: 45}, where: {task: cifar10, availability: sine}, published: 1.67}
-  F7-cinic10-early: {<<: *slower, text: On CINIC-10 FedSWE (k = 0) needs at most 3 times the rounds of FedAvg (active) to reach 30 %, measure: {kind: first_round, target: 30}, where: {task: cinic10, availability: sine}, published: 3}
-  F7-cifar10-late: {<<: *slower, quote: the staleness incurred by implicit gossiping in FedSWE is mild, text: On CIFAR-10 FedSWE (k = 0) needs at most 1.28 times the rounds of FedAvg (active) to reach 60 %, measure: {kind: first_round, target: 60}, where: {task: cifar10, availability: sine}, published: 1.28}
+  F7-slowdown: {<<: *slower, quote: there is no significant slowdown for FedSWE when compared to the baseline algorithms, text: "On SVHN FedSWE (k = 0) needs at most 1.5 times the rounds of FedAvg (active) to reach 40 %, which the authors call no significant slowdown", measure: {kind: first_round, target: 40, multiple_of: 20}, published: 1.5}
+  F7-cifar10-early: {<<: *slower, text: On CIFAR-10 FedSWE (k = 0) needs at most 1.67 times the rounds of FedAvg (active) to reach 45 %, measure: {kind: first_round, target: 45, multiple_of: 20}, where: {task: cifar10, availability: sine}, published: 1.67}
+  F7-cinic10-early: {<<: *slower, text: On CINIC-10 FedSWE (k = 0) needs at most 3 times the rounds of FedAvg (active) to reach 30 %, measure: {kind: first_round, target: 30, multiple_of: 20}, where: {task: cinic10, availability: sine}, published: 3}
+  F7-cifar10-late: {<<: *slower, quote: the staleness incurred by implicit gossiping in FedSWE is mild, text: On CIFAR-10 FedSWE (k = 0) needs at most 1.28 times the rounds of FedAvg (active) to reach 60 %, measure: {kind: first_round, target: 60, multiple_of: 20}, where: {task: cifar10, availability: sine}, published: 1.28}
   F7-svhn-late: &faster
     source: Table 7 and text of appendix H.3
     quote: FedSWE attains the target accuracy in a comparable or lower number of rounds
@@ -297,12 +298,12 @@ fedswe:
     experiment: dynamics
     scale: paper
     statistic: {kind: gain, method: fedavg_active, baseline: fedswe_k0}
-    measure: {kind: first_round, target: 80}
+    measure: {kind: first_round, target: 80, multiple_of: 20}
     ratio: true
     where: {task: svhn, availability: sine}
     published: 1.10
     unit: ×
-  F7-cinic10-late: {<<: *faster, text: On CINIC-10 FedAvg (active) needs 1.48 times the rounds of FedSWE (k = 0) to reach 40 %, measure: {kind: first_round, target: 40}, where: {task: cinic10, availability: sine}, published: 1.48}
+  F7-cinic10-late: {<<: *faster, text: On CINIC-10 FedAvg (active) needs 1.48 times the rounds of FedSWE (k = 0) to reach 40 %, measure: {kind: first_round, target: 40, multiple_of: 20}, where: {task: cinic10, availability: sine}, published: 1.48}
   F7-never:
     source: Table 7, row FedAvg over all clients
     text: On SVHN FedAvg (all) never reaches 80 %

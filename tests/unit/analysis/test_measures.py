@@ -27,6 +27,8 @@ def run(tmp_path):
         ({"kind": "area", "metric": "accuracy"}, 360.0),
         ({"kind": "first_round", "target": 55}, 30.0),
         ({"kind": "first_round", "target": 71}, np.inf),  # never
+        ({"kind": "first_round", "target": 45, "multiple_of": 20}, 40.0),
+        ({"kind": "first_round", "target": 55, "multiple_of": 20}, np.inf),  # only rounds 30 and 50 reach it
     ],
 )
 def test_a_measure(run, measure, value):
@@ -64,6 +66,11 @@ def test_two_evaluations_have_no_area_and_no_jumps(run):
         measures.area(run, 0.1, metric="accuracy")
     with pytest.raises(measures.InsufficientDataError, match="jumps needs 4 evaluations"):
         measures.jumps(run, 0.1, metric="accuracy", apart=2)
+
+
+def test_a_first_round_needs_an_evaluation_among_the_rounds_that_count(run):
+    with pytest.raises(measures.InsufficientDataError, match="no evaluated round that is a multiple of 7"):
+        measures.first_round(run, 0.1, target=20, multiple_of=7)
 
 
 def measured(folder, **measure):

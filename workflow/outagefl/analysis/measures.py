@@ -45,13 +45,18 @@ def area(folder: Path, tail: float, *, metric: str) -> float:
     return runs.area(curve)
 
 
-def first_round(folder: Path, tail: float, *, target: float) -> float:
+def first_round(folder: Path, tail: float, *, target: float, multiple_of: int = 1) -> float:
     """The first evaluated round with a test accuracy of at least ``target`` (%).
 
     The result is infinite for a run that never reaches the target. Each run is measured separately, whereas the paper
-    reports the first round of the mean curve.
+    reports the first round of the mean curve. Only rounds that are a multiple of ``multiple_of`` count, so that a run
+    can be compared with a published one that was evaluated less often.
     """
-    return runs.first_round(runs.curve(folder, "accuracy"), target)
+    curve = runs.curve(folder, "accuracy")
+    sampled = curve[curve["round"] % multiple_of == 0]
+    if sampled.empty:
+        raise InsufficientDataError(f"the runs have no evaluated round that is a multiple of {multiple_of}")
+    return runs.first_round(sampled, target)
 
 
 def jumps(folder: Path, tail: float, *, metric: str, apart: int) -> float:

@@ -81,6 +81,7 @@ class Measure(TypedDict, total=False):
     seconds: Annotated[float, Field(gt=0, description="a number of simulated seconds, above 0")]
     client: Index
     apart: Annotated[Count, Field(description="a number of evaluations, 1 or more")]
+    multiple_of: Annotated[Count, Field(description="a number of rounds, 1 or more")]
 
 
 @dataclass(frozen=True)
