@@ -169,7 +169,7 @@ fedswe:
     least: true
     unit: points
   F2-fedau:
-    headline: Lead over FedAU on CIFAR-10, sine availability
+    headline: Lead over FedAU
     role: lead
     source: Table 2
     text: On CIFAR-10 under the sine dynamics, FedSWE (k = 100) is 1.2 points ahead of FedAU

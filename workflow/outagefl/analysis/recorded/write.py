@@ -102,7 +102,7 @@ def _origins(scores: pd.DataFrame, folder: Path, scale: str) -> Iterator[dict[st
             "runs": len(rows),
             "minutes": round(runs.elapsed_seconds(rows["run"], root) / 60),
             "cpu_minutes": round(runs.cpu_seconds(rows["run"], root) / 60, 1),
-            "trained_by": " and ".join(trained_by(of_runs)),
+            "trained_by": "; ".join(trained_by(of_runs)),
             "data": runs.data_note(rows, root),
             "command": f"outagefl reproduce --scale {scale} --study {study}"
             + ("" if study in continued else " --hours 0"),
