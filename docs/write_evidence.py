@@ -48,10 +48,11 @@ def findings(*studies: str) -> Rows:
 def claims(study: str) -> Rows:
     """The headline claims of a study that runs have tested."""
     folder, study = _locate(study)
-    yield ["claim", "comparison", "published", "ours [interval]", "outcome"]
+    yield ["claim", "comparison", "published", "ours [interval]", "seeds", "outcome"]
     for row in (each for each in _trained(folder) if each.study == study and each.headline):
         comparison = row.headline + (", with equal tuning" if row.is_tuned else "")
-        yield [row.id, comparison, _number(row.published), f"{_ours(row)} {unit(row)}", describe_outcome(row)]
+        ours = f"{_ours(row)} {unit(row)}"
+        yield [row.id, comparison, _number(row.published), ours, f"{row.n:.0f}", describe_outcome(row)]
 
 
 def scores(study: str, experiment: str, *headings: str) -> Rows:

@@ -80,6 +80,15 @@ def test_the_recorded_curves_give_the_scores_within_the_stated_difference():
     assert stated in (SHIPPED / "README.md").read_text()
 
 
+def test_the_scores_give_the_stated_gain_of_dflaas_weights_at_half_loss():
+    scores = pd.read_csv(SHIPPED / "full_cpu" / "scores.csv")
+    scores = scores.query("experiment == 'soft_dsgd' and setting == 'links.loss=0.5'")
+    by_method = scores.pivot(index="seed", columns="method", values="score")
+    gains = by_method["dflaa"] - by_method["soft_dsgd"]
+    stated = f"ahead with {(gains > 0).sum()} of {len(gains)} seeds, by {gains.mean():.2f} points on average"
+    assert stated in (SHIPPED / "README.md").read_text()
+
+
 @pytest.mark.slow
 def test_the_recorded_runs_give_the_evidence_of_full_cpu(tmp_path):
     remade, evidence = tmp_path / "remade", tmp_path / "evidence"
@@ -122,6 +131,7 @@ def test_every_headline_claim_is_decided_or_says_what_it_needs():
     assert still_open[["low", "high", "seeds_needed"]].notna().all(axis=None)
 
 
+@pytest.mark.parametrize("folder", files.shipped_folders(), ids=lambda folder: folder.name)
 @pytest.mark.parametrize(
     ("claim", "setting", "method", "baseline"),
     [
@@ -129,9 +139,9 @@ def test_every_headline_claim_is_decided_or_says_what_it_needs():
         ("D3-emnist-50", "loss=0.5", "dflaa", "swift"),
     ],
 )
-def test_the_scores_give_the_claims_values(claim, setting, method, baseline):
-    row = pd.read_csv(SHIPPED / "claims.csv").query("id == @claim").iloc[0]
-    scores = pd.read_csv(SHIPPED / "scores.csv")
+def test_the_scores_give_the_claims_values(folder, claim, setting, method, baseline):
+    row = pd.read_csv(folder / "claims.csv").query("id == @claim").iloc[0]
+    scores = pd.read_csv(folder / "scores.csv")
     scores = scores[(scores["experiment"] == row["experiment"]) & scores["setting"].str.contains(setting)]
     scores = scores[scores["seed"] < scores["seed"].min() + row["n"]]
     means = scores.groupby("method")["score"].mean()
