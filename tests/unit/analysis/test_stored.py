@@ -2,6 +2,7 @@
 
 import json
 import shutil
+import signal
 import stat
 import sys
 import tarfile
@@ -79,6 +80,26 @@ def assert_same_measurements(old, experiments):
         pd.testing.assert_frame_equal(pd.read_csv(NEW / table.relative_to(old))[columns], pd.read_csv(table)[columns])
     assert (NEW / "runs.csv").read_text() == (old / "runs.csv").read_text()
     assert check(NEW)[1] == {}
+
+
+def test_a_report_that_is_ended_with_kill_leaves_nothing_behind(command, monkeypatch, capsys):
+    def killed_while_writing(_, new):
+        new.mkdir()
+        assert signal.getsignal(signal.SIGTERM) is not handler  # otherwise the signal would end pytest
+        signal.raise_signal(signal.SIGTERM)
+
+    unpack(FIRST)
+    before, handler = set(Path().iterdir()), signal.getsignal(signal.SIGTERM)
+    monkeypatch.setattr("outagefl.analysis.stored.remake.remake", killed_while_writing)
+    assert command("report", ".") != 0
+    assert "interrupted" in capsys.readouterr().err
+    assert set(Path().iterdir()) == before
+    assert signal.getsignal(signal.SIGTERM) is handler
+
+
+def test_a_misspelt_folder_is_named_as_missing(command):
+    with pytest.raises(SystemExit, match="recordd: no such file or folder; expected a folder with the results"):
+        command("report", "recordd")
 
 
 @pytest.mark.slow

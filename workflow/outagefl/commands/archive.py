@@ -16,6 +16,7 @@ from typing import Any
 
 from outagefl import packaged, plugins
 from outagefl.commands.common.arguments import add_folder, given_settings, results_folder, show
+from outagefl.commands.common.signals import sigterm_as_interrupt
 from outagefl.commands.verify import SHOWN, check, format_faults, unfinished
 from outagefl.errors import ConfigError, DataError
 from outagefl.execution.orchestration.results_lock import lock_results
@@ -44,6 +45,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--with-inputs", action="store_true", help="include partitions, graphs and other inputs")
 
 
+@sigterm_as_interrupt()
 def execute(arguments: argparse.Namespace) -> int:
     """Verify, pack, and say where the archive is."""
     folder = results_folder(arguments)

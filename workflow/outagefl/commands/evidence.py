@@ -10,6 +10,7 @@ from pathlib import Path
 
 from outagefl.analysis.recorded.files import ORIGIN
 from outagefl.commands.common.arguments import add_folder, require_output_outside, results_folder, show
+from outagefl.commands.common.signals import sigterm_as_interrupt
 from outagefl.commands.verify import SHOWN, check, format_faults
 from outagefl.errors import ConfigError, DataError
 
@@ -24,6 +25,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--beside", type=Path, action="append", default=[], metavar="FOLDER", help=what)
 
 
+@sigterm_as_interrupt()
 def execute(arguments: argparse.Namespace) -> int:
     """Verify the results, and replace the files only when all are made."""
     folder = results_folder(arguments)

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from outagefl.analysis.styles import counted
 from outagefl.commands.common.arguments import RESULTS, add_config, given_settings, require_output_outside, show
+from outagefl.commands.common.signals import sigterm_as_interrupt
 from outagefl.errors import ConfigError
 from outagefl.execution.project import Project
 from outagefl.execution.provenance.records import require_readable
@@ -23,6 +24,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add_config(parser)
 
 
+@sigterm_as_interrupt()
 def execute(arguments: argparse.Namespace) -> int:
     """Record the runs, and say how many each experiment has."""
     output = arguments.output

@@ -12,6 +12,7 @@ from pathlib import Path
 from outagefl.analysis.summary.studies import read_summaries
 from outagefl.analysis.summary.terminal import format_summaries
 from outagefl.commands.common.arguments import require_output_outside, show
+from outagefl.commands.common.signals import sigterm_as_interrupt
 from outagefl.errors import ConfigError
 from outagefl.execution.provenance.records import require_readable
 from outagefl.execution.provenance.stored import open_results, scale_folders
@@ -28,6 +29,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--scale", help="rebuild only this scale; default: all stored scales")
 
 
+@sigterm_as_interrupt()
 def execute(arguments: argparse.Namespace) -> int:
     """Write the new folder, whole or not at all, and print each scale's notes, answers and report."""
     numbered = chain([OUTPUT], (f"{OUTPUT}-{number}" for number in count(2)))

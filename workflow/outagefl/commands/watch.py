@@ -5,7 +5,6 @@ itself may run elsewhere.
 """
 
 import argparse
-import signal
 import subprocess
 import sys
 import time
@@ -16,6 +15,7 @@ from typing import Any
 
 from outagefl.analysis.runs import curve
 from outagefl.commands.common.arguments import RESULTS
+from outagefl.commands.common.signals import sigterm_as_interrupt
 from outagefl.errors import OutageflError
 from outagefl.execution.cache.plan import is_finished
 from outagefl.execution.orchestration.job_log import training_progress
@@ -29,6 +29,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--port", default="6006", help="the port of the page; default: %(default)s")
 
 
+@sigterm_as_interrupt()
 def execute(arguments: argparse.Namespace) -> int:
     """Serve the page; returns the exit status. Raises OutageflError without TensorBoard."""
     if find_spec("tensorboard") is None:
@@ -40,7 +41,6 @@ def execute(arguments: argparse.Namespace) -> int:
         curves = Curves(Path(folder))
         page = ["--logdir", folder, "--host", "localhost", "--port", arguments.port, "--reload_interval", str(SECONDS)]
         server = subprocess.Popen([sys.executable, "-m", "tensorboard.main", *page])
-        earlier_handler = signal.signal(signal.SIGTERM, signal.default_int_handler)  # `kill` acts like Ctrl-C
         try:
             while server.poll() is None:
                 curves.update()
@@ -51,7 +51,6 @@ def execute(arguments: argparse.Namespace) -> int:
         finally:
             server.terminate()
             server.wait()
-            signal.signal(signal.SIGTERM, earlier_handler)
 
 
 class Curves:

@@ -76,7 +76,7 @@ def fetch(file: File | Mapping[str, Any], target: Path, *, offline: bool = False
     if not isinstance(file, File):
         file = File.model_construct(**file)  # the catalog was validated when it was read
     remedy = (
-        "set the key `local` for this source, or --local, to a copy you have (forms: docs/reference/data.md), "
+        "give a copy that you have with --local SOURCE=PATH or the key `local` (forms: docs/reference/data.md), "
         f"or put the file at {target}"
     )
     if offline and not target.exists():

@@ -79,9 +79,10 @@ def scale_folders(path: Path, scale: str | None = None) -> list[Path]:
         if folder.is_dir() and folder.name not in SHARED and (folder.parent / "provenance").is_dir()
     }
     if not folders:
+        found = "" if path.exists() else "no such file or folder; "
         raise ConfigError(
-            f"{path}: expected a folder with the results of a scale, such as results/quick, which `outagefl reproduce` "
-            "makes; or a project's folder, its results/ or an archive"
+            f"{path}: {found}expected a folder with the results of a scale, such as results/quick, which "
+            "`outagefl reproduce` makes; or a project's folder, its results/ or an archive"
         )
     if scale:
         require_known("scale", [scale], folders, str(path))
