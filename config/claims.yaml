@@ -738,7 +738,7 @@ dflaa:
     published: 5.91
     unit: points
   D3-order:
-    headline: Smallest lead over a baseline at any packet loss
+    headline: Smallest lead over a baseline in the settings run
     role: lead
     source: VI-A, Table III
     quote: DFL-AA achieves the highest accuracy in every configuration across both datasets.
@@ -927,7 +927,7 @@ dflaa:
     unit: points
     note: the paper infers it from the lead over SWIFT, which also weighs a node's own model differently; these runs isolate the factor
   D3-weights:
-    headline: Gain from its weights over equal weights (worst case)
+    headline: Smallest gain from its weights over equal weights
     role: reason
     source: VI-A, Table III
     quote: DFL-AA achieves the highest accuracy in every configuration across both datasets.

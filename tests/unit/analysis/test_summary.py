@@ -98,7 +98,7 @@ def test_every_verdict_has_one_of_five_outcomes_as_the_manual_says():
         ({"verdict": "direction only"}, "Holds but smaller."),
         ({"verdict": "negligible"}, "Holds but smaller (too small to matter)."),
         ({"verdict": "not reproduced"}, "Does not hold."),
-        ({"verdict": "too close to call here", "seeds_needed": 61}, "Undecided (about 61 seeds would decide)."),
+        ({"verdict": "too close to call here", "seeds_needed": 61}, "Undecided (about 61 seeds in all would decide)."),
     ],
 )
 def test_a_judged_claim_has_its_outcome_and_both_values(changes, label):
@@ -155,11 +155,18 @@ def test_the_main_result_hides_no_other():
         "Undecided. Gain, with equal tuning",
         "Does not hold. Ablation",
     ]
-    assert found.tally == "Of 4 tested claims, 1 holds, 2 do not hold, 1 is undecided."
+    assert found.tally == "Of 4 claims tested by training, 1 holds, 2 do not hold, 1 is undecided."
     assert found.details["Claims that do not hold"].startswith("A: Mine wins. O: ")
     agreeing = finding(LEAD, replace(ablation, verdict="reproduced"))
     assert len(agreeing.statements) == 1
     assert agreeing.details["Ablation"].startswith("Holds. Ablation")
+
+
+def test_a_failed_claim_of_the_theory_is_marked_since_the_tally_leaves_it_out():
+    theory = ClaimResult(id="T", study="mine", family="other", text="It converges", verdict="not reproduced", n=0)
+    found = finding(LEAD, replace(LEAD, id="O", role=""), theory)
+    assert found.tally == "Of 2 claims tested by training, 2 hold."
+    assert found.details["Claims that do not hold"] == "T (theory): It converges."
 
 
 def test_an_uncertain_size_says_what_would_confirm_it():
@@ -273,6 +280,12 @@ def test_a_demonstration_of_the_papers_ends_on_one_screen(tmp_path, capsys, monk
         assert "−7.5" not in recorded
         assert not re.search("holds|published", fresh, re.IGNORECASE)
         assert "b 83.0, a 81.0, c 80.0 %" in fresh
+
+
+def test_each_recorded_outcome_begins_a_line(tmp_path):
+    lines = plain(format_summaries(read_summaries(demonstration(tmp_path)), 400)).splitlines()
+    (line,) = (line for line in lines if "Does not hold." in line)
+    assert line.lstrip().startswith("Does not hold. Smallest gain")
 
 
 def test_a_narrow_terminal_gets_narrow_lines(tmp_path):

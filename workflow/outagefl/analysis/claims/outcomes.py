@@ -53,7 +53,7 @@ def qualifier(result: ClaimResult) -> str:
     if result.fidelity == fidelity.DEMONSTRATION:
         return _QUALIFIERS[verdicts.DEMONSTRATION]
     if outcome(result) == UNDECIDED and not math.isnan(result.seeds_needed):
-        return f"about {result.seeds_needed:,.0f} seeds would decide"
+        return f"about {result.seeds_needed:,.0f} seeds in all would decide"
     return _QUALIFIERS.get(result.verdict, "")
 
 

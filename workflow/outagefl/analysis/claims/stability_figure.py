@@ -10,6 +10,7 @@ from matplotlib.patches import Patch
 
 from outagefl.analysis import drawing
 from outagefl.analysis.claims.fidelity import DEMONSTRATION
+from outagefl.analysis.stats.effects import ALPHA
 from outagefl.analysis.styles import label
 from outagefl.study.formats.claim import PROTOCOLS, RATIO
 from outagefl.study.tuning import TUNED
@@ -54,7 +55,8 @@ def draw(table: pd.DataFrame) -> Figure:
                 axes.fill_between(rows["percent"], rows["low"], rows["high"], color=colour, alpha=0.15, linewidth=0)
             else:
                 axes.vlines(rows["percent"], rows["low"], rows["high"], color=colour, alpha=0.5)
-    drawing.legend(figure, [*entries.values(), Patch(color="#777777", alpha=0.25, label="confidence interval")])
+    band = Patch(color="#777777", alpha=0.25, label=f"{100 * (1 - ALPHA):g} % interval")
+    drawing.legend(figure, [*entries.values(), band])
     return figure
 
 

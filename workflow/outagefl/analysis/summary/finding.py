@@ -117,7 +117,7 @@ class Finding:
         if self.counts.total() < 2:
             return ""
         parts = [f"{count} {verbs[count > 1]}" for name, verbs in _VERBS.items() if (count := self.counts[name])]
-        return f"Of {self.counts.total()} tested claims, {', '.join(parts)}."
+        return f"Of {self.counts.total()} claims tested by training, {', '.join(parts)}."
 
     @property
     def details(self) -> dict[str, str]:
@@ -130,7 +130,7 @@ class Finding:
             "Confidence level": "" if math.isnan(lead.level) else f"{100 * lead.level:.4g}{NO_BREAK}%",
             "Size": _describe_size(lead),
             "Ablation": ablations,
-            "Claims that do not hold": " ".join(f"{each.id}: {each.text.removesuffix('.')}." for each in self.failed),
+            "Claims that do not hold": " ".join(map(_describe_claim, self.failed)),
             "Runs of this comparison": conditions(lead),
             "Differences from the paper": describe_fidelity(lead),
             "Calibration": calibration(lead),
@@ -168,6 +168,12 @@ def _first_claim(results: list[ClaimResult], role: str) -> list[ClaimResult]:
     """Return the results of the first claim with a role. There are two if it was judged both untuned and tuned."""
     with_role = [each for each in results if each.role == role]
     return [each for each in with_role if each.id == with_role[0].id]
+
+
+def _describe_claim(result: ClaimResult) -> str:
+    """Name and state a claim, and mark it if it was checked without training."""
+    remark = "" if result.n else " (theory)"
+    return f"{result.id}{remark}: {result.text.removesuffix('.')}."
 
 
 def _describe_size(result: ClaimResult) -> str:

@@ -56,11 +56,14 @@ def _labelled_texts(study: StudySummary, *, is_brief: bool) -> dict[str, str]:
 
 
 def _paragraph(finding: Finding) -> str:
-    return " ".join([*map(str, finding.statements), finding.caveat])
+    """Join the statements. Each outcome begins a line, since it could otherwise be taken for the sentence before it."""
+    separator = "\n" if finding.has_verdict else " "
+    return f"{separator.join(map(str, finding.statements))} {finding.caveat}"
 
 
 def _hanging_lines(heading: str, text: str, width: int) -> list[str]:
-    lines = textwrap.wrap(text, width - _INDENT - 1, break_on_hyphens=False)
+    room = width - _INDENT - 1
+    lines = [line for part in text.splitlines() for line in textwrap.wrap(part, room, break_on_hyphens=False)]
     return [f"{'  ' + heading if number == 0 else '':<{_INDENT}} {line}" for number, line in enumerate(lines)]
 
 
