@@ -80,6 +80,12 @@ def test_the_recorded_curves_give_the_scores_within_the_stated_difference():
     assert stated in (SHIPPED / "README.md").read_text()
 
 
+def test_the_page_says_how_many_claims_were_not_run():
+    verdicts = pd.read_csv(SHIPPED / "full_cpu" / "claims.csv")["verdict"]
+    stated = f"leaves {(verdicts == NOT_RUN).sum()} of the {len(verdicts)} claims untested"
+    assert stated in (SHIPPED / "README.md").read_text()
+
+
 def test_the_scores_give_the_stated_gain_of_dflaas_weights_at_half_loss():
     scores = pd.read_csv(SHIPPED / "full_cpu" / "scores.csv")
     scores = scores.query("experiment == 'soft_dsgd' and setting == 'links.loss=0.5'")
