@@ -61,4 +61,5 @@ def test_every_target_names_a_typo_in_the_configured_scale(tmp_path, target):
 def test_a_scale_that_make_is_given_comes_before_the_configured_one(tmp_path, given):
     project, scale = at_scale(whole(tmp_path / "project"), "laptop"), "laptop" if given == "SCALE=" else "paper"
     assert f"results/{scale}/claims.csv: no such file" in make(project, "claims", given).stderr
-    assert f"results/{scale}: no such file or folder; expected a folder" in make(project, "verify", given).stderr
+    missing = f"results/{scale}: no such file or folder; expected a folder with the results"
+    assert missing in make(project, "verify", given).stderr
