@@ -724,8 +724,8 @@ fedswe:
     unit: distance
 
 dflaa:
-  # --- Table III and Section VI-A: methods by loss. Each claim is tested under the protocols of the paper and of the released
-  # code, where both are run. FedAvg has a claim of its own: it never receives a whole model, so it trains alone at any loss.
+  # --- Table III and Section VI-A: methods by loss, under the protocol of the released code.
+  # FedAvg has a claim of its own: it never receives a whole model, so it trains alone at any loss.
   D3-emnist-50:
     headline: Lead over SWIFT when half of all packets are lost
     role: lead
@@ -791,8 +791,8 @@ dflaa:
     published: 12.18
     unit: points
   # The paper explains why Soft-DSGD is behind: its only remedy for losses is local fill, and that fails when nodes are
-  # asynchronous. Both protocols have local fill and asynchronous nodes. If these are the reason, Soft-DSGD is behind under
-  # both. If it is behind only with the released code's, the reason is something else in that code.
+  # asynchronous. If that is the reason, Soft-DSGD is also behind when it averages as the text defines it. If it is behind
+  # only as released, the reason is something else in that code.
   D3-local-fill:
     headline: Lead of SWIFT and AD-PSGD over Soft-DSGD
     source: VI-A, VI-B
@@ -804,7 +804,7 @@ dflaa:
     each: [task, links.loss]
     published: null
     unit: points
-    note: both protocols have local fill and asynchronous nodes, the paper's reason, so this should hold under both
+    note: D3-local-fill-text tests the paper's reason, with Soft-DSGD as the text defines it
   D3-local-fill-text:
     headline: Lead of SWIFT and AD-PSGD over Soft-DSGD as described
     source: VI-A, VI-B
@@ -947,6 +947,15 @@ dflaa:
     published: null
     unit: points
     note: the paper shows no such runs
+  D3-necessary-unequal:
+    source: Section V
+    quote: We prove that the two components of DFL-AA’s weight formula (6) are each necessary
+    text: On links that lose 5 to 50 %, too, DFL-AA is ahead of either factor alone
+    experiment: ablation_unequal
+    statistic: {kind: ordering, order: [dflaa, [ipw_only, aoi_only]]}
+    published: null
+    unit: points
+    note: the paper shows no such runs; only on unequal links can inverse weighting favour one neighbour over another
   D3-product:
     source: V-D
     quote: The IPW and AoI factors must be combined multiplicatively rather than additively.

@@ -7,6 +7,7 @@ studies:
   # claims need. Experiments with skip: true would take hours. To run one all the same, set
   # overrides: {sfg: {experiments: {margins: {skip: false}}}}.
   sfg:
+    results: null             # these runs cannot fill the paper's tables and figures
     setting:
       task: emnist
       clients: 50
@@ -30,6 +31,7 @@ studies:
   # A few comparisons at the published schedule, on EMNIST averaged down to 14×14 with a small network.
   # Experiments with skip: true would take hours.
   fedswe:
+    results: null             # these runs cannot fill the paper's tables and figures
     setting:
       task: emnist
       training: {batch_size: 32}
@@ -82,6 +84,7 @@ studies:
   # whole, so its nodes train alone.
   # Experiments with skip: true would take hours.
   dflaa:
+    results: null             # these runs cannot fill the paper's tables and figures
     setting:
       horizon: 90
       evaluation: {every: 45, images: 3000}     # all, four times as many, would take a quarter of the time
@@ -103,14 +106,15 @@ studies:
       audit:
         factors: {protocol: [paper, only_out_neighbours], topology: [random], links.loss: [0.5]}
         methods: [dflaa, swift, ad_psgd, soft_dsgd]
-      topology: {factors: {task: [emnist]}}
+      topology: {setting: &as_described {protocol: paper}, factors: {task: [emnist]}}
       tau:
+        setting: *as_described
         factors: {rule.tau: [1, 3, 5, 10, 15, 20]}
         methods: [dflaa, swift]
-      staleness: {methods: [dflaa, swift]}
-      nodes: {factors: {task: [emnist, emnist_40, emnist_80]}, seeds: 5}
-      heterogeneity: {setting: {task: emnist}}
-      links: {setting: {task: emnist}, methods: [dflaa, swift]}
+      staleness: {setting: *as_described, methods: [dflaa, swift]}
+      nodes: {setting: *as_described, factors: {task: [emnist, emnist_40, emnist_80]}, seeds: 5}
+      heterogeneity: {setting: {task: emnist, protocol: paper}}
+      links: {setting: {task: emnist, protocol: paper}, methods: [dflaa, swift]}
       resnet: {skip: true}
       epochs: {skip: true}
       audit_cifar10: {skip: true}

@@ -1,4 +1,5 @@
 # paper: as published, for GPUs. The studies' own numbers.
+only: [papers]                # our audits train on request: --only audits
 # On a GPU, a job trains its runs together. 12 runs with 100 clients each are 1,200 small models at once. On a cluster with many
 # GPUs, one run per job may be faster: --config runs_per_job=1 on the command line, or config: [runs_per_job=1] in a profile.
 runs_per_job: 12
@@ -12,4 +13,4 @@ studies:
   dflaa:
     setting: &tf32 {training: {precision: tf32}}
     presets: {task: {cifar10: *tf32, cifar10_40: *tf32, cifar10_80: *tf32, cifar10_resnet: *tf32}}
-    experiments: {soft_dsgd: {skip: false}}
+    experiments: {soft_dsgd: {skip: false}, protocols: {skip: false}, ablation_unequal: {skip: false}}

@@ -7,6 +7,7 @@ hours: 0.1                    # for more seeds, if an override adds interim anal
 studies:
   # The 200 rounds of the full study.
   sfg:
+    results: null             # these runs cannot fill the paper's tables and figures
     setting:
       clients: 20
       dataset: digits
@@ -34,6 +35,7 @@ studies:
       clients: {factors: {clients: [10, 20]}, seeds: 1, skip: true}
   # The paper's 2,000 rounds, local steps, learning rates and their decay, with 10 clients in place of 100.
   fedswe:
+    results: null             # these runs cannot fill the paper's tables and figures
     setting:
       task: digits
       clients: 10
@@ -84,6 +86,7 @@ studies:
   # In 100 simulated seconds a node passes over its images about as often as in the paper's 1,000 seconds on EMNIST.
   # The small network is sent in chunks of 20 numbers, so that a message has about a hundred chunks.
   dflaa:
+    results: null             # these runs cannot fill the paper's tables and figures
     setting:
       clients: 12
       horizon: 100
@@ -115,12 +118,12 @@ studies:
         methods: [dflaa, swift, ad_psgd, soft_dsgd, fedavg_drop]
         seeds: 2
         skip: true
-      topology: {factors: {task: [digits]}, skip: true}
-      tau: {skip: true}
-      staleness: {skip: true}
+      topology: {setting: &as_described {protocol: paper}, factors: {task: [digits]}, skip: true}
+      tau: {setting: *as_described, skip: true}
+      staleness: {setting: *as_described, skip: true}
       nodes: {skip: true}
-      heterogeneity: {setting: {task: digits}, skip: true}
-      links: {setting: {task: digits}, skip: true}
+      heterogeneity: {setting: {task: digits, protocol: paper}, skip: true}
+      links: {setting: {task: digits, protocol: paper}, skip: true}
       resnet: {skip: true}
       epochs: {skip: true}
       audit_cifar10: {skip: true}

@@ -26,6 +26,7 @@ studies:
       bursty: {skip: true}
   # CIFAR-10 averaged down to 8×8, with the network 192–32–10. Crops of four pixels would leave little of such an image.
   fedswe:
+    results: null             # these runs cannot fill the paper's tables and figures
     setting:
       training: {batch_size: 32, augmentation: none}
       evaluation: {train_images: 2000}
@@ -62,6 +63,7 @@ studies:
       tuning: {skip: true}
   # The same images, with a CNN of one convolution.
   sfg:
+    results: null             # these runs cannot fill the paper's tables and figures
     setting: &small {dataset: {kind: cifar10, image_size: 8}, model: small}
     presets:
       task:

@@ -5,10 +5,12 @@
 title: "DFL-AA: asynchronous decentralised learning over lossy links"
 idea: Nodes exchange models without rounds, giving less weight to old models and more to those from lossy links.
 engine: events
+# The published numbers come from the released code, so the paper's experiments follow it and only they decide claims.
+protocols: [released]
 
 setting:
   task: emnist
-  protocol: paper
+  protocol: paper             # as the text describes it. Our audits start from there
   clients: 20
   horizon: 1000               # simulated seconds, as in the released code. The text does not say
   partition: {kind: dirichlet_over_clients, alpha: 0.1}
@@ -139,68 +141,95 @@ calibration:
   points: 2
 
 experiments:
-  loss:                       # Table III, Figures 4 and 5. Only the authors' repository has zero loss
+  loss:                       # Table III, Figures 4 and 5
     title: Every method by loss
+    factors:
+      task: [emnist, cifar10]
+      protocol: [released]
+      links.loss: [0.1, 0.2, 0.3, 0.5]
+    methods: &published [dflaa, swift, ad_psgd, soft_dsgd, fedavg_drop]
+    analysis: &by_loss {level: links.loss, figures: [accuracy_over_time, consensus_over_time, accuracy_by_level, paired_differences]}
+  protocols:                  # only the authors' repository has zero loss
+    title: Every method by loss, as the text describes it and as released
+    audit: true
     factors:
       task: [emnist, cifar10]
       protocol: [paper, released]
       links.loss: [0, 0.1, 0.2, 0.3, 0.5]
-    methods: &published [dflaa, swift, ad_psgd, soft_dsgd, fedavg_drop]
-    analysis: {level: links.loss, figures: [accuracy_over_time, consensus_over_time, accuracy_by_level, paired_differences]}
+    methods: *published
+    analysis: *by_loss
+    skip: true                # but for the scales that ask for it
   ablation:                   # not in the paper. Soft-DSGD, as the text defines it, is DFL-AA without both factors
     title: What each factor of DFL-AA adds
+    audit: true
     factors:
       task: [emnist, cifar10]
       links.loss: [0.1, 0.2, 0.3, 0.5]
-    methods: [dflaa, ipw_only, aoi_only, dflaa_additive, soft_dsgd]
+    methods: &factors [dflaa, ipw_only, aoi_only, dflaa_additive, soft_dsgd]
     analysis: {level: links.loss, figures: [accuracy_by_level, paired_differences]}
+  # On equal links inverse weighting scales all neighbours alike. Only on unequal links can it change their relative weights.
+  ablation_unequal:
+    title: What each factor of DFL-AA adds on unequal links
+    audit: true
+    setting: {links: unlike}
+    factors: {task: [emnist, cifar10]}
+    methods: *factors
+    analysis: {figures: [accuracy_over_time, paired_differences]}
+    skip: true                # but for the scales that ask for it
   # The released Soft-DSGD ignores a message unless its sender is also an out-neighbour. All other runs are those of `loss`.
   soft_dsgd:
     title: Soft-DSGD as the text defines it, all else as released
+    audit: true
     setting: {protocol: released_but_in_neighbours}
     factors: {links.loss: [0.1, 0.5]}
     methods: [dflaa, swift, ad_psgd, soft_dsgd]
     skip: true                # but for the scales that ask for it
   epochs:
     title: Three batches or three epochs at a time
+    audit: true
     factors: {protocol: [paper, epochs]}
     methods: *published
   topology:                   # Table IV
     title: Every method by topology
+    setting: {protocol: released}
     factors:
       task: [emnist, cifar10]
       topology: [random, ring, complete]
     methods: *published
   tau:                        # Table V
     title: Time constant of the age-of-information decay
+    setting: {protocol: released}
     factors: {rule.tau: [1, 2, 3, 5, 10, 15, 20]}
     methods: [dflaa, aoi_only, swift]
     analysis: {level: rule.tau, figures: [accuracy_over_time, accuracy_by_level]}
   staleness:                  # Table VI, which shows only DFL-AA
     title: Heterogeneity of the nodes' speeds
+    setting: {protocol: released}
     factors: {speeds: [low, medium, high]}
     methods: [dflaa, swift, swift_adaptive, ipw_only, ad_psgd]
   nodes:                      # Figure 6
     title: Number of nodes
+    setting: {protocol: released}
     factors: {task: [emnist, emnist_40, emnist_80, cifar10, cifar10_40, cifar10_80]}
     methods: *published
   heterogeneity:              # Figure 7
     title: Heterogeneity of the nodes' data
-    setting: {task: cifar10}
+    setting: {task: cifar10, protocol: released}
     factors: {partition.alpha: [0.1, 0.5, 1.0]}
     methods: *published
     analysis: {level: partition.alpha, figures: [accuracy_over_time, consensus_over_time, accuracy_by_level, paired_differences]}
   links:                      # Figure 8, first row
     title: Homogeneous and heterogeneous packet loss
-    setting: {task: cifar10}
+    setting: {task: cifar10, protocol: released}
     factors: {links: [alike, unlike]}
     methods: *published
   resnet:                     # Figure 8, second row
     title: A deeper network
-    setting: {task: cifar10_resnet}
+    setting: {task: cifar10_resnet, protocol: released}
     methods: *published
   audit:
     title: How much of DFL-AA's lead is the rule, the self weight, or an implementation difference
+    audit: true
     factors:
       protocol: [paper, only_out_neighbours, only_local_if_lossy, only_rates, only_fill, only_cycle, only_evaluation, released]
       topology: [random, ring, complete]
@@ -209,6 +238,7 @@ experiments:
     analysis: &audit {control: soft_dsgd, figures: [], tables: [audit]}
   audit_cifar10:              # adds differences that EMNIST's network and optimiser do not have
     title: The audit on CIFAR-10
+    audit: true
     setting: {task: cifar10}
     factors:
       protocol: [paper, only_out_neighbours, only_local_if_lossy, only_rates, only_fill, only_cycle, only_evaluation, only_optimiser, only_parameters, released]
@@ -217,6 +247,7 @@ experiments:
     analysis: *audit
   bursty:                     # the paper's first point of future work
     title: Losses in bursts
+    audit: true
     factors:
       channel: [bernoulli, bursty]
       links.loss: [0.1, 0.5]

@@ -215,6 +215,7 @@ experiments:
       figures: [accuracy_by_level, rounds_by_level, consensus_over_time]
   protocols:
     title: The paper's protocol and the released code's
+    audit: true
     setting: {task: svhn}
     factors:
       protocol: [paper, released, only_clipping, only_evaluated_model, only_probabilities, only_initialisation, only_augmentation, only_batches]

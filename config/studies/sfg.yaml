@@ -155,6 +155,7 @@ experiments:
     analysis: {tables: [wins]}
   topologies:                 # S5, shown in accuracy. The theory check fresh_candidates decides it
     title: Topology and outages of whole communities
+    audit: true
     setting: {availability: regional}
     factors:
       topology: [ring, regular4, small_world, random, complete, hub]
@@ -163,6 +164,7 @@ experiments:
     analysis: &freshness {level: availability.correlation, figures: [gain_by_level]}
   coupling:                   # the article's most useful follow-up
     title: Phones of similar habits as neighbours
+    audit: true
     setting: {availability: coupled_flash}
     factors: {availability.coupling: [0, 0.5, 1]}
     methods: *few
@@ -174,6 +176,7 @@ experiments:
     analysis: {level: clients, figures: [gain_by_level, accuracy_over_time]}
   outage_length:
     title: Length of outages
+    audit: true
     factors: {rounds_offline: [2, 4, 8, 16, 32, 64]}
     methods: *some
     analysis: {level: rounds_offline, figures: [gain_by_level]}
@@ -181,6 +184,7 @@ experiments:
   # hardly ever cuts, like sfg. Do not choose γ or the margin by this experiment: it has the seeds of the others.
   gamma_margin:
     title: Discount and margin of SFG-Cut
+    audit: true
     factors:
       rule.gamma: [0.1, 0.3, 0.5, 0.7, 1]
       rule.margin: [0, 1, 2, 3, 5, 16]
@@ -188,16 +192,19 @@ experiments:
     analysis: {levels: [rule.gamma, rule.margin], figures: [gain_by_two_factors]}
   returning:
     title: What a client does in its first round back
+    audit: true
     factors: {returning: [trains_and_mixes, only_mixes, only_trains]}
     methods: *some
   # How much depends on the order of a round (docs/explanation/sfg.md).
   order_of_a_round:
     title: Whether a round begins with mixing or with training
+    audit: true
     factors:
       order: [mix_then_train, train_then_mix]
     methods: *some
   margins:
     title: Fixed, validated and adaptive cut margins
+    audit: true
     factors:
       availability: [markov, smartphone_flash]
       topology: [regular4, small_world]

@@ -70,6 +70,30 @@ properties:
       type: string
     type: array
     uniqueItems: true
+  only:
+    default: []
+    description: 'a list of what to train: results, claims, experiments, studies, headline, papers or audits'
+    items:
+      type: string
+    type: array
+    uniqueItems: true
+  budget:
+    description: the hours of training to spend at most, above 0
+    exclusiveMinimum: 0
+    type:
+    - number
+    - 'null'
+  unavailable:
+    default: []
+    description: a list of sources whose runs are left out
+    items:
+      type: string
+    type: array
+    uniqueItems: true
+  rehearse:
+    default: false
+    description: 'true or false: whether a few rounds stand in for each run'
+    type: boolean
   overrides:
     additionalProperties:
       additionalProperties: true

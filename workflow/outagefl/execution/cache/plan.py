@@ -81,6 +81,7 @@ class Experiment:
         analysis: Its analysis in the form that is hashed. ``analysis_settings`` is the typed form.
         members: The path of each run, with the run's factor levels, method and seed in this experiment.
         more: The same for the runs with further seeds, which only headline claims use.
+        is_partial: Whether a selection has left out some of its runs.
     """
 
     study: str
@@ -89,6 +90,7 @@ class Experiment:
     analysis: dict[str, Any]
     members: list[tuple[str, expand.ExperimentRun]]
     more: list[tuple[str, expand.ExperimentRun]]
+    is_partial: bool = False
 
     @property
     def analysis_settings(self) -> ExperimentAnalysis:

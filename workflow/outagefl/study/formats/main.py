@@ -5,7 +5,7 @@ from typing import Annotated, Any, Literal
 from pydantic import Field
 
 from outagefl.study.formats.base import Distinct, FileModel, Some, Unset
-from outagefl.study.spec import Count, NotNegative
+from outagefl.study.spec import Count, NotNegative, Positive
 
 FileName = Annotated[str, Field(pattern="^[a-z0-9_-]+$")]
 LocalPath = Annotated[str, Field(description="<source>: <path>, with a space after the colon")]
@@ -13,6 +13,7 @@ Auto = Annotated[str, Field(pattern="^auto$")]  # in the editors' schema, a Lite
 Overlays = dict[str, dict[str, Any]]
 
 OVERLAYS = "a mapping of a study's name to settings that override the study's"
+ONLY = "a list of what to train: results, claims, experiments, studies, headline, papers or audits"
 RUNS_PER_JOB = "how many runs of a study on one data set a training job takes, 1 or more"
 JOBS_PER_GPU = "how many training jobs share a GPU, 1 or more, or auto for as many as its memory allows"
 
@@ -40,6 +41,10 @@ class Config(FileModel):
     )
     plugins: Distinct[str] = Field(default=[], description="a list of folders with components or a study of your own")
     describe: Distinct[str] = Field(default=[], description="a list of kinds or short names of data sets and traces")
+    only: Distinct[str] = Field(default=[], description=ONLY)
+    budget: Positive | None = Field(default=None, description="the hours of training to spend at most, above 0")
+    unavailable: Distinct[str] = Field(default=[], description="a list of sources whose runs are left out")
+    rehearse: bool = Field(default=False, description="true or false: whether a few rounds stand in for each run")
     overrides: Overlays | None = Field(default={}, description=OVERLAYS)
 
 
@@ -56,6 +61,7 @@ class Scale(FileModel):
     runs_per_job: Count | ByDevice = Field(description=f"{RUNS_PER_JOB}, or {{cpu: N, gpu: N}}")
     jobs_per_gpu: Count | Auto = Field(default=1, description=JOBS_PER_GPU)
     hours: NotNegative | Unset = Field(default=None, description="hours that `reproduce` may take for more seeds")
+    only: Distinct[str] = Field(default=[], description=f"{ONLY}; the user's selection replaces it")
     studies: Overlays = Field(description=OVERLAYS)
     without: dict[str, Overlays] = Field(
         default={},

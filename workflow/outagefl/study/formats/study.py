@@ -13,6 +13,7 @@ from outagefl.study import spec
 from outagefl.study.formats.annotations import DUMP_AS_IS, Part, ValidatedAs, field_annotations, mapping_type, relaxed
 from outagefl.study.formats.base import BadKeyError, Distinct, FileModel, Some, Text, Unset, keys_matching
 from outagefl.study.formats.claim import PROTOCOLS
+from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.tune import Tune
 from outagefl.study.spec import Count, Index, Positive
 
@@ -214,6 +215,7 @@ class Experiment(FileModel):
 
     title: str = Field(description="its heading in the report")
     skip: bool = Field(default=False, description="whether it is declared and checked but not run")
+    audit: bool = Field(default=False, description="whether it is not in the paper, and so trains only on request")
     factors: dict[str, Levels] = Field(
         default={}, description="a mapping of dotted keys of the setting to lists of values"
     )
@@ -270,4 +272,7 @@ class Study(FileModel):
     ] = Field(default={}, description="a mapping of names to theory checks, each a kind and its options")
     experiments: Annotated[dict[str, Experiment], keys_matching("^[a-z][a-z0-9_]{0,59}$", NAME)] = Field(
         min_length=1, description="a mapping of names to experiments"
+    )
+    results: Annotated[dict[str, NamedResult], keys_matching("^[a-z][a-z0-9_]{0,59}$", NAME)] = Field(
+        default={}, description="a mapping of names such as table_2 to the paper's tables and figures, in its order"
     )

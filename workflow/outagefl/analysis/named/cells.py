@@ -1,0 +1,124 @@
+"""The cells of a named result, and the runs that fill them.
+
+A cell is one method in one setting. The study's own file defines the cells, so a result has the paper's shape at every
+scale and under every selection. Cells without runs are shown as not trained.
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
+
+import pandas as pd
+
+from outagefl.analysis.claims.fidelity import FullExperiment
+from outagefl.execution.cache.plan import Experiment
+from outagefl.files import checksum
+from outagefl.study.expand import StudyContent, canonical_json
+from outagefl.study.formats.result import NamedResult
+from outagefl.study.settings import ExperimentAnalysis
+from outagefl.study.typed_run import Spec
+
+
+@dataclass(frozen=True)
+class Cell:
+    """One method in one setting of the paper.
+
+    Attributes:
+        experiment: The experiment that has this setting.
+        levels: The level of each of the experiment's factors.
+        method: The method.
+        spec: The spec of the paper's run. Published values are matched with it, so an untrained cell has them too.
+        runs: The seed and the path of each run that fills the cell. Empty if the cell is not trained.
+    """
+
+    experiment: str
+    levels: dict[str, str]
+    method: str
+    spec: Spec
+    runs: Sequence[tuple[int, str]] = ()
+
+
+@dataclass(frozen=True)
+class Cells:
+    """Everything that a table or figure of the paper is made from.
+
+    Attributes:
+        study: The study's name.
+        settings: The content of the study's file.
+        analysis: The analysis of the result's first experiment, or else the study's. It has the rounds that are scored
+            and the paths of the published values.
+        cells: All cells, trained or not, in the order of the study's factors and of the result's methods.
+        root: The folder that the runs' paths are relative to.
+    """
+
+    study: str
+    settings: StudyContent
+    analysis: ExperimentAnalysis
+    cells: Sequence[Cell]
+    root: Path
+
+    @cached_property
+    def factors(self) -> list[str]:
+        """The factors of all the result's experiments."""
+        return list(dict.fromkeys(factor for cell in self.cells for factor in cell.levels))
+
+    def index(self, cells: Iterable[Cell] | None = None) -> pd.DataFrame:
+        """Return the runs of some cells, by default all, in the form of ``runs.read_index``. It may have no rows."""
+        rows = [
+            [
+                *(self.study, cell.experiment),
+                *(cell.levels.get(factor, "") for factor in self.factors),
+                *(cell.method, seed, run, checksum(self.root / run / "metrics.parquet")),
+            ]
+            for cell in (self.cells if cells is None else cells)
+            for seed, run in cell.runs
+        ]
+        return pd.DataFrame(rows, columns=["study", "experiment", *self.factors, "method", "seed", "run", "checksum"])
+
+
+class CellFinder:
+    """Finds the cells of a study's results, and fills them with the runs of a plan.
+
+    A cell takes every run that trains as the paper's does, from whichever experiment. If there is none, it takes the
+    runs at its place in its own experiment, which a scale or an override has then changed.
+
+    Args:
+        study: The study's name.
+        full: The content of the study's file.
+        experiments: The planned experiments of the study.
+    """
+
+    def __init__(self, study: str, full: StudyContent, experiments: Iterable[Experiment] = ()) -> None:
+        self._full = {name: FullExperiment(study, name, full) for name in full["experiments"]}
+        self._by_training: dict[str, dict[int, str]] = {}
+        self._by_place: dict[str, dict[int, str]] = {}
+        for experiment in experiments:
+            for path, run in (*experiment.members, *experiment.more):
+                self._by_training.setdefault(_training(run.spec), {}).setdefault(run.seed, path)
+                self._by_place.setdefault(_place(experiment.name, run.factors, run.method), {})[run.seed] = path
+
+    def cells(self, result: NamedResult) -> list[Cell]:
+        """Return the cells of a result, each with its runs in the order of their seeds."""
+        cells = []
+        for name in result.experiments:
+            members = [each for each in self._full[name].members if result.shows(each.factors, each.method)]
+            if order := result.methods:
+                settings = list(dict.fromkeys(tuple(each.factors.values()) for each in members))
+                members.sort(key=lambda each: (settings.index(tuple(each.factors.values())), order.index(each.method)))
+            for member in members:
+                in_place = self._by_place.get(_place(name, member.factors, member.method), {})
+                runs = self._by_training.get(_training(member.spec), in_place)
+                cells.append(Cell(name, member.factors, member.method, member.spec, sorted(runs.items())))
+        return cells
+
+
+def _place(experiment: str, levels: dict[str, str], method: str) -> str:
+    return canonical_json([experiment, levels, method])
+
+
+def _training(spec: Spec) -> str:
+    """Identify what a run trains: its spec without the seed, the precision and the number of evaluated images."""
+    training = {key: value for key, value in spec["training"].items() if key != "precision"}
+    evaluation = {key: value for key, value in spec["evaluation"].items() if not key.endswith("images")}
+    return canonical_json({**spec, "seed": None, "training": training, "evaluation": evaluation})

@@ -1,0 +1,62 @@
+"""The model of a named result: a table or figure of the paper, under the paper's own number."""
+
+from collections.abc import Mapping
+from typing import Self
+
+from pydantic import Field, model_validator
+
+from outagefl.study.formats.base import BadKeyError, FileModel, MissingKeyError, Some, Text, Unset
+from outagefl.study.formats.claim import Levels
+from outagefl.study.formats.result_figure import FigureLayout
+from outagefl.study.formats.result_table import TableLayout
+
+
+class NamedResult(FileModel):
+    """A title, and either a table, a figure, a theory check or the reason why the result is omitted."""
+
+    title: Text = Field(description="what it shows")
+    label: Text | Unset = Field(default=None, description="its name in the paper, such as Table VI")
+    experiment: Text | Some[Text] | Unset = Field(
+        default=None, description="the experiment whose runs it shows, or a list of experiments"
+    )
+    where: dict[str, Levels] = Field(default={}, description="factors and the levels of them that it shows")
+    methods: Some[str] | Unset = Field(default=None, description="the methods that it shows, in the paper's order")
+    table: TableLayout | Unset = Field(default=None, description="the rows and columns of a table")
+    figure: FigureLayout | Unset = Field(default=None, description="the panels and axes of a figure")
+    theory: Text | Unset = Field(default=None, description="the theory check that draws it")
+    omitted: Text | Unset = Field(default=None, description="why it is not reproduced")
+    note: str = Field(default="", description="a sentence for its caption")
+
+    @model_validator(mode="after")
+    def _is_made_one_way(self) -> Self:
+        self.require_one("table", "figure", "theory", "omitted")
+        if self.table and not self.experiment:
+            raise MissingKeyError("experiment", "the experiment whose runs the table shows")
+        for key in ("where", "methods"):
+            if getattr(self, key) and not self.experiment:
+                raise MissingKeyError("experiment", f"the experiment that {key} refers to")
+        if self.experiment and (self.theory or self.omitted):
+            raise BadKeyError("experiment", self.experiment, "no experiment beside theory or omitted")
+        return self
+
+    @property
+    def experiments(self) -> list[str]:
+        """The experiments whose runs it shows. Empty if it needs no training."""
+        return [self.experiment] if isinstance(self.experiment, str) else list(self.experiment or [])
+
+    @property
+    def restrictions(self) -> dict[str, list[str]]:
+        """The levels in ``where`` as lists of text, by factor."""
+        return {
+            factor: [str(level) for level in (levels if isinstance(levels, list) else [levels])]
+            for factor, levels in self.where.items()
+        }
+
+    def shows(self, levels: Mapping[str, str], method: str) -> bool:
+        """Return whether it shows a method in a setting of its experiments. A factor that these lack is ignored."""
+        is_in_setting = all(levels[factor] in shown for factor, shown in self.restrictions.items() if factor in levels)
+        return is_in_setting and (not self.methods or method in self.methods)
+
+    def heading(self, name: str) -> str:
+        """Return its ``label``, or else one made from its name: ``table_2`` becomes ``Table 2``."""
+        return self.label or name.replace("_", " ").capitalize()
