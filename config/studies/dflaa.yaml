@@ -264,4 +264,35 @@ theory:
   # Figure 9: the estimate q̂ of a link that carries 1,000 messages of EMNIST's network, 799 chunks each.
   reception_rate: {kind: reception_rate, rate: 0.8, betas: [0.01, 0.02, 0.05, 0.1, 0.2, 0.3], chunks: 799, messages: 1000, repetitions: 200, wider: 5}
   # Tables V and VI: the mean age of messages at the end of a run, on random graphs as in the released code.
-  message_age: {kind: message_age, nodes: 20, degree: 4, cycle: true, levels: [[0.5, 1.0, 2.0], [0.5, 1.0, 3.5], [0.2, 1.0, 5.0]], published: [1.09, 1.38, 1.96], time: 1000, graphs: 100}
+  message_age: {kind: message_age, nodes: 20, degree: 4, cycle: true, levels: [[0.5, 1.0, 2.0], [0.5, 1.0, 3.5], [0.2, 1.0, 5.0]], published: &mean_ages [&lowest_mean_age 1.09, 1.38, 1.96], time: 1000, graphs: 100}
+
+# The paper's tables and figures, under its own numbers.
+results:
+  table_3:
+    label: Table III
+    title: Accuracy, loss and AUC of 20 nodes by packet loss
+    experiment: loss
+    table: {rows: [task, method], columns: [links.loss], metrics: [test, loss, AUC], digits: 2}
+    note: &only_captions >-
+      Our copy of the paper has this table's caption but not its cells. So the arrangement is ours, and the published values
+      are those that the text states or that follow from its differences.
+  table_4:
+    label: Table IV
+    title: Accuracy, loss and AUC of 20 nodes by topology, at 10 % packet loss
+    experiment: topology
+    table: {rows: [task, method], columns: [topology], metrics: [test, loss, AUC], digits: 2}
+    note: *only_captions
+  table_5:
+    label: Table V
+    title: DFL-AA on EMNIST by the time constant τ, at 10 % packet loss
+    experiment: tau
+    methods: [dflaa]
+    table: {rows: [rule.tau], metrics: [test, loss, AUC, age], digits: 2, published: {age: *lowest_mean_age}}
+    note: *only_captions
+  table_6:
+    label: Table VI
+    title: DFL-AA on EMNIST by the level of staleness, at 10 % packet loss and τ = 5
+    experiment: staleness
+    methods: [dflaa]
+    table: {rows: [speeds], metrics: [age, test, loss, AUC], digits: 2, published: {age: *mean_ages}}
+    note: *only_captions

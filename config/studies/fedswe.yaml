@@ -249,3 +249,41 @@ theory:
   memory: {kind: memory, methods: [fedavg_active, fedswe_km, mifa, fedvarp], heavy: [mifa, fedvarp], clients: [10, 100], parameters: 273706}
   # (6), (31) and (32), and the text before Table 9.
   slips: {kind: fedswe_errata, available: 10, virtual_clients: 10, window: 100, alphas: [0.05, 0.1, 1], classes: 10, clients: 1000}
+
+# The paper's tables and figures, under its own numbers.
+results:
+  table_2:
+    title: Accuracy under stationary and non-stationary availability
+    experiment: dynamics
+    table: {rows: [availability, method], columns: [task], metrics: [train, test]}
+  table_6:
+    title: Initial and global learning rates that are best after 500 rounds
+    experiment: tuning
+    methods: [fedavg_active, fedavg_known, fedavg_all, fedau, f3ast, fedswe_k0, mifa]
+    table: {rows: [task], columns: [method], best_of: [training.learning_rate, server_learning_rate]}
+    note: The paper names neither the availability nor the k of this search. Ours has sine availability and k = 0.
+  table_7:
+    title: First round to reach a test accuracy under sine availability
+    experiment: dynamics
+    where: {availability: sine}
+    methods: [fedswe_k0, fedavg_active, fedavg_all, fedau, f3ast, fedavg_known, mifa]
+    table: {rows: [method], columns: [task], metrics: [rounds]}
+  table_8:
+    title: Accuracy on SVHN by the degree of non-stationarity γ
+    experiment: nonstationarity
+    table: {rows: [method], columns: [availability.probability.gamma], metrics: [train, test]}
+  table_9:
+    title: Accuracy on SVHN by the heterogeneity α of the clients' data
+    experiment: heterogeneity
+    table: {rows: [method], columns: [partition.alpha], metrics: [train, test]}
+  f3ast_search:
+    label: Appendix H.1, β of F3AST
+    title: The search for the β of F3AST
+    omitted: >-
+      The paper gives the grid and the chosen β = 0.001, but neither the setting of the search nor any accuracy from it.
+      Our runs of F3AST use that β.
+  run_times:
+    label: Appendix H.1, run times
+    title: The hours that a set of experiments takes
+    omitted: >-
+      These times describe the authors' code and hardware, not the methods. `outagefl estimate` gives the times of our runs.

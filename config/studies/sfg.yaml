@@ -221,3 +221,44 @@ theory:
   scalar_toy: {kind: scalar_toy, methods: [local, dfedavg, metropolis, aoi_received, aoi_inclusive, lag_received, sfg, sfg_cut, sfg_online, limited_merge, freshest], baseline: dfedavg, received: aoi_received, topology: ring, availability: markov, clients: 20, missed: 8, rounds: 60, repetitions: 10}
   # How many returning clients find a fresher model: regular4 against a ring, independent outages against those of communities.
   fresh_candidates: {kind: fresh_candidates, methods: [sfg_cut], topology: regular4, clients: 50, communities: 5, correlation: 1, mean_on: 8, mean_off: 16, rounds: 50, repetitions: 60}
+
+# The article numbers no tables or figures, so these are the numbers of its text.
+results:
+  weights:
+    label: Worked example
+    title: The weight that a returning client gives its own stale model
+    theory: scalar_toy
+  gain:
+    label: Gain
+    title: Gain of SFG-Cut over DFedAvg in mean personalized accuracy
+    experiment: outages
+    methods: [dfedavg, sfg_cut]
+    table:
+      rows: [method]
+      mean_over: &all_settings [task, availability, topology]
+      metrics: [gain]
+      baseline: dfedavg
+      published: {gain: 4.0}
+  wins:
+    label: Wins
+    title: Paired runs in which SFG-Cut beats DFedAvg
+    experiment: outages
+    methods: [dfedavg, sfg_cut]
+    table:
+      rows: [method]
+      mean_over: *all_settings
+      metrics: [wins, pairs]
+      baseline: dfedavg
+      published: {wins: 119, pairs: 120}
+  aoi_gain:
+    label: Gain by age of information
+    title: Gain of the best age-of-information baseline over DFedAvg
+    experiment: outages
+    methods: [dfedavg, aoi_received, aoi_inclusive]
+    table:
+      best_of: [method]
+      mean_over: *all_settings
+      metrics: [gain]
+      baseline: dfedavg
+      published: {gain: 1.8}
+    note: The article does not define its age-of-information baselines, so the two candidates are ours.
