@@ -1,12 +1,12 @@
 """Group the cache entries of a plan into Snakemake jobs: data, scenarios, tuned hyperparameters and runs.
 
 The grouping depends only on the configuration and the recorded costs, so the DAG is the same before and after training.
-The content of the cache only decides which of its entries a job has to make.
+The content of the cache only decides which of its entries a job has to make, and how urgent that is.
 """
 
 import json
-from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import asdict, dataclass, field
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -15,6 +15,7 @@ from outagefl.errors import DataError
 from outagefl.execution.cache.fingerprint import step_code
 from outagefl.execution.cache.keys import CHOICE_MODULES, SEARCH_MODULES, Run, input_modules, short_hash
 from outagefl.execution.cache.plan import Plan, RangeSearch, is_finished, with_needs
+from outagefl.execution.cache.unfinished import saved_round
 from outagefl.execution.costs import rough_seconds
 from outagefl.execution.gpu import devices
 from outagefl.execution.provenance.steps import Step
@@ -26,6 +27,10 @@ PER_RUN = ("learning_rate", "schedule")  # training options that may differ betw
 RUNTIME_MINUTES = 240  # the time limit that a training job requests from a cluster
 # The most estimated training time in one job. It is half the time limit, because estimates hold within a factor of two.
 JOB_SECONDS = 60 * RUNTIME_MINUTES / 2
+# Snakemake's priorities. Tables and figures have 0, so their short jobs fill the gaps that training leaves.
+TRAINING_PRIORITY = 1
+RESUMING_PRIORITY = 2  # the jobs of runs that train first lie between these two
+DOWNLOAD_PRIORITY = 3
 
 
 class MissingEntries(dict[str, dict[str, Any]]):
@@ -47,12 +52,14 @@ class CacheJob:
         entries: All cache entries of the job, as paths relative to the results folder.
         needs: The manifests and downloads that must exist before the job starts.
         missing: The entries that the job has to make, each with the fields of its ``Run`` or ``Step``.
+        priority: Its priority for Snakemake's scheduler.
     """
 
     name: str
     entries: list[str]
     needs: list[str]
     missing: dict[str, dict[str, Any]]
+    priority: float = 0
 
     def missing_in(self, folder: str) -> MissingEntries:
         """Return the missing entries in a cache folder, such as ``results/inputs/partition/``."""
@@ -134,7 +141,9 @@ def seconds_of_runs(settings: Settings, plan: Plan) -> dict[str, float]:
     return rough_seconds(plan, on_gpu=device == "cuda" or (device == "auto" and bool(devices.visible_devices())))
 
 
-def plan_jobs(plan: Plan, root: Path, runs_per_job: int, seconds: Mapping[str, float] | None = None) -> Jobs:
+def plan_jobs(
+    plan: Plan, root: Path, runs_per_job: int, seconds: Mapping[str, float] | None = None, first: Sequence[str] = ()
+) -> Jobs:
     """Group the entries of a plan into jobs, and find the entries that each job has to make.
 
     Args:
@@ -142,18 +151,19 @@ def plan_jobs(plan: Plan, root: Path, runs_per_job: int, seconds: Mapping[str, f
         root: The results folder, which holds the cache.
         runs_per_job: The most runs in one training job.
         seconds: The estimated training time of each run. See ``runs_by_job``.
+        first: The runs to train before all others, in this order. Only interrupted runs continue earlier.
     """
     entries = input_jobs(plan)
     choices = {path: choice_step(plan, path) for path in plan.choices}
     entries |= {step.name: [path] for path, step in choices.items()}
-    for batch in runs_by_job(plan, plan.runs, runs_per_job, seconds):
+    for batch in runs_by_job(plan, plan.runs, runs_per_job, seconds, first):
         spec = plan.runs[batch[0]].spec
         entries[f"train/{spec['study']}-{spec['dataset']['kind']}-{short_hash(sorted(batch))}"] = batch
     entries |= {f"train/search-{Path(path).stem}": [path] for path in plan.searches}
     owner = {path: name for name, paths in entries.items() for path in paths}
 
     steps = {path: input_step(plan, path) for path in plan.inputs} | choices
-    lacking = {path: vars(step) for path, step in steps.items() if not _is_cached(step, root)}
+    lacking = {path: vars(step) for path, step in steps.items() if not is_cached(step, root)}
     runs = {path: vars(run) for path, run in plan.runs.items() if not is_finished(root / path)}
     wanted = _inputs_of(plan, runs) | plan.choices.keys()
     searches = {path: search_step(plan, path) for path in plan.searches}
@@ -167,16 +177,50 @@ def plan_jobs(plan: Plan, root: Path, runs_per_job: int, seconds: Mapping[str, f
     on_request = {path: f"{owner[path]}-{short_hash(path)}" for path in lacking if path not in wanted}
     owner |= on_request
     jobs += [_cache_job(plan, name, [path], owner, lacking) for path, name in on_request.items()]
-    return Jobs({job.name: job for job in jobs}, {_entry_file(path): name for path, name in owner.items()})
+    by_name = {job.name: job for job in _with_priorities(jobs, _ranks(first), root)}
+    return Jobs(by_name, {_entry_file(path): name for path, name in owner.items()})
 
 
-def _is_cached(step: Step, root: Path) -> bool:
+def _ranks(runs: Iterable[str]) -> dict[str, int]:
+    """Number runs from 0. A run that is listed twice keeps its first place."""
+    return {path: rank for rank, path in enumerate(dict.fromkeys(runs))}
+
+
+def _with_priorities(jobs: Sequence[CacheJob], ranks: Mapping[str, int], root: Path) -> list[CacheJob]:
+    """Give each training job its priority, and every job at least the priority of the jobs that wait for it.
+
+    Otherwise an urgent job would wait for its scenarios until no other training job is ready.
+    """
+    by_manifest = {manifest(job.name): job for job in jobs}
+    priorities: dict[str, float] = {}
+
+    def raise_to(job: CacheJob, priority: float) -> None:
+        if priority > priorities.get(job.name, 0):
+            priorities[job.name] = priority
+            for need in by_manifest.keys() & job.needs:
+                raise_to(by_manifest[need], priority)
+
+    for job in jobs:
+        if job.name.startswith("train/"):
+            raise_to(job, _training_priority(job, ranks, root))
+    return [replace(job, priority=priorities.get(job.name, 0)) for job in jobs]
+
+
+def _training_priority(job: CacheJob, ranks: Mapping[str, int], root: Path) -> float:
+    if any(saved_round(root, path) for path in job.missing):
+        return RESUMING_PRIORITY
+    best = min((ranks[path] for path in job.missing if path in ranks), default=len(ranks))
+    return TRAINING_PRIORITY + (len(ranks) - best) / (len(ranks) + 1)
+
+
+def is_cached(step: Step, root: Path) -> bool:
+    """Return whether the results folder ``root`` holds the output of a step and its record."""
     return all((root / Path(path).relative_to("results")).exists() for path in (step.output["file"], step.record_file))
 
 
 def _is_search_finished(step: Step, path: str, root: Path) -> bool:
     """Return whether a search has stored its tuned values and all its trials are still cached."""
-    if not _is_cached(step, root):
+    if not is_cached(step, root):
         return False
     try:
         runs = json.loads((root / path).read_bytes())["runs"]
@@ -228,7 +272,7 @@ def batching_key(spec: Spec) -> str:
 
 
 def runs_by_job(
-    plan: Plan, missing: Iterable[str], size: int, seconds: Mapping[str, float] | None = None
+    plan: Plan, missing: Iterable[str], size: int, seconds: Mapping[str, float] | None = None, first: Sequence[str] = ()
 ) -> list[list[str]]:
     """Split runs into training jobs.
 
@@ -243,19 +287,22 @@ def runs_by_job(
         size: The most runs in one job.
         seconds: The estimated training time of each run. If given, a job with several runs takes at most
             ``JOB_SECONDS``.
+        first: The runs to train before all others. They get separate jobs, and keep this order instead of that of
+            their seeds.
 
     Returns:
         The paths of the runs of each job.
     """
     users = _experiments_by_run(plan)
+    ranks = _ranks(first)
     groups: dict[tuple[object, ...], list[str]] = {}
     for path in missing:
         run = plan.runs[path]
         key = (run.spec["study"], run.inputs["dataset"], frozenset(users.get(path, ())), "choice" in run.inputs)
-        groups.setdefault(key, []).append(path)
+        groups.setdefault((*key, path in ranks), []).append(path)
     order: dict[str, int] = {}  # the rank of each batching key, in the order of the plan
     for group in groups.values():
-        group.sort(key=lambda path: plan.runs[path].spec["seed"])
+        group.sort(key=lambda path: (ranks.get(path, 0), plan.runs[path].spec["seed"]))
         group.sort(key=lambda path: order.setdefault(batching_key(plan.runs[path].spec), len(order)))
     return [job for group in groups.values() for job in _split_into_jobs(group, size, seconds or {})]
 
