@@ -14,6 +14,7 @@ from typing import Any
 
 import pandas as pd
 
+from outagefl.analysis.claims.early_calibration import EarlyCalibration
 from outagefl.analysis.claims.outcomes import describe_outcome
 from outagefl.analysis.claims.registry import declared_claims
 from outagefl.analysis.claims.selection import select_runs
@@ -72,7 +73,8 @@ def execute(arguments: argparse.Namespace) -> int:
         plan = make_plan(settings, plan.catalog)
     if planned := list(describe_planned_claims(settings, plan, registry)):
         show("\n".join(["Headline comparisons, and the seeds of their interim analyses:", *planned]))
-    while not (status := launch.run(plan)):
+    calibration = EarlyCalibration(project, plan, RESULTS)
+    while not (status := launch.attempt(plan, warnings=calibration.warnings).status):
         # With --until or a target of the user's, the stored answers may be those of another configuration.
         is_trained = all(is_finished(RESULTS / path) for path in plan.runs)
         if not is_trained or (arguments.options and pending(project, str(project.results / "report.html"))):

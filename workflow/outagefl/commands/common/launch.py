@@ -3,11 +3,13 @@
 import argparse
 import io
 import os
+import signal
 import subprocess
 import sys
-from contextlib import redirect_stderr, suppress
+import threading
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager, redirect_stderr, suppress
 from dataclasses import dataclass
-from functools import partial
 from pathlib import Path
 
 import psutil
@@ -22,13 +24,14 @@ from outagefl.errors import OutageflError
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.orchestration import events
 from outagefl.execution.project import Project
-from outagefl.live import follow
+from outagefl.live import View, follow
 
 # With these options Snakemake runs no jobs. The same holds for options that begin with list or cleanup.
 WITHOUT_JOBS = (
     *("dryrun", "dag", "rulegraph", "filegraph", "d3dag", "summary", "detailed_summary", "lint", "report"),
     *("touch", "delete_all_output", "delete_temp_output", "unlock"),
 )
+WATCH_SECONDS = 5.0  # between two looks for new warnings while Snakemake runs
 
 KILLED = (
     "outagefl: Snakemake was killed by {}, and its jobs may still be running. Finished runs are kept; start the same "
@@ -42,6 +45,21 @@ def add_launch(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--profile", metavar="FOLDER", help="a Snakemake profile, such as the one from `outagefl init`")
     add_config(parser)
     parser.add_argument("options", nargs="*", metavar="OPTION", help="further options for Snakemake, after --")
+
+
+@dataclass(frozen=True)
+class Attempt:
+    """How one start of Snakemake ended.
+
+    Attributes:
+        status: Snakemake's exit status.
+        failed_logs: The logs of the jobs whose last attempt failed.
+        is_interrupted: Whether this process got Ctrl-C or SIGTERM meanwhile.
+    """
+
+    status: int
+    failed_logs: list[Path]
+    is_interrupted: bool
 
 
 @dataclass(frozen=True)
@@ -62,6 +80,11 @@ class Launch:
     runs_jobs: bool = True
     parsed: argparse.Namespace | None = None
 
+    @property
+    def is_partial(self) -> bool:
+        """Whether the user's options ask Snakemake for only a part of the workflow."""
+        return bool(self.parsed and (self.parsed.targets or self.parsed.until or self.parsed.omit_from))
+
     def command(self, *first: str) -> list[str]:
         """Share the project with child processes, and return Snakemake's command line.
 
@@ -72,15 +95,83 @@ class Launch:
 
     def run(self, plan: Plan, *targets: str) -> int:
         """Make the targets, by default the report, while showing progress. Return Snakemake's exit status."""
+        return self.attempt(plan, *targets).status
+
+    def attempt(
+        self, plan: Plan, *first: str, heading: str = "", warnings: Callable[[], Iterable[str]] = tuple
+    ) -> Attempt:
+        """Run Snakemake once while showing progress.
+
+        Args:
+            plan: The project's plan.
+            *first: Targets or options to put before all other options. The default target is the report.
+            heading: A line to show in place of the time left and the number of trained runs.
+            warnings: Returns the warnings that are new since its last call. They stay on the screen.
+        """
         settings = self.project.resolved
         progress = Progress(
             job_seconds(settings, plan, self.cores), self.cores, has_costs=has_recorded_costs(settings, plan)
         )
         os.environ[events.VARIABLE] = "1"
-        with display(lambda: progress.share) as view:
-            read = partial(progress.read, view=view)
-            command = self.command(*targets)
-            return follow(command, read, progress.lines, view, if_killed=KILLED, terminate=terminate_with_jobs)
+        failures = events.Failures()
+
+        def read(line: str) -> bool:
+            failures.read(line)
+            return progress.read(line, view)
+
+        def lines() -> list[str]:
+            shown = list(progress.lines())
+            return [heading, *shown[1:]] if heading and shown else shown
+
+        command = self.command(*first)
+        with display(lambda: progress.share) as view, _watching(warnings, view), _recording_signals() as signals:
+            status = follow(command, read, lines, view, if_killed=KILLED, terminate=terminate_with_jobs)
+        return Attempt(status, failures.logs, not signals.isdisjoint({signal.SIGINT, signal.SIGTERM}))
+
+
+@contextmanager
+def _watching(warnings: Callable[[], Iterable[str]], view: View) -> Iterator[None]:
+    """Show new warnings when the body begins, regularly while it runs, and when it has ended.
+
+    A thread looks for them, because that can take seconds and the progress display must go on.
+    """
+    has_ended = threading.Event()
+
+    def show_new() -> None:
+        for warning in warnings():
+            view.say(f"outagefl: warning: {warning}")
+
+    def watch() -> None:
+        show_new()
+        while not has_ended.wait(WATCH_SECONDS):
+            show_new()
+        show_new()
+
+    thread = threading.Thread(target=watch, daemon=True)
+    thread.start()
+    try:
+        yield
+    finally:
+        has_ended.set()
+    thread.join()
+
+
+@contextmanager
+def _recording_signals() -> Iterator[set[int]]:
+    """Yield a set that holds, after the body, the signals that were handled in it, whatever their handlers were."""
+    signals: set[int] = set()
+    reader, writer = os.pipe()
+    for end in (reader, writer):
+        os.set_blocking(end, False)
+    before = signal.set_wakeup_fd(writer, warn_on_full_buffer=False)
+    try:
+        yield signals
+    finally:
+        signal.set_wakeup_fd(before)
+        with suppress(BlockingIOError):  # no signal has arrived
+            signals.update(os.read(reader, 4096))
+        os.close(reader)
+        os.close(writer)
 
 
 def terminate_with_jobs(snakemake: subprocess.Popen[bytes]) -> None:

@@ -5,6 +5,7 @@ import logging
 import os
 import sys
 from dataclasses import asdict, dataclass, field
+from pathlib import Path
 from typing import Any
 
 from snakemake_interface_logger_plugins.common import LogEvent
@@ -53,6 +54,30 @@ class Event:
 def parse(line: str) -> Event | None:
     """Return the event in a line of output, or None if the line is not an event."""
     return Event(**json.loads(line.removeprefix(PREFIX))) if line.startswith(PREFIX) else None
+
+
+class Failures:
+    """Collects from a workflow's output which jobs have failed and have not succeeded in a later attempt."""
+
+    def __init__(self) -> None:
+        self._logs: dict[int, str] = {}
+        self._failed: set[int] = set()
+
+    def read(self, line: str) -> None:
+        """Take note of a line of output, which need not be an event."""
+        if (event := parse(line)) is None:
+            return
+        if event.kind == PLANNED:
+            self._logs[event.job] = event.log
+        elif event.kind == FAILED:
+            self._failed.add(event.job)
+        elif event.kind == FINISHED:
+            self._failed.discard(event.job)
+
+    @property
+    def logs(self) -> list[Path]:
+        """The logs of the failed jobs, sorted by path."""
+        return sorted(Path(log) for job, log in self._logs.items() if log and job in self._failed)
 
 
 def publish(workflow: Any, logger: logging.Logger) -> None:
