@@ -105,10 +105,14 @@ def write_server_runs(
 
 def server_spec(dataset: str = "svhn", **probability: Any) -> dict[str, Any]:
     """What the analysis reads of a spec, as of Table 2 of the FedSWE paper unless ``probability`` says otherwise."""
-    known = {"kind": "sine", "gamma": 0.3, "base": {"kind": "label_mix", "labels": "drawn"}} | probability
+    known = {"kind": "sine", "gamma": 0.3, "base": {"kind": "label_mix", "labels": "realised"}} | probability
     return {
         "dataset": {"kind": dataset},
         "clients": 100,
         "partition": {"kind": "dirichlet_mix", "alpha": 0.1},
         "availability": {"kind": "independent", "probability": known},
+        "training": {"clip_norm": None, "order": "persistent"},
+        "rule": {"innovation_clip": 0.5},
+        "evaluated": "client_mean",
+        "head_init": "pytorch",
     }

@@ -10,6 +10,10 @@ missing) and accuracy (%).
 
 Every other column is a dotted key of a run's spec. Where it is filled the run must have this value. So a run on another
 data set or under another availability never has a published value beside it, while one of fewer rounds has.
+
+Both tables may have the column protocol, which names the preset that produced the values. A spec holds a protocol's
+settings and not its name, so the table also has a column for each key that the study's protocols set. A run that is the
+same under two protocols therefore has the published values under both.
 """
 
 from collections.abc import Collection, Hashable, Mapping, Sequence
@@ -21,6 +25,7 @@ import pandas as pd
 from outagefl import packaged
 from outagefl.analysis.runs import read_record, read_table, setting
 from outagefl.errors import DataError, unknown
+from outagefl.study.formats.claim import PROTOCOL
 from outagefl.study.lookup import get_dotted
 from outagefl.study.validation.published_values import VALUE_COLUMNS as VALUE_COLUMNS  # noqa: PLC0414 (released under this module)
 
@@ -41,7 +46,7 @@ def read_published(path: Path | str) -> pd.DataFrame:
             raise DataError(f"{path}: line {line}: {unknown('metric', metric, METRICS)}")
         if metric == "rounds" and pd.isna(target):
             raise DataError(f"{path}: line {line}: target: '', expected a number")
-    _require_different(table.drop(columns="table").drop_duplicates(), ("mean", "sd"), path)
+    _require_different(table.drop(columns="table").drop_duplicates(), ("mean", "sd", PROTOCOL), path)
     return table
 
 
@@ -51,7 +56,7 @@ def read_curves(path: Path | str) -> pd.DataFrame:
     Raises DataError naming the file and line of a point that cannot be used.
     """
     table = _read_facts(path, "a table of published curves", CURVE_COLUMNS, numbers=CURVE_COLUMNS[2:])
-    _require_different(table, ("time_error", "accuracy"), path)
+    _require_different(table, ("time_error", "accuracy", PROTOCOL), path)
     return table
 
 
@@ -64,9 +69,9 @@ def published_beside(index: pd.DataFrame, root: Path, path: str | None, metrics:
     columns = ["setting", "method", "metric", "target", *names.values()]
     if path is None:
         return pd.DataFrame(columns=columns)
-    facts = read_published(path).drop(columns="table").drop_duplicates()
+    facts = read_published(path)
     facts = facts[facts["metric"].isin(metrics)]
-    return _beside(index, root, facts, VALUE_COLUMNS).rename(columns=names)[columns]
+    return _beside(index, root, facts).rename(columns=names)[columns]
 
 
 def curves_beside(index: pd.DataFrame, root: Path, path: str | None) -> pd.DataFrame:
@@ -77,23 +82,39 @@ def curves_beside(index: pd.DataFrame, root: Path, path: str | None) -> pd.DataF
     if path is None:
         return pd.DataFrame(columns=["setting", *CURVE_COLUMNS]).astype(dict.fromkeys(CURVE_COLUMNS[2:], float))
     points = read_curves(path).sort_values(["figure", "time"], kind="stable")
-    return _beside(index, root, points, CURVE_COLUMNS)[["setting", *CURVE_COLUMNS]]
+    return _beside(index, root, points)[["setting", *CURVE_COLUMNS]]
 
 
-def _beside(index: pd.DataFrame, root: Path, facts: pd.DataFrame, columns: Collection[str]) -> pd.DataFrame:
-    """The facts for each setting and method of an index; all but the ``columns`` are dotted keys of a spec."""
-    keys = [str(key) for key in facts if key not in columns]
+def published_for(facts: pd.DataFrame, spec: Mapping[str, Any], method: str) -> pd.DataFrame:
+    """Return the published values or points that describe a run, whether it is trained or not.
+
+    Args:
+        facts: The result of ``read_published`` or ``read_curves``, or some of its rows.
+        spec: The run's spec.
+        method: The name of the run's method.
+
+    Returns:
+        The rows that fit, in the order of the file. A value that several tables of the paper state occurs once.
+    """
+    own_columns = VALUE_COLUMNS if "metric" in facts else CURVE_COLUMNS
+    keys = [str(key) for key in facts if key not in own_columns]
+    of_method = facts[facts["method"] == method]
+    fitting = of_method.loc[[fits(fact, keys, spec) for fact in of_method.to_dict("records")]]
+    return fitting.drop_duplicates([column for column in fitting if column != "table"])
+
+
+def _beside(index: pd.DataFrame, root: Path, facts: pd.DataFrame) -> pd.DataFrame:
+    """The facts for each setting and method of an index."""
     parts = [facts[:0].assign(setting="")]
     for row in index.assign(setting=setting(index)).drop_duplicates(["setting", "method"]).to_dict("records"):
-        spec, of_method = read_record(Path(root) / row["run"], "spec"), facts[facts["method"] == row["method"]]
-        fitting = [fits(fact, keys, spec) for fact in of_method.to_dict("records")]
-        parts.append(of_method[fitting].assign(setting=row["setting"]))
+        spec = read_record(Path(root) / row["run"], "spec")
+        parts.append(published_for(facts, spec, row["method"]).assign(setting=row["setting"]))
     return pd.concat(parts, ignore_index=True)
 
 
 def fits(fact: Mapping[Hashable, Any], keys: Sequence[str], spec: Mapping[str, Any]) -> bool:
     """Whether a spec has the values that a published fact has under some dotted keys; an empty one fits every spec."""
-    return all(fact[key] == "" or _is_same(fact[key], get_dotted(spec, key)) for key in keys)
+    return all(fact[key] == "" or _is_same(fact[key], get_dotted(spec, key)) for key in keys if key != PROTOCOL)
 
 
 def _is_same(text: str, value: Any) -> bool:

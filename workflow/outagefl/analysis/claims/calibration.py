@@ -16,7 +16,7 @@ from outagefl.analysis import runs
 from outagefl.analysis.claims.fidelity import has_same_length, has_same_scenario
 from outagefl.analysis.claims.selection import Experiment
 from outagefl.analysis.claims.verdicts import CALIBRATED, MISSED, NOTHING_PUBLISHED
-from outagefl.analysis.published import VALUE_COLUMNS, fits, read_published
+from outagefl.analysis.published import published_for, read_published
 from outagefl.analysis.styles import label
 from outagefl.study import tuning
 from outagefl.study.expand import ExperimentRun, canonical_json
@@ -96,7 +96,7 @@ def compare(experiment: Experiment) -> list[Comparison]:
     """
     if not experiment.published:
         return []
-    published = read_published(experiment.published).drop(columns="table").drop_duplicates()
+    published = read_published(experiment.published)
     index = experiment.index
     if experiment.looks:
         index = index[index["seed"].isin(sorted(set(index["seed"]))[: experiment.looks[0]])]
@@ -268,12 +268,7 @@ def _for_tuning(comparisons: Sequence[Comparison], is_tuned: bool) -> list[Compa
 
 def _published_for(run: ExperimentRun, published: pd.DataFrame) -> list[dict[Hashable, Any]]:
     """Return the rows of the table of published values that describe this run."""
-    keys = [str(key) for key in published if key not in VALUE_COLUMNS]
-    return [
-        entry
-        for entry in published[published["method"] == run.method].to_dict("records")
-        if fits(entry, keys, run.spec)
-    ]
+    return published_for(published, run.spec, run.method).to_dict("records")
 
 
 def _levels(row: Mapping[Hashable, Any], factors: Sequence[str]) -> Levels:

@@ -9,13 +9,14 @@ from typing import Any
 from outagefl import packaged
 from outagefl.errors import unknown
 from outagefl.study.expand import is_declared
+from outagefl.study.formats.claim import PROTOCOL
 from outagefl.study.resolve import dotted_keys
 
-VALUE_COLUMNS = ("table", "method", "metric", "target", "mean", "sd")  # all others are dotted keys of a run's spec
+VALUE_COLUMNS = ("table", "method", "metric", "target", "mean", "sd")  # others but protocol are keys of a spec
 
 
 def published_notes(name: str, study: Mapping[str, Any], specs: Iterable[Mapping[str, Any]]) -> Iterator[str]:
-    """Yield a warning for each method or column of a study's published values that the study does not have.
+    """Yield a warning for each method, column or protocol of a study's published values that the study does not have.
 
     These are not errors, because a table may list more methods than a study implements.
 
@@ -35,8 +36,23 @@ def published_notes(name: str, study: Mapping[str, Any], specs: Iterable[Mapping
             if method and method not in study["methods"]:
                 yield f"{path}: {unknown('method', method, study['methods'])}; its rows are compared with no run"
         for column in filter(None, rows[0] if rows and keys else ()):
-            if column not in (*VALUE_COLUMNS, *keys) and not is_declared(column, study["engine"]):
+            if column not in (*VALUE_COLUMNS, PROTOCOL, *keys) and not is_declared(column, study["engine"]):
                 yield f"{path}: {unknown('column', column, keys)}; rows that fill it are compared with no run"
+        yield from _protocol_notes(path, rows, study.get("presets", {}).get(PROTOCOL, {}))
+
+
+def _protocol_notes(path: str, rows: list[dict[str, str]], protocols: Mapping[str, Any]) -> Iterator[str]:
+    """Yield a warning if a table names an unknown protocol, or lacks the columns that tell protocols apart."""
+    named = dict.fromkeys(filter(None, (row.get(PROTOCOL) for row in rows)))
+    for name in named:
+        if name not in protocols:
+            yield f"{path}: {unknown('protocol', name, protocols)}"
+    keys = dict.fromkeys(key for preset in protocols.values() for key in preset)
+    if named and (missing := [key for key in keys if key not in rows[0]]):
+        yield (
+            f"{path}: names a protocol but has no column for {', '.join(missing)}, which the study's protocols set; "
+            "its rows are also compared with runs of other protocols"
+        )
 
 
 def replacement_notes(name: str, study: Mapping[str, Any], full: Mapping[str, Any]) -> Iterator[str]:
