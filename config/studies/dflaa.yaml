@@ -108,6 +108,13 @@ styles:
   ad_psgd: {label: AD-PSGD, colour: "#228833", dash: "-"}
   soft_dsgd: {label: Soft-DSGD, colour: "#ccbb44", dash: "-"}
   fedavg_drop: {label: FedAvg (drop), colour: "#bbbbbb", dash: "-"}
+  emnist_40: {label: "EMNIST, 40 nodes"}
+  emnist_80: {label: "EMNIST, 80 nodes"}
+  cifar10_40: {label: "CIFAR-10, 40 nodes"}
+  cifar10_80: {label: "CIFAR-10, 80 nodes"}
+  cifar10_resnet: {label: "CIFAR-10, ResNet-18"}
+  alike: {label: "equal links"}
+  unlike: {label: "unequal links"}
   released: {label: "released code"}
   released_but_in_neighbours: {label: "released code, but Soft-DSGD as in the text"}
   only_out_neighbours: {label: "paper, but out neighbours as released"}
@@ -141,7 +148,7 @@ calibration:
   points: 2
 
 experiments:
-  loss:                       # Table III, Figures 4 and 5
+  loss:
     title: Every method by loss
     factors:
       task: [emnist, cifar10]
@@ -189,41 +196,41 @@ experiments:
     audit: true
     factors: {protocol: [paper, epochs]}
     methods: *published
-  topology:                   # Table IV
+  topology:
     title: Every method by topology
     setting: {protocol: released}
     factors:
       task: [emnist, cifar10]
       topology: [random, ring, complete]
     methods: *published
-  tau:                        # Table V
+  tau:
     title: Time constant of the age-of-information decay
     setting: {protocol: released}
     factors: {rule.tau: [1, 2, 3, 5, 10, 15, 20]}
     methods: [dflaa, aoi_only, swift]
     analysis: {level: rule.tau, figures: [accuracy_over_time, accuracy_by_level]}
-  staleness:                  # Table VI, which shows only DFL-AA
+  staleness:
     title: Heterogeneity of the nodes' speeds
     setting: {protocol: released}
     factors: {speeds: [low, medium, high]}
     methods: [dflaa, swift, swift_adaptive, ipw_only, ad_psgd]
-  nodes:                      # Figure 6
+  nodes:
     title: Number of nodes
     setting: {protocol: released}
     factors: {task: [emnist, emnist_40, emnist_80, cifar10, cifar10_40, cifar10_80]}
     methods: *published
-  heterogeneity:              # Figure 7
+  heterogeneity:
     title: Heterogeneity of the nodes' data
     setting: {task: cifar10, protocol: released}
     factors: {partition.alpha: [0.1, 0.5, 1.0]}
     methods: *published
     analysis: {level: partition.alpha, figures: [accuracy_over_time, consensus_over_time, accuracy_by_level, paired_differences]}
-  links:                      # Figure 8, first row
+  links:
     title: Homogeneous and heterogeneous packet loss
     setting: {task: cifar10, protocol: released}
     factors: {links: [alike, unlike]}
     methods: *published
-  resnet:                     # Figure 8, second row
+  resnet:
     title: A deeper network
     setting: {task: cifar10_resnet, protocol: released}
     methods: *published
@@ -276,12 +283,46 @@ results:
     note: &only_captions >-
       Our copy of the paper has this table's caption but not its cells. So the arrangement is ours, and the published values
       are those that the text states or that follow from its differences.
+  figure_4:
+    title: Accuracy of 20 nodes over virtual time, by packet loss
+    experiment: loss
+    figure: {rows: [task], columns: [links.loss]}
+  figure_5:
+    title: Consensus distance of 20 nodes over virtual time, by packet loss
+    experiment: loss
+    figure: {rows: [task], columns: [links.loss], metrics: [consensus_distance], log: [consensus_distance]}
+  figure_6:
+    title: Accuracy and consensus distance by the number of nodes, at 10 % packet loss
+    experiment: nodes
+    figure:
+      rows: [metric]
+      columns: [task]
+      wrap: 3
+      metrics: &both [accuracy, consensus_distance]
+      log: [consensus_distance]
+      labels: {emnist: "EMNIST, 20 nodes", cifar10: "CIFAR-10, 20 nodes"}
+    note: The published curves for 20 nodes are those of Figure 4. We have none for 40 or 80 nodes.
   table_4:
     label: Table IV
     title: Accuracy, loss and AUC of 20 nodes by topology, at 10 % packet loss
     experiment: topology
     table: {rows: [task, method], columns: [topology], metrics: [test, loss, AUC], digits: 2}
     note: *only_captions
+  figure_7:
+    title: Accuracy and consensus distance on CIFAR-10 with less heterogeneous data, at 10 % packet loss
+    experiment: heterogeneity
+    where: {partition.alpha: [0.5, 1.0]}
+    figure: {rows: [partition.alpha], columns: [metric], metrics: *both, log: [consensus_distance]}
+  figure_8:
+    title: Accuracy and consensus distance on CIFAR-10 with unequal links, and with ResNet-18
+    experiment: [links, resnet]
+    where: {links: unlike}
+    figure:
+      rows: [experiment]
+      columns: [metric]
+      metrics: *both
+      log: [consensus_distance]
+      labels: {links: "links that lose 5 to 50 % of the packets", resnet: "ResNet-18, 10 % packet loss"}
   table_5:
     label: Table V
     title: DFL-AA on EMNIST by the time constant τ, at 10 % packet loss
@@ -296,3 +337,7 @@ results:
     methods: [dflaa]
     table: {rows: [speeds], metrics: [age, test, loss, AUC], digits: 2, published: {age: *mean_ages}}
     note: *only_captions
+  figure_9:
+    title: The estimate of a link's reception rate by the forgetting factor β
+    theory: reception_rate
+    note: The estimate does not depend on the models, so the link is simulated without training.

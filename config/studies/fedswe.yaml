@@ -118,6 +118,8 @@ styles:
   fedvarp: {label: FedVARP, colour: "#ee3377", dash: "-."}
   fedprox: {label: FedProx, colour: "#000000", dash: "--"}
   scaffold: {label: SCAFFOLD, colour: "#000000", dash: "-."}
+  svhn_long: {label: SVHN}
+  cifar10_long: {label: CIFAR-10}
   sine: {label: "sine availability"}
   staircase: {label: "staircase availability"}
   stationary: {label: "stationary availability"}
@@ -153,7 +155,7 @@ calibration:
   round_factor: 2
 
 experiments:
-  dynamics:                   # Tables 2 and 7
+  dynamics:
     title: The methods under changing availability
     factors:
       task: [svhn, cifar10, cinic10]
@@ -167,19 +169,19 @@ experiments:
         cifar10: {every: 10, accuracy: [15, 30, 45, 60]}
         cinic10: {every: 20, accuracy: [10, 20, 30, 40]}
       chance: 10              # chance level, in %. Targets up to this count as met at the start
-  nonstationarity:            # Table 8
+  nonstationarity:
     title: Degree of non-stationarity
     setting: {task: svhn}
     factors: {availability.probability.gamma: [0.3, 0.2, 0.1]}
     methods: [fedswe_k0, fedavg_active, fedavg_all, fedau, f3ast, fedavg_known, mifa]
     analysis: {baseline: fedswe_k0, level: availability.probability.gamma, figures: [accuracy_over_time, accuracy_by_level]}
-  heterogeneity:              # Table 9
+  heterogeneity:
     title: Heterogeneity of the clients' data
     setting: {task: svhn}
     factors: {partition.alpha: [0.05, 0.1, 1.0]}
     methods: [fedswe_k0, fedavg_active, fedavg_all, fedau, f3ast, fedavg_known, mifa]
     analysis: {baseline: fedswe_k0, level: partition.alpha, figures: [accuracy_over_time, accuracy_by_level]}
-  bias:                       # Figure 3, which shows only FedAvg
+  bias:
     title: FedAvg as availability varies more over time
     setting: {task: svhn, availability: common_sine, rounds: 1000}
     factors:
@@ -187,7 +189,7 @@ experiments:
       availability.probability.gamma: [0.1, 0.2, 0.3, 0.4, 0.5]
     methods: [fedavg_active, fedswe_k0]
     analysis: {baseline: fedavg_active, level: availability.probability.gamma, figures: [accuracy_by_level]}
-  periodic:                   # Figures 6, 7 and 10
+  periodic:
     title: Cyclic participation of two groups
     setting: &periodic
       partition: {kind: dirichlet_common_test, alpha: 0.1, class_groups: 2}
@@ -199,7 +201,7 @@ experiments:
       availability: [periodic, periodic_staircase]
     methods: [fedswe_k0, fedswe_km, fedavg_active, gfedavg, fedau, fedavg_known, mifa, fedvarp]
     analysis: {tail: 500, figures: [window_ends, consensus_over_time, paired_differences]}
-  interpolation:              # Figures 6, 8, 9, 11 and 12
+  interpolation:
     title: Interpolation with the previous global model
     setting: *periodic
     factors:
@@ -222,7 +224,7 @@ experiments:
       availability: [sine, interleaved]
     methods: [fedswe_k0, fedavg_active, fedau, mifa]
     analysis: {baseline: fedswe_k0, figures: [paired_differences], published: null}   # published values are of one protocol
-  tuning:                     # Appendix H.1
+  tuning:
     title: Learning rates after 500 rounds
     setting: {rounds: 500}
     factors:
@@ -252,16 +254,127 @@ theory:
 
 # The paper's tables and figures, under its own numbers.
 results:
+  figure_2:
+    title: The expected output of FedAvg for two clients that are not equally available
+    theory: fedavg_bias
+    note: Our copy of the paper has Example 2 but not this figure's caption, so the arrangement is ours.
+  figure_3:
+    title: Final accuracy of FedAvg on SVHN by the degree of non-stationarity γ
+    experiment: bias
+    methods: [fedavg_active]
+    figure:
+      columns: [metric]
+      metrics: [train_accuracy, accuracy]
+      x: availability.probability.gamma
+      lines: availability.probability.base.probability
+    note: The text of the paper names only p = 0.1, and not the variant of FedAvg. We average over the active clients.
+  figure_4:
+    title: The spectral norm ρ_k by the number k of virtual clients
+    theory: mixing
+    note: The paper averages over 1,000 repetitions. We compute the expectation exactly.
+  figure_5:
+    title: Two clients that are available alternately, without and with interpolation
+    theory: interpolation
+  figure_6:
+    title: Consensus error of FedSWE under cyclic participation, by k
+    experiment: interpolation
+    methods: [fedswe]
+    figure:
+      rows: [task]
+      columns: [availability]
+      metrics: [consensus_error]
+      log: [consensus_error]
+      lines: rule.k
+      every: 100
+      labels: &within_windows {periodic: "stationary windows", periodic_staircase: "staircase windows"}
+    note: >-
+      The values of k are ours. The panels (e) and (f) of this figure and of Figures 7 and 10 only illustrate the two dynamics,
+      and are left out.
+  figure_7:
+    title: Test accuracy on SVHN under cyclic participation, without and with interpolation
+    experiment: periodic
+    where: {task: svhn_long}
+    figure: &over_rounds
+      rows: [method]
+      columns: [availability]
+      in_every_panel: [fedavg_active, gfedavg, fedau, fedavg_known, mifa, fedvarp]
+      every: 100
+      labels: *within_windows
+    note: &one_phase >-
+      As in the paper, the curves are sampled every 100 rounds, and so always after the second group's window. The figure
+      window_ends of the experiment periodic shows both groups' windows.
+  figure_8:
+    title: Final test accuracy of FedSWE on SVHN by k
+    experiment: interpolation
+    where: {task: svhn_long}
+    methods: [fedswe]
+    figure: {columns: [availability], x: rule.k, labels: *within_windows}
+    note: &our_k The text of the paper does not list its values of k, so these are ours.
+  figure_9:
+    title: Rounds until FedSWE reaches a test accuracy of 40 % on SVHN, by k
+    experiment: interpolation
+    where: {task: svhn_long}
+    methods: [fedswe]
+    figure: {columns: [availability], x: rule.k, target: 40, labels: *within_windows}
+    note: *our_k
+  figure_10:
+    title: Test accuracy on CIFAR-10 under cyclic participation, without and with interpolation
+    experiment: periodic
+    where: {task: cifar10_long}
+    figure: *over_rounds
+    note: *one_phase
+  figure_11:
+    title: Final test accuracy of FedSWE on CIFAR-10 by k
+    experiment: interpolation
+    where: {task: cifar10_long}
+    methods: [fedswe]
+    figure: {columns: [availability], x: rule.k, labels: *within_windows}
+    note: *our_k
+  figure_12:
+    title: Rounds until FedSWE reaches a test accuracy of 40 % on CIFAR-10, by k
+    experiment: interpolation
+    where: {task: cifar10_long}
+    methods: [fedswe]
+    figure: {columns: [availability], x: rule.k, target: 40, labels: *within_windows}
+    note: *our_k
   table_2:
     title: Accuracy under stationary and non-stationary availability
     experiment: dynamics
     table: {rows: [availability, method], columns: [task], metrics: [train, test]}
+  figure_14:
+    title: The classes of 20 clients under Dirichlet(α = 0.1)
+    figure:
+      inputs: {show: classes, setting: {clients: 20}, class_sizes: &cifar10_sizes [5000, 5000, 5000, 5000, 5000, 5000, 5000, 5000, 5000, 5000]}
+    note: &one_draw >-
+      This is a random sample, as in the paper. The study's own code draws it with the first seed from the sizes of CIFAR-10's
+      classes, which is all that the partition uses of a data set.
   table_6:
     title: Initial and global learning rates that are best after 500 rounds
     experiment: tuning
     methods: [fedavg_active, fedavg_known, fedavg_all, fedau, f3ast, fedswe_k0, mifa]
     table: {rows: [task], columns: [method], best_of: [training.learning_rate, server_learning_rate]}
     note: The paper names neither the availability nor the k of this search. Ours has sine availability and k = 0.
+  f3ast_search:
+    label: Appendix H.1, β of F3AST
+    title: The search for the β of F3AST
+    omitted: >-
+      The paper gives the grid and the chosen β = 0.001, but neither the setting of the search nor any accuracy from it.
+      Our runs of F3AST use that β.
+  run_times:
+    label: Appendix H.1, run times
+    title: The hours that a set of experiments takes
+    omitted: >-
+      These times describe the authors' code and hardware, not the methods. `outagefl estimate` gives the times of our runs.
+  figure_15:
+    title: The base probabilities of 100 clients
+    figure:
+      inputs: {show: probabilities, class_sizes: *cifar10_sizes}
+    note: *one_draw
+  figure_16:
+    title: Probabilities and sampled availability under the three dynamics
+    figure:
+      inputs: {show: availability, setting: {rounds: 60}, dynamics: [stationary, staircase, sine], probabilities: [0.1, 0.5, 0.9]}
+    note: A box marks a round in which the client is available. The study's own code draws this sample with the first seed.
   table_7:
     title: First round to reach a test accuracy under sine availability
     experiment: dynamics
@@ -276,14 +389,3 @@ results:
     title: Accuracy on SVHN by the heterogeneity α of the clients' data
     experiment: heterogeneity
     table: {rows: [method], columns: [partition.alpha], metrics: [train, test]}
-  f3ast_search:
-    label: Appendix H.1, β of F3AST
-    title: The search for the β of F3AST
-    omitted: >-
-      The paper gives the grid and the chosen β = 0.001, but neither the setting of the search nor any accuracy from it.
-      Our runs of F3AST use that β.
-  run_times:
-    label: Appendix H.1, run times
-    title: The hours that a set of experiments takes
-    omitted: >-
-      These times describe the authors' code and hardware, not the methods. `outagefl estimate` gives the times of our runs.

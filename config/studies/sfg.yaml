@@ -169,7 +169,7 @@ experiments:
     factors: {availability.coupling: [0, 0.5, 1]}
     methods: *few
     analysis: {<<: *freshness, level: availability.coupling}
-  clients:                    # the article has at most 300
+  clients:
     title: Number of clients
     factors: {clients: [50, 100, 200, 300]}
     methods: &some [local, dfedavg, aoi_received, sfg, sfg_cut]
@@ -262,3 +262,9 @@ results:
       baseline: dfedavg
       published: {gain: 1.8}
     note: The article does not define its age-of-information baselines, so the two candidates are ours.
+  clients:
+    label: Number of clients
+    title: Gain over DFedAvg with up to 300 clients
+    experiment: clients
+    figure: {x: clients, baseline: dfedavg}
+    note: The article says that its experiments have at most 300 clients, but gives no results by their number.

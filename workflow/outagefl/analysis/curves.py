@@ -27,6 +27,9 @@ SPREAD = 0.2  # the part of a class over which methods stand side by side, so th
 SPREAD_WITH_SEEDS = 0.6  # the same where the dots of seeds stand between them
 INTERVAL = Line2D([], [], linestyle="", marker="|", markersize=11, markeredgewidth=1.5, color="#777777")
 INTERVAL.set_label("95 % interval")
+HOLLOW = {"markerfacecolor": "white"}
+PUBLISHED_CURVE: dict[str, Any] = {**HOLLOW, "linewidth": 0.7, "marker": "o", "markersize": 3.5, "zorder": 1.9}
+PUBLISHED_VALUE: dict[str, Any] = {**HOLLOW, "linestyle": "", "marker": "D", "markersize": 5.5, "zorder": 2.5}
 LAYERS = {"-": 2.0, ":": 2.2}  # broken lines lie over whole ones, so that both are seen where methods agree
 
 
@@ -65,21 +68,10 @@ def draw_panels(
     settings = list(dict.fromkeys(values["setting"])) if settings is None else settings
     figure, axes_of_settings = drawing.panels(settings, xlabel, ylabel, columns=columns)
     panels = dict(zip(settings, axes_of_settings, strict=True))
-    room = SPREAD_WITH_SEEDS if seeds else SPREAD
     for where, axes in panels.items():
-        for method, shift in side_by_side(methods, room if classes else 0.15 * last).items():
-            curve = table[(table["setting"] == where) & (table["method"] == method)]
-            style = styles(method)
-            _line(axes, curve[x].to_numpy(float) + shift * classes, curve["mean"].to_numpy(float), style)
-            if seeds:
-                own = values[(values["setting"] == where) & (values["method"] == method)]
-                beside = room / max(len(methods), 3) * (0.2 + 0.5 * drawing.lanes(own["seed"]))
-                drawing.seed_dots(axes, own[x] + shift + beside, own["value"], style["color"])
-            ends = (curve if classes else curve.tail(1)).dropna(subset="low")
-            points = ends[x] if at_ends else ends[x] + shift + (0 if classes else 0.105 * last)
-            if not classes:
-                axes.scatter(points, ends["mean"], s=12, color=style["color"])
-            axes.vlines(points, ends["low"], ends["high"], style["color"], linewidth=1.5)
+        means = table[table["setting"] == where]
+        dots = values[values["setting"] == where] if seeds else None
+        draw_curves(axes, means, x, methods, last, styles, classes=classes, seeds=dots, at_ends=at_ends)
         if not classes:
             axes.set_xticks([tick for tick in axes.get_xticks() if 0 <= tick <= last])
     entries = [*drawing.lines(methods, styles), *more]
@@ -87,6 +79,47 @@ def draw_panels(
         entries.append(drawing.SEED)
     drawing.legend(figure, [*entries, INTERVAL] if table["low"].notna().any() else entries)
     return figure, panels
+
+
+def draw_curves(
+    axes: Axes,
+    table: pd.DataFrame,
+    x: str,
+    methods: Sequence[str],
+    last: float,
+    styles: Callable[[str], Mapping[str, Any]],
+    *,
+    classes: bool = False,
+    seeds: pd.DataFrame | None = None,
+    at_ends: bool = False,
+) -> None:
+    """Draw one panel: a line for each method, with its intervals.
+
+    Args:
+        axes: The panel.
+        table: The rows of ``over_seeds`` for one setting, in ascending order of ``x``.
+        x: The column on the x axis.
+        methods: The methods of the whole figure, so that each has the same place in every panel.
+        last: The end of the curves, to the right of which their intervals stand.
+        styles: Returns the colour and line style of a method.
+        classes: Whether ``x`` numbers classes (0, 1, …), so that every point has an interval.
+        seeds: The values of single seeds, if they are to be dots beside the mean of their class.
+        at_ends: Whether the interval is drawn on a curve's last point.
+    """
+    room = SPREAD if seeds is None else SPREAD_WITH_SEEDS
+    for method, shift in side_by_side(methods, room if classes else 0.15 * last).items():
+        curve = table[table["method"] == method]
+        style = styles(method)
+        _line(axes, curve[x].to_numpy(float) + shift * classes, curve["mean"].to_numpy(float), style)
+        if seeds is not None:
+            own = seeds[seeds["method"] == method]
+            beside = room / max(len(methods), 3) * (0.2 + 0.5 * drawing.lanes(own["seed"]))
+            drawing.seed_dots(axes, own[x] + shift + beside, own["value"], style["color"])
+        ends = (curve if classes else curve.tail(1)).dropna(subset="low")
+        points = ends[x] if at_ends else ends[x] + shift + (0 if classes else 0.105 * last)
+        if not classes:
+            axes.scatter(points, ends["mean"], s=12, color=style["color"])
+        axes.vlines(points, ends["low"], ends["high"], style["color"], linewidth=1.5)
 
 
 def _line(axes: Axes, places: np.ndarray, means: np.ndarray, style: Mapping[str, Any]) -> None:

@@ -175,7 +175,7 @@ def legend(figure: Figure, entries: Sequence[Artist]) -> None:
         for shown, text in zip(rows.get_texts(), texts, strict=True):
             shown.set_text(text)
         box = rows.get_window_extent()
-        if columns == 1 or box.width < figure.bbox.width:
+        if columns == 1 or box.width < 0.98 * figure.bbox.width:
             grow(figure, height=box.height / figure.dpi - LEGEND_ROOM)
             return
         rows.remove()

@@ -1,7 +1,6 @@
 """Figure: accuracy over rounds or virtual time, one panel per setting (Figures 4, 6, 7 and 8 of the DFL-AA paper)."""
 
 from pathlib import Path
-from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -9,13 +8,10 @@ from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
 from outagefl.analysis import styles
-from outagefl.analysis.curves import draw_over_time
+from outagefl.analysis.curves import PUBLISHED_CURVE, PUBLISHED_VALUE, draw_over_time
 from outagefl.analysis.published import curves_beside, published_beside
 from outagefl.analysis.runs import DEVICE_TIME, over_time
 from outagefl.analysis.stats.effects import PERCENT
-
-THIN: dict[str, Any] = {"linewidth": 0.7, "marker": "o", "markersize": 3.5, "markerfacecolor": "white", "zorder": 1.9}
-MARK: dict[str, Any] = {"linestyle": "", "marker": "D", "markersize": 5.5, "markerfacecolor": "white", "zorder": 2.5}
 
 
 def draw(
@@ -37,17 +33,19 @@ def draw(
     paper = paper[paper["time"] <= accuracy["time"].max()]
     marks = published_beside(index, root, published, ["rounds"])
     marks = marks[marks["published_mean"].between(1, accuracy["round"].max())]
-    more = [Line2D([], [], label="published", color="#777777", **THIN)] if len(paper) else []
+    more = [Line2D([], [], label="published", color="#777777", **PUBLISHED_CURVE)] if len(paper) else []
     if len(marks):
-        more.append(Line2D([], [], label="published first round", color="#777777", **MARK))
+        more.append(Line2D([], [], label="published first round", color="#777777", **PUBLISHED_VALUE))
     figure, panels = draw_over_time(accuracy, f"{score} (%)", possible=PERCENT, more=more)
     for where, axes in panels.items():
         for method, curve in paper[paper["setting"] == where].groupby("method", sort=False):
-            axes.plot(curve["time"], curve["accuracy"], color=styles.line_style(str(method))["color"], **THIN)
+            axes.plot(
+                curve["time"], curve["accuracy"], color=styles.line_style(str(method))["color"], **PUBLISHED_CURVE
+            )
         for method, own in marks[marks["setting"] == where].groupby("method", sort=False):
             times = _times_of_rounds(accuracy, where, str(method))
             places = np.interp(own["published_mean"].to_numpy(float), [0, *times.index], [0, *times])
-            axes.plot(places, own["target"], color=styles.line_style(str(method))["color"], **MARK)
+            axes.plot(places, own["target"], color=styles.line_style(str(method))["color"], **PUBLISHED_VALUE)
     return figure
 
 

@@ -13,14 +13,15 @@ from matplotlib.figure import Figure
 from numpy.typing import NDArray
 from pydantic import Field
 
+from outagefl.analysis import drawing
 from outagefl.analysis.theory import speed_up
-from outagefl.analysis.theory.panels import curves
 from outagefl.analysis.theory.result import Array, Checked, Finding
 from outagefl.study.spec import Count
 
 Even = Annotated[int, Field(ge=2, multiple_of=2)]
 FIGURE_OPTIMA = np.array([[100.0], [-100.0]])  # of Fig. 5
 DISTANCE = float(np.ptp(FIGURE_OPTIMA))
+SHOWN = 100  # rounds in the figure; with more, the jumps from round to round would merge
 THREE_DIGITS = 5e-4
 CLOSE = 0.01 * DISTANCE  # our choice: how far off an end may be
 
@@ -107,6 +108,14 @@ def _figure(interpolated: pd.DataFrame) -> list[Finding]:
 
 
 def draw(values: pd.DataFrame) -> Figure:
-    """Fig. 5: the global model and those of the two clients for k = 0 and k = 1, over the first rounds."""
-    first = values[values["round"] < 100].melt(["k", "round"], ["output", "client 1", "client 2"], "model")
-    return curves(first, x="round", y="value", labels=("round", "model"), by="model", panel="k")
+    """Fig. 5: the gradient above and the two clients' models below, for k = 0 and k = 1, over the first rounds."""
+    first = values[values["round"] < SHOWN]
+    titles = ["without interpolation (k = 0)", "with interpolation (k = 1)"]
+    figure, panels = drawing.panels(titles * 2, "round", "gradient", height=2.4, sharey="row")
+    looks = {"gradient": {"color": "#222222"}, "client 1": {"color": "#0077bb"}, "client 2": {"color": "#ee7733"}}
+    for (_, path), above, below in zip(first.groupby("k"), panels[:2], panels[2:], strict=True):
+        for name, axes in (("gradient", above), ("client 1", below), ("client 2", below)):
+            axes.plot(path["round"], path[name], linewidth=1, **looks[name])
+    panels[2].set_ylabel("local model")
+    drawing.legend(figure, drawing.lines(list(looks), looks.__getitem__))
+    return figure

@@ -8,12 +8,12 @@ of at most ρ_k is left on average (Lemma 5). All of it is computed exactly, not
 """
 
 from collections.abc import Iterator
-from functools import partial
 from itertools import product
 from typing import Annotated
 
 import numpy as np
 import pandas as pd
+from matplotlib.figure import Figure
 from numpy.typing import NDArray
 from pydantic import Field
 
@@ -23,6 +23,7 @@ from outagefl.study.spec import Count, NotNegative, Positive, PositiveShare, Pro
 
 Pair = Annotated[list[PositiveShare], Field(min_length=2, max_length=2)]
 PANELS = ("every round", "in turns")
+TITLES = ("all clients in every round", "two groups in turns")
 INFINITE = 1e9  # as good as infinitely many virtual clients
 
 
@@ -171,5 +172,8 @@ def _bound(values: pd.DataFrame, name: str, statement: str, source: str) -> Find
     return Finding(statement, source, 1 - tightest[name], tightest["rho"], (slack >= 1).all(), note)
 
 
-# Fig. 4: ρ_k against the number of virtual clients, for each kind of window.
-draw = partial(curves, x="k", y="rho", labels=("virtual clients k", "ρ_k"), by="availability")
+def draw(values: pd.DataFrame) -> Figure:
+    """Fig. 4: ρ_k against the number of virtual clients. Each kind of window has a panel with a range of its own."""
+    titled = values.assign(panel=values["panel"].map(dict(zip(PANELS, TITLES, strict=True))))
+    labels = "virtual clients k", "spectral norm ρ_k"
+    return curves(titled, x="k", y="rho", labels=labels, by="availability", sharey=False)

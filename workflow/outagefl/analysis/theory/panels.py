@@ -10,6 +10,7 @@ from outagefl.analysis import drawing, styles
 from outagefl.analysis.runs import level_names
 
 DOTTED: dict[str, Any] = {"color": "#222222", "linewidth": 1, "linestyle": ":"}
+ONLY_LINE: dict[str, Any] = {"color": "#4477aa", "linestyle": "-"}  # light enough to show the dotted line on it
 
 
 def curves(
@@ -22,6 +23,7 @@ def curves(
     panel: str = "panel",
     reference: str = "",
     log: str = "",
+    sharey: bool = True,
 ) -> Figure:
     """Draw column ``y`` against ``x``, with a panel for each value of ``panel`` and a line for each value of ``by``.
 
@@ -29,7 +31,7 @@ def curves(
     ``panel`` there is one panel.
 
     ``labels``: of the axes. ``reference``: a column that is dotted, the same for all lines of a panel. ``log``: the
-    axes that are logarithmic, such as ``xy``.
+    axes that are logarithmic, such as ``xy``. ``sharey``: whether all panels have the same range.
     """
     titles, names = (
         level_names(values, [column]) if column in values else pd.Series("", values.index) for column in (panel, by)
@@ -38,10 +40,10 @@ def curves(
         names = values[by]
     entries = list(names.unique())
     look = styles.line_style if by == "method" else drawing.level_styles(entries).__getitem__
-    figure, panels = drawing.panels(list(titles.unique()), *labels, height=3.4, sharex=False)
+    figure, panels = drawing.panels(list(titles.unique()), *labels, height=3.4, sharex=False, sharey=sharey)
     for axes, (_, shown) in zip(panels, values.groupby(titles, sort=False), strict=True):
         for place, (entry, line) in enumerate(shown.groupby(names, sort=False)):
-            style = look(str(entry))
+            style = look(str(entry)) if by else ONLY_LINE
             if "low" in line:
                 axes.vlines(line[x], line["low"], line["high"], color=style["color"])
                 axes.scatter(line[x], line[y], color=style["color"], s=14, zorder=3)

@@ -1,11 +1,11 @@
 """How well a link's reception rate is estimated (DFL-AA paper, VI-F, Figure 9): no training, messages alone."""
 
-from functools import partial
 from typing import Annotated
 
 import numpy as np
 import pandas as pd
 import torch
+from matplotlib.figure import Figure
 from pydantic import Field
 
 from outagefl.analysis.stats.effects import LEVEL
@@ -14,7 +14,8 @@ from outagefl.analysis.theory.panels import curves
 from outagefl.analysis.theory.result import Array, Checked, Finding, Several, TwoOrMore, agreement, estimated
 from outagefl.study.spec import Count, Positive, PositiveShare
 
-SHOWN = 3  # links that are drawn
+SHOWN = 3  # links whose estimates are among the values
+LABELS = "virtual seconds, with one message a second", "estimated reception rate"
 
 
 def estimates(complete: Array, beta: float) -> Array:
@@ -77,6 +78,10 @@ def _wider(late: dict[float, Array], wider: float) -> Finding:
     return Finding(statement, "Figure 9", wider, median, low <= wider <= high, note, low, high)
 
 
-# The estimates of some links over the messages, a panel for each β; dotted: the true rate.
-LABELS = "message", "estimated reception rate"
-draw = partial(curves, x="message", y="estimate", labels=LABELS, by="link", panel="beta", reference="rate")
+def draw(values: pd.DataFrame) -> Figure:
+    """Figure 9: the estimate of one link, with a panel for each β and a common y axis.
+
+    The paper's x axis is virtual time, which counts the messages of a sender of middle speed.
+    """
+    tracked = values[values["link"] == 0].rename(columns={"rate": "true rate"})
+    return curves(tracked, x="message", y="estimate", labels=LABELS, panel="beta", reference="true rate")

@@ -1,0 +1,197 @@
+"""The papers' figures: their panels, titles and axes, the published curves, and what is not trained."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import numpy as np
+import pytest
+
+from outagefl.analysis import drawing
+from outagefl.analysis.named import figure, figure_inputs
+from outagefl.analysis.named.figure_check import sample_specs
+from outagefl.data.image_data import ImageData
+from outagefl.simulation.scenario import inputs
+from outagefl.study.formats.result import NamedResult
+from tests.support.drawing import assert_nothing_is_cut_off_or_overlaps
+from tests.support.simulated_cells import filled, packaged_figures, packaged_study, untrained_cells
+
+FIGURES = packaged_figures()
+ACCURACY, DISTANCE = "test accuracy (%)", "consensus distance"
+LOSSES = [f"{data}\npacket loss = {loss}" for data in ("EMNIST", "CIFAR-10") for loss in (0.1, 0.2, 0.3, 0.5)]
+NODES = [f"{data}, {nodes} nodes" for data in ("EMNIST", "CIFAR-10") for nodes in (20, 40, 80)]
+WINDOWS = ["stationary windows", "staircase windows"]
+BY_K = [f"FedSWE (k = {k}) · {windows}" for k in "0m" for windows in WINDOWS]
+LINKS, RESNET = "links that lose 5 to 50 % of the packets", "ResNet-18, 10 % packet loss"
+# The titles of the panels, the label of the x axes, and the labels of the y axes.
+EXPECTED = {
+    ("sfg", "clients"): ([""], "clients", ["gain over DFedAvg (points)"]),
+    ("dflaa", "figure_4"): (LOSSES, "virtual seconds", [ACCURACY] * 2),
+    ("dflaa", "figure_5"): (LOSSES, "virtual seconds", [DISTANCE] * 2),
+    ("dflaa", "figure_6"): (NODES * 2, "virtual seconds", [ACCURACY, ACCURACY, DISTANCE, DISTANCE]),
+    ("dflaa", "figure_7"): (["α = 0.5"] * 2 + ["α = 1.0"] * 2, "virtual seconds", [ACCURACY, DISTANCE] * 2),
+    ("dflaa", "figure_8"): ([LINKS, LINKS, RESNET, RESNET], "virtual seconds", [ACCURACY, DISTANCE] * 2),
+    ("fedswe", "figure_3"): (["train accuracy", "test accuracy"], "γ", ["train accuracy (%)", ACCURACY]),
+    ("fedswe", "figure_6"): (
+        [f"{data} · {windows}" for data in ("SVHN", "CIFAR-10") for windows in WINDOWS],
+        "round",
+        ["consensus error"] * 2,
+    ),
+    ("fedswe", "figure_7"): (BY_K, "round", [ACCURACY] * 2),
+    ("fedswe", "figure_8"): (WINDOWS, "k", [ACCURACY]),
+    ("fedswe", "figure_9"): (WINDOWS, "k", ["rounds until 40 % test accuracy"]),
+    ("fedswe", "figure_10"): (BY_K, "round", [ACCURACY] * 2),
+    ("fedswe", "figure_11"): (WINDOWS, "k", [ACCURACY]),
+    ("fedswe", "figure_12"): (WINDOWS, "k", ["rounds until 40 % test accuracy"]),
+}
+SAMPLES = [("fedswe", f"figure_{number}") for number in (14, 15, 16)]
+
+
+def draw(key, root, final=lambda cell: None, result=None, **options):
+    result = result or FIGURES[key]
+    with drawing.theme():
+        return figure.draw(result, filled(untrained_cells(key[0], result, root), final, **options))
+
+
+def notes(axes):
+    return [" ".join(text.get_text().split()) for text in axes.texts]
+
+
+def legend(drawn):
+    return [text.get_text() for text in drawn.legends[0].get_texts()]
+
+
+def our_lines(axes):
+    return [line for line in axes.lines if line.get_linewidth() == 1.5]
+
+
+def published_lines(axes):
+    return [line for line in axes.lines if line.get_markerfacecolor() == "white"]
+
+
+def test_every_packaged_figure_is_tested():
+    assert set(FIGURES) == {*EXPECTED, *SAMPLES}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("key", EXPECTED, ids="-".join)
+def test_a_figure_has_the_panels_and_axes_of_the_paper_and_marks_the_untrained_ones(key, tmp_path):
+    first = untrained_cells(key[0], FIGURES[key], tmp_path).cells[0]
+    drawn = draw(key, tmp_path, lambda cell: 50 if cell.levels == first.levels else None, seeds=1)
+    titles, x_label, y_labels = EXPECTED[key]
+    assert [axes.get_title() for axes in drawn.axes] == titles
+    assert {axes.get_xlabel() for axes in drawn.axes} - {""} == {x_label}
+    assert [axes.get_ylabel().replace("\n", " ") for axes in drawn.axes if axes.get_ylabel()] == y_labels
+    assert our_lines(drawn.axes[0])
+    for axes in drawn.axes:
+        assert (notes(axes) == ["not trained"]) == (not our_lines(axes))
+        if "consensus" in axes.get_ylabel() and our_lines(axes):
+            assert axes.get_yscale() == "log"
+    assert any(notes(axes) for axes in drawn.axes)
+    assert_nothing_is_cut_off_or_overlaps(drawn)
+
+
+def test_without_any_run_the_panels_have_the_published_curves_and_the_papers_length(tmp_path):
+    drawn = draw(("dflaa", "figure_8"), tmp_path)
+    assert [notes(axes) for axes in drawn.axes] == [["not trained"]] * 4
+    assert [len(published_lines(axes)) for axes in drawn.axes] == [5, 0, 5, 0]
+    assert {axes.get_xticks()[-1] for axes in drawn.axes} == {4000}
+    assert legend(drawn)[0] == "DFL-AA: not trained"
+    assert legend(drawn)[-1] == "published"
+    assert published_lines(drawn.axes[2])[0].get_ydata()[-1] == pytest.approx(43.9, abs=0.3)
+
+
+def test_a_line_without_any_run_is_marked_in_the_legend_and_other_gaps_in_their_panel(tmp_path):
+    def final(cell):
+        is_missing = cell.method == "fedavg_drop" or (cell.method == "swift" and cell.experiment == "resnet")
+        return None if is_missing else 50
+
+    drawn = draw(("dflaa", "figure_8"), tmp_path, final, seeds=1)
+    assert [notes(axes) for axes in drawn.axes] == [[], [], ["not trained: SWIFT"], ["not trained: SWIFT"]]
+    assert [text for text in legend(drawn) if "not trained" in text] == ["FedAvg (drop): not trained"]
+
+
+def test_a_line_over_levels_has_the_means_and_breaks_where_a_level_is_not_trained(tmp_path):
+    finals = {"0": 40, "1": 50, "50": 60}
+    drawn = draw(("fedswe", "figure_8"), tmp_path, lambda cell: finals.get(cell.levels["rule.k"]))
+    axes = drawn.axes[0]
+    assert [list(line.get_xdata()) for line in our_lines(axes)] == [[0, 1], [3]]
+    assert np.concatenate([line.get_ydata() for line in our_lines(axes)]) == pytest.approx([40, 50, 60])
+    assert notes(axes) == ["not trained: k = 10, 100, 200, 500, 1000"]
+    assert legend(drawn) == ["FedSWE", "95 % interval"]
+
+
+def test_a_target_that_is_never_reached_is_a_cross_and_not_a_gap(tmp_path):
+    drawn = draw(("fedswe", "figure_9"), tmp_path, lambda cell: 30 if cell.levels["rule.k"] == "0" else 40, seeds=1)
+    axes = drawn.axes[0]
+    assert list(our_lines(axes)[0].get_ydata()) == [5000] * 7
+    assert [line.get_xdata()[0] for line in axes.lines if line.get_marker() == "x"] == [0]
+    assert notes(axes) == []
+    assert "never reached" in legend(drawn)
+
+
+def test_a_figure_in_which_no_run_reaches_the_target_has_only_crosses(tmp_path):
+    drawn = draw(("fedswe", "figure_9"), tmp_path, lambda cell: 10, seeds=1)
+    assert [line.get_marker() for line in drawn.axes[0].lines] == ["x"] * 8
+
+
+def test_a_gain_is_paired_by_seed_and_needs_the_baseline(tmp_path):
+    finals = {("dfedavg", "50"): 40, ("sfg", "50"): 44, ("sfg", "100"): 45}
+    result = FIGURES["sfg", "clients"]
+    cells = filled(
+        untrained_cells("sfg", result, tmp_path), lambda cell: finals.get((cell.method, cell.levels["clients"]))
+    )
+    fewer_seeds = [replace(cell, runs=cell.runs[1:]) if cell.method == "dfedavg" else cell for cell in cells.cells]
+    with drawing.theme():
+        (axes,) = figure.draw(result, replace(cells, cells=fewer_seeds)).axes
+    assert [list(line.get_ydata()) for line in our_lines(axes)] == [[pytest.approx(4)]]
+    assert notes(axes) == ["not trained: clients = 100, 200, 300"]
+
+
+def test_each_row_has_its_own_method_beside_the_baselines_sampled_as_in_the_paper(tmp_path):
+    def final(cell):
+        finals = {"fedswe_k0": 40, "fedswe_km": 60, "mifa": 50}
+        return finals.get(cell.method) if cell.levels["availability"] == "periodic" else None
+
+    drawn = draw(("fedswe", "figure_7"), tmp_path, final, seeds=1, evaluations=200)
+    ends = [[line.get_ydata()[-1] for line in our_lines(axes)] for axes in drawn.axes]
+    assert ends == [[40, 50], [], [60, 50], []]
+    assert list(our_lines(drawn.axes[0])[0].get_xdata()) == list(range(100, 10001, 100))
+
+
+def test_published_values_stand_beside_final_values(tmp_path):
+    layout = {"x": "partition.alpha"}
+    result = NamedResult(title="by α", experiment="heterogeneity", methods=["fedau"], figure=layout)
+    drawn = draw(("fedswe", ""), tmp_path, result=result)
+    assert [line.get_xdata()[0] for line in published_lines(drawn.axes[0])] == [0, 1, 2]
+    assert legend(drawn) == ["FedAU: not trained", "published value"]
+
+
+@pytest.mark.parametrize("key", SAMPLES, ids="-".join)
+def test_a_sample_of_inputs_needs_no_run_and_fits_its_page(key, tmp_path):
+    assert not FIGURES[key].experiments
+    assert_nothing_is_cut_off_or_overlaps(draw(key, tmp_path))
+
+
+def test_the_samples_have_the_clients_and_dynamics_of_the_paper(tmp_path):
+    classes, histogram, dynamics = (draw(key, tmp_path) for key in SAMPLES)
+    circles = classes.axes[0].collections[0]
+    area_by_client = np.bincount(circles.get_offsets()[:, 1].astype(int), circles.get_sizes())
+    assert area_by_client == pytest.approx([area_by_client[0]] * 20)
+    assert sum(bar.get_height() for bar in histogram.axes[0].patches) == 100
+    assert [axes.get_title().split()[0] for axes in dynamics.axes[:3]] == ["stationary", "staircase", "sine"]
+    assert sorted(set(dynamics.axes[1].lines[1].get_ydata())) == pytest.approx([0.2, 0.5])
+    boxes = [len(client.get_paths()) for client in dynamics.axes[3].collections]
+    assert boxes == pytest.approx([6, 30, 54], abs=8)
+
+
+def test_class_sizes_give_each_client_the_classes_that_it_has_in_a_run(tmp_path, monkeypatch):
+    sizes = [300, 200, 100, 400]
+    labels = np.random.default_rng(0).permutation(np.repeat(np.arange(4), sizes))
+    images = np.zeros((len(labels), 2, 2, 1), np.uint8)
+    data = ImageData(images, labels, images, labels, tuple("abcd"), (0.0,), (1.0,), "")
+    monkeypatch.setattr(inputs.image_data, "load", lambda _: data)
+    (spec,) = sample_specs(FIGURES["fedswe", "figure_14"].figure.inputs, packaged_study("fedswe"), "inputs")
+    inputs.create_partition(spec, {"dataset": tmp_path}, tmp_path / "partition.npz")
+    of_run = inputs.load_partition(tmp_path / "partition.npz")
+    np.testing.assert_array_equal(figure_inputs.partition_of(spec, sizes).held, of_run.held)

@@ -1,0 +1,298 @@
+"""Draw a paper's figure with its panels and axes, from the runs that are trained and the published values."""
+
+from collections.abc import Collection, Iterable, Sequence
+from typing import Any
+
+import numpy as np
+import pandas as pd
+from matplotlib.artist import Artist
+from matplotlib.axes import Axes
+from matplotlib.figure import Figure
+from matplotlib.lines import Line2D
+from matplotlib.ticker import MaxNLocator
+
+from outagefl.analysis import curves, drawing, requirements, runs, styles
+from outagefl.analysis.distinct_styles import distinct_looks
+from outagefl.analysis.named import figure_inputs
+from outagefl.analysis.named.cells import Cell, Cells
+from outagefl.analysis.named.figure_grid import Panel, grid, level_of
+from outagefl.analysis.named.figure_values import PanelValues
+from outagefl.analysis.stats.effects import PERCENT, POINTS, over_seeds
+from outagefl.analysis.text.figure_text import line_count, literal
+from outagefl.study.formats.result import NamedResult
+from outagefl.study.formats.result_figure import ACCURACY, EXPERIMENT, METHOD, METRIC, TIME, FigureLayout
+
+NOT_TRAINED = "not trained"
+NOTE: dict[str, Any] = {"color": "#555555", "bbox": {"color": "white", "pad": 0.5}, "in_layout": False}
+LOW_PANEL, HIGH_PANEL = 2.1, 2.7  # inches, with more than two rows or three columns, and with fewer
+NOTE_WIDTH = 90  # characters of a note that fit across the whole figure
+NOTE_LINE = 0.18  # inches of a row of panels that a line of a note takes
+
+
+def draw(result: NamedResult, cells: Cells) -> Figure:
+    """Draw a result that has a figure. The caller sets ``drawing.theme`` and the study's styles.
+
+    Lines are means over seeds, as in ``curves.draw_curves``. Published curves are thin lines with hollow dots, and
+    published values are hollow diamonds. A line without any run is marked in the legend, and other gaps in their panel.
+    """
+    layout = result.figure or FigureLayout()
+    if layout.inputs:
+        return figure_inputs.draw(layout.inputs, cells.settings)
+    if not cells.cells:
+        figure, (axes,) = drawing.panels([""], "", "")
+        _mark_as_empty(axes)
+        return figure
+    with distinct_looks(list(dict.fromkeys(cell.method for cell in cells.cells))):
+        return _Drawing(layout, cells).figure()
+
+
+class _Drawing:
+    """Draws one figure of runs, and collects the marks that its legend must explain."""
+
+    def __init__(self, layout: FigureLayout, cells: Cells) -> None:
+        self._layout = layout
+        self._cells = cells
+        self._values = PanelValues(layout, cells)
+        rows = grid(layout, cells.cells)
+        self._columns = min(layout.wrap or len(rows[0]), len(rows[0]))
+        self._rows = [row[start : start + self._columns] for row in rows for start in range(0, len(row), self._columns)]
+        self._height = LOW_PANEL if len(self._rows) > 2 or self._columns > 3 else HIGH_PANEL
+        shown = [cell for cell in cells.cells if cell.method != layout.baseline]
+        self._lines = list(dict.fromkeys(level_of(cell, layout.lines) for cell in shown))
+        self._style = styles.line_style if layout.lines == METHOD else drawing.level_styles(self._lines).__getitem__
+        self._trained = {
+            level_of(cell, layout.lines)
+            for row in rows
+            for panel in row
+            for cell in self._values.drawn(panel)
+            if self._values.is_trained(cell, panel)
+        }
+        self._marks: dict[str, Artist] = {}
+
+    def figure(self) -> Figure:
+        """Draw all panels and the legend."""
+        filler = Panel({}, "", [])
+        panels = [panel for row in self._rows for panel in [*row, *[filler] * (self._columns - len(row))]]
+        titles = [self._title(panel) for panel in panels]
+        figure, all_axes = drawing.panels(
+            titles, self._x_label(), "", self._height, self._columns, sharex=False, sharey=False
+        )
+        # Neighbours with the same metric are compared, so they share their y axis.
+        groups: list[list[tuple[Axes, Panel]]] = []
+        for place, (axes, panel) in enumerate(zip(all_axes, panels, strict=True)):
+            if not panel.cells:
+                axes.remove()
+            elif place % self._columns and panels[place - 1].cells and panels[place - 1].metric == panel.metric:
+                axes.sharey(groups[-1][0][0])
+                axes.tick_params(labelleft=False)
+                groups[-1].append((axes, panel))
+            else:
+                axes.set_ylabel(drawing.along(self._y_label(panel.metric), self._height))
+                groups.append([(axes, panel)])
+        for group in groups:
+            self._draw_group(group)
+        entries = [
+            Line2D([], [], linewidth=2, label=self._legend_text(line), **self._style(line)) for line in self._lines
+        ]
+        drawing.legend(figure, [*entries, *self._marks.values()])
+        return figure
+
+    def _draw_group(self, group: Sequence[tuple[Axes, Panel]]) -> None:
+        """Draw the panels that share a y axis, and then scale it."""
+        notes = [self._draw_panel(axes, panel) for axes, panel in group]
+        axes, panel = group[0]
+        heights = np.array([each.dataLim.y1 for each, _ in group])
+        if not np.isfinite(heights).any():
+            axes.set_yticks([])
+        elif panel.metric in self._layout.log and (heights > 0).any():
+            axes.set_yscale("log")
+            drawing.plain_numbers(axes.yaxis)
+            for each, _ in group[1:]:
+                each.tick_params(which="minor", labelleft=False)
+        elif self._layout.target is not None:
+            axes.set_ylim(0, 1.2 * max(heights.max(), 1))
+        if any(notes):
+            self._write_notes([each for each, _ in group], notes)
+
+    def _write_notes(self, group: Sequence[Axes], notes: Sequence[str]) -> None:
+        """Write a note at the foot of each panel, and extend their common y axis so that it covers no data."""
+        texts = [literal(note, NOTE_WIDTH // self._columns) for note in notes]
+        share = min(NOTE_LINE * (line_count(*texts) + 0.5) / self._height, 0.6)
+        scale = group[0].yaxis.get_transform()
+        low, high = scale.transform(np.array(group[0].get_ylim()))
+        group[0].set_ylim(*scale.inverted().transform(np.array([low - (high - low) * share / (1 - share), high])))
+        for axes, text in zip(group, texts, strict=True):
+            if text:
+                axes.text(0.97, 0.03, text, ha="right", va="bottom", size=8.5, transform=axes.transAxes, **NOTE)
+
+    def _draw_panel(self, axes: Axes, panel: Panel) -> str:
+        """Draw a panel's lines, marks and x axis. Return the note on what it lacks, if it needs one at its foot."""
+        values = self._values.ours(panel)
+        published_until = self._draw_published(axes, panel)
+        last = max(values["x"].max() if len(values) else 0, published_until)
+        note = ""
+        if len(values):
+            self._draw_ours(axes, panel, values, last)
+            if gaps := self._gaps(panel):
+                note = f"{NOT_TRAINED}: {'; '.join(gaps)}"
+        elif axes.has_data():
+            note = NOT_TRAINED
+        else:
+            _mark_as_empty(axes)
+        if self._layout.x == TIME:
+            _time_axis(axes, last or max(map(_length, panel.cells)), 3 if self._columns > 3 else 4)
+        else:
+            levels = self._values.levels
+            names = self._names(self._layout.x, levels, with_symbol=False)
+            width = max(6, NOTE_WIDTH // (self._columns * len(levels) + 1))
+            axes.set_xticks(range(len(levels)), [literal(names[level], width) for level in levels])
+            axes.set_xlim(-0.5, len(levels) - 0.5)
+        return note
+
+    def _draw_ours(self, axes: Axes, panel: Panel, values: pd.DataFrame, last: float) -> None:
+        by_level = self._layout.x != TIME
+        if self._layout.target is not None:
+            values = self._mark_never(axes, values)
+        table = over_seeds(values, "x", possible=self._possible(panel.metric))
+        if by_level:  # a line breaks at a level that is not trained
+            places = pd.MultiIndex.from_product([self._lines, range(len(self._values.levels))], names=["method", "x"])
+            table = table.set_index(["method", "x"]).reindex(places).reset_index()
+        curves.draw_curves(
+            axes,
+            table.sort_values("x", kind="stable"),
+            "x",
+            self._lines,
+            last,
+            self._style,
+            classes=by_level,
+            seeds=values if self._layout.baseline else None,
+            at_ends=not by_level and any(requirements.has_devices(cell.spec) for cell in panel.cells),
+        )
+        if self._layout.baseline:
+            axes.axhline(0, color="#222222", linewidth=1, zorder=1)
+            self._marks["seed"] = drawing.SEED
+        if table["low"].notna().any():
+            self._marks["interval"] = curves.INTERVAL
+
+    def _mark_never(self, axes: Axes, values: pd.DataFrame) -> pd.DataFrame:
+        """Draw a cross at the top for each cell that never reaches the target, and return the values without them."""
+        is_never = np.isinf(values["value"])
+        for line, place in zip(values["method"][is_never], values["x"][is_never], strict=True):
+            shift, colour = curves.side_by_side(self._lines)[line], self._style(line)["color"]
+            axes.plot(place + shift, 0.94, "x", color=colour, transform=axes.get_xaxis_transform(), scaley=False)
+            self._marks["never"] = Line2D([], [], linestyle="", marker="x", color="#777777", label="never reached")
+        return values.assign(value=values["value"].mask(is_never))
+
+    def _draw_published(self, axes: Axes, panel: Panel) -> float:
+        """Draw each cell's published curve, or else its published value. Return the latest time of these, or 0."""
+        last = 0.0
+        for cell in self._values.drawn(panel):
+            line = level_of(cell, self._layout.lines)
+            colour = self._style(line)["color"]
+            curve = self._values.published_curve(cell, panel.metric)
+            if len(curve):
+                last = max(last, curve["time"].max())
+                # Dots at a fixed distance on the page, or those of a narrow panel would merge into a thick line.
+                axes.plot(curve["time"], curve["accuracy"], color=colour, markevery=0.07, **curves.PUBLISHED_CURVE)
+                self._marks["curve"] = Line2D([], [], label="published", color="#777777", **curves.PUBLISHED_CURVE)
+            elif np.isfinite(value := self._values.published_value(cell, panel.metric)):
+                if self._layout.x != TIME:
+                    place = self._values.levels.index(level_of(cell, self._layout.x))
+                    x = place + curves.side_by_side(self._lines)[line]
+                elif requirements.has_devices(cell.spec):  # the time at which the published run ended is unknown
+                    continue
+                else:
+                    x = _length(cell)
+                    last = max(last, x)
+                axes.plot(x, value, color=colour, **curves.PUBLISHED_VALUE)
+                self._marks["value"] = Line2D(
+                    [], [], label="published value", color="#777777", **curves.PUBLISHED_VALUE
+                )
+        return last
+
+    def _gaps(self, panel: Panel) -> list[str]:
+        """Name the lines and points that a panel lacks, except the lines that the legend marks as not trained."""
+        x, lines = self._layout.x, self._layout.lines
+        drawn = [cell for cell in self._values.drawn(panel) if level_of(cell, lines) in self._trained]
+        trained = [cell for cell in drawn if self._values.is_trained(cell, panel)]
+        missing = [cell for cell in drawn if not self._values.is_trained(cell, panel)]
+        empty_levels = {level_of(cell, x) for cell in missing} - {level_of(cell, x) for cell in trained}
+        gaps = [self._some_levels(empty_levels)] if empty_levels else []
+        for line, name in self._names(lines, self._lines).items():
+            levels = {level_of(cell, x) for cell in missing if level_of(cell, lines) == line} - empty_levels
+            if levels:
+                has_points = any(level_of(cell, lines) == line for cell in trained)
+                gaps.append(f"{name} at {self._some_levels(levels)}" if has_points else name)
+        return gaps
+
+    def _some_levels(self, levels: Collection[str]) -> str:
+        """Name some places on the x axis, such as ``k = 10, 50``."""
+        names = self._names(self._layout.x, filter(levels.__contains__, self._values.levels), with_symbol=False)
+        return f"{styles.symbol(self._layout.x)} = {', '.join(names.values())}"
+
+    def _names(self, dimension: str, levels: Iterable[str], *, with_symbol: bool = True) -> dict[str, str]:
+        """Map the levels of a factor, or methods or experiments, to their printed names."""
+        levels = list(levels)
+        if dimension == EXPERIMENT:
+            names = {name: self._cells.settings["experiments"][name]["title"] for name in levels}
+        elif dimension == METHOD:
+            names = styles.labels(levels)
+        elif with_symbol:
+            names = dict(zip(levels, runs.level_names(pd.DataFrame({dimension: levels}), [dimension]), strict=True))
+        else:
+            names = styles.labels(levels, dimension)
+        return {level: self._layout.labels.get(level, name) for level, name in names.items()}
+
+    def _title(self, panel: Panel) -> str:
+        """Name a panel by its levels. Its metric is on the y axis, and is the title only if it has no other level."""
+        if list(panel.levels) == [METRIC]:
+            return self._y_label(panel.metric).removesuffix(" (%)")
+        levels = {name: level for name, level in panel.levels.items() if level and name != METRIC}
+        names = [self._names(name, [level])[level] for name, level in levels.items()]
+        return ("\n" if self._columns > 2 else styles.SEPARATOR).join(names)
+
+    def _legend_text(self, line: str) -> str:
+        name = self._names(self._layout.lines, self._lines)[line]
+        return name if line in self._trained else f"{name}: {NOT_TRAINED}"
+
+    def _x_label(self) -> str:
+        if self._layout.x != TIME:
+            return styles.symbol(self._layout.x)
+        specs = [cell.spec for cell in self._cells.cells]
+        if all("horizon" in spec for spec in specs):
+            return "virtual seconds"
+        return "simulated seconds" if all(map(requirements.has_devices, specs)) else "round"
+
+    def _y_label(self, metric: str) -> str:
+        layout = self._layout
+        if metric in layout.labels:
+            return layout.labels[metric]
+        if layout.baseline:
+            return f"gain over {self._names(METHOD, [layout.baseline])[layout.baseline]} (points)"
+        name = (metric == ACCURACY and self._cells.analysis.score) or metric.replace("_", " ")
+        if layout.target is not None:
+            return f"rounds until {layout.target:g} % {name}"
+        return f"{name} (%)" if metric.endswith(ACCURACY) else name
+
+    def _possible(self, metric: str) -> tuple[float, float]:
+        """Return the range of the values on a y axis."""
+        if self._layout.baseline:
+            return POINTS
+        return PERCENT if metric.endswith(ACCURACY) and self._layout.target is None else (0, np.inf)
+
+
+def _length(cell: Cell) -> float:
+    """Return how long the paper's run is, in virtual seconds or in rounds."""
+    return float(cell.spec.get("horizon") or cell.spec["rounds"])
+
+
+def _time_axis(axes: Axes, last: float, steps: int) -> None:
+    """Span the times up to ``last`` in at most so many steps, with room beyond it for the intervals."""
+    end = 1.03 * last  # a run that ends just before a round number still gets that tick
+    ticks = MaxNLocator(steps, steps=[1, 2, 5, 10]).tick_values(0, last / 1.03)
+    axes.set_xticks([tick for tick in ticks if 0 <= tick <= end])
+    axes.set_xlim(-0.03 * last, 1.21 * last)
+
+
+def _mark_as_empty(axes: Axes) -> None:
+    axes.text(0.5, 0.5, NOT_TRAINED, ha="center", va="center", transform=axes.transAxes, **NOTE)

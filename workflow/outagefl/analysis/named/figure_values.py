@@ -1,0 +1,113 @@
+"""Read what a panel of a paper's figure shows: our values for each seed, and the published ones."""
+
+from collections.abc import Sequence
+
+import numpy as np
+import pandas as pd
+
+from outagefl.analysis import curves, published, runs
+from outagefl.analysis.named.cells import Cell, Cells
+from outagefl.analysis.named.figure_grid import Panel, level_of
+from outagefl.study.formats.result_figure import ACCURACY, TIME, FigureLayout
+
+# In the form of ``curves.draw_curves``, to which a panel is one setting and each line a method.
+COLUMNS = ["setting", "method", "seed", "x", "value"]
+PUBLISHED_AS = {ACCURACY: "test", "train_accuracy": "train"}  # metric → its name in tables of published values
+
+
+class PanelValues:
+    """Reads the values of a figure's panels.
+
+    Args:
+        layout: The figure's layout.
+        cells: The result's cells.
+    """
+
+    def __init__(self, layout: FigureLayout, cells: Cells) -> None:
+        self._layout = layout
+        self._cells = cells
+        analysis = cells.analysis
+        self._curves = published.read_curves(analysis.curves) if analysis.curves else None
+        self._values = published.read_published(analysis.published) if analysis.published else None
+        self.levels = _ascending([level_of(cell, layout.x) for cell in cells.cells]) if layout.x != TIME else []
+
+    def ours(self, panel: Panel) -> pd.DataFrame:
+        """Return the ``COLUMNS`` of a panel's trained cells. A target that is never reached has an infinite value."""
+        parts = [
+            self._of_cell(cell, panel).assign(setting="", method=level_of(cell, self._layout.lines))[COLUMNS]
+            for cell in self.drawn(panel)
+            if self.is_trained(cell, panel)
+        ]
+        return pd.concat(parts, ignore_index=True) if parts else pd.DataFrame(columns=COLUMNS)
+
+    def drawn(self, panel: Panel) -> list[Cell]:
+        """Return the cells of a panel that have a line or a point, which the baseline has not."""
+        return [cell for cell in panel.cells if cell.method != self._layout.baseline]
+
+    def is_trained(self, cell: Cell, panel: Panel) -> bool:
+        """Return whether a cell has runs. For a gain, the baseline must have a run with one of the same seeds."""
+        if not self._layout.baseline:
+            return bool(cell.runs)
+        return bool(dict(cell.runs).keys() & self._baseline_runs(cell, panel).keys())
+
+    def published_curve(self, cell: Cell, metric: str) -> pd.DataFrame:
+        """Return the published points of a cell, with the columns time and accuracy. There may be none."""
+        if self._curves is None or metric != ACCURACY or self._layout.x != TIME:
+            return pd.DataFrame(columns=["time", "accuracy"])
+        return published.published_for(self._curves, cell.spec, cell.method).sort_values("time")
+
+    def published_value(self, cell: Cell, metric: str) -> float:
+        """Return the published final value of a cell, or its first round at the target. NaN if there is none."""
+        if self._values is None or self._layout.baseline:
+            return np.nan
+        facts = published.published_for(self._values, cell.spec, cell.method)
+        if self._layout.target is None:
+            facts = facts[facts["metric"] == PUBLISHED_AS.get(metric)]
+        else:
+            facts = facts[(facts["metric"] == "rounds") & (facts["target"] == self._layout.target)]
+        return float(facts["mean"].iloc[0]) if len(facts) else np.nan
+
+    def _of_cell(self, cell: Cell, panel: Panel) -> pd.DataFrame:
+        """Return the columns seed, x and value of one cell."""
+        if self._layout.x == TIME:
+            return self._curve(cell, panel.metric)
+        if self._layout.target is not None:  # as in the table ``rounds_to_target``, of the mean curve
+            mean = runs.mean_accuracy(self._cells.index([cell]), self._cells.root)
+            values = {0: runs.first_round(mean, self._layout.target)}
+        else:
+            values = {seed: self._final(run, panel.metric) for seed, run in cell.runs}
+        if self._layout.baseline:
+            partners = self._baseline_runs(cell, panel)
+            paired = [seed for seed in values if seed in partners]
+            values = {seed: values[seed] - self._final(partners[seed], panel.metric) for seed in paired}
+        place = self.levels.index(level_of(cell, self._layout.x))
+        return pd.DataFrame({"seed": list(values), "x": place, "value": list(values.values())})
+
+    def _curve(self, cell: Cell, metric: str) -> pd.DataFrame:
+        values = runs.over_time(self._cells.index([cell]), self._cells.root, metric)
+        sampled = values[values["round"] % (self._layout.every or 1) == 0]
+        if sampled["round"].nunique() > 1:  # the runs of a small scale may end too early
+            values = sampled
+        if runs.DEVICE_TIME in values:
+            return curves.on_common_times(values).rename(columns={"time": "x"})
+        # An evaluation that waits for the next event comes at slightly different times in different seeds.
+        return values.assign(x=values.groupby("round")["time"].transform("mean"))
+
+    def _final(self, run: str, metric: str) -> float:
+        return runs.last_value(runs.curve(self._cells.root / run, metric), self._cells.analysis.tail)
+
+    def _baseline_runs(self, cell: Cell, panel: Panel) -> dict[int, str]:
+        """Return the baseline's runs in a cell's setting, by seed."""
+        wanted = (cell.experiment, cell.levels, self._layout.baseline)
+        return next(
+            (dict(each.runs) for each in panel.cells if (each.experiment, each.levels, each.method) == wanted), {}
+        )
+
+
+def _ascending(levels: Sequence[str]) -> list[str]:
+    """Return the distinct levels, in ascending order if they are numbers."""
+    distinct = list(dict.fromkeys(levels))
+    try:
+        return sorted(distinct, key=float)
+    except ValueError:
+        return distinct
