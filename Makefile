@@ -5,6 +5,10 @@ CORES ?= all
 PYTHON ?= python3
 # How long `make reproduce` may take before it looks for more seeds no more, in place of the scale's `hours`
 HOURS ?=
+# A part of the scale: make reproduce SCALE=paper ONLY=fedswe/table_2 BUDGET=10. REHEARSE=true tries it with a few rounds.
+ONLY ?=
+BUDGET ?=
+REHEARSE ?=
 # Sources from local paths: make reproduce SCALE=laptop LOCAL="emnist: /data/gzip.zip"
 LOCAL ?=
 # More to describe: make describe DESCRIBE="cifar100, femnist"
@@ -25,6 +29,7 @@ RUN := $(VENV)/bin/python -m
 # An option with its value as one word for the shell; nothing without a value.
 flag = $(if $(2),$(1) '$(subst ','\'',$(2))')
 SETTINGS := $(call flag,--pairs,$(CONFIG)) $(call flag,--scale,$(SCALE))
+SETTINGS += $(call flag,--only,$(ONLY)) $(call flag,--budget,$(BUDGET)) $(call flag,--config,$(if $(REHEARSE),rehearse=$(REHEARSE)))
 SETTINGS += $(call flag,--config,$(if $(LOCAL),local={$(LOCAL)}))
 SETTINGS += $(call flag,--config,$(if $(DESCRIBE),describe=[$(DESCRIBE)]))
 LAUNCH := $(SETTINGS) --cores='$(CORES)' -- $(ARGS)
@@ -32,7 +37,7 @@ OUTAGEFL := PYTHONPATH=workflow $(RUN) outagefl
 SOURCES := workflow/outagefl workflow/scripts workflow/templates examples envs tests benchmarks docs
 
 # make itself would take a misspelled variable, or SEEDS=3, without a word.
-KNOWN := SCALE CORES PYTHON HOURS LOCAL DESCRIBE CONFIG ARGS TARGET
+KNOWN := SCALE ONLY BUDGET REHEARSE CORES PYTHON HOURS LOCAL DESCRIBE CONFIG ARGS TARGET
 GIVEN := $(foreach name,$(.VARIABLES),$(if $(filter command,$(origin $(name))),$(name)))
 ifneq ($(filter-out $(KNOWN),$(GIVEN)),)
 $(error $(firstword $(filter-out $(KNOWN),$(GIVEN))): unknown variable; expected one of $(KNOWN). Keys of the configuration: CONFIG="key=value …")
@@ -43,7 +48,7 @@ endif
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 18
-	@echo 'Options: SCALE=quick|laptop|workstation|full_cpu|paper  CORES=all|N  HOURS=N  LOCAL="source: path"  CONFIG="key=value"  ARGS="…"  PYTHON=python3'
+	@echo 'Options: SCALE=quick|paper  ONLY=NAME  BUDGET=HOURS  REHEARSE=true  CORES=all|N  HOURS=N  LOCAL="source: path"  CONFIG="key=value"  ARGS="…"  PYTHON=python3'
 
 setup: $(VENV)/.ready ## create .venv with the pinned dependencies
 
@@ -142,6 +147,7 @@ evidence: $(VENV)/.ready ## regenerate docs/evidence/full_cpu from the runs in r
 	$(OUTAGEFL) report recorded --scale full_cpu --output "$$scratch" >/dev/null && \
 	$(OUTAGEFL) evidence "$$scratch/results/full_cpu" --output docs/evidence/full_cpu $(RECORDED_CURVES)
 	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_evidence.py
+	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_results.py
 
 # Its pages lie as in the repository, so a link between files leads to the same place on both. Each layer of the library
 # gets a page with its docstrings.

@@ -1,12 +1,15 @@
 # The defaults of the main configuration. Your changes go into config/local.yaml, which `outagefl init` writes.
 
-# The size, a file in scales/. quick: bundled digits, minutes, no network. laptop: EMNIST, hours.
-# workstation: the papers' schedules with small networks, hours for each study. full_cpu: a few settings with the papers'
-# own networks, a day on two cores. paper: as published.
+# The size, a file in scales/. quick: a demonstration on bundled digits, in minutes and without a network. paper: as published.
 scale: quick
 
 # The papers, files in studies/.
 studies: [sfg, fedswe, dflaa]
+
+# The part of the scale to train, such as [fedswe/table_2, headline], and the most hours to spend on it: GPU-hours, or
+# CPU-hours without a GPU (docs/how_to/running.md). Without these keys scale paper trains the papers, and not our audits.
+# only: [papers]
+# budget: 10
 
 # Where training runs: cpu, cuda, or auto (the GPU if there is one). Recorded with every run.
 device: auto

@@ -1,5 +1,5 @@
 # full_cpu: the papers' own networks, images and schedules, in the few settings that two cores can afford.
-# docs/how_to/running.md has its cost and the order in which to train it. No pilot has used the seeds from 300.
+# About 38 CPU-hours. No pilot has used the seeds from 300.
 runs_per_job: {cpu: 1, gpu: 12}
 hours: 6                      # for more seeds, where headline claims of DFL-AA are open
 studies:

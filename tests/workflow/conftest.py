@@ -38,6 +38,7 @@ TINY = {
             },
             "seeds": 2,
             "theory": None,
+            "results": None,
             "experiments": {
                 **dict.fromkeys(STUDY["experiments"]),
                 "outages": {
@@ -65,6 +66,7 @@ TINY = {
             },
             "seeds": 2,
             "theory": None,
+            "results": None,
             "experiments": {
                 "dynamics": {"factors": {"task": ["digits"], "availability": ["sine"]}},
                 "interpolation": {

@@ -19,6 +19,7 @@ SETTINGS = """
 runs_per_job: 16
 studies:
   sfg:
+    results: null
     setting:
       clients: 4
       rounds: 3
@@ -48,6 +49,7 @@ studies:
         methods: [dfedavg, sfg_cut, sfg_validated]
         analysis: {figures: [paired_differences]}
   fedswe:
+    results: null
     setting:
       task: digits
       clients: 4
@@ -64,6 +66,7 @@ studies:
         methods: [fedswe_k0, fedswe_km, fedavg_active]
         analysis: {figures: [accuracy_over_time], tables: [accuracy_table]}
   dflaa:
+    results: null
     setting:
       task: digits
       clients: 5

@@ -6,7 +6,8 @@
 
 
 # Writes the index of an experiment's runs. All other analysis reads this index, so `-R analysis` repeats all of it.
-# {job} is scale/study/experiment, or scale/more_seeds for the runs that interim analyses add.
+# {job} is scale/study/experiment, with /partial at its end if a selection has only some of the runs, or
+# scale/more_seeds for the runs that interim analyses add.
 rule analysis:
     input:
         runs=manifests("index/{job}"),
@@ -18,7 +19,7 @@ rule analysis:
     benchmark:
         "results/benchmarks/index/{job}.tsv"
     wildcard_constraints:
-        job=f"{SCALE}/(?:{EXPERIMENT}|more_seeds)",
+        job=f"{SCALE}/(?:{EXPERIMENT}(?:/partial)?|more_seeds)",
     localrule: True
     conda:
         "../../envs/environment.yaml"

@@ -4,7 +4,7 @@
 # --delete-all-output leave it alone.
 DOWNLOADS = {
     path: file
-    for source in PIPELINE.plan.sources.values()
+    for source in PIPELINE.plan.catalog.values()
     for path, file in source.downloads.items()
     if not Path(path).exists()
 }

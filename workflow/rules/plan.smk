@@ -20,6 +20,32 @@ patches.inherit_resources(workflow)
 gc.freeze()
 
 
+def pipeline_of(project):
+    """Plan the jobs and steps of a project's selection."""
+    plan = project.plan()
+    if SETTINGS.get("offline", False):
+        jobs.require_sources(plan, RESULTS)
+    settings = project.resolved
+    return Pipeline(
+        plan,
+        jobs.plan_jobs(
+            plan, RESULTS, jobs.size_of_jobs(settings), jobs.seconds_of_runs(settings, plan)
+        ),
+        result_steps(settings, plan, project.folder),
+    )
+
+
+def plan_unselected_targets():
+    """Add the experiments outside the selection whose files are targets, or inputs of a user's rules."""
+    inputs = [path for each in workflow.rules for path in each.input if isinstance(path, str)]
+    wanted = set(map(str, [*workflow.dag.targetfiles, *inputs])) - set(PIPELINE.files())
+    with startup.exit_on_user_error():
+        if (widened := PROJECT.with_targets(wanted)) is not PROJECT:
+            vars(PIPELINE).update(
+                vars(pipeline_of(widened))
+            )  # the rules already refer to this object
+
+
 def plan_old_targets():
     """Add steps for targets that have an earlier release's name, and name the successor of one that was removed."""
     other_rules = [each for each in workflow.rules if not each.params.get("work")]
@@ -32,7 +58,9 @@ def plan_old_targets():
     if targets:
         with startup.exit_on_user_error():
             refuse_removed_results(targets)
-            PIPELINE.steps.update(result_steps(PROJECT.resolved, PLAN, PROJECT.folder, targets))
+            PIPELINE.steps.update(
+                result_steps(PROJECT.resolved, PIPELINE.plan, PROJECT.folder, targets)
+            )
 
 
 with startup.exit_on_user_error():
@@ -43,20 +71,10 @@ with startup.exit_on_user_error():
     PIPELINE = SharedPipeline()
     if workflow.is_main_process:
         require_readable(RESULTS)
-        PLAN = PROJECT.plan()
-        if SETTINGS.get("offline", False):
-            jobs.require_sources(PLAN, RESULTS)
-        PIPELINE = Pipeline(
-            PLAN,
-            jobs.plan_jobs(
-                PLAN,
-                RESULTS,
-                jobs.size_of_jobs(PROJECT.resolved),
-                jobs.seconds_of_runs(PROJECT.resolved, PLAN),
-            ),
-            result_steps(PROJECT.resolved, PLAN, PROJECT.folder),
-        )
-        # This comes first, because `start` registers the check that refuses unknown targets.
+        PIPELINE = pipeline_of(PROJECT)
+        PLAN = PIPELINE.plan
+        # These come first, because `start` registers the check that refuses unknown targets.
+        patches.before_dag(workflow, plan_unselected_targets)
         patches.before_dag(workflow, plan_old_targets)
         startup.start(workflow, PROJECT, PIPELINE)
 

@@ -108,7 +108,7 @@ rule resolved_config:
         "../scripts/resolved_config.py"
 
 
-# Reads the outputs of all rules in this file and in analysis.smk.
+# Reads the outputs of all rules in this file, in analysis.smk and in named.smk.
 # {job} is the scale. The wildcard keeps this name because workflows that override the rule refer to it.
 rule report:
     input:

@@ -1,7 +1,9 @@
 """Plan the steps that write the results of a scale, each with its outputs, inputs and settings.
 
     runs → index, comparison, tables, figures of each experiment → claims → report
+    runs → the papers' own tables and figures → report
 
+An experiment of which a selection has only some runs gets an index, for the claims, and nothing else.
 Theory checks need no runs. Descriptions of data and scenarios are made only on request.
 
 ``workflow/rules`` has one rule for each kind of step, and spells out the same output paths so that it can be read on
@@ -9,7 +11,7 @@ its own. ``tests/workflow/test_rules.py`` checks that the two agree.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import asdict, dataclass, field
 from functools import cached_property
 from pathlib import Path
 from typing import Any
@@ -17,6 +19,9 @@ from typing import Any
 from outagefl import hooks, packaged
 from outagefl.analysis.claims import registry
 from outagefl.analysis.claims.registry import ClaimEntries
+from outagefl.analysis.named.contents import CONTENTS
+from outagefl.analysis.named.declared import check_result
+from outagefl.analysis.named.steps import PlannedResult, planned_results
 from outagefl.analysis.preflight import require_recorded_metrics
 from outagefl.analysis.recorded.files import shipped_checksums
 from outagefl.analysis.report import template_files
@@ -45,7 +50,17 @@ DESCRIBED = {  # for each kind of input, the files of its description by their n
     "partition": {"clients": "clients.csv", "pdf": "clients.pdf", "png": "clients.png"},
     "trace": {"statistics": "statistics.csv", "pdf": "overview.pdf", "png": "overview.png"},
 }
-STYLED = ("comparisons", "table", "figure", "theory", "claims", "report")  # steps that print labels
+STYLED = (
+    "comparisons",
+    "table",
+    "figure",
+    "theory",
+    "claims",
+    "report",
+    "named_table",
+    "named_figure",
+)  # steps that print labels
+PARTIAL = "partial"  # the folder in an experiment's that has the index of a part of its runs
 NOT_ON_PAGE = ("clients", "pdf")  # outputs that the page of descriptions does not show
 
 
@@ -54,6 +69,11 @@ def describe_experiment(experiment: Experiment) -> str:
     seeds, runs = {member.seed for _, member in experiment.members}, {run for run, _ in experiment.members}
     settings = describe_runs(member.spec for _, member in experiment.members)
     return "; ".join([settings, counted(str(len(seeds)), "seeds"), counted(f"{len(runs):,}", "runs")])
+
+
+def _index_name(experiment: Experiment) -> str:
+    """Return the folder of an experiment's index, below that of the scale."""
+    return "/".join([experiment.study, experiment.name, *([PARTIAL] if experiment.is_partial else [])])
 
 
 def _caption(experiment: Experiment) -> dict[str, Any]:
@@ -71,13 +91,16 @@ def result_steps(settings: Settings, plan: Plan, folder: Path, targets: Collecti
         targets: The files that the user asks for. One with an earlier name of a figure or table gets a step, too.
 
     Raises:
-        ConfigError: A theory check or a claim is invalid, or a claim, table or figure needs what the runs will not
-            record.
+        ConfigError: A theory check, claim or named result is invalid, or a claim, table or figure needs what the runs
+            will not record.
     """
     checks = declared_checks(settings)
     full = {study: read_study(StudyLocator.of(settings.content, folder).study(study)) for study in settings.studies}
     claims = registry.declared_claims(settings, folder)
     require_recorded_metrics(plan, claims, settings.scale)
+    for study, declared in settings.study_settings.items():
+        for name, result in declared.results.items():
+            check_result(result, full[study], f"studies.{study}.results.{name}")
     layers = {study: _layers_of(study, settings, folder) for study in settings.studies}
     return Results(settings, plan, checks, claims, full, layers, targets).steps()
 
@@ -96,7 +119,7 @@ def refuse_removed_results(targets: Iterable[str]) -> None:
 def _layers_of(study: str, settings: Settings, folder: Path) -> list[Any]:
     """Return the layers of a study as the user has written them, before earlier names are replaced by today's."""
     locator = StudyLocator.of(settings.content, folder)
-    files = [locator.study(study), locator.own(study, f"scales/{settings.scale}.yaml")]
+    files = [locator.study(study), locator.own_scale(study, settings.scale)]
     # The scripts beside a superseded copy still read the paths that it names.
     if packaged.is_superseded(folder, name := f"studies/{study}.yaml"):
         files.append(folder / name)
@@ -156,12 +179,15 @@ class Results:
             output = {suffix: f"{self.folder}/findings.{suffix}" for suffix in ("csv", "html")}
             steps += [*checks, self._step("findings", output, findings, scale=self.settings.scale)]
         steps.append(self._claims_step())
+        steps += self._named_steps
         configuration = without_paths(self.settings.content, self.plan.sources)
         if names := local_names(self.plan):
             configuration["local_names"] = names
+        if left_out := self._left_out():
+            configuration["left_out"] = left_out
         steps.append(self._step("config", {"config": f"{self.folder}/config.yaml"}, {}, settings=configuration))
         steps += [self._report_step(steps), *self._description_steps()]
-        steps += [step for name in self.plan.experiments for step in self._targeted_old_steps(name)]
+        steps += [step for name in self.plan.whole_experiments for step in self._targeted_old_steps(name)]
         return {step.name: step for step in steps}
 
     def _step(
@@ -194,9 +220,11 @@ class Results:
     def _experiment_steps(self, name: str) -> Iterator[Step]:
         """Yield the steps for the index, comparison, tables and figures of the experiment ``<study>/<experiment>``."""
         experiment, folder = self.plan.experiments[name], f"{self.folder}/{name}"
+        yield self._index_step(_index_name(experiment), experiment.rows(experiment.members))
+        if experiment.is_partial:
+            return
         analysis, caption = experiment.analysis, _caption(experiment)
         index = {"index": f"{folder}/runs.csv"}
-        yield self._index_step(name, experiment.rows(experiment.members))
         comparison = {suffix: f"{folder}/comparison.{suffix}" for suffix in ("tex", "html")}
         yield self._step(
             f"comparisons/{name}",
@@ -252,7 +280,50 @@ class Results:
 
     def _index_files(self) -> list[str]:
         more = ["more_seeds"] if any(experiment.more for experiment in self.plan.experiments.values()) else []
-        return [f"{self.folder}/{name}/runs.csv" for name in (*self.plan.experiments, *more)]
+        return [f"{self.folder}/{name}/runs.csv" for name in (*map(_index_name, self.plan.experiments.values()), *more)]
+
+    def _left_out(self) -> list[str]:
+        """Return the experiments of the scale that the plan lacks, or has only in part."""
+        declared = [
+            f"{study}/{name}"
+            for study, settings in self.settings.study_settings.items()
+            for name, experiment in settings.experiments.items()
+            if not experiment.skip
+        ]
+        return [name for name in declared if name not in self.plan.whole_experiments]
+
+    @cached_property
+    def _named_steps(self) -> list[Step]:
+        """The steps for the papers' tables and figures, and for the list of them."""
+        planned = list(planned_results(self.settings, self.plan, self.full, self.checks))
+        if not planned:
+            return []
+        steps = [self._named_step(each) for each in planned if not each.result.omitted]
+        entries = [asdict(each.entry) for each in planned]
+        return [*steps, self._step("contents", {"csv": f"{self.folder}/{CONTENTS}"}, {}, entries=entries)]
+
+    def _named_step(self, planned: PlannedResult) -> Step:
+        study, name, result = planned.entry.study, planned.entry.name, planned.result
+        family = "table" if result.table else "figure"
+        rows = [vars(cell) for cell in planned.cells]
+        inputs: dict[str, Any] = {
+            "runs": list(dict.fromkeys(metrics_file(path) for cell in planned.cells for _, path in cell.runs)),
+            "published": planned.published_files,
+        }
+        if result.theory:
+            inputs = {suffix: f"{self.folder}/{study}/theory/{result.theory}.{suffix}" for suffix in FORMATS[family]}
+        return self._step(
+            f"named_{family}/{study}/{name}",
+            {suffix: f"{self.folder}/{study}/{name}.{suffix}" for suffix in FORMATS[family]},
+            inputs,
+            result=self.settings.study_settings[study].content["results"][name],
+            analysis=planned.analysis,
+            full=self.full[study],
+            is_rehearsal=self.settings.is_rehearsal,
+            rows=rows,
+            rows_hash=short_hash(rows),
+            wildcards={"study": study, "result": name},
+        )
 
     def _theory_step(self, name: str) -> Step:
         study, check = name.split("/")
@@ -275,6 +346,8 @@ class Results:
         output |= {f"stability_{suffix}": f"{self.folder}/stability.{suffix}" for suffix in ("csv", "pdf", "png")}
         output["calibration"] = f"{self.folder}/calibration.csv"
         published = {str(packaged.find(each["published"])) for each in experiments.values() if each["published"]}
+        # This withholds every verdict, however short the study's own runs are.
+        rehearsed = {study: {**full, "demonstration": "a rehearsal"} for study, full in self.full.items()}
         findings = [f"{self.folder}/findings.csv"] if self.checks else []
         return self._step(
             "claims",
@@ -282,7 +355,7 @@ class Results:
             {"indexes": self._index_files(), "findings": findings, "published": sorted(published)},
             {"outagefl.analysis.contrasts", "outagefl.analysis.measures", *registry.claim_modules(self.registry)},
             claims=self.registry,
-            full=self.full,
+            full=rehearsed if self.settings.is_rehearsal else self.full,
             checks={
                 study: settings.content.get("theory", {}) for study, settings in self.settings.study_settings.items()
             },
@@ -295,7 +368,7 @@ class Results:
         """Return the step for the report, which shows the outputs of all given steps."""
         experiments = {
             name: {key: experiment.analysis.get(key, []) for key in ("figures", "tables")}
-            for name, experiment in self.plan.experiments.items()
+            for name, experiment in self.plan.whole_experiments.items()
         }
         return self._step(
             "report",

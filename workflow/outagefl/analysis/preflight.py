@@ -26,7 +26,7 @@ def require_recorded_metrics(plan: Plan, claims: ClaimEntries, scale: str) -> No
     Raises:
         ConfigError: If the runs lack a key. The message names it.
     """
-    for experiment in plan.experiments.values():
+    for experiment in plan.whole_experiments.values():
         where = f"studies.{experiment.study}.experiments.{experiment.name}.analysis"
         for what, requirement, runs in _needs_of_outputs(experiment):
             _require(requirement, runs, f"{where}.{what}")
@@ -37,7 +37,7 @@ def require_recorded_metrics(plan: Plan, claims: ClaimEntries, scale: str) -> No
             tested_on = plan.experiments.get(f"{study}/{claim.experiment}")
             if tested_on is None or claim.scale not in ("", scale):
                 continue
-            runs = [run for _, run in tested_on.members if _is_about(claim, run)]
+            runs = [run for _, run in tested_on.members if claim.compares(run.factors, run.method)]
             measured = " of ".join(repr(claim.measure[key]) for key in ("kind", "metric") if key in claim.measure)
             for requirement in requirements.of_measure(claim.measure):
                 _require(requirement, runs, f"claims: {study}.{name}.measure: {measured}")
@@ -74,12 +74,6 @@ def _is_packaged(family: str, kind: str) -> bool:
     """Return whether a table or figure is ours. Only its author knows what a plug-in reads."""
     file = components.source_file(family, kind)
     return file is not None and PACKAGE in file.parents
-
-
-def _is_about(claim: Claim, run: ExperimentRun) -> bool:
-    """Return whether a claim measures a run."""
-    restrictions = claim.restrictions.items()
-    return run.method in claim.methods and all(run.factors.get(factor) in levels for factor, levels in restrictions)
 
 
 def _require(requirement: Requirement, runs: Iterable[ExperimentRun], what: str) -> None:

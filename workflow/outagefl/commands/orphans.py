@@ -78,7 +78,7 @@ def planned_paths(settings: Mapping[str, Any], folder: Path) -> set[str]:
     locator = StudyLocator.of(main, folder)
     paths: set[str] = set()
     for scale in locator.scales:
-        _, plan = load_config_and_plan({**main, "scale": scale, "studies": locator.studies}, folder)
+        _, plan = load_config_and_plan({**main, "scale": scale, "rehearse": False, "studies": locator.studies}, folder)
         paths |= {*plan.runs, *plan.inputs, *plan.choices, *plan.searches}
         for path, search in plan.searches.items():
             paths |= progress(path, search, RESULTS).runs.keys()

@@ -39,7 +39,7 @@ def execute(arguments: argparse.Namespace) -> int:
     with open_results(arguments.stored) as source:
         folders = scale_folders(source, arguments.scale)
         # A scale may hold nothing but descriptions of data.
-        folders = [folder for folder in folders if any(folder.glob("*/*/runs.csv"))] or folders
+        folders = [folder for folder in folders if any(folder.glob("*/*/**/runs.csv"))] or folders
         results = folders[0].parent
         require_output_outside(output, results)
         require_readable(results)

@@ -6,9 +6,10 @@ import shutil
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+from outagefl.analysis.named.contents import CONTENTS, read_contents
 from outagefl.analysis.report.sources import what_was_read
 from outagefl.analysis.summary.studies import StudySummary, read_summaries
-from outagefl.analysis.summary.terminal import WIDTH, format_summaries
+from outagefl.analysis.summary.terminal import REHEARSED, WIDTH, format_summaries
 from outagefl.analysis.text.missing_fonts import note_on_figures
 from outagefl.commands.common.arguments import add_folder, given_settings, results_folder, show
 from outagefl.conversion import as_model
@@ -16,6 +17,7 @@ from outagefl.execution.project import main_settings
 from outagefl.execution.provenance.records import Records
 from outagefl.execution.provenance.steps import describe_changes, listed
 from outagefl.study.config import parse_scalars, read_yaml
+from outagefl.study.folders import FULL_SCALE, REHEARSAL
 from outagefl.study.settings import RecordedSettings
 
 DESCRIPTIONS = "describe/report.html"
@@ -61,18 +63,30 @@ def show_results(results: Path) -> None:
     """Print the summary of each study, then the path of the report and the commands to go on with."""
     summaries = read_summaries(results)
     files = [name for name in reversed(FILES) if (results / name).is_file()]
-    if summaries:
+    is_rehearsal = results.name.endswith(REHEARSAL)
+    if summaries and is_rehearsal:
+        show(f"\n{REHEARSED}")
+    elif summaries:
         width = min(WIDTH, max(60, shutil.get_terminal_size((WIDTH, 0)).columns))
         show(f"\n{format_summaries(summaries, width)}")
     elif not files:
         show(f"{results}: no results yet; `outagefl reproduce` makes them")
     if note := note_on_figures(results):
         show(note)
+    for line in _trained_results(results):
+        show(line)
     for name in files:
         if name != INDEX or REPORT not in files:
             show(f"{results / name}: {FILES[name]}")
-    if steps := list(_next_steps(summaries, results)):
+    if not is_rehearsal and (steps := list(_next_steps(summaries, results))):
         show(" ".join(steps))
+
+
+def _trained_results(results: Path) -> Iterator[str]:
+    """Yield a line for each table or figure of a paper that has trained cells."""
+    for entry in read_contents(results / CONTENTS) if (results / CONTENTS).is_file() else ():
+        if entry.trained:
+            yield f"{results / entry.file}: {entry.label}, {entry.describe_state()}"
 
 
 def _next_steps(summaries: Sequence[StudySummary], results: Path) -> Iterator[str]:
@@ -84,6 +98,6 @@ def _next_steps(summaries: Sequence[StudySummary], results: Path) -> Iterator[st
             if is_make
             else f"All claims: `outagefl claims {results}`."
         )
-    if any(study.recorded or study.lacks_evidence for study in summaries):
+    if results.name != FULL_SCALE and any(study.recorded or study.lacks_evidence for study in summaries):
         command = "make reproduce SCALE=paper" if is_make else "outagefl reproduce --scale paper"
         yield f"The full reproduction, which needs GPUs: `{command}`."

@@ -10,8 +10,8 @@ Layers of the main configuration, from the weakest to the strongest:
 
 import json
 import os
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 from typing import Any, Self
@@ -22,13 +22,16 @@ from outagefl.data.catalog import Source, sources
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.keys import short_hash
 from outagefl.execution.cache.plan import RESULTS as RESULTS  # noqa: PLC0414 (commands take it from here)
-from outagefl.execution.cache.plan import Plan, make_plan
+from outagefl.execution.cache.plan import Plan, is_finished, make_plan, with_described_inputs
+from outagefl.execution.selection.narrow import selected_plan
+from outagefl.execution.selection.rehearsal import rehearsal_of
 from outagefl.files import wait_for_file, write_json
+from outagefl.study.claim_files import claims_by_study
 from outagefl.study.config import MORE, differences, load, parse_scalars, read_study, read_yaml
 from outagefl.study.expand import ineffective_overrides
-from outagefl.study.folders import StudyLocator, replace_paths_by_names
+from outagefl.study.folders import REHEARSAL, StudyLocator, replace_paths_by_names
 from outagefl.study.formats.main import Config
-from outagefl.study.sequential import wanted_seeds
+from outagefl.study.sequential import WantedSeeds, wanted_seeds
 from outagefl.study.settings import Settings
 from outagefl.study.validation.coercion import NO_LIST_OF_ONE, as_list
 from outagefl.study.validation.determinism_lint import plugin_notes
@@ -86,6 +89,8 @@ def main_settings(
     defaults = _read_layer(packaged.CONFIG / "config.yaml")
     main = merge_layers(defaults, own, _read_layer(folder / LOCAL), given)
     emptied = {key: empty for key, empty in defaults.items() if empty in ([], {}) and main[key] is None}
+    if parse_scalars(main.get("rehearse")) is True:  # as a scale of its own, so that it replaces no result
+        main["scale"] = str(main["scale"]).removesuffix(REHEARSAL) + REHEARSAL
     # YAML reads a key as null if all its entries are commented out; treat it as empty.
     return replace_paths_by_names(main | emptied)
 
@@ -200,12 +205,44 @@ class Project:
         """Return the user's version of a configuration file such as ``claims.yaml``, or else the packaged one."""
         return packaged.config_file(self.folder, name)
 
-    def plan(self) -> Plan:
-        """Plan all runs and their inputs, including the seeds that interim analyses have requested."""
-        return make_plan(self.resolved, self.catalog, wanted_seeds(self.scale))
+    @property
+    def has_selection(self) -> bool:
+        """Whether the user or the scale selects only a part of the runs."""
+        return bool(self.resolved.only or self.resolved.budget or self.resolved.unavailable)
+
+    def whole_plan(self, wanted: WantedSeeds | None = None) -> Plan:
+        """Plan all runs of the scale and their inputs, whatever is selected.
+
+        Args:
+            wanted: The further seeds that interim analyses request. By default they are read from the results.
+        """
+        return make_plan(self.resolved, self.catalog, wanted_seeds(self.scale) if wanted is None else wanted)
+
+    def plan(self, wanted: WantedSeeds | None = None) -> Plan:
+        """Plan the selected runs and their inputs. ``wanted`` is that of ``whole_plan``."""
+        is_rehearsal = self.resolved.is_rehearsal
+        plan = self.whole_plan({} if is_rehearsal else wanted)
+        if self.has_selection:
+            finished = set() if is_rehearsal else {path for path in plan.runs if is_finished(RESULTS / path)}
+            plan = selected_plan(plan, self.resolved, claims_by_study(self.resolved, self.shelf), finished)
+        return with_described_inputs(rehearsal_of(plan) if is_rehearsal else plan, self.resolved)
+
+    def with_targets(self, targets: Iterable[str]) -> Self:
+        """Return the project with those experiments added to its selection whose files are among the targets."""
+        folders = {Path(target).parts[:4] for target in targets}
+        named = [
+            f"{study}/{name}"
+            for study, settings in self.resolved.study_settings.items()
+            for name, experiment in settings.experiments.items()
+            if (*self.results.parts, study, name) in folders and not experiment.skip
+        ]
+        if not (named and self.resolved.only):
+            return self
+        return replace(self, settings={**self.settings, "only": [*self.resolved.only, *named]})
 
     def notes(self, plan: Plan) -> Iterator[str]:
         """Yield a note for each setting that has less effect than its author may expect, or a different effect."""
+        yield from plan.notes
         if copies := packaged.superseded_files(self.folder):
             yield (
                 f"{self.folder}: the packaged files are used instead of these unedited copies from an earlier release: "
@@ -217,14 +254,16 @@ class Project:
                 f"{source} is not downloaded, since it has no local path while offline is true or other sources have "
                 f"local paths; its runs are replaced or left out, as `without` in {self.shelf.scale(self.scale)} says"
             )
+        selected = "selected " if self.has_selection else ""
         for source in sorted(self.config.local.keys() - plan.sources):
-            yield f"local: {source}: not read, since no run at scale {self.scale} uses it"
+            yield f"local: {source}: not read, since no {selected}run at scale {self.scale} uses it"
         for key in ineffective_overrides(self.main, self.folder):
             yield f"overrides: {key}: changes nothing at scale {self.scale}"
         yield from self._seed_override_notes()
         for name, study in self.resolved.study_settings.items():
             specs = (run.spec for run in plan.runs.values() if run.spec["study"] == name)
-            yield from published_notes(name, study.content, specs)
+            if not self.has_selection or any(each.study == name for each in plan.whole_experiments.values()):
+                yield from published_notes(name, study.content, specs)
             yield from replacement_notes(name, study.content, read_study(self.shelf.study(name)))
         yield from plugins.replaced_component_notes()
         yield from plugin_notes()

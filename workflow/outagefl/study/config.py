@@ -221,7 +221,7 @@ def load(
         study_file = locator.study(name)
         study = complete(read_yaml(study_file), str(study_file))
         calibration = study.get("calibration")
-        if own := locator.own(name, f"scales/{main.scale}.yaml"):
+        if own := locator.own_scale(name, main.scale):
             study = complete(merge(study, read_yaml(own, may_be_empty=True), str(own)), str(own))
         for place, overlays in layers:
             if name in overlays:  # validate after each layer, so that an error names the layer that caused it
@@ -233,9 +233,20 @@ def load(
             )
         _locate_published(study, name, locator)
         resolved["study_settings"][name] = study
+    if scale.only and not main.only:
+        resolved["only"] = [*scale.only, *_overridden_audits(main, resolved["study_settings"])]
     runs = sum(map(sizes.count_runs, resolved["study_settings"].values()))
     limits.RUNS.require(runs, "config: studies", " + ".join(main.studies))
     return resolved
+
+
+def _overridden_audits(main: Config, studies: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the audits that the user's overrides mention, and so ask for."""
+    for name, study in studies.items():
+        for experiment in (main.overrides or {}).get(name, {}).get("experiments") or {}:
+            declared = study["experiments"].get(experiment, {})
+            if declared.get("audit") and not declared.get("skip"):
+                yield f"{name}/{experiment}"
 
 
 def _locate_published(study: dict[str, Any], name: str, locator: StudyLocator) -> None:

@@ -98,7 +98,7 @@ def _cells(
     for levels in product(*factors.values()):
         options = dict(zip(factors, levels, strict=True))
         setting = base | {key: options.pop(key) for key in fields}
-        labels = {key: _label(level) for key, level in zip(factors, levels, strict=True)}
+        labels = {key: level_label(level) for key, level in zip(factors, levels, strict=True)}
         resolved = {
             method: resolve(study, settings, merge(setting, methods[method]), options, f"{where}, method {method}")
             for method in declared["methods"]
@@ -153,15 +153,15 @@ def _check_names(settings: StudyContent, declared: Mapping[str, Any], fields: It
     for key, levels in factors.items():
         if key in taken and len(levels) > 1:
             raise ConfigError(f"{where}.factors.{key}: tables have a column {key!r} already; expected another name")
-        labels = [_label(level) for level in levels]
+        labels = [level_label(level) for level in levels]
         if twice := [label for label in labels if labels.count(label) > 1]:
             raise ConfigError(f"{where}.factors.{key}: {twice[0]!r} occurs twice")
 
 
-def _label(level: Any) -> str:
+def level_label(level: Any) -> str:
     """Return the name that a factor's level has in tables and file names."""
     if isinstance(level, Mapping):
-        return " ".join(_label(part) for part in level.values())
+        return " ".join(level_label(part) for part in level.values())
     return str(level)
 
 

@@ -20,6 +20,7 @@ from outagefl.plugins import STUDY
 from outagefl.study.validation.coercion import coerce
 
 FULL_SCALE = "paper"
+REHEARSAL = "-rehearsal"  # after the name of a scale: its runs, shortened to a few rounds
 RESERVED = ("describe", "more_seeds")  # folder names in results/<scale> that a study must not take
 
 
@@ -113,11 +114,16 @@ class StudyLocator:
 
         For a scale that only the folders of studies define, this is the file of the full scale.
         """
+        name = name.removesuffix(REHEARSAL)
         if self.folders and name not in packaged.config_names(self.config, "scales"):
             if name not in self.scales:
                 raise ConfigError(f"config: scale: {unknown('name', name, self.scales)}")
             name = FULL_SCALE
         return packaged.config_file(self.config, f"scales/{name}.yaml")
+
+    def own_scale(self, study: str, scale: str) -> Path | None:
+        """Return the file of a scale in a study's own folder, or None if there is no such file."""
+        return self.own(study, f"scales/{scale.removesuffix(REHEARSAL)}.yaml")
 
     def own(self, study: str, name: str) -> Path | None:
         """Return a file such as ``claims.yaml`` from a study's own folder, or None if there is no such file."""

@@ -8,6 +8,7 @@ from typing import Any, Literal
 
 from pydantic import Field
 
+from outagefl.study.folders import REHEARSAL
 from outagefl.study.formats.main import ByDevice, Config
 from outagefl.study.formats.study import Analysis, Study
 
@@ -38,15 +39,22 @@ class Settings(Config):
     jobs_per_gpu: int | Literal["auto"]
     content: dict[str, Any]
 
+    @property
+    def is_rehearsal(self) -> bool:
+        """Whether a few rounds stand in for each run."""
+        return self.scale.endswith(REHEARSAL)
+
 
 class RecordedSettings(Settings):
     """The configuration as ``config.yaml`` among a scale's results has it.
 
     Attributes:
         local_names: For each local source, the name of the user's file without its path.
+        left_out: The experiments that the selection leaves out wholly or in part, each as ``<study>/<experiment>``.
     """
 
     local_names: dict[str, str] = Field(default={})
+    left_out: list[str] = Field(default=[])
 
 
 class ExperimentAnalysis(Analysis):

@@ -189,7 +189,7 @@ class FullExperiment:
             counterpart = _nearest_run(run, claimed or self.members)
             if counterpart is None:
                 return Fidelity(DEMONSTRATION, f"the study's file has no full setting for {label(run.method)}")
-            differences += _run_differences(run, counterpart)
+            differences += run_differences(run, counterpart)
             covered.add(tuple(counterpart.factors.values()))
         settings = {tuple(member.factors.values()) for member in claimed}
         if len(covered) < len(settings):
@@ -225,7 +225,7 @@ def has_same_scenario(run: ExperimentRun, full: ExperimentRun) -> bool:
     if run is full:
         return True
     lengths = {key: full.spec[key] for key in LENGTHS if key in full.spec}
-    return all(each.level != DEMONSTRATION for each in _run_differences(replace(run, spec=run.spec | lengths), full))
+    return all(each.level != DEMONSTRATION for each in run_differences(replace(run, spec=run.spec | lengths), full))
 
 
 def _caveats(study: StudyContent) -> list[Difference]:
@@ -239,14 +239,14 @@ def _nearest_run(run: ExperimentRun, full: Iterable[ExperimentRun]) -> Experimen
     """Find the paper's run of the same method that is closest to ours, preferring the same factor levels."""
 
     def distance(other: ExperimentRun) -> tuple[int, int, int]:
-        differences = _run_differences(run, other)
+        differences = run_differences(run, other)
         other_levels = len(run.factors.items() - other.factors.items())
         return other_levels, sum(each.level == DEMONSTRATION for each in differences), len(differences)
 
     return min((member for member in full if member.method == run.method), key=distance, default=None)
 
 
-def _run_differences(run: ExperimentRun, full: ExperimentRun) -> list[Difference]:
+def run_differences(run: ExperimentRun, full: ExperimentRun) -> list[Difference]:
     """List the differences between our run and the paper's. A tuned hyperparameter counts as one difference."""
     ours = {**run.spec, "training": DEFAULTS | run.spec["training"], "seed": full.seed}
     keys = tuned_keys(ours)

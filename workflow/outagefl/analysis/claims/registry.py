@@ -4,15 +4,16 @@ Nothing is computed here. A claim is validated against its study at full size, s
 that a scale leaves out.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
-from outagefl import components, packaged
+from outagefl import components
 from outagefl.analysis.requirements import TOTALS
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.errors import ConfigError, require_known
-from outagefl.study.config import read_study, read_yaml
+from outagefl.study.claim_files import registries as registries  # noqa: PLC0414 (released under this module)
+from outagefl.study.config import read_study
 from outagefl.study.folders import StudyLocator
 from outagefl.study.formats.claim import ABOUT, AT_LEAST, AT_MOST, EFFECT, POINTS, RATIO, WINS, Claim
 from outagefl.study.formats.study import Study
@@ -20,7 +21,6 @@ from outagefl.study.sequential import interim_seed_counts
 from outagefl.study.settings import ExperimentAnalysis, Settings
 from outagefl.study.styles import styles_of
 from outagefl.study.validation.checks import check
-from outagefl.study.validation.coercion import coerce
 from outagefl.study.validation.declarations import declared_constant
 
 ClaimEntries = dict[str, dict[str, Any]]  # study → id → the validated entry of a claim, as it is hashed and recorded
@@ -66,21 +66,6 @@ def declared_claims(config: Settings, folder: Path) -> ClaimEntries:
                 check_claim(Claim(**claim), declared, locator.scales, f"{path}: {study}.{name}")
             chosen[study] = chosen.get(study, {}) | registry[study]
     return chosen
-
-
-@accepts_mappings(config=Settings)
-def registries(config: Settings, shelf: StudyLocator) -> Iterator[tuple[Path, dict[str, Any]]]:
-    """Yield each file of claims with its unvalidated content, which maps a study to its claims by id.
-
-    Args:
-        config: The resolved configuration.
-        shelf: Locates the configuration folder and the studies' own folders.
-    """
-    path = packaged.config_file(shelf.config, "claims.yaml")
-    yield path, coerce(read_yaml(path, may_be_empty=True), "claims")
-    for study in config.studies:
-        if own := shelf.own(study, "claims.yaml"):
-            yield own, coerce({study: read_yaml(own, may_be_empty=True)}, "claims")
 
 
 def claim_modules(registry: ClaimEntries) -> set[str]:

@@ -177,4 +177,18 @@ def select_runs(claim: Claim, index: pd.DataFrame) -> tuple[pd.DataFrame, str]:
     factor = claim.statistic.get("factor", "")
     if factor and index[factor].nunique() < 2:
         return index, f"there is one level of {factor}"
-    return index[index["method"].isin(methods)], ""
+    runs = _complete_settings(index[index["method"].isin(methods)], methods, factor)
+    return runs, "not all that it compares is among the trained runs" if runs.empty else ""
+
+
+def _complete_settings(runs: pd.DataFrame, methods: Sequence[str], factor: str) -> pd.DataFrame:
+    """Keep the settings that have every method, at every level of the compared ``factor`` if there is one.
+
+    A whole experiment has no others. The part of one that a selection has trained may.
+    """
+    compared = ["method", *filter(None, [factor])]
+    needed = len(set(methods)) * (runs[factor].nunique() if factor and len(runs) else 1)
+    others = [name for name in factors(runs) if name != factor]
+    settings = runs[others].apply(tuple, axis="columns") if others and len(runs) else pd.Series("", runs.index)
+    counts = settings[~runs.duplicated([*others, *compared]).to_numpy()].value_counts()
+    return runs[settings.isin(counts.index[counts == needed]).to_numpy()]

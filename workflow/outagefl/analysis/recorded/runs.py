@@ -15,12 +15,12 @@ from tempfile import TemporaryDirectory
 import pyarrow.compute as pc
 import pyarrow.parquet as pq
 
-from outagefl.analysis.outputs import result_steps
+from outagefl.analysis.outputs import PARTIAL, result_steps
 from outagefl.analysis.write.configuration import write_configuration
 from outagefl.analysis.write.indexes import merge_indexes, write_index
 from outagefl.errors import ConfigError, DataError
 from outagefl.execution.cache.jobs import metrics_file
-from outagefl.execution.cache.plan import Plan, is_finished, make_plan
+from outagefl.execution.cache.plan import Plan, is_finished
 from outagefl.execution.project import RESULTS, Project
 from outagefl.execution.provenance.records import (
     CHECKSUM_KEY,
@@ -34,8 +34,10 @@ from outagefl.execution.provenance.records import (
 )
 from outagefl.execution.provenance.steps import Step, recording
 from outagefl.execution.provenance.stored import mark_as_recorded
+from outagefl.execution.selection.narrow import finished_plan
 from outagefl.files import replacing, write_json
 from outagefl.simulation.engines.common import MEAN
+from outagefl.study.claim_files import claims_by_study
 from outagefl.study.sequential import more_seeds_file
 
 
@@ -67,7 +69,7 @@ def record_scale(project: Project, target: Path) -> Coverage:
             been written.
     """
     plan = _plan(project, target)
-    present = {run for run in plan.runs if (target / run).exists() or is_finished(RESULTS / run)}
+    present = _present(plan, target)
     started = {plan.runs[run].spec["study"] for run in present}
     if not started:
         raise ConfigError(
@@ -86,12 +88,25 @@ def record_scale(project: Project, target: Path) -> Coverage:
 
 
 def _plan(project: Project, target: Path) -> Plan:
-    """Plan the runs, with the seeds that interim analyses have requested here or, failing that, in the record."""
+    """Plan the runs, with the seeds that interim analyses have requested here or, failing that, in the record.
+
+    Where runs are selected, the plan has all pieces that are finished, whichever selection has trained them.
+    """
     requests = more_seeds_file(project.scale)
     recorded = target / requests.relative_to(RESULTS)
-    if requests.exists() or not recorded.exists():
-        return project.plan()
-    return make_plan(project.resolved, project.catalog, json.loads(recorded.read_text(encoding="utf-8")))
+    is_recorded = recorded.exists() and not requests.exists()
+    plan = project.whole_plan(json.loads(recorded.read_text(encoding="utf-8")) if is_recorded else None)
+    if not project.has_selection:
+        return plan
+    finished = finished_plan(
+        plan, project.resolved, claims_by_study(project.resolved, project.shelf), _present(plan, target)
+    )
+    return replace(plan, experiments=finished.experiments)
+
+
+def _present(plan: Plan, target: Path) -> set[str]:
+    """Return the runs of a plan that are recorded or finished."""
+    return {run for run in plan.runs if (target / run).exists() or is_finished(RESULTS / run)}
 
 
 def _add_runs(runs: Iterable[str], target: Path) -> int:
@@ -165,6 +180,11 @@ def _write_scale(steps: list[Step], scale: str, target: Path) -> list[Path]:
                     with recording(step):
                         _write_file(step)
                     written += [target / Path(path).relative_to(RESULTS) for path in step.output.values()]
+    for step in steps:  # the index of a whole experiment replaces that of its part
+        partial = Path(next(iter(step.output.values()))).with_name(PARTIAL) / "runs.csv"
+        if record := records.record_file(str(partial)):
+            shutil.rmtree(records.at(str(partial)).parent)
+            records.at(record).unlink()
     return written
 
 
@@ -174,7 +194,7 @@ def _require_indexed_runs_kept(steps: list[Step], scale: str, target: Path, reco
     for path in records.made(scale):
         record = records.record(path) if records.at(path).exists() else None
         runs = {each for each in record.inputs if each.startswith(RUNS)} if record else set()
-        if lost := runs - planned.get(path, set()):
+        if lost := runs - planned.get(path, planned.get(path.replace(f"/{PARTIAL}/", "/"), set())):
             raise ConfigError(
                 f"{target / path.removeprefix('results/')}: lists {len(lost)} runs that this configuration does not "
                 "ask for; expected the studies and flags that you trained with. If you have changed the settings or "

@@ -11,6 +11,7 @@ import pandas as pd
 from outagefl.analysis import runs
 from outagefl.analysis.claims import stability_figure
 from outagefl.analysis.claims.stability import read_stability
+from outagefl.analysis.named.contents import CONTENTS
 from outagefl.analysis.published import published_beside
 from outagefl.analysis.recorded.files import CALIBRATION, CLAIMS, ORIGIN
 from outagefl.analysis.report.page import trained_by
@@ -38,8 +39,9 @@ def write_evidence(folder: Path, target: Path, figures: Sequence[str] = (), besi
         shutil.copyfile(drawn[name], target / f"{name.replace('/', '-')}.png")
     for name in (CLAIMS, "claims.png", "config.yaml"):
         shutil.copyfile(folder / name, target / name)
-    if (folder / CALIBRATION).is_file():  # results of earlier releases have none
-        shutil.copyfile(folder / CALIBRATION, target / CALIBRATION)
+    for name in (CALIBRATION, CONTENTS):
+        if (folder / name).is_file():  # not all scales and releases have these
+            shutil.copyfile(folder / name, target / name)
     settings = read_yaml(folder / "config.yaml")
     scores = pd.DataFrame(_scores(folder, settings["study_settings"]))
     if scores.empty:
@@ -58,8 +60,8 @@ def _scores(folder: Path, studies: Mapping[Any, Any]) -> Iterator[dict[str, Any]
     records = Records(root)
     for (study, name), index in runs.read_index(folder / "runs.csv").groupby(["study", "experiment"], sort=False):
         analysis = studies[study]["analysis"] | studies[study]["experiments"][name].get("analysis", {})
-        compared = require_record(records, f"results/{folder.name}/{study}/{name}/comparisons.csv")
-        tail = compared.content["settings"]["analysis"]["tail"]
+        judged = require_record(records, f"results/{folder.name}/{CLAIMS}")
+        tail = judged.content["settings"]["experiments"][f"{study}/{name}"]["tail"]
         factors = [factor for factor in runs.factors(index) if (index[factor] != "").any()]
         published = published_beside(index, root, analysis.get("published"), [TEST])
         means = published.groupby(["setting", "method"])["published_mean"].first()

@@ -22,7 +22,7 @@ from outagefl.analysis.runs import read_index
 from outagefl.analysis.stats import advice, ranking
 from outagefl.analysis.styles import counted, label
 from outagefl.analysis.summary.studies import read_summaries
-from outagefl.analysis.summary.terminal import NO_EVIDENCE
+from outagefl.analysis.summary.terminal import NO_EVIDENCE, REHEARSED
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.execution.provenance.records import RUNS, Record, Records
 from outagefl.execution.rank import always_online
@@ -55,7 +55,7 @@ def write_results(
     configuration = as_model(RecordedSettings, read_yaml(results / scale / "config.yaml"))
     studies = sections.of_studies(tree, configuration, shown, checks)
     overview = _overview(tree, configuration, studies)
-    overview["warnings"] = [*notes, *overview["warnings"]]
+    overview["warnings"] = [*([REHEARSED] if configuration.is_rehearsal else []), *notes, *overview["warnings"]]
     overview["rankings"] = [
         _take_ranking(study, group, results / scale / group.anchor / "tables")
         for study in studies
@@ -69,6 +69,8 @@ def write_results(
         if row["is_run"]:
             decided.setdefault(row["group"], []).append(row)
     title = "Which rule to use?" if ranked else _title(overview["cards"])
+    if configuration.is_rehearsal:
+        title = "A rehearsal"
     _write(target, title, "", scale=scale, sections=studies, overview=overview, decided=decided)
 
 

@@ -20,6 +20,7 @@ from markupsafe import Markup
 from PIL import Image
 
 from outagefl.analysis.drawing import LEGEND_KEY, PIXELS_PER_INCH
+from outagefl.analysis.named.contents import CONTENTS, NOT_TRAINED, OMITTED, read_contents
 from outagefl.analysis.report import TEMPLATES
 from outagefl.analysis.runs import read_index, read_table
 from outagefl.analysis.styles import label, symbol
@@ -29,10 +30,11 @@ from outagefl.analysis.writers import DASH, html_table
 from outagefl.conversion import accepts_mappings
 from outagefl.errors import DataError
 from outagefl.execution.cache.fingerprint import SCRIPT
-from outagefl.execution.provenance.records import Record, Records
+from outagefl.execution.provenance.records import RUNS, Record, Records, cache_entry
 from outagefl.study.settings import RecordedSettings
 
 AUDIT = "Audit of the released code"
+OURS = "Not in the paper"
 OPTIONS = ("options", "analysis", "settings")  # parameters of workflow rules that a reader may want to know
 INDEX = "/runs.csv"
 DIGITS = 12  # of checksums that are shown
@@ -107,11 +109,12 @@ def origin(tree: Records, path: str) -> dict[str, Any]:
     record = require_record(tree, path)
     content = record.content
     indexes = [source for source in record.inputs if source.endswith(INDEX)]
+    runs = {cache_entry(source) for source in record.inputs if source.startswith(RUNS)}
     return {
         "files": list(record.made),
         "indexes": indexes,
-        "runs": len({run for index in indexes for run in read_index(tree.at(index))["run"]}),
-        "inputs": [source for source in record.inputs if source not in indexes],
+        "runs": len(runs.union(*(read_index(tree.at(index))["run"] for index in indexes))),
+        "inputs": [source for source in record.inputs if source not in indexes and not source.startswith(RUNS)],
         "options": {key: value for name in OPTIONS for key, value in content["settings"].get(name, {}).items()},
         "code": hashlib.sha256(repr(sorted(record.code.items())).encode()).hexdigest()[:DIGITS],
         "modules": [name.replace(SCRIPT, "workflow/scripts/") for name in record.code],
@@ -233,11 +236,14 @@ def of_studies(
         settings = configuration.study_settings[study]
         groups = []
         for name in [name for name in shown if name.startswith(f"{study}/")]:
-            protocols = settings.experiments[name.split("/")[1]].factors.get(SWITCH, [])
-            deciding = settings.protocols
-            is_audit = bool(set(protocols) - set(deciding)) and not set(protocols).isdisjoint(deciding)
-            groups.append(_experiment(tree, f"{folder}/{name}", name, shown[name], AUDIT if is_audit else ""))
+            experiment = settings.experiments[name.split("/")[1]]
+            protocols = set(experiment.factors.get(SWITCH, []))
+            is_of_code = bool(protocols - set(settings.protocols)) and not protocols.isdisjoint(settings.protocols)
+            badge = AUDIT if is_of_code else OURS if experiment.audit else ""
+            groups.append(_experiment(tree, f"{folder}/{name}", name, shown[name], badge))
         groups.sort(key=lambda group: bool(group.kind))
+        if settings.results:
+            groups.insert(0, _named_results(tree, configuration.scale, study))
         if of_study := [check.split("/")[1] for check in checks if check.startswith(f"{study}/")]:
             groups.append(_theory(tree, folder, study, of_study))
         sections.append(Section(study, settings.title, groups, caption("study", study=study, caveats=settings.caveats)))
@@ -251,6 +257,20 @@ def _experiment(tree: Records, folder: str, name: str, shown: Mapping[str, Seque
     for kind, suffix in (("tables", "html"), ("figures", "png")):
         items += [item(tree, f"{folder}/{kind}/{each}.{suffix}", f"{name}/{kind}/{each}") for each in shown[kind]]
     return Group(name, settings["title"], items, badge, settings["ran"])
+
+
+def _named_results(tree: Records, scale: str, study: str) -> Group:
+    """The paper's tables and figures: a list of them all, and then those that have something to show."""
+    folder = f"results/{scale}"
+    entries = [entry for entry in read_contents(tree.at(f"{folder}/{CONTENTS}")) if entry.study == study]
+    shown = [entry for entry in entries if entry.state not in (NOT_TRAINED, OMITTED)]
+    listing = Markup(environment().get_template("contents.html.jinja").render(entries=entries, shown=shown))
+    text = caption("contents", scale=scale, study=study)
+    items = [Item(f"{study}/results/contents", "Contents", text, origin(tree, f"{folder}/{CONTENTS}"), table=listing)]
+    for entry in shown:
+        path = Path(folder, entry.file).with_suffix(".html" if entry.file.endswith(".csv") else ".png")
+        items.append(item(tree, str(path), f"{study}/results/{entry.name}", "named", f"{entry.label}: {entry.title}"))
+    return Group(f"{study}/results", "The paper's tables and figures", items)
 
 
 def _theory(tree: Records, folder: str, study: str, checks: Iterable[str]) -> Group:

@@ -8,6 +8,7 @@ from typing import Any
 import pandas as pd
 
 from outagefl import components, hooks
+from outagefl.analysis.outputs import PARTIAL
 from outagefl.analysis.runs import factors, read_index
 from outagefl.conversion import as_model
 from outagefl.errors import ConfigError, DataError
@@ -46,6 +47,8 @@ class Stored:
             file = ROOT / "config" / "studies" / f"{name}.yaml"
             if file.is_file() and (caveats := read_yaml(file).get("caveats")):
                 study.setdefault("caveats", caveats)  # up to a1b42fe, studies had no caveats
+            if results := _packaged_results(name, study, self.scale):
+                study["results"] = results
 
     @property
     def resolved(self) -> RecordedSettings:
@@ -76,14 +79,17 @@ class Stored:
     def plan(self, project: Path) -> Plan:
         """Return a plan of the finished experiments, and copy their published values into the new ``project``."""
         plan = Plan()
+        left_out = self.resolved.left_out
         more_seeds_index = self._read_index("more_seeds")
         for study, settings in self.resolved.study_settings.items():
             for name, declared in settings.experiments.items():
                 if declared.skip:
                     continue
-                index = self._read_index(f"{study}/{name}")
+                is_partial = f"{study}/{name}" in left_out
+                index = self._read_index(f"{study}/{name}/{PARTIAL}" if is_partial else f"{study}/{name}")
                 if index is None:
-                    self.notes.append(f"{study}/{name} is left out: not all of its runs were finished.")
+                    if not is_partial:
+                        self.notes.append(f"{study}/{name} is left out: not all of its runs were finished.")
                     continue
                 further_runs = []
                 if more_seeds_index is not None:
@@ -93,7 +99,7 @@ class Stored:
                     further_runs = self._experiment_runs(rows.reindex(columns=index.columns))
                 analysis = self._analysis(study, name, project)
                 experiment = Experiment(
-                    study, name, declared.title, analysis, self._experiment_runs(index), further_runs
+                    study, name, declared.title, analysis, self._experiment_runs(index), further_runs, is_partial
                 )
                 plan.experiments[f"{study}/{name}"] = experiment
         if not plan.experiments:
@@ -103,7 +109,7 @@ class Stored:
 
     def _read_index(self, name: str) -> pd.DataFrame | None:
         path = f"results/{self.scale}/{name}/runs.csv"
-        if name == "more_seeds":  # a stale index remains if the runs change and need no further seeds
+        if name == "more_seeds" or name.endswith(f"/{PARTIAL}"):  # these may remain from an earlier configuration
             merged = self.records.record(f"results/{self.scale}/runs.csv")
             if merged is None or path not in merged.inputs:
                 return None
@@ -198,6 +204,17 @@ class Stored:
             self._verified_file(path)
         self.records.copy([*files, *filter(None, map(self.records.record_file, behind))], results)
         return behind
+
+
+def _packaged_results(name: str, stored: StudyContent, scale: str) -> dict[str, Any]:
+    """Return this release's named results for a stored study that is a packaged one, if its scale has any."""
+    study_file, scale_file = ROOT / "config" / "studies" / f"{name}.yaml", ROOT / "config" / "scales" / f"{scale}.yaml"
+    study = read_yaml(study_file) if study_file.is_file() else {}
+    if study.get("title") != stored.get("title"):
+        return {}
+    at_scale = read_yaml(scale_file)["studies"].get(name, {}) if scale_file.is_file() else {"results": None}
+    has_results = "results" in stored or "results" not in at_scale
+    return {**stored.get("results", {}), **study.get("results", {})} if has_results else {}
 
 
 def without_outputs(study: StudyContent) -> StudyContent:

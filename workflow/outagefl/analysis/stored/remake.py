@@ -8,6 +8,8 @@ import pandas as pd
 
 from outagefl import __version__, components
 from outagefl.analysis.claims.write import write_claims
+from outagefl.analysis.named.contents import Entry, write_contents
+from outagefl.analysis.named.write import write_named_result
 from outagefl.analysis.outputs import Results
 from outagefl.analysis.report.page import trained_by, write_results
 from outagefl.analysis.stored.experiments import Stored
@@ -48,6 +50,8 @@ def remake(folder: Path, project: Path) -> list[str]:
     with chdir(project):  # the paths of steps are relative to the project
         _write_experiments(results, root, stored.notes)
         findings = _write_theory_checks(results)
+        with stub_plugins(results.plan):
+            _write_named_results(results, root)
         results = replace(results, registry=claims_of(stored, results.full, findings))
         (step,) = _steps(results, "claims")
         with recording(step), stub_plugins(results.plan):
@@ -104,6 +108,15 @@ def _write_experiments(results: Results, root: Path, notes: list[str]) -> None:
             else:
                 listed.remove(kind)
             notes.append(f"The {step.script} {kind} of {name} is left out: {error}.".replace(f"{root.parent}/", ""))
+
+
+def _write_named_results(results: Results, root: Path) -> None:
+    for step in _steps(results, "named_table", "named_figure", "contents"):
+        with recording(step):
+            if step.script == "contents":
+                write_contents(step.output["csv"], [Entry(**entry) for entry in step.params["entries"]])
+            else:
+                write_named_result(step, root)
 
 
 def _write_theory_checks(results: Results) -> pd.DataFrame | None:

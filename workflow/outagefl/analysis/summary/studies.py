@@ -69,6 +69,8 @@ def read_summaries(folder: Path) -> list[StudySummary]:
     evaluated = read_claims(folder / "claims.csv") if (folder / "claims.csv").is_file() else to_table([])
     stored = read_yaml(folder / "config.yaml") if (folder / "config.yaml").is_file() else {}
     studies = stored.get("study_settings", {})
+    for study, experiment in (name.split("/") for name in stored.get("left_out", [])):
+        studies[study]["experiments"][experiment]["skip"] = True  # its files are those of an earlier configuration
     found = findings(evaluated)
     recorded = recorded_findings() if any(not each.has_verdict for each in found.values()) else {}
     return [

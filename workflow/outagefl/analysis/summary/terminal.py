@@ -10,6 +10,7 @@ from outagefl.analysis.writers import NO_BREAK
 
 WIDTH = 120  # characters
 NO_EVIDENCE = "Not tested. Too few runs with the paper's own network and schedule are recorded yet."
+REHEARSED = "This is a rehearsal: each run had one seed and a few rounds. Its numbers say nothing about any method."
 _INDENT = 12  # characters before the text of a labelled line
 
 

@@ -30,6 +30,6 @@ def write_index(target: Path | str, rows: Iterable[Mapping[str, Any]], root: Pat
 def merge_indexes(target: Path | str, indexes: Iterable[Path | str]) -> None:
     """Merge the indexes of all experiments into one. A factor's column is empty for experiments that lack it."""
     tables = [read_index(path) for path in indexes]
-    merged = pd.concat(tables, ignore_index=True)
+    merged = pd.concat(tables, ignore_index=True) if tables else pd.DataFrame(columns=[*FIRST, *LAST])
     factors = [column for column in merged if column not in FIRST + LAST]
     write_csv(merged[[*FIRST, *factors, *LAST]], target)

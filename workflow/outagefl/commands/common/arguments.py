@@ -1,11 +1,13 @@
 """Helpers that commands share: the flags for the configuration and the results folder, and printing."""
 
 import argparse
+import math
 import os
 import re
 import shlex
 import sys
 from collections.abc import Mapping
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -23,7 +25,7 @@ from outagefl.study.validation.checks import check
 
 
 def load_config_and_plan(given: Mapping[str, Any], folder: Path = CONFIG) -> tuple[dict[str, Any], Plan]:
-    """Return the resolved configuration and its plan.
+    """Return the resolved configuration and the plan of all its runs, whatever is selected.
 
     Args:
         given: The settings from the command line.
@@ -33,7 +35,7 @@ def load_config_and_plan(given: Mapping[str, Any], folder: Path = CONFIG) -> tup
         ConfigError: The workflow would refuse this configuration.
     """
     project = Project.resolve(given, folder)
-    return project.settings, project.plan()
+    return project.settings, project.whole_plan()
 
 
 def add_config(parser: argparse.ArgumentParser) -> None:
@@ -41,7 +43,7 @@ def add_config(parser: argparse.ArgumentParser) -> None:
     order = "From highest to lowest precedence: these flags, --config, --configfile, config/local.yaml."
     group = parser.add_argument_group("configuration", order)
     group.add_argument(
-        "--scale", metavar="NAME", help="the size of the runs: quick, laptop, workstation, full_cpu, paper, or your own"
+        "--scale", metavar="NAME", help="the size of the runs: quick, paper, or another in config/scales"
     )
     group.add_argument(
         "--study",
@@ -58,6 +60,24 @@ def add_config(parser: argparse.ArgumentParser) -> None:
         type=_local,
         metavar="SOURCE=PATH",
         help="read a data set or trace from this path instead of downloading it; may be repeated",
+    )
+    group.add_argument(
+        "--only",
+        action="extend",
+        default=[],
+        type=lambda text: [name.strip() for name in text.split(",")],
+        metavar="NAME[:DATASET]",
+        help="train only a part: a result, claim or experiment such as fedswe/table_2, a study, headline, papers or "
+        "audits. For several, repeat the flag or use commas",
+    )
+    group.add_argument(
+        "--budget",
+        type=_budget,
+        metavar="HOURS",
+        help="train only the most valuable pieces that fit into so many GPU-hours or, without a GPU, CPU-hours",
+    )
+    group.add_argument(
+        "--rehearse", action="store_true", default=None, help="try the selection with a few rounds; judges nothing"
     )
     group.add_argument("--device", choices=["auto", "cpu", "cuda"], help="where to train")
     group.add_argument("--offline", action=argparse.BooleanOptionalAction, help="never use the network")
@@ -81,6 +101,13 @@ def _local(text: str) -> tuple[str, str]:
     return match[1], match[2]
 
 
+def _budget(text: str) -> float:
+    with suppress(ValueError):
+        if 0 < float(text) < math.inf:
+            return float(text)
+    raise argparse.ArgumentTypeError(f"{text!r}: expected a number of hours above 0")
+
+
 def _pairs(text: str) -> list[str]:
     """Split Make's CONFIG into key=value pairs. Values may contain spaces; with single quotes, shell rules apply."""
     pairs = shlex.split(text) if "'" in text else re.split(r" +(?=[A-Za-z_]\w*=)", text.strip())
@@ -96,6 +123,9 @@ def given_settings(arguments: argparse.Namespace) -> dict[str, Any]:
         "scale": arguments.scale,
         "studies": list(dict.fromkeys(studies)) or None,
         "local": dict(arguments.local) or None,
+        "only": list(dict.fromkeys(getattr(arguments, "only", []))) or None,  # programs may build their own arguments
+        "budget": getattr(arguments, "budget", None),
+        "rehearse": getattr(arguments, "rehearse", None),
         "device": arguments.device,
         "offline": arguments.offline,
     }

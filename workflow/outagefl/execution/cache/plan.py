@@ -118,6 +118,7 @@ class Plan:
         experiments: The experiments, by ``<study>/<experiment>``.
         sources: The sources that the plan uses.
         searches: The hyperparameters that are tuned by a range search. Its trials are not among the ``runs``.
+        notes: What the user should know about the selection that this plan is the result of.
     """
 
     catalog: Mapping[str, Source] = field(default_factory=dict)
@@ -129,6 +130,33 @@ class Plan:
     _inputs_of: dict[str, dict[str, str]] = field(default_factory=dict)  # the inputs of runs, by the fields behind them
     _choice_of: dict[str, str] = field(default_factory=dict)  # the choices of runs, by their specs without the seed
     searches: dict[str, RangeSearch] = field(default_factory=dict)
+    notes: list[str] = field(default_factory=list)
+
+    @property
+    def whole_experiments(self) -> dict[str, Experiment]:
+        """The experiments that have all their runs. Only these get their own comparisons, tables and figures."""
+        return {name: experiment for name, experiment in self.experiments.items() if not experiment.is_partial}
+
+    def part(self, experiments: Mapping[str, Experiment]) -> "Plan":
+        """Return the plan of some of its experiments, or of parts of them, with only what their runs need."""
+        runs = {path for each in experiments.values() for path, _ in (*each.members, *each.more)}
+        tuned = {self.runs[path].inputs.get("choice") for path in runs}
+        choices = {path: choice for path, choice in self.choices.items() if path in tuned}
+        searches = {path: search for path, search in self.searches.items() if path in tuned}
+        runs.update(path for choice in choices.values() for path in choice.runs)
+        read = {path for run in runs for path in self.runs[run].inputs.values() if path in self.inputs}
+        read.update(path for search in searches.values() for path in search.inputs)
+        inputs = {each for path in read for each in with_needs(self, path)}
+        sources = {self.inputs[path].source for path in inputs}
+        return Plan(
+            self.catalog,
+            runs={path: run for path, run in self.runs.items() if path in runs},
+            inputs={path: planned for path, planned in self.inputs.items() if path in inputs},
+            choices=choices,
+            experiments=dict(experiments),
+            sources={name: source for name, source in self.sources.items() if name in sources},
+            searches=searches,
+        )
 
     def add_run(self, spec: Spec, method: str = "") -> str:
         """Plan a run and everything that it needs, and return the run's path."""
@@ -246,6 +274,11 @@ def make_plan(config: Settings, catalog: Mapping[str, Source], wanted: sequentia
             further = sequential.with_more_seeds(ordinary, (wanted or {}).get(f"{study}/{name}", []))
             more = [(plan.add_run(member.spec, member.method), member) for member in further]
             plan.experiments[f"{study}/{name}"] = Experiment(study, name, experiment.title, analysis, runs, more)
+    return with_described_inputs(plan, config)
+
+
+def with_described_inputs(plan: Plan, config: Settings) -> Plan:
+    """Add the data sets and traces that the key ``describe`` names to a plan, and return it."""
     for what, component in expand.inputs_to_describe(config.content):
         plan.add_input(what, {what: component})
     return plan

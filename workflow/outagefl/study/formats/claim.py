@@ -170,6 +170,11 @@ class Claim:
         """The factors that an experiment must have for the claim to be judged on it."""
         return [*self.required_levels, *self.restrictions, *self.each]
 
+    def compares(self, levels: Mapping[str, str], method: str) -> bool:
+        """Return whether the claim measures the runs of a method in the setting with these levels of the factors."""
+        restrictions = self.restrictions.items()
+        return method in self.methods and all(levels.get(factor) in allowed for factor, allowed in restrictions)
+
     def under(self, protocol: str) -> dict[str, list[str]]:
         """Return the claim's ``restrictions`` when it is tested under a protocol."""
         return self.restrictions if PROTOCOL in self.factors else {PROTOCOL: [protocol], **self.restrictions}

@@ -1,0 +1,72 @@
+"""Plan the named results of a scale: their cells, the runs in them, and the published values that they read."""
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from outagefl import packaged
+from outagefl.analysis.named.cells import Cell, CellFinder
+from outagefl.analysis.named.contents import Entry
+from outagefl.execution.cache.plan import Plan
+from outagefl.study.expand import StudyContent, analysis_of
+from outagefl.study.formats.result import NamedResult
+from outagefl.study.settings import ResolvedStudy, Settings
+
+PUBLISHED = ("published", "curves")  # the keys of an analysis that name files
+
+
+@dataclass(frozen=True)
+class PlannedResult:
+    """A named result with all that determines it.
+
+    Attributes:
+        entry: Its line in the table of contents.
+        result: Its declaration.
+        cells: Its cells, with the planned runs.
+        analysis: The analysis of its first experiment, in the form that is hashed.
+        published_files: The paths of the study's published values and curves.
+    """
+
+    entry: Entry
+    result: NamedResult
+    cells: list[Cell]
+    analysis: dict[str, Any]
+    published_files: list[str]
+
+
+def planned_results(
+    settings: Settings, plan: Plan, full: Mapping[str, StudyContent], checks: Collection[str]
+) -> Iterator[PlannedResult]:
+    """Yield the named results of all studies, in their order.
+
+    Args:
+        settings: The resolved configuration.
+        plan: The planned runs.
+        full: The content of each study's file.
+        checks: The theory checks that are computed, as ``<study>/<check>``.
+    """
+    for study, declared in settings.study_settings.items():
+        if not declared.results:
+            continue
+        finder = CellFinder(study, full[study], [each for each in plan.experiments.values() if each.study == study])
+        for name, result in declared.results.items():
+            if result.theory and f"{study}/{result.theory}" not in checks:  # a scale may have removed it
+                continue
+            cells = finder.cells(result)
+            analysis = _analysis(study, declared, full[study], result, plan)
+            paths = [each.get(key) for each in (analysis, declared.content["analysis"]) for key in PUBLISHED]
+            files = [str(file) for file in map(packaged.find, dict.fromkeys(filter(None, paths))) if file.is_file()]
+            yield PlannedResult(Entry.of(study, name, result, cells), result, cells, analysis, files)
+
+
+def _analysis(
+    study: str, declared: ResolvedStudy, full: StudyContent, result: NamedResult, plan: Plan
+) -> dict[str, Any]:
+    """Return the analysis of a result's first experiment, whether or not the plan has that experiment."""
+    name = next(iter(result.experiments or full["experiments"]))
+    if experiment := plan.experiments.get(f"{study}/{name}"):
+        return experiment.analysis
+    analysis = analysis_of(study, full, name)
+    # The study's file names its published values relative to its own folder. The resolved study has located them.
+    located = declared.content["analysis"] | declared.content["experiments"].get(name, {}).get("analysis", {})
+    return analysis | {key: located[key] for key in PUBLISHED if key in located}

@@ -1,0 +1,64 @@
+"""Write the files of a named result."""
+
+import shutil
+from pathlib import Path
+
+from outagefl.analysis.claims.fidelity import AS_PUBLISHED, Fidelity, run_differences
+from outagefl.analysis.distinct_styles import distinct_looks
+from outagefl.analysis.drawing import save, theme
+from outagefl.analysis.named.cells import Cell, Cells
+from outagefl.analysis.named.figure import draw
+from outagefl.analysis.named.table import tabulate
+from outagefl.analysis.runs import data_note, read_record
+from outagefl.analysis.writers import write_csv, write_html, write_latex
+from outagefl.conversion import as_model
+from outagefl.execution.provenance.steps import Step
+from outagefl.files import replacing
+from outagefl.study.expand import ExperimentRun
+from outagefl.study.formats.result import NamedResult
+from outagefl.study.settings import ExperimentAnalysis
+
+REHEARSAL = "a rehearsal of a few rounds, which says nothing about the paper"
+
+
+def write_named_result(step: Step, root: Path) -> None:
+    """Write the table or figure of a step that ``analysis.outputs`` has planned.
+
+    Args:
+        step: The step.
+        root: The results folder.
+    """
+    result = as_model(NamedResult, step.params["result"])
+    if result.theory:
+        for suffix, target in step.output.items():
+            with replacing(target) as new:
+                shutil.copyfile(str(step.input[suffix]), new)
+        return
+    study, name = step.wildcards["study"], step.wildcards["result"]
+    analysis = as_model(ExperimentAnalysis, step.params["analysis"])
+    cells = Cells(study, step.params["full"], analysis, [Cell(**row) for row in step.params["rows"]], root)
+    data = data_note(cells.index(), root)
+    deviations = REHEARSAL if step.params["is_rehearsal"] else _deviations(cells)
+    if result.table:
+        table = tabulate(result, cells)
+        parts = [f"{result.heading(name)}: {result.title}.", table.caption, result.note]
+        parts += [f"Data: {data}." if data else "", f"These runs are {deviations}." if deviations else ""]
+        caption = " ".join(filter(None, parts))
+        write_csv(table.tidy, step.output["csv"])
+        write_latex(table.shown, step.output["tex"], caption, f"{study}-{name}".replace("_", "-"), table.marks)
+        write_html(table.shown, step.output["html"], caption, table.marks)
+    else:
+        with theme(), distinct_looks(list(dict.fromkeys(cell.method for cell in cells.cells))):
+            figure = draw(result, cells)
+        save(figure, step.output["pdf"], step.output["png"], note="; ".join(filter(None, [data, deviations])))
+
+
+def _deviations(cells: Cells) -> str:
+    """Say in which settings the runs differ from the paper's. Empty if they do not."""
+    differences = []
+    for cell in cells.cells:
+        for seed, path in cell.runs[:1]:
+            ours = ExperimentRun(cell.levels, cell.method, seed, read_record(cells.root / path, "spec"))
+            differences += run_differences(ours, ExperimentRun(cell.levels, cell.method, seed, cell.spec))
+    fidelity = Fidelity.of(each for each in differences if each.level != AS_PUBLISHED)
+    return f"not the paper's in every setting ({fidelity.differences})" if fidelity.differences else ""

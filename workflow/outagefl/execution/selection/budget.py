@@ -1,0 +1,106 @@
+"""Spend a budget of training hours on whole pieces."""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from math import ceil
+
+from outagefl.errors import ConfigError
+from outagefl.execution.cache.plan import Plan
+from outagefl.execution.provenance.steps import listed
+from outagefl.execution.selection.pieces import Piece
+
+NAMED = 8  # how many of the pieces that are left out a note names
+
+
+@dataclass
+class Budget:
+    """The hours that a selection may cost, and the runs that they pay for so far.
+
+    Finished runs of the selection count as spent. So the same command always selects the same pieces, however often it
+    is interrupted, and a larger budget adds to them.
+
+    Attributes:
+        hours: The budget.
+        unit: ``GPU-hours`` or ``CPU-hours``.
+        plan: The plan that has all the runs.
+        seconds: The estimated training time of each run.
+        paid: The seconds of each run and tuning search that is paid for, by path.
+    """
+
+    hours: float
+    unit: str
+    plan: Plan
+    seconds: Mapping[str, float]
+    paid: dict[str, float] = field(default_factory=dict)
+
+    @property
+    def spent(self) -> float:
+        """The hours that are paid for."""
+        return sum(self.paid.values()) / 3600
+
+    def price(self, runs: Iterable[str]) -> float:
+        """Return the hours that these runs would add."""
+        return sum(seconds for path, seconds in self._costs(runs).items() if path not in self.paid) / 3600
+
+    def buy(self, runs: Collection[str]) -> bool:
+        """Pay for all these runs if the budget allows it. Return whether they are paid for."""
+        price = self.price(runs)
+        if price and self.spent + price > self.hours:
+            return False
+        self.count_as_spent(runs)
+        return True
+
+    def count_as_spent(self, runs: Iterable[str]) -> None:
+        """Pay for these runs, even if that exceeds the budget."""
+        self.paid |= self._costs(runs)
+
+    def take(self, pieces: Sequence[Piece], finished: Collection[str]) -> list[Piece]:
+        """Go through the pieces in their order, and return those that still fit. Raise ConfigError if none does."""
+        self.count_as_spent(path for piece in pieces for path in piece.runs if path in finished)
+        taken = [piece for piece in pieces if self.buy(piece.runs)]
+        if pieces and not taken:
+            cheapest = min(pieces, key=lambda piece: self.price(piece.runs))
+            raise ConfigError(
+                f"budget: {self.hours:g} {self.unit} buy nothing; the cheapest piece, {cheapest}, "
+                f"needs {_rounded_up(self.spent + self.price(cheapest.runs))}"
+            )
+        return taken
+
+    def describe(self, pieces: Sequence[Piece]) -> str:
+        """Say what the budget has bought of the selected pieces, and what it leaves out."""
+        left_out = [piece for piece in pieces if self.price(piece.runs)]
+        text = f"the budget of {self.hours:g} {self.unit} takes "
+        if not left_out:
+            return f"{text}the whole selection, which is estimated at {self.spent:.3g}"
+        prices = [f"{piece} ({_rounded_up(self.price(piece.runs))})" for piece in left_out]
+        total = self.spent + self.price(path for piece in left_out for path in piece.runs)
+        return (
+            f"{text}{len(pieces) - len(left_out)} of {len(pieces)} pieces, estimated at {self.spent:.3g} with the runs "
+            f"that are finished. It leaves out, with the hours that each would add: {listed(prices, NAMED)}. "
+            f"--budget {_rounded_up(total)} would take all"
+        )
+
+    def _costs(self, runs: Iterable[str]) -> dict[str, float]:
+        """Return the seconds of these runs, and of the tuning that they wait for."""
+        costs = {}
+        for path in runs:
+            costs[path] = self._seconds_of(path)
+            tuning = self.plan.runs[path].inputs.get("choice", "")
+            if search := self.plan.searches.get(tuning):
+                costs[tuning] = search.most_runs * costs[path]
+            elif choice := self.plan.choices.get(tuning):
+                costs |= {each: self._seconds_of(each) for each in choice.runs}
+        return costs
+
+    def _seconds_of(self, path: str) -> float:
+        if path not in self.seconds:
+            raise ConfigError(
+                f"budget: the cost of {path} is unknown; run `outagefl estimate` without a budget first, which times it"
+            )
+        return self.seconds[path]
+
+
+def _rounded_up(hours: float) -> str:
+    """Format hours with three digits, never below their value, so that they suffice as a budget."""
+    step = 10.0 ** (int(f"{hours:e}".partition("e")[2]) - 2)
+    return f"{ceil(hours / step) * step:g}"

@@ -1,0 +1,76 @@
+"""Find the pieces that the entries of ``--only`` name."""
+
+from collections.abc import Iterable, Sequence
+from difflib import get_close_matches
+
+from outagefl.errors import ConfigError, require_known
+from outagefl.execution.selection.pieces import Claims, Piece
+from outagefl.study.folders import FULL_SCALE
+from outagefl.study.settings import Settings
+
+HEADLINE, PAPERS, AUDITS = GROUPS = ("headline", "papers", "audits")
+FORMS = f"{', '.join(GROUPS)}, a study, or STUDY/NAME with the name of a result, claim or experiment"
+
+
+def named_pieces(entries: Iterable[str], pieces: Sequence[Piece], settings: Settings, claims: Claims) -> list[Piece]:
+    """Return the pieces that any of the entries names, in their given order.
+
+    Args:
+        entries: Names such as ``headline`` or ``fedswe/table_2``. ``:cifar10`` after a name narrows it to a data set.
+        pieces: All pieces of the plan.
+        settings: The resolved configuration.
+        claims: The claims of its studies.
+
+    Raises:
+        ConfigError: An entry names nothing that this configuration can make.
+    """
+    chosen: set[int] = set()
+    for entry in entries:
+        name, _, dataset = entry.partition(":")
+        named = {position for position, piece in enumerate(pieces) if name in _names_of(piece)}
+        if not named:
+            _require_computed(name, pieces, settings, claims)
+        if dataset:
+            require_known("data set", [dataset], (pieces[position].dataset for position in named), f"only: {entry}")
+        chosen |= {position for position in named if dataset in ("", pieces[position].dataset)}
+    return [pieces[position] for position in sorted(chosen)]
+
+
+def _names_of(piece: Piece) -> list[str]:
+    """Return every name that selects a piece. A study's name alone stands for its paper, without our audits."""
+    groups = [AUDITS if piece.is_audit else PAPERS, *([HEADLINE] if piece.is_headline else [])]
+    whole_paper = [] if piece.is_audit else [piece.study]
+    return [*groups, *whole_paper, *(f"{piece.study}/{name}" for name in (piece.name, *groups))]
+
+
+def _require_computed(name: str, pieces: Sequence[Piece], settings: Settings, claims: Claims) -> None:
+    """Raise ConfigError for a name without runs, unless it is a result or claim that needs no training."""
+    study, _, part = name.partition("/")
+    if declared := settings.study_settings.get(study):
+        result, claim = declared.results.get(part), claims.get(study, {}).get(part)
+        if result and result.omitted:
+            raise ConfigError(f"only: {name} is not reproduced. {result.omitted}")
+        if (result and not result.experiments) or (claim and claim.finding):
+            return
+        if result or claim or part in (*declared.experiments, *GROUPS, ""):
+            raise ConfigError(f"only: {name} has no runs at scale {settings.scale}; expected a name that has some")
+    elif name in GROUPS:
+        raise ConfigError(f"only: {name} has no runs at scale {settings.scale}; expected a name that has some")
+    valid = {each for piece in pieces for each in _names_of(piece)}
+    valid |= {f"{study}/{part}" for study, declared in settings.study_settings.items() for part in declared.results}
+    valid |= {f"{study}/{part}" for study, own in claims.items() for part in own}
+    raise ConfigError(f"only: unknown name {name!r}; {_advice(name, valid, settings)}")
+
+
+def _advice(name: str, valid: set[str], settings: Settings) -> str:
+    study, slash, _ = name.partition("/")
+    if study in settings.study_settings and slash and not settings.study_settings[study].results:
+        expected = f"scale {settings.scale} has no named results of {study}; try --scale {FULL_SCALE}"
+    else:
+        expected = f"expected {FORMS} (studies: {', '.join(settings.studies)})"
+    by_spelling = {each.lower(): each for each in sorted(valid)}
+    wanted = name.lower().replace(" ", "_")
+    nearest = [each for each in by_spelling if each.endswith(f"/{wanted}")] or get_close_matches(wanted, by_spelling)
+    if not nearest:
+        return expected
+    return f"did you mean {' or '.join(repr(by_spelling[each]) for each in nearest)}? Otherwise {expected}"

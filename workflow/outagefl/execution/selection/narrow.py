@@ -1,0 +1,100 @@
+"""Narrow a plan to the user's selection, and to what is already trained."""
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
+
+from outagefl.execution.cache.jobs import seconds_of_runs
+from outagefl.execution.cache.plan import Plan, with_needs
+from outagefl.execution.selection.budget import Budget
+from outagefl.execution.selection.names import named_pieces
+from outagefl.execution.selection.pieces import Claims, Member, Piece, pieces_of
+from outagefl.study.settings import Settings
+
+Cell = tuple[str, ...]  # a study, an experiment, a method and the levels of the factors: the runs of all seeds
+
+
+def selected_plan(whole: Plan, settings: Settings, claims: Claims, finished: Collection[str]) -> Plan:
+    """Return the plan of what ``only``, ``budget`` and ``unavailable`` leave to train.
+
+    It also has every other piece that needs no further run. So the report keeps what earlier selections have trained.
+
+    Args:
+        whole: The plan of the whole configuration.
+        settings: The resolved configuration.
+        claims: The claims of its studies.
+        finished: The paths of the finished runs.
+
+    Raises:
+        ConfigError: A name in ``only`` is unknown, or the budget buys nothing.
+    """
+    pieces = pieces_of(whole, settings, claims)
+    asked = named_pieces(settings.only, pieces, settings, claims) if settings.only else pieces
+    asked = _without_sources(asked, whole, settings.unavailable, finished)
+    budget = None
+    taken = asked
+    if settings.budget:
+        unit = "GPU-hours" if settings.device == "cuda" else "CPU-hours"
+        budget = Budget(settings.budget, unit, whole, seconds_of_runs(settings, whole))
+        taken = budget.take(asked, finished)
+    available = {*finished, *(path for piece in taken for path in piece.runs)}
+    notes = [budget.describe(asked)] if budget else []
+    available |= _further_seeds(whole, [piece for piece in taken if piece.is_headline], budget, finished)
+    plan = _narrowed(whole, [*taken, *(piece for piece in pieces if piece.runs <= available)], available)
+    plan.notes += notes
+    return plan
+
+
+def finished_plan(whole: Plan, settings: Settings, claims: Claims, finished: Collection[str]) -> Plan:
+    """Return the plan of the pieces whose runs are all finished. The arguments are those of ``selected_plan``."""
+    pieces = [piece for piece in pieces_of(whole, settings, claims) if all(path in finished for path in piece.runs)]
+    return _narrowed(whole, pieces, finished)
+
+
+def _cell(member: Member) -> Cell:
+    experiment, _, run = member
+    return (experiment.study, experiment.name, run.method, *run.factors.values())
+
+
+def _without_sources(
+    pieces: Sequence[Piece], plan: Plan, sources: Collection[str], finished: Collection[str]
+) -> list[Piece]:
+    """Remove the cells that cannot be trained without these sources."""
+    lost_inputs = {
+        path for path in plan.inputs if any(plan.inputs[each].source in sources for each in with_needs(plan, path))
+    }
+    lost_runs = {path for path, run in plan.runs.items() if not lost_inputs.isdisjoint(run.inputs.values())}
+    lost_runs.difference_update(finished)
+    lost = {_cell(member) for piece in pieces for member in piece.members if member[1] in lost_runs}
+    kept = [
+        replace(piece, members=tuple(each for each in piece.members if _cell(each) not in lost)) for piece in pieces
+    ]
+    return [piece for piece in kept if piece.members]
+
+
+def _further_seeds(plan: Plan, pieces: Iterable[Piece], budget: Budget | None, finished: Collection[str]) -> set[str]:
+    """Return the runs that interim analyses have requested for these pieces, as far as the budget pays for them."""
+    requested: dict[Cell, set[str]] = {}
+    for experiment in plan.experiments.values():
+        for path, run in experiment.more:
+            requested.setdefault(_cell((experiment, path, run)), set()).add(path)
+    by_claim: dict[tuple[str, str], set[str]] = {}  # an analysis needs the seeds on all the claim's data sets
+    for piece in pieces:
+        runs = (path for member in piece.members for path in requested.get(_cell(member), ()))
+        by_claim.setdefault((piece.study, piece.name), set()).update(runs)
+    if budget:
+        budget.count_as_spent(path for runs in by_claim.values() for path in runs if path in finished)
+    return {path for runs in by_claim.values() if not budget or budget.buy(runs) for path in runs}
+
+
+def _narrowed(whole: Plan, pieces: Iterable[Piece], available: Collection[str]) -> Plan:
+    """Return the plan of these pieces, with those of their further seeds that are among the ``available`` runs."""
+    cells = {_cell(member) for piece in pieces for member in piece.members}
+    experiments = {}
+    for name, experiment in whole.experiments.items():
+        members = [(path, run) for path, run in experiment.members if _cell((experiment, path, run)) in cells]
+        more = [(path, run) for path, run in experiment.more if _cell((experiment, path, run)) in cells]
+        more = [(path, run) for path, run in more if path in available]
+        if members:
+            is_partial = len(members) < len(experiment.members)
+            experiments[name] = replace(experiment, members=members, more=more, is_partial=is_partial)
+    return whole.part(experiments)

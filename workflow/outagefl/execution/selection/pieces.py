@@ -1,0 +1,103 @@
+"""Divide a plan into pieces: the smallest parts that are worth training, because each answers something."""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from enum import IntEnum
+
+from outagefl.execution.cache.plan import Experiment, Plan
+from outagefl.study.expand import ExperimentRun
+from outagefl.study.formats.claim import PROTOCOL, Claim
+from outagefl.study.settings import ResolvedStudy, Settings
+
+Claims = Mapping[str, Mapping[str, Claim]]  # study → id → claim
+Member = tuple[Experiment, str, ExperimentRun]  # a run of an experiment, with its path
+
+
+class Worth(IntEnum):
+    """The kinds of pieces, in the order in which a budget is spent on them."""
+
+    MAIN_CLAIM = 0  # a headline claim with the role lead
+    HEADLINE_CLAIM = 1
+    RESULT = 2
+    CLAIM = 3
+    EXPERIMENT = 4
+
+
+@dataclass(frozen=True)
+class Piece:
+    """The runs of one result, claim or experiment on one data set.
+
+    Attributes:
+        study: Its study.
+        name: The name of the result or experiment, or the id of the claim.
+        worth: What kind of piece it is.
+        dataset: The kind of its data set, such as ``cifar10``.
+        is_audit: Whether it needs an experiment that is not in the paper.
+        members: Its runs.
+    """
+
+    study: str
+    name: str
+    worth: Worth
+    dataset: str
+    is_audit: bool
+    members: tuple[Member, ...]
+
+    @property
+    def runs(self) -> set[str]:
+        """The paths of its runs."""
+        return {path for _, path, _ in self.members}
+
+    @property
+    def is_headline(self) -> bool:
+        """Whether it belongs to a headline claim."""
+        return self.worth <= Worth.HEADLINE_CLAIM
+
+    def __str__(self) -> str:
+        return f"{self.study}/{self.name}:{self.dataset}"
+
+
+def pieces_of(plan: Plan, settings: Settings, claims: Claims) -> list[Piece]:
+    """Return all pieces of a plan in the order of their worth. Equal ones keep the order of the studies' files."""
+    pieces = []
+    for study, declared in settings.study_settings.items():
+        experiments = {each.name: each for each in plan.experiments.values() if each.study == study}
+        for name, worth, members in _parts(declared, experiments, claims.get(study, {})):
+            by_dataset: dict[str, list[Member]] = {}
+            for member in members:
+                by_dataset.setdefault(member[2].spec["dataset"]["kind"], []).append(member)
+            is_audit = any(declared.experiments[experiment.name].audit for experiment, _, _ in members)
+            pieces += [Piece(study, name, worth, dataset, is_audit, tuple(own)) for dataset, own in by_dataset.items()]
+    return sorted(pieces, key=lambda piece: piece.worth)
+
+
+def _parts(
+    study: ResolvedStudy, experiments: Mapping[str, Experiment], claims: Mapping[str, Claim]
+) -> Iterator[tuple[str, Worth, list[Member]]]:
+    """Yield the name, the worth and the runs of each claim, result and experiment of a study."""
+
+    def members(names: Iterable[str], is_wanted: Callable[[Mapping[str, str], str], bool]) -> list[Member]:
+        planned = [experiments[name] for name in names if name in experiments]
+        return [
+            (each, path, run) for each in planned for path, run in each.members if is_wanted(run.factors, run.method)
+        ]
+
+    for name, claim in claims.items():
+        if claim.experiment in experiments:
+            compared = members([claim.experiment], claim.compares)
+            yield name, _worth(claim), compared if PROTOCOL in claim.factors else _deciding(compared, study.protocols)
+    for name, result in study.results.items():
+        yield name, Worth.RESULT, members(result.experiments, result.shows)
+    for name in experiments:
+        yield name, Worth.EXPERIMENT, members([name], lambda levels, method: True)
+
+
+def _worth(claim: Claim) -> Worth:
+    if not claim.headline:
+        return Worth.CLAIM
+    return Worth.MAIN_CLAIM if claim.role == "lead" else Worth.HEADLINE_CLAIM
+
+
+def _deciding(members: list[Member], protocols: list[str]) -> list[Member]:
+    """Keep the runs under the protocols that decide claims. If there are none, the claim is tested on all runs."""
+    return [member for member in members if member[2].factors.get(PROTOCOL) in protocols] or members

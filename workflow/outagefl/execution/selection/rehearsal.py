@@ -1,0 +1,30 @@
+"""A rehearsal: every selected setting and method with its real data and network, but for one seed and a few rounds."""
+
+from dataclasses import replace
+
+from outagefl.execution.cache.plan import Plan
+from outagefl.study.typed_run import Spec
+
+ROUNDS = 3  # or simulated seconds
+IMAGES = 256  # that an evaluation takes, where the engine lets one choose
+
+
+def rehearsal_of(plan: Plan) -> Plan:
+    """Return a plan with the same experiments, in which a short run stands in for the seeds of each cell."""
+    short = Plan(plan.catalog, notes=plan.notes)
+    for name, experiment in plan.experiments.items():
+        first_seed = experiment.members[0][1].seed
+        runs = [replace(run, spec=_shortened(run.spec)) for _, run in experiment.members if run.seed == first_seed]
+        members = [(short.add_run(run.spec, run.method), run) for run in runs]
+        short.experiments[name] = replace(experiment, members=members, more=[])
+    return short
+
+
+def _shortened(spec: Spec) -> Spec:
+    """Return the spec of a run with a few rounds of one training step each."""
+    length = "horizon" if "horizon" in spec else "rounds"
+    evaluation = {**spec["evaluation"], "every": 1}
+    if images := {"server": "train_images", "events": "images"}.get(spec["engine"]):
+        evaluation[images] = min(evaluation.get(images) or IMAGES, IMAGES)
+    training = {**spec["training"], "steps": 1, "unit": "batches"}
+    return {**spec, length: min(spec[length], ROUNDS), "training": training, "evaluation": evaluation}

@@ -1,0 +1,9 @@
+"""Write one of a paper's figures."""
+
+from pathlib import Path
+
+from outagefl.analysis.named.write import write_named_result
+from outagefl.execution.provenance.steps import script_step
+
+with script_step(snakemake) as step:
+    write_named_result(step, Path("results"))
