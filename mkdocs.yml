@@ -26,6 +26,7 @@ nav:
       - docs/how_to/share.md
       - docs/how_to/upgrading.md
   - Reference:
+      - docs/reference/results.md
       - docs/reference/commands.md
       - docs/reference/options.md
       - docs/reference/plugins.md
