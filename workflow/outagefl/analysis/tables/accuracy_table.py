@@ -18,6 +18,7 @@ from outagefl.analysis.writers import Table
 KEYS = ["setting", "method", "metric"]
 DIGITS = {"train": 1, "test": 1, "loss": 3, AREA: 0}
 DIVERGED = "†"
+DIVERGED_NOTE = f"{DIVERGED}: training diverged in at least one run, which is scored at chance level from then on."
 
 
 def tabulate(
@@ -74,7 +75,5 @@ def _caption(tidy: pd.DataFrame, tail: float, aided: Sequence[str]) -> str:
     if tidy["published_mean"].notna().any():
         parts.append("Paper: the published values, which come from the full-size study.")
     if tidy["diverged"].any():
-        parts.append(
-            f"{DIVERGED}: training diverged in at least one run, which is scored at chance level from then on."
-        )
+        parts.append(DIVERGED_NOTE)
     return " ".join(parts)

@@ -44,7 +44,7 @@ def tabulate(
         if looked_at.empty:
             raise DataError(f"targets: {dataset}: no evaluated round is a multiple of {looked_for['every']}")
         for target in looked_for["accuracy"]:
-            rounds = 0.0 if target <= chance else first_round(looked_at, target)
+            rounds = round_at_target(looked_at, target, chance)
             rows.append({"setting": where, "method": method, "dataset": dataset, "target": target, "rounds": rounds})
     tidy = pd.DataFrame(rows).astype({"target": float})
     paper = published_beside(index, root, published, ["rounds"])
@@ -52,6 +52,11 @@ def tabulate(
     tidy = tidy.merge(paper.astype({"target": float}), on=KEYS, how="left", validate="one_to_one")
     shown = arrange(_cells(tidy), index, ["target", "source"], "text")
     return Table(tidy, shown, _caption(tidy, chance, targets))
+
+
+def round_at_target(curve: pd.DataFrame, target: float, chance: float) -> float:
+    """Return the first round at which a curve reaches a target, or 0 if guessing (``chance``, in %) reaches it."""
+    return 0.0 if target <= chance else first_round(curve, target)
 
 
 def _cells(tidy: pd.DataFrame) -> pd.DataFrame:

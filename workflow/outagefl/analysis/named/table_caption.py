@@ -1,0 +1,85 @@
+"""Explain the numbers and signs in a paper's table."""
+
+import math
+from collections.abc import Iterator, Sequence
+
+from outagefl.analysis.named.cells import Cells
+from outagefl.analysis.named.table_values import Entry, Number
+from outagefl.analysis.runs import AREA, last_rounds
+from outagefl.analysis.styles import counted, label, symbol
+from outagefl.analysis.tables.accuracy_table import DIVERGED_NOTE
+from outagefl.analysis.writers import DASH, NEVER
+from outagefl.study.formats.result_table import TableLayout
+
+PARTIAL = "*"  # follows a value that comes from only some of its cells
+
+
+def caption(layout: TableLayout, entries: Sequence[Entry], cells: Cells, *, is_marked: bool) -> str:
+    """Return the sentences that follow a table's title.
+
+    Args:
+        layout: The table's layout.
+        entries: Its entries.
+        cells: Its cells.
+        is_marked: Whether the table marks the best methods.
+    """
+    parts = [*_metrics(layout, cells), _seeds(entries), *_published(layout, entries)]
+    if is_marked:
+        aided = [label(method) for method in cells.analysis.aided if any(method == c.method for c in cells.cells)]
+        exceptions = f" except {', '.join(aided)}" if aided else ""
+        parts.append(f"Bold and underlined: the best and the second best of the methods{exceptions}.")
+    if shares := dict.fromkeys(f"{entry.trained} of {entry.cells}" for entry in entries if entry.is_partial):
+        parts.append(f"{PARTIAL}: only {' or '.join(shares)} combinations behind this value are trained.")
+    if any(entry.diverged for entry in entries):
+        parts.append(DIVERGED_NOTE)
+    return " ".join(parts)
+
+
+def _metrics(layout: TableLayout, cells: Cells) -> Iterator[str]:
+    """Yield a sentence for each kind of value in the table."""
+    metrics = set(layout.metrics)
+    tail = last_rounds(cells.analysis.tail)
+    if layout.best_of:
+        yield f"Best: with the highest mean test accuracy over the {tail}."
+    if metrics & {"train", "test"}:
+        yield f"Accuracies are in %, averaged over the {tail}."
+    if "loss" in metrics:
+        yield f"Loss: the test loss, averaged over the {tail}."
+    if AREA in metrics:
+        yield f"{AREA}: the area under the curve of the test accuracy (% · virtual seconds)."
+    if "age" in metrics:
+        unit = "virtual seconds" if cells.settings["engine"] == "events" else "rounds"
+        yield f"Mean age: the age of information in {unit}, averaged over clients and over the {tail}."
+    if "rounds" in metrics:
+        yield (
+            "Each number is the first round at which the test accuracy, averaged over seeds, reaches the target "
+            f"(0: the target is at most chance level; {NEVER}: it is never reached)."
+        )
+    if layout.baseline:
+        yield (
+            f"Each run is paired with the run of {label(layout.baseline)} that has the same setting and seed, and both "
+            f"are scored by their accuracy over the {tail}."
+        )
+    if layout.mean_over:
+        yield f"Values pool all levels of: {', '.join(map(symbol, layout.mean_over))}."
+
+
+def _seeds(entries: Sequence[Entry]) -> str:
+    counts = sorted({entry.seeds for entry in entries if entry.trained})
+    if not counts:
+        return "None of its runs is trained yet."
+    seeds = counted(str(counts[0]), "seeds") if len(counts) == 1 else f"{counts[0]} to {counts[-1]} seeds"
+    return f"Our values come from {seeds}."
+
+
+def _published(layout: TableLayout, entries: Sequence[Entry]) -> Iterator[str]:
+    values = [value for entry in entries for value in entry.values]
+    numbers = [side for value in values for side in (value.ours, value.published) if isinstance(side, Number)]
+    if any(not math.isnan(number.sd) for number in numbers):
+        yield "± is the standard deviation over seeds."
+    published = {value.name for value in values if value.published is not None}
+    if published - set(layout.best_of):
+        has_gaps = any(value.published is None and value.name in published for value in values)
+        yield f"Paper: the published value ({DASH}: none is known)." if has_gaps else "Paper: the published value."
+    if published & set(layout.best_of):
+        yield "The paper's best levels are those that this study uses in its other experiments."
