@@ -1,5 +1,6 @@
 """Check the named results of a study against the study, before anything is trained."""
 
+from outagefl.analysis.named import figure_check, table_check
 from outagefl.errors import require_known
 from outagefl.study.expand import StudyContent, level_label
 from outagefl.study.formats.result import NamedResult
@@ -25,3 +26,7 @@ def check_result(result: NamedResult, full: StudyContent, where: str) -> None:
     require_known("factor", result.where, levels, f"{where}.where")
     for factor, shown in result.restrictions.items():
         require_known("level", shown, levels[factor], f"{where}.where.{factor}")
+    if result.table:
+        table_check.check(result, full, where)
+    if result.figure:
+        figure_check.check(result, full, where)
