@@ -20,6 +20,7 @@ rule download:
     wildcard_constraints:
         source=one_of(Path(path).parent.name for path in DOWNLOADS),
         file=one_of(file["name"] for file in DOWNLOADS.values()),
+    priority: jobs.DOWNLOAD_PRIORITY
     localrule: True
     conda:
         "../../envs/environment.yaml"
@@ -44,6 +45,7 @@ rule data:
         "results/benchmarks/{job}.tsv"
     wildcard_constraints:
         job="data/.+",
+    priority: job_priority
     conda:
         "../../envs/environment.yaml"
     resources:

@@ -3,10 +3,10 @@
 import gc
 import re
 
+from outagefl.analysis.claims.baseline_cells import baseline_cells
 from outagefl.analysis.outputs import refuse_removed_results, result_steps
 from outagefl.execution.cache import jobs
-from outagefl.execution.cache.unfinished import saved_round
-from outagefl.execution.orchestration import patches, startup
+from outagefl.execution.orchestration import patches, scheduling, startup
 from outagefl.execution.orchestration.pipeline import Pipeline, SharedPipeline
 from outagefl.execution.project import RESULTS
 from outagefl.execution.provenance.records import require_readable
@@ -16,6 +16,7 @@ patches.shorten_python_path()
 patches.keep_slurm_conf()
 patches.end_on_sigterm()
 patches.inherit_resources(workflow)
+scheduling.offer_urgent_jobs()
 # Planning allocates many objects. Without this, every garbage collection would also scan all that Snakemake has imported.
 gc.freeze()
 
@@ -26,10 +27,11 @@ def pipeline_of(project):
     if SETTINGS.get("offline", False):
         jobs.require_sources(plan, RESULTS)
     settings = project.resolved
+    first = [run for cell in baseline_cells(settings, plan, project.folder) for run in cell.runs]
     return Pipeline(
         plan,
         jobs.plan_jobs(
-            plan, RESULTS, jobs.size_of_jobs(settings), jobs.seconds_of_runs(settings, plan)
+            plan, RESULTS, jobs.size_of_jobs(settings), jobs.seconds_of_runs(settings, plan), first
         ),
         result_steps(settings, plan, project.folder),
     )
@@ -158,10 +160,9 @@ def gpus(wildcards):
     return int(has_gpu and bool(PIPELINE.job(wildcards.job).missing))
 
 
-def training_priority(wildcards):
-    """Continue interrupted runs before new ones begin, and train before the short jobs of figures fill the gaps."""
-    missing = PIPELINE.job(wildcards.job).missing
-    return 2 if any(saved_round(RESULTS, path) for path in missing) else 1
+def job_priority(wildcards):
+    """Return the job's priority: interrupted runs, then baselines with published values, then the other runs."""
+    return PIPELINE.job(wildcards.job).priority
 
 
 def manifest_if_missing(wildcards):

@@ -10,7 +10,7 @@
 #   output   the job's manifest, a file that lists `entries`
 #
 # {job} is a name such as train/sfg-digits-1a2b3c4d, which ends in a hash of the job's entries.
-# workflow/outagefl/execution/cache/jobs.py decides which entries share a job.
+# workflow/outagefl/execution/cache/jobs.py decides which entries share a job, and which jobs start first.
 
 
 # Draws what all methods share for a seed: how the data are split, who is connected, and who is online in which round.
@@ -26,6 +26,7 @@ rule scenarios:
         "results/benchmarks/{job}.tsv"
     wildcard_constraints:
         job="scenarios/.+",
+    priority: job_priority
     conda:
         "../../envs/environment.yaml"
     resources:
@@ -62,7 +63,7 @@ rule train:
         "results/benchmarks/{job}.tsv"
     wildcard_constraints:
         job="train/.+",
-    priority: training_priority
+    priority: job_priority
     conda:
         "../../envs/environment.yaml"
     threads: 1
@@ -97,6 +98,7 @@ rule choice:
         "results/benchmarks/{job}.tsv"
     wildcard_constraints:
         job="choice/.+",
+    priority: job_priority
     localrule: True
     conda:
         "../../envs/environment.yaml"
