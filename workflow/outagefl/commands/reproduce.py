@@ -24,12 +24,13 @@ from outagefl.analysis.requirements import COSTS
 from outagefl.analysis.runs import elapsed_seconds, no_update_note
 from outagefl.analysis.styles import counted
 from outagefl.commands.common.arguments import RESULTS, show
-from outagefl.commands.common.launch import add_launch, pending, prepare
+from outagefl.commands.common.data_first import prepare_data
+from outagefl.commands.common.launch import Launch, add_launch, pending, prepare
 from outagefl.commands.estimate import duration
 from outagefl.commands.results import show_results
 from outagefl.conversion import accepts_mappings
 from outagefl.execution.cache.fingerprint import step_code
-from outagefl.execution.cache.plan import Plan, is_finished, make_plan
+from outagefl.execution.cache.plan import Plan, is_finished
 from outagefl.execution.provenance import input_summaries
 from outagefl.execution.provenance.records import require_readable
 from outagefl.execution.provenance.steps import Step, write_record
@@ -55,22 +56,30 @@ def _hours(text: str) -> float:
 
 
 def execute(arguments: argparse.Namespace) -> int:
-    """Run Snakemake once for each interim analysis; returns its exit status."""
+    """Prepare the data, train and write the report. Return Snakemake's exit status, or 1 if a source has failed."""
     started = time.monotonic()
     require_readable(RESULTS)
     launch = prepare(arguments)
     if not launch.runs_jobs:
         return subprocess.call(launch.command())
+    prepared = prepare_data(launch, launch.project.plan())
+    status = prepared.status or _train_and_report(prepared.launch, prepared.plan, arguments, started)
+    for warning in prepared.warnings:
+        show(warning)
+    return status or int(bool(prepared.warnings))
+
+
+def _train_and_report(launch: Launch, plan: Plan, arguments: argparse.Namespace, started: float) -> int:
+    """Run Snakemake once for each interim analysis, and return its exit status. ``started`` is a monotonic time."""
     project = launch.project
     settings = project.resolved
     scale = project.scale
-    plan = project.plan()
     registry = declared_claims(settings, project.folder)
     hours = project.hours if arguments.hours is None else arguments.hours
     ordinary = [run for experiment in plan.experiments.values() for run, _ in experiment.members]
     if more_seeds_file(scale).exists() and not all(is_finished(RESULTS / run) for run in ordinary):
         write_wanted({}, scale)  # runs have changed, and perhaps fewer seeds will do now
-        plan = make_plan(settings, plan.catalog)
+        plan = project.plan({})
     if planned := list(describe_planned_claims(settings, plan, registry)):
         show("\n".join(["Headline comparisons, and the seeds of their interim analyses:", *planned]))
     calibration = EarlyCalibration(project, plan, RESULTS)
@@ -83,7 +92,7 @@ def execute(arguments: argparse.Namespace) -> int:
         claims = from_table(read_claims(RESULTS / scale / "claims.csv"))
         claims = [result for result in claims if result.family == HEADLINE and result.n]
         wanted = next_interim_analysis(claims, settings.study_settings, registry)
-        following = make_plan(settings, plan.catalog, wanted)
+        following = project.plan(wanted)
         if following.runs.keys() <= plan.runs.keys():
             break
         for result in (each for each in claims if not math.isnan(each.next_seeds)):

@@ -1,0 +1,54 @@
+"""Find out which unfinished runs need which sources, and which of these sources are not prepared yet."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
+from typing import Self
+
+from outagefl.execution.cache.jobs import input_jobs, input_step, is_cached
+from outagefl.execution.cache.plan import Plan, is_finished, with_needs
+
+
+@dataclass(frozen=True)
+class SourceNeeds:
+    """What the unfinished runs of a plan need from data sets, traces and tables of devices.
+
+    Attributes:
+        of_runs: The sources that each unfinished run reads, directly or through its scenario.
+        unprepared: For each of these sources that the cache lacks, the ``data`` jobs that prepare it. Bundled sources
+            are left out, because they can always be had.
+    """
+
+    of_runs: dict[str, frozenset[str]]
+    unprepared: dict[str, list[str]]
+
+    @classmethod
+    def of(cls, plan: Plan, root: Path) -> Self:
+        """Compare a plan with the cache in the results folder ``root``."""
+        behind = cache(lambda path: {each for each in with_needs(plan, path) if plan.inputs[each].source})
+        read = {
+            path: {each for direct in run.inputs.values() if direct in plan.inputs for each in behind(direct)}
+            for path, run in plan.runs.items()
+            if not is_finished(root / path)
+        }
+        lacking = {
+            path
+            for path in set().union(*read.values())
+            if not plan.sources[str(plan.inputs[path].source)].bundled and not is_cached(input_step(plan, path), root)
+        }
+        unprepared: dict[str, list[str]] = {}
+        for job, paths in input_jobs(plan).items() if lacking else ():
+            if lacking.intersection(paths):
+                unprepared.setdefault(str(plan.inputs[paths[0]].source), []).append(job)
+        of_runs = {run: frozenset(str(plan.inputs[path].source) for path in paths) for run, paths in read.items()}
+        return cls(of_runs, unprepared)
+
+    @property
+    def is_all_or_nothing(self) -> bool:
+        """Whether all runs wait for the same sources, so that none could train if one of these failed."""
+        return len({sources.intersection(self.unprepared) for sources in self.of_runs.values()}) <= 1
+
+    def lost_without(self, sources: Collection[str]) -> set[str]:
+        """Return the unfinished runs that need one of these sources."""
+        return {run for run, needed in self.of_runs.items() if needed.intersection(sources)}
