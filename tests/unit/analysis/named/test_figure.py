@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 import numpy as np
+import pandas as pd
 import pytest
 
 from outagefl.analysis import drawing
@@ -101,6 +102,7 @@ def test_without_any_run_the_panels_have_the_published_curves_and_the_papers_len
     assert published_lines(drawn.axes[2])[0].get_ydata()[-1] == pytest.approx(43.9, abs=0.3)
 
 
+@pytest.mark.slow
 def test_a_line_without_any_run_is_marked_in_the_legend_and_other_gaps_in_their_panel(tmp_path):
     def final(cell):
         is_missing = cell.method == "fedavg_drop" or (cell.method == "swift" and cell.experiment == "resnet")
@@ -130,6 +132,7 @@ def test_a_target_that_is_never_reached_is_a_cross_and_not_a_gap(tmp_path):
     assert "never reached" in legend(drawn)
 
 
+@pytest.mark.slow
 def test_a_figure_in_which_no_run_reaches_the_target_has_only_crosses(tmp_path):
     drawn = draw(("fedswe", "figure_9"), tmp_path, lambda cell: 10, seeds=1)
     assert [line.get_marker() for line in drawn.axes[0].lines] == ["x"] * 8
@@ -148,6 +151,7 @@ def test_a_gain_is_paired_by_seed_and_needs_the_baseline(tmp_path):
     assert notes(axes) == ["not trained: clients = 100, 200, 300"]
 
 
+@pytest.mark.slow
 def test_each_row_has_its_own_method_beside_the_baselines_sampled_as_in_the_paper(tmp_path):
     def final(cell):
         finals = {"fedswe_k0": 40, "fedswe_km": 60, "mifa": 50}
@@ -165,6 +169,44 @@ def test_published_values_stand_beside_final_values(tmp_path):
     drawn = draw(("fedswe", ""), tmp_path, result=result)
     assert [line.get_xdata()[0] for line in published_lines(drawn.axes[0])] == [0, 1, 2]
     assert legend(drawn) == ["FedAU: not trained", "published value"]
+
+
+def change_metrics(cells, change):
+    for cell in cells.cells:
+        for seed, run in cell.runs:
+            file = cells.root / run / "metrics.parquet"
+            change(pd.read_parquet(file), seed).to_parquet(file)
+
+
+@pytest.mark.parametrize("value", [np.nan, np.inf, 0.0])
+def test_diverged_runs_are_named_even_if_a_logarithmic_axis_can_show_none_of_their_values(value, tmp_path):
+    layout = {"x": "time", "lines": "rule.k", "metrics": ["consensus_error"], "log": ["consensus_error"], "every": 7}
+    where = {"task": "svhn_long", "availability": "periodic", "rule.k": ["0", "1"]}
+    result = NamedResult(title="by k", experiment="interpolation", where=where, methods=["fedswe"], figure=layout)
+    cells = filled(untrained_cells("fedswe", result, tmp_path), lambda cell: 50, evaluations=1)
+    change_metrics(cells, lambda metrics, _: metrics.assign(value=np.where(metrics["metric"] == "diverged", 1, value)))
+    with drawing.theme():
+        drawn = figure.draw(result, cells)
+    assert notes(drawn.axes[0]) == ["diverged: k = 0; k = 1"]
+    assert_nothing_is_cut_off_or_overlaps(drawn)
+
+
+def test_runs_with_devices_are_averaged_over_the_seconds_that_all_seeds_have(tmp_path):
+    layout = {"columns": ["partition.alpha"]}
+    result = NamedResult(title="by α", experiment="heterogeneity", methods=["fedau"], figure=layout)
+    cells = untrained_cells("fedswe", result, tmp_path)
+    with_devices = [replace(cell, spec={**cell.spec, "devices": {"kind": "lognormal"}}) for cell in cells.cells]
+    cells = filled(replace(cells, cells=with_devices), lambda cell: 50 if cell is with_devices[0] else None)
+
+    def slowed(metrics, seed):
+        return metrics.replace({"metric": {"diverged": "bytes_sent"}}).assign(time=metrics["time"] * (2 + seed))
+
+    change_metrics(cells, slowed)
+    with drawing.theme():
+        trained, untrained, _ = figure.draw(result, cells).axes
+    assert trained.get_xlabel() == "simulated seconds"
+    assert list(our_lines(trained)[0].get_xdata()[[0, -1]]) == [400, 4000]
+    assert not len(untrained.get_xticks())
 
 
 @pytest.mark.parametrize("key", SAMPLES, ids="-".join)

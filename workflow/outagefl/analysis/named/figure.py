@@ -11,7 +11,7 @@ from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 from matplotlib.ticker import MaxNLocator
 
-from outagefl.analysis import curves, drawing, requirements, runs, styles
+from outagefl.analysis import curves, drawing, runs, styles
 from outagefl.analysis.distinct_styles import distinct_looks
 from outagefl.analysis.named import figure_inputs
 from outagefl.analysis.named.cells import Cell, Cells
@@ -19,6 +19,7 @@ from outagefl.analysis.named.figure_grid import Panel, grid, level_of
 from outagefl.analysis.named.figure_values import PanelValues
 from outagefl.analysis.stats.effects import PERCENT, POINTS, over_seeds
 from outagefl.analysis.text.figure_text import line_count, literal
+from outagefl.analysis.writers import NO_BREAK
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.result_figure import ACCURACY, EXPERIMENT, METHOD, METRIC, TIME, FigureLayout
 
@@ -133,13 +134,15 @@ class _Drawing:
         note = ""
         if len(values):
             self._draw_ours(axes, panel, values, last)
-            if gaps := self._gaps(panel):
-                note = f"{NOT_TRAINED}: {'; '.join(gaps)}"
+            remarks = {NOT_TRAINED: self._gaps(panel), "diverged": self._diverged(panel)}
+            note = "\n".join(f"{what}: {'; '.join(names)}" for what, names in remarks.items() if names)
         elif axes.has_data():
             note = NOT_TRAINED
         else:
             _mark_as_empty(axes)
-        if self._layout.x == TIME:
+        if self._values.has_device_time and not last:  # how long the runs take is known only afterwards
+            axes.set_xticks([])
+        elif self._layout.x == TIME:
             _time_axis(axes, last or max(map(_length, panel.cells)), 3 if self._columns > 3 else 4)
         else:
             levels = self._values.levels
@@ -166,7 +169,7 @@ class _Drawing:
             self._style,
             classes=by_level,
             seeds=values if self._layout.baseline else None,
-            at_ends=not by_level and any(requirements.has_devices(cell.spec) for cell in panel.cells),
+            at_ends=self._values.has_device_time,
         )
         if self._layout.baseline:
             axes.axhline(0, color="#222222", linewidth=1, zorder=1)
@@ -199,7 +202,7 @@ class _Drawing:
                 if self._layout.x != TIME:
                     place = self._values.levels.index(level_of(cell, self._layout.x))
                     x = place + curves.side_by_side(self._lines)[line]
-                elif requirements.has_devices(cell.spec):  # the time at which the published run ended is unknown
+                elif self._values.has_device_time:  # the time at which the published run ended is unknown
                     continue
                 else:
                     x = _length(cell)
@@ -225,14 +228,23 @@ class _Drawing:
                 gaps.append(f"{name} at {self._some_levels(levels)}" if has_points else name)
         return gaps
 
+    def _diverged(self, panel: Panel) -> list[str]:
+        """Name the lines of a panel that have a diverged run, which counts as guessing and has no consensus."""
+        lines = [
+            level_of(cell, self._layout.lines)
+            for cell in panel.cells
+            if any(runs.diverged(self._cells.root / run) for _, run in cell.runs)
+        ]
+        return list(self._names(self._layout.lines, lines).values())
+
     def _some_levels(self, levels: Collection[str]) -> str:
         """Name some places on the x axis, such as ``k = 10, 50``."""
         names = self._names(self._layout.x, filter(levels.__contains__, self._values.levels), with_symbol=False)
-        return f"{styles.symbol(self._layout.x)} = {', '.join(names.values())}"
+        return f"{styles.symbol(self._layout.x)}{NO_BREAK}={NO_BREAK}{', '.join(names.values())}"
 
     def _names(self, dimension: str, levels: Iterable[str], *, with_symbol: bool = True) -> dict[str, str]:
         """Map the levels of a factor, or methods or experiments, to their printed names."""
-        levels = list(levels)
+        levels = list(dict.fromkeys(levels))
         if dimension == EXPERIMENT:
             names = {name: self._cells.settings["experiments"][name]["title"] for name in levels}
         elif dimension == METHOD:
@@ -258,10 +270,9 @@ class _Drawing:
     def _x_label(self) -> str:
         if self._layout.x != TIME:
             return styles.symbol(self._layout.x)
-        specs = [cell.spec for cell in self._cells.cells]
-        if all("horizon" in spec for spec in specs):
+        if all("horizon" in cell.spec for cell in self._cells.cells):
             return "virtual seconds"
-        return "simulated seconds" if all(map(requirements.has_devices, specs)) else "round"
+        return "simulated seconds" if self._values.has_device_time else "round"
 
     def _y_label(self, metric: str) -> str:
         layout = self._layout

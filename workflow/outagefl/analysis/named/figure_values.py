@@ -5,7 +5,7 @@ from collections.abc import Sequence
 import numpy as np
 import pandas as pd
 
-from outagefl.analysis import curves, published, runs
+from outagefl.analysis import curves, published, requirements, runs
 from outagefl.analysis.named.cells import Cell, Cells
 from outagefl.analysis.named.figure_grid import Panel, level_of
 from outagefl.study.formats.result_figure import ACCURACY, TIME, FigureLayout
@@ -21,6 +21,10 @@ class PanelValues:
     Args:
         layout: The figure's layout.
         cells: The result's cells.
+
+    Attributes:
+        levels: The levels on the x axis, in their order. Empty if it has the time.
+        has_device_time: Whether curves run over the seconds of simulated devices, which differ between runs.
     """
 
     def __init__(self, layout: FigureLayout, cells: Cells) -> None:
@@ -30,6 +34,7 @@ class PanelValues:
         self._curves = published.read_curves(analysis.curves) if analysis.curves else None
         self._values = published.read_published(analysis.published) if analysis.published else None
         self.levels = _ascending([level_of(cell, layout.x) for cell in cells.cells]) if layout.x != TIME else []
+        self.has_device_time = layout.x == TIME and all(requirements.has_devices(cell.spec) for cell in cells.cells)
 
     def ours(self, panel: Panel) -> pd.DataFrame:
         """Return the ``COLUMNS`` of a panel's trained cells. A target that is never reached has an infinite value."""
@@ -88,8 +93,10 @@ class PanelValues:
         sampled = values[values["round"] % (self._layout.every or 1) == 0]
         if sampled["round"].nunique() > 1:  # the runs of a small scale may end too early
             values = sampled
-        if runs.DEVICE_TIME in values:
+        if self.has_device_time:
             return curves.on_common_times(values).rename(columns={"time": "x"})
+        if runs.DEVICE_TIME in values:  # other cells have no devices, so the axis counts rounds
+            return values.assign(x=values["round"])
         # An evaluation that waits for the next event comes at slightly different times in different seeds.
         return values.assign(x=values.groupby("round")["time"].transform("mean"))
 

@@ -22,6 +22,7 @@ Even = Annotated[int, Field(ge=2, multiple_of=2)]
 FIGURE_OPTIMA = np.array([[100.0], [-100.0]])  # of Fig. 5
 DISTANCE = float(np.ptp(FIGURE_OPTIMA))
 SHOWN = 100  # rounds in the figure; with more, the jumps from round to round would merge
+COLOURS = {"gradient": "#222222", "client 1": "#0077bb", "client 2": "#ee7733"}
 THREE_DIGITS = 5e-4
 CLOSE = 0.01 * DISTANCE  # our choice: how far off an end may be
 
@@ -112,10 +113,9 @@ def draw(values: pd.DataFrame) -> Figure:
     first = values[values["round"] < SHOWN]
     titles = ["without interpolation (k = 0)", "with interpolation (k = 1)"]
     figure, panels = drawing.panels(titles * 2, "round", "gradient", height=2.4, sharey="row")
-    looks = {"gradient": {"color": "#222222"}, "client 1": {"color": "#0077bb"}, "client 2": {"color": "#ee7733"}}
     for (_, path), above, below in zip(first.groupby("k"), panels[:2], panels[2:], strict=True):
         for name, axes in (("gradient", above), ("client 1", below), ("client 2", below)):
-            axes.plot(path["round"], path[name], linewidth=1, **looks[name])
+            axes.plot(path["round"], path[name], linewidth=1, color=COLOURS[name])
     panels[2].set_ylabel("local model")
-    drawing.legend(figure, drawing.lines(list(looks), looks.__getitem__))
+    drawing.legend(figure, drawing.lines(list(COLOURS), lambda name: {"color": COLOURS[name]}))
     return figure
