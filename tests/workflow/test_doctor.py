@@ -22,7 +22,6 @@ def test_a_sound_machine_is_ready_and_only_the_costs_are_left(tmp_path: Path) ->
     results.mkdir()
     (results / "mine").write_text("kept")
     (project.root / "results").symlink_to(results)
-    assert "no recorded cost" in outagefl(project, "estimate", "--scale", "tiny").stderr
 
     done = outagefl(project, "doctor", "--scale", "tiny", "--cores", "2", "--device", "cpu")
     print(done.stdout, done.stderr)

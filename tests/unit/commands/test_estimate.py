@@ -19,6 +19,7 @@ from outagefl.commands.common.arguments import load_config_and_plan
 from outagefl.commands.estimate import Costs, duration, network, online_share, work
 from outagefl.data.datasets import cifar10, cifar100, cinic10, emnist, femnist, svhn
 from outagefl.errors import ConfigError
+from outagefl.execution.costs import rough_seconds, unshared_seconds
 from outagefl.study.config import parse_pairs, read_yaml
 from tests.paths import REPOSITORY
 from tests.support.recorded_results import write
@@ -157,7 +158,8 @@ def test_the_command_tells_what_is_missing(folder: Path, monkeypatch: pytest.Mon
     assert "on 2 cores" in text
     assert "Downloads" not in text
     assert "Everything" not in text
-    assert "GPU times are unknown until `outagefl costs" in text
+    assert "`--device cuda` estimates GPU hours" in text
+    assert "modelled" not in text
     assert not (folder / "results").exists()
     _, plan = load_config_and_plan({"scale": "quick", "studies": ["dflaa"], **parse_pairs([ONE])})
     for name in ("metrics.parquet", "run.json"):
@@ -180,6 +182,34 @@ def test_rounds_in_a_checkpoint_are_not_missing(folder: Path, monkeypatch: pytes
     assert missing / everything == pytest.approx(500 / 2000, rel=0.01)
 
 
+@pytest.mark.slow
+def test_gpu_hours_are_modelled_without_a_gpu(folder: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any) -> None:
+    flags = ("--device", "cuda", "--config", "scale=quick", "studies=[dflaa]", ONE)
+    command(monkeypatch, *flags)
+    text = capsys.readouterr().out
+    assert "modelled GPU time" in text
+    assert "modelled for an NVIDIA H200, not measured. No real GPU has confirmed the model" in text
+    assert "as on a cluster" in text
+    assert "Times were measured" not in text
+    command(monkeypatch, "--json", *flags)
+    estimate = json.loads(capsys.readouterr().out)
+    modelled, study = estimate["modelled"], estimate["missing"]["dflaa"]
+    assert (modelled["gpu"], modelled["confirmed"], modelled["runs"]) == ("H200", False, 16)
+    assert study["seconds"]["cpu"] is None
+    _, plan = load_config_and_plan({"scale": "quick", "studies": ["dflaa"], **parse_pairs([ONE])})
+    starts = study["jobs"] * Costs("cpu").section["job_s"]
+    assert study["seconds"]["cuda"] == pytest.approx(sum(rough_seconds(plan, on_gpu=True).values()) + starts / 6)
+    alone = sum(unshared_seconds(plan, "cuda").values()) + starts
+    assert modelled["seconds_with_one_job_per_gpu"] == pytest.approx({"missing": alone, "everything": alone})
+    assert not (folder / "results").exists()
+
+    write("results/costs.yaml", yaml.safe_dump({"cuda": {**Costs("cpu").section, "device": "a GPU"}}))
+    command(monkeypatch, *flags)
+    text = capsys.readouterr().out
+    assert "Times were measured on a GPU" in text
+    assert "modelled" not in text
+
+
 def test_downloads_are_told_with_their_sizes(folder: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any) -> None:
     command(monkeypatch, "--config", "scale=laptop", "studies=[dflaa]", "overrides={dflaa: {seeds: 2}}")
     assert re.search(r"Downloads.*upper bound.*: emnist 562 MB\.", capsys.readouterr().out)
@@ -192,13 +222,6 @@ def test_downloads_are_told_with_their_sizes(folder: Path, monkeypatch: pytest.M
         (["--config", "studies=[dflaa]", ONE, "scale"], "'scale' is not of the form key=value"),
         (["--config", "scale=[quick"], "scale: not valid YAML"),
         (["--cores", "0"], "--cores 0: expected all or a number above 0"),
-        (
-            [
-                *("--config", "studies=[dflaa]"),
-                ONE.replace("dflaa: {", "dflaa: {named: {model: {mlp_digits: {kind: mlp, hidden: [25]}}}, "),
-            ],
-            r"no recorded cost.*mlp \(hidden \[25\]\).*8×8×1",
-        ),
     ],
 )
 def test_a_mistake_is_one_line(

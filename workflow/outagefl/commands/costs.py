@@ -4,27 +4,39 @@ The command times a training step and an evaluation of every configured network,
 It also measures their memory use and the start-up time of a job. Run it on an idle machine, because other load
 lengthens the times. It updates the file's section `cpu` or `cuda`, and keeps other entries that were measured with the
 same device and version of PyTorch.
+
+It also counts each network's operations, from which the time on an unmeasured GPU is modelled.
+For runs with your own data or plug-ins, it times a few rounds.
 """
 
 import argparse
-from collections.abc import Collection
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from textwrap import indent
+from typing import Any
 
 import yaml
 
-from outagefl.commands.common.arguments import add_config, given_settings
+from outagefl.commands.common.arguments import RESULTS, add_config, given_settings
 from outagefl.execution.cache.jobs import size_of_jobs
+from outagefl.execution.cache.keys import Run
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.costs import (
     COSTS,
+    CostFile,
+    CostModel,
     DeviceCosts,
     Network,
     NetworkCost,
     network,
     network_of,
+    operations_key,
+    plugins_of,
     published_images,
+    read_cost_file,
     read_costs,
+    timing_key,
 )
 from outagefl.execution.gpu.devices import one_gpu
 from outagefl.execution.project import Project
@@ -49,7 +61,10 @@ def execute(arguments: argparse.Namespace) -> int:
     project = Project.resolve(given_settings(arguments))
     settings, plan = project.resolved, project.plan()
     read_costs(arguments.file)
-    networks = networks_of(plan, size_of_jobs(settings))
+    own_data = [name for name, source in plan.sources.items() if "images" not in source.entry]
+    networks = networks_of(plan, size_of_jobs(settings), without=own_data)
+    planned = runs_and_trials(plan).values()
+    own = [run for run in planned if run.spec["dataset"]["kind"] in own_data or plugins_of(run.spec)]
     with one_gpu(settings.device) as taken:
         device = resolve(taken)
         section = timing.new_section(device)
@@ -57,8 +72,69 @@ def execute(arguments: argparse.Namespace) -> int:
             entry = timing.time_network(typed_run(spec), images, runs, device, settings.backend)
             print(_line(entry), end="", flush=True)
             store(arguments.file, device.type, {**section, "networks": [entry]})
+        for line in measure_runs(plan, own, planned, arguments.file, device.type, settings.backend):
+            print(line, flush=True)
     print(arguments.file)
     return 0
+
+
+def runs_and_trials(plan: Plan) -> dict[str, Run]:
+    """Return a plan's runs by path, and under the path of each search a run that stands for its trials."""
+    return plan.runs | {path: search.first[0] for path, search in plan.searches.items()}
+
+
+def measure_unknown(plan: Plan, on_gpu: bool, backend: str, file: Path = COSTS[0]) -> Iterator[str]:
+    """Measure on the CPU what the cost model would have to guess, store it, and yield a line on each measurement."""
+    runs = runs_and_trials(plan)
+    known = CostModel(plan, on_gpu, (file, *COSTS)).known(runs)
+    unknown = [run for path, run in runs.items() if path not in known]
+    guessed = [runs[path] for path, cost in known.items() if cost.is_guess]
+    if unknown or guessed:
+        # The model of a GPU needs the operations of a network, and from a timed run only the size of its data.
+        to_time = {run.inputs["dataset"]: run for run in unknown}.values() if on_gpu else unknown + guessed
+        yield from measure_runs(plan, to_time, unknown + guessed if on_gpu else [], file, "cpu", backend)
+
+
+def measure_runs(
+    plan: Plan, to_time: Iterable[Run], to_count: Iterable[Run], file: Path, device: str, backend: str
+) -> Iterator[str]:
+    """Time each kind of run once, count the operations of each network once, and yield a line on each measurement.
+
+    Args:
+        plan: The plan that has the runs' inputs.
+        to_time: The runs to time.
+        to_count: The runs whose networks' operations are counted.
+        file: The file of costs that takes each measurement.
+        device: The device to time, ``cpu`` or ``cuda``.
+        backend: The training back end, ``auto`` or ``autograd``.
+    """
+    from outagefl.commands.common import sample_runs  # noqa: PLC0415 (torch takes seconds)
+    from outagefl.execution.training.trial_inputs import TrialInputs  # noqa: PLC0415
+    from outagefl.simulation.training.devices import resolve  # noqa: PLC0415
+
+    with TemporaryDirectory() as scratch:
+        inputs = TrialInputs(RESULTS, Path(scratch))
+        for run in {timing_key(plan, run): run for run in to_time}.values():
+            timed = sample_runs.time_run(plan, run, inputs, resolve(device), backend)
+            content = read_cost_file(file)
+            others = [
+                each for each in content.get("runs", []) if (each["key"], each["device"]) != (timed["key"], device)
+            ]
+            _write(file, {**content, "runs": [*others, timed]})
+            what = f"{timed['rounds']} rounds" if timed["rounds"] else "single training steps"
+            blank = ", on blank images" if run.spec["dataset"]["kind"] in inputs.replaced else ""
+            yield f"timed {what} of {timed['name']}{blank}"
+        model = CostModel(plan, on_gpu=False, files=(file, *COSTS))
+        networks = {canonical_json(operations_key(run.settings, model.samples(run))): run for run in to_count}
+        for run in networks.values():
+            samples = model.samples(run)
+            data = sample_runs.samples_for_counting(plan, run, inputs, samples)
+            counted = sample_runs.count_network(run, data, samples)
+            content = read_cost_file(file)
+            key = operations_key(run.settings, samples)
+            kept = [each for each in content.get("operations", []) if not key.items() <= each.items()]
+            _write(file, {**content, "operations": [*kept, counted]})
+            yield f"counted the operations of {sample_runs.name_of(run)}"
 
 
 def networks_of(plan: Plan, runs_per_job: int, without: Collection[str] = ()) -> list[Network]:
@@ -73,24 +149,32 @@ def networks_of(plan: Plan, runs_per_job: int, without: Collection[str] = ()) ->
 
 def store(file: Path, device: str, section: DeviceCosts) -> None:
     """Write the section ``cpu`` or ``cuda``. Other networks stay, if device and version of torch are the same."""
-    content = read_costs(file)
-    before = content.get(device, section)
+    before = read_costs(file).get(device, section)
     is_same = (before["device"], before["torch"]) == (section["device"], section["torch"])
     networks = {_key(each): each for each in [*(before["networks"] if is_same else []), *section["networks"]]}
-    content[device] = {**section, "networks": [networks[key] for key in sorted(networks)]}
+    _write(file, {**read_cost_file(file), device: {**section, "networks": [networks[key] for key in sorted(networks)]}})
+
+
+def _write(file: Path, content: CostFile | Mapping[str, Any]) -> None:
     with replacing(file) as new:
-        new.write_text(HEADER + "".join(map(_written, content, content.values())), encoding="utf-8")
+        new.write_text(HEADER + _written(content), encoding="utf-8")
 
 
-def _line(entry: NetworkCost) -> str:
+def _line(entry: object) -> str:
     return yaml.safe_dump(entry, sort_keys=False, default_flow_style=True, width=10**6)
 
 
-def _written(device: str, section: DeviceCosts) -> str:
-    """A section of the file, a line a network."""
-    rest = yaml.safe_dump({key: value for key, value in section.items() if key != "networks"}, sort_keys=False)
-    networks = map(_line, section["networks"])
-    return f"{device}:\n{indent(rest, '  ')}  networks:\n{''.join(f'  - {line}' for line in networks)}"
+def _written(content: Mapping[str, Any]) -> str:
+    """Return a mapping as YAML, with one line for each entry of its lists."""
+    text = ""
+    for key, value in content.items():
+        if isinstance(value, dict):
+            text += f"{key}:\n{indent(_written(value), '  ')}"
+        elif value and isinstance(value, list):
+            text += f"{key}:\n{''.join(f'- {_line(entry)}' for entry in value)}"
+        else:
+            text += yaml.safe_dump({key: value})
+    return text
 
 
 def _key(entry: NetworkCost) -> str:

@@ -1,10 +1,15 @@
 """Estimate the time, memory and downloads of the remaining work and of the whole workflow.
 
-The command downloads and trains nothing. It computes the duration of a run from two measured times:
+The command downloads nothing. It computes the duration of a run from two measured times:
 
     seconds = (training steps × step_ms + evaluated images × image_ms) / 1000
 
 These come from results/costs.yaml if `outagefl costs` has measured this machine, and otherwise from config/costs.yaml.
+If neither file covers a run, as with your own data, network or plug-ins, the command times a few of its rounds on the
+CPU and stores the result in results/costs.yaml.
+
+With `--device cuda` it gives GPU hours, also on a machine without a GPU. Until `outagefl costs --device cuda` has
+measured a GPU, they are modelled for an H200 from each network's operations. No real GPU has confirmed that model.
 """
 
 import argparse
@@ -13,17 +18,17 @@ import os
 import sys
 from collections import Counter
 from collections.abc import Hashable, Mapping, Sequence
-from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
 from outagefl.commands.common.arguments import RESULTS, add_config, add_cores, format_bytes, given_settings, show
+from outagefl.commands.costs import measure_unknown, runs_and_trials
 from outagefl.conversion import accepts_mappings
 from outagefl.errors import ConfigError
-from outagefl.execution.cache.jobs import input_jobs, runs_by_job, seconds_of_runs, size_of_jobs
+from outagefl.execution.cache.jobs import input_jobs, runs_by_job, size_of_jobs
 from outagefl.execution.cache.plan import Plan, is_finished
 from outagefl.execution.cache.unfinished import share_left
 from outagefl.execution.costs import (
@@ -32,14 +37,18 @@ from outagefl.execution.costs import (
     MEASURED,
     MODELS,
     PHONES_ONLINE,
+    CostModel,
     Costs,
+    RunCost,
     data_bytes,
     network,
     online_share,
     published_images,
     recorded_costs,
+    trains_on_gpu,
 )
 from outagefl.execution.disk_use import input_bytes, run_bytes
+from outagefl.execution.gpu.sharing import MOST_JOBS
 from outagefl.execution.project import Project
 from outagefl.execution.training.search_job import progress
 from outagefl.study.settings import Settings
@@ -82,11 +91,24 @@ def execute(arguments: argparse.Namespace) -> int:
     cores = count_cores(arguments.cores)
     project = Project.resolve(given_settings(arguments))
     settings = project.resolved
+    if settings.budget:  # it chooses among all runs by their costs
+        _measure(settings, project.whole_plan())
     plan = project.plan()
+    _measure(settings, plan)
     for note in project.notes(plan):
         print(f"outagefl: note: {note}", file=sys.stderr)
     show(json.dumps(summary(settings, plan, cores), indent=2) if arguments.json else estimate(settings, plan, cores))
     return 0
+
+
+def _measure(settings: Settings, plan: Plan) -> None:
+    """Measure the runs that have no recorded cost, and say so."""
+    has_measured = False
+    for line in measure_unknown(plan, trains_on_gpu(settings.device), settings.backend):
+        print(f"outagefl: {line}", file=sys.stderr, flush=True)
+        has_measured = True
+    if has_measured:
+        print(f"outagefl: these runs had no recorded cost; {COSTS[0]} now keeps the measurements", file=sys.stderr)
 
 
 def count_cores(cores: str) -> int:
@@ -98,38 +120,131 @@ def count_cores(cores: str) -> int:
     return count
 
 
+@dataclass(frozen=True)
+class _Prices:
+    """The cost model of a plan, and the cost of each run by path. A search has the cost of one of its runs."""
+
+    model: CostModel
+    runs: dict[str, RunCost]
+
+    @classmethod
+    def of(cls, settings: Settings, plan: Plan) -> "_Prices":
+        model = CostModel(plan, trains_on_gpu(settings.device))
+        return cls(model, {path: model.of(run) for path, run in runs_and_trials(plan).items()})
+
+    @property
+    def origins(self) -> list[str]:
+        """Where the measured times come from."""
+        return list(dict.fromkeys(cost.origin for cost in self.runs.values() if cost.origin))
+
+    @property
+    def modelled(self) -> int:
+        """The number of runs whose time is modelled."""
+        return sum(not cost.origin for cost in self.runs.values())
+
+    @property
+    def caveat(self) -> str:
+        """The sentence that says which times are modelled."""
+        some = f" of {self.modelled:,} of the {len(self.runs):,} runs" if self.origins else ""
+        return (
+            f"The GPU times{some} are modelled for an NVIDIA {self.model.chip.name}, not measured. No real GPU has "
+            "confirmed the model, and it may be wrong by a factor of two or three."
+        )
+
+
+class _Work:
+    """The training jobs of a plan, and what is left of them."""
+
+    def __init__(self, settings: Settings, plan: Plan, prices: _Prices) -> None:
+        self._prices = prices
+        unfinished = [path for path in plan.runs if not is_finished(RESULTS / path)]
+        self._left = {path: share_left(RESULTS, path, plan.runs[path]) for path in unfinished}
+        size = size_of_jobs(settings)
+        seconds = {path: cost.seconds(1) for path, cost in prices.runs.items()}  # the ``unshared_seconds``
+        self._missing_jobs = runs_by_job(plan, unfinished, size, seconds)
+        self._all_jobs = runs_by_job(plan, plan.runs, size, seconds)
+        # A search with ranges is one job. Its first run stands in for each of its runs, most of which are not known.
+        self._plan = replace(plan, runs=runs_and_trials(plan))
+        self._disk_bytes = {path: run_bytes(run.settings) for path, run in self._plan.runs.items()}
+        self._uncertain: Counter[str] = Counter()  # by study, the runs of trials that a search may not need
+        for path, search in plan.searches.items():
+            state = progress(path, search, RESULTS)
+            self._uncertain.update(dict.fromkeys((search.first[0].spec["study"], "all"), state.further))
+            self._all_jobs.append([path] * (len(state.runs) + state.further))
+            if left := state.left(RESULTS):
+                self._missing_jobs.append([path] * left)
+
+    def missing(self, sharing: int = MOST_JOBS) -> pd.DataFrame:
+        """The ``totals`` of the unfinished runs, if so many jobs are ``sharing`` a modelled GPU."""
+        return self._totals(self._missing_jobs, self._left, sharing)
+
+    def everything(self, sharing: int = MOST_JOBS) -> pd.DataFrame:
+        """The ``totals`` of all runs, if so many jobs are ``sharing`` a modelled GPU."""
+        return self._totals(self._all_jobs, {}, sharing)
+
+    def _totals(self, jobs: Sequence[Sequence[str]], shares: Mapping[str, float], sharing: int) -> pd.DataFrame:
+        run_costs = {
+            path: {
+                "seconds": cost.seconds(sharing) * shares.get(path, 1),
+                "memory_mb": cost.memory_mb,
+                "disk_bytes": self._disk_bytes[path],
+            }
+            for path, cost in self._prices.runs.items()
+        }
+        # While one job starts, the others use the GPU.
+        start = self._prices.model.job_seconds / (sharing if self._prices.modelled else 1)
+        table = totals(self._plan, jobs, run_costs, start)
+        return table.assign(at_most_runs=[self._uncertain[name] for name in table.index])
+
+
 @accepts_mappings(settings=Settings)
 def estimate(settings: Settings, plan: Plan, cores: int) -> str:
     """The costs of all that is missing, and of everything where that is more, as tables with notes."""
-    costs = _costs_of_all(plan, settings.device)
-    on_gpu = costs.device == "cuda"
-    missing, everything = _missing_and_everything(settings, plan, costs)
-    where = "one GPU" if on_gpu else f"{cores} core{'s' * (cores > 1)}"
-    wall_seconds = missing["seconds"]["all"] / (1 if on_gpu else min(cores, max(missing["jobs"]["all"], 1)))
-    if plan.searches:  # the trials of a search follow each other, however many cores there are
-        wall_seconds = max(wall_seconds, missing["longest"]["all"])
-    lines = [f"What is missing at scale {settings.scale}:\n", f"{_table(missing, on_gpu)}\n"]
+    prices = _Prices.of(settings, plan)
+    on_gpu = prices.model.device == "cuda"
+    work = _Work(settings, plan, prices)
+    missing, everything = work.missing(), work.everything()
+    heading = ("modelled GPU time" if prices.modelled else "GPU time") if on_gpu else "CPU time"
+    lines = [f"What is missing at scale {settings.scale}:\n", f"{_table(missing, heading, on_gpu)}\n"]
     if missing["seconds"]["all"] < everything["seconds"]["all"]:
-        lines += ["Everything, including what is finished:\n", f"{_table(everything, on_gpu)}\n"]
-    lines += [
-        f"Wall time of training on {where}: about {duration(wall_seconds)}, within a factor of two.",
-        "Inputs, theory checks, tables and figures take additional minutes.",
-    ]
+        lines += ["Everything, including what is finished:\n", f"{_table(everything, heading, on_gpu)}\n"]
+    if prices.modelled:
+        lines += [prices.caveat, *_modelled_wall_times(work, prices.model.chip.card.places(settings.jobs_per_gpu))]
+    else:
+        where = "one GPU" if on_gpu else f"{cores} core{'s' * (cores > 1)}"
+        wall_seconds = max(missing["seconds"]["all"] / (1 if on_gpu else cores), missing["longest"]["all"])
+        lines.append(f"Wall time of training on {where}: about {duration(wall_seconds)}, within a factor of two.")
+    lines.append("Inputs, theory checks, tables and figures take additional minutes.")
     if plan.searches:
         lines.append(
             "The estimate assumes that each unfinished tuning search uses its whole budget; a search may end much "
             "earlier."
         )
-    unmade = [made for path, made in plan.inputs.items() if made.source and not (RESULTS / path).exists()]
+    unmade = [path for path, made in plan.inputs.items() if made.source and not (RESULTS / path).exists()]
     if downloads := [f"{name} {format_bytes(count)}" for name, count in missing_downloads(plan).items()]:
-        prepared = sum(data_bytes(published_images(plan, made.spec)) for made in unmade if made.what == "dataset")
+        prepared = sum(input_bytes(plan, path) for path in unmade if plan.inputs[path].what == "dataset")
         lines.append(f"Downloads (an upper bound where no size is published): {', '.join(downloads)}.")
         lines.append(f"Prepared data sets take another {format_bytes(prepared)} of disk space.")
-    measured = f"{costs.section['device']}, torch {costs.section['torch']}, {costs.section['date']} ({costs.file})"
-    lines.append(f"Times were measured on {measured}; `outagefl costs` measures them on this machine.")
-    if not on_gpu:
-        lines.append("GPU times are unknown until `outagefl costs --device cuda` has been run on a GPU at this scale.")
+    if prices.origins:
+        lines.append(f"Times were measured on {' and on '.join(prices.origins)}.")
+    if on_gpu:
+        lines.append("`outagefl costs --device cuda` with the same flags measures the times on your GPU.")
+    else:
+        lines.append("`outagefl costs` measures the times on this machine. `--device cuda` estimates GPU hours.")
     return "\n".join(lines)
+
+
+def _modelled_wall_times(work: _Work, places: int) -> list[str]:
+    """Say how the time depends on the number of jobs that share a modelled GPU, which has so many ``places``."""
+    unshared = work.missing(sharing=1).to_dict("index")["all"]
+    jobs = max(min(places, int(unshared["jobs"])), 1)
+    wall_seconds = max(work.missing(sharing=jobs)["seconds"]["all"], unshared["longest"])
+    return [
+        f"The table assumes that {MOST_JOBS} jobs share each GPU and keep it busy. With one job on each GPU, as on a "
+        f"cluster, the missing runs take {_gpu_time(unshared['seconds'])} of GPU time.",
+        f"Wall time of training on one GPU with {jobs} job{'s' * (jobs > 1)} at a time: "
+        f"about {_gpu_time(wall_seconds)}.",
+    ]
 
 
 @accepts_mappings(settings=Settings)
@@ -138,35 +253,53 @@ def summary(settings: Settings, plan: Plan, cores: int) -> dict[str, Any]:
 
     ``missing`` and ``everything`` have a part for each study, one for the ``other jobs``, which train nothing, and the
     total ``in all``. Times are by device, and null for the device that they were not estimated for. ``at_most_runs``
-    counts the tuning trials that are included although their search may end before them.
+    counts the tuning trials that are included although their search may end before them. ``modelled`` is null if all
+    times were measured. Otherwise it names the modelled GPU, and gives the times of jobs that do not share it.
     """
-    costs = _costs_of_all(plan, settings.device)
-    missing, everything = _missing_and_everything(settings, plan, costs)
+    prices = _Prices.of(settings, plan)
+    device = prices.model.device
+    work = _Work(settings, plan, prices)
+    modelled = None
+    if prices.modelled:
+        modelled = {
+            "gpu": prices.model.chip.name,
+            "confirmed": False,
+            "note": prices.caveat,
+            "runs": prices.modelled,
+            "jobs_per_gpu": MOST_JOBS,
+            "seconds_with_one_job_per_gpu": {
+                "missing": float(work.missing(sharing=1)["seconds"]["all"]),
+                "everything": float(work.everything(sharing=1)["seconds"]["all"]),
+            },
+        }
 
     def parts(table: pd.DataFrame, *, only_missing: bool) -> dict[Any, Any]:
         rows = table.to_dict("index")
         training = rows.pop("all")
-        other = dict.fromkeys(training, 0) | _other_jobs(settings, plan, costs, only_missing=only_missing)
+        other = dict.fromkeys(training, 0) | _other_jobs(
+            settings, plan, prices.model.job_seconds, only_missing=only_missing
+        )
         total = {key: (max if key == "longest" else sum)((training[key], other[key])) for key in training}
         rows |= {"other jobs": other, "in all": total}
         for row in rows.values():
             for key in ("seconds", "longest"):
-                row[key] = {"cpu": None, "cuda": None, costs.device: float(row[key])}
+                row[key] = {"cpu": None, "cuda": None, device: float(row[key])}
             row["memory_mb"] = round(row["memory_mb"])
         return rows
 
     return {
         "scale": settings.scale,
         "downloads": missing_downloads(plan),
-        "recorded": {costs.device: f"{costs.section['device']} ({costs.file})"},
-        "missing": parts(missing, only_missing=True),
-        "everything": parts(everything, only_missing=False),
-        "device": costs.device,
+        "recorded": {device: "; ".join(prices.origins)} if prices.origins else {},
+        "modelled": modelled,
+        "missing": parts(work.missing(), only_missing=True),
+        "everything": parts(work.everything(), only_missing=False),
+        "device": device,
         "cores": cores,
     }
 
 
-def _other_jobs(settings: Settings, plan: Plan, costs: Costs, *, only_missing: bool) -> dict[Hashable, Any]:
+def _other_jobs(settings: Settings, plan: Plan, start: float, *, only_missing: bool) -> dict[Hashable, Any]:
     """Return the costs of the jobs for inputs, theory, tables and figures. Only the start of each job is timed."""
 
     def counts(path: str) -> bool:
@@ -175,9 +308,11 @@ def _other_jobs(settings: Settings, plan: Plan, costs: Costs, *, only_missing: b
     scale = settings.scale
     experiments = [
         experiment
-        for name, experiment in plan.experiments.items()
+        for name, experiment in plan.whole_experiments.items()
         if counts(f"{scale}/{name}/comparisons.csv") or any(counts(run) for run, _ in experiment.members)
     ]
+    partial = [each for each in plan.experiments.values() if each.is_partial]  # these get only an index
+    indices = sum(any(counts(run) for run, _ in each.members) for each in partial)
     outputs = sum(len(each.analysis.get(key, [])) for each in experiments for key in ("figures", "tables"))
     checks = [f"{name}/theory/{check}" for name, study in settings.study_settings.items() for check in study.theory]
     jobs = (
@@ -185,52 +320,12 @@ def _other_jobs(settings: Settings, plan: Plan, costs: Costs, *, only_missing: b
         + sum(map(counts, plan.choices))
         + sum(counts(f"{scale}/{check}.csv") for check in checks)
         + outputs
+        + indices
         + JOBS_PER_EXPERIMENT * len(experiments)
-        + JOBS_PER_SCALE * (bool(experiments) or counts(f"{scale}/report.html"))
+        + JOBS_PER_SCALE * (bool(experiments or indices) or counts(f"{scale}/report.html"))
     )
-    start = costs.section["job_s"]
     disk = sum(input_bytes(plan, path) for path in plan.inputs if counts(path))
     return {"jobs": jobs, "seconds": jobs * start, "longest": start if jobs else 0, "disk_bytes": disk}
-
-
-def _costs_of_all(plan: Plan, device: str) -> Costs:
-    """The costs measured here or, where they lack some network of the plan, the packaged ones."""
-    preferred = recorded_costs(device)
-    for kind, files in ((preferred.device, COSTS), ("cpu", COSTS), ("cpu", COSTS[1:])):
-        with suppress(ConfigError):
-            costs = Costs(kind, files)
-            for run in plan.runs.values():
-                costs.of(network(run.settings, published_images(plan, run.spec)))
-            return costs
-    return preferred  # which names what is missing
-
-
-def _missing_and_everything(settings: Settings, plan: Plan, costs: Costs) -> list[pd.DataFrame]:
-    """The ``totals`` of the unfinished runs, and those of all runs."""
-    unfinished = [path for path in plan.runs if not is_finished(RESULTS / path)]
-    seconds = seconds_of_runs(settings, plan)
-    missing_jobs = runs_by_job(plan, unfinished, size_of_jobs(settings), seconds)
-    all_jobs = runs_by_job(plan, plan.runs, size_of_jobs(settings), seconds)
-    # A search with ranges is one job. Its first run stands in for each of its runs, most of which are not known yet.
-    runs = dict(plan.runs)
-    uncertain: Counter[str] = Counter()  # by study, the runs of trials that a search may not need
-    for path, search in plan.searches.items():
-        state = progress(path, search, RESULTS)
-        runs[path] = search.first[0]
-        uncertain.update(dict.fromkeys((runs[path].spec["study"], "all"), state.further))
-        all_jobs.append([path] * (len(state.runs) + state.further))
-        if left := state.left(RESULTS):
-            missing_jobs.append([path] * left)
-    run_costs = {path: costs.run(run.settings, published_images(plan, run.spec)) for path, run in runs.items()}
-    with_trials = replace(plan, runs=runs)
-    for path, run in runs.items():
-        run_costs[path]["disk_bytes"] = run_bytes(run.settings)
-    remaining = {path: dict(cost) for path, cost in run_costs.items()}
-    for path in unfinished:
-        remaining[path]["seconds"] *= share_left(RESULTS, path, runs[path])
-    start = costs.section["job_s"]
-    tables = [totals(with_trials, missing_jobs, remaining, start), totals(with_trials, all_jobs, run_costs, start)]
-    return [table.assign(at_most_runs=[uncertain[name] for name in table.index]) for table in tables]
 
 
 def totals(
@@ -252,11 +347,11 @@ def totals(
     return pd.DataFrame.from_dict(rows, orient="index")
 
 
-def _table(costs: pd.DataFrame, on_gpu: bool) -> str:
+def _table(costs: pd.DataFrame, heading: str, on_gpu: bool) -> str:
     columns = {
         "runs": costs["runs"].map("{:,}".format),
         "jobs": costs["jobs"].map("{:,}".format),
-        "GPU time" if on_gpu else "CPU time": costs["seconds"].map(duration),
+        heading: costs["seconds"].map(_gpu_time if on_gpu else duration),
         "memory a job": (costs["memory_mb"] * 1e6).map(format_bytes),
     }
     return pd.DataFrame(columns).to_string()
@@ -270,6 +365,11 @@ def missing_downloads(plan: Plan) -> dict[str, int]:
         missing = [file for path, file in source.downloads.items() if not Path(path).exists()]
         sizes[source.name] = sum(file.get("bytes") or file["bytes_at_most"] for file in missing)
     return {name: count for name, count in sizes.items() if count}
+
+
+def _gpu_time(seconds: float) -> str:
+    """A duration in hours at most, the unit in which GPUs are granted."""
+    return duration(seconds) if seconds < 10 * 3600 else f"{seconds / 3600:,.0f} h"
 
 
 def duration(seconds: float) -> str:

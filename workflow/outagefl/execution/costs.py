@@ -1,18 +1,27 @@
-"""The cost model: the time and memory of a run, from the measured times of a training step and an evaluated image."""
+"""The cost model: the time and memory of a run, from the measured times of a training step and an evaluated image.
 
-from collections.abc import Mapping, Sequence
+On a GPU that nobody has measured, the time comes from the network's operations (``gpu.roofline``).
+"""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import dataclass, field, replace
 from math import ceil, prod
 from pathlib import Path
 from statistics import mean
-from typing import Any, cast
+from typing import Any, TypeVar, cast
 
 from typing_extensions import TypedDict  # pydantic needs this one before Python 3.12
 
-from outagefl import packaged
+from outagefl import components, packaged, plugins
 from outagefl.conversion import accepts_mappings
 from outagefl.errors import ConfigError
+from outagefl.execution.cache.keys import Run, short_hash
 from outagefl.execution.cache.plan import Plan
+from outagefl.execution.cache.revisions import own_code
+from outagefl.execution.gpu import devices, roofline
+from outagefl.execution.gpu.sharing import MOST_JOBS
 from outagefl.study.config import read_yaml
 from outagefl.study.typed_run import AnyRun, Spec, typed_run
 from outagefl.study.validation.checks import check
@@ -24,7 +33,10 @@ MEASURED = ("parameters", "step_ms", "image_ms", "memory_mb")  # the keys of ``N
 # devices that take part in a run of 100 rounds. For the label mix it is the classes' mean, (0.5 + 0.25) / 2.
 PHONES_ONLINE, LABEL_MIX_ONLINE = 0.15, 0.375
 MODELS = {"gossip": 1, "server": 3, "events": 7}  # models held in memory per client, the optimiser's state included
-GPU_SPEEDUP = 500  # over one core, until a GPU is measured: about the total of benchmarks/gpu_hours.py for an H200
+GPU_SPEEDUP = 500  # only for programs of earlier releases; ``gpu.roofline`` has replaced it
+COMPONENTS = ("model", "rule", "channel", "cohort", "clock", "availability", "speeds")  # that decide a round's time
+EXTRAS = ("clip_norm", "nesterov", "weight_decay")  # training options that add operations to a step
+UNKNOWN_WORK = (ConfigError, LookupError, TypeError, ValueError, ArithmeticError)  # of a run with a user's options
 
 
 class ImageFacts(TypedDict):
@@ -67,6 +79,48 @@ class DeviceCosts(TypedDict):
     networks: list[NetworkCost]
 
 
+class OperationsKey(NetworkKey):
+    """Everything that the operations of a client's round of so many ``steps`` depend on."""
+
+    bf16: bool
+    extras: list[str]
+    steps: int
+
+
+class CountedNetwork(OperationsKey, roofline.Operations):
+    """A network's entry among the ``operations`` of a file of costs."""
+
+
+class TimedRun(TypedDict):
+    """An entry among the ``runs`` of a file of costs, which holds for all runs with its ``timing_key``.
+
+    ``dataset`` is the path of the prepared data set. If any ``rounds`` were played, ``step_ms`` includes the work of
+    the rule and of the engine.
+    """
+
+    key: str
+    name: str
+    device: str
+    processor: str
+    dataset: str
+    samples: ImageFacts
+    rounds: int
+    parameters: int
+    step_ms: float
+    image_ms: float
+    memory_mb: float
+
+
+class CostFile(TypedDict, total=False):
+    """The content of a file of costs."""
+
+    cpu: DeviceCosts
+    cuda: DeviceCosts
+    runs: list[TimedRun]
+    operations: list[CountedNetwork]
+
+
+Entry = TypeVar("Entry", NetworkCost, CountedNetwork)
 Network = tuple[Spec, ImageFacts, int]  # a network to measure: a spec that trains it, its images, the runs in a job
 
 
@@ -98,7 +152,7 @@ def run_workload(spec: AnyRun, images: ImageFacts) -> tuple[float, float]:
     cohort or a buffer limits how many train.
     """
     if spec.engine == "events":
-        trained = spec.clients * spec.horizon * mean(1 / interval for interval in spec.speeds["intervals"])
+        trained = spec.clients * spec.horizon * mean(1 / interval for interval in _intervals(spec.speeds))
         evaluated = spec.horizon / spec.evaluation.every * spec.clients * (spec.evaluation.images or images["test"])
     else:
         trained = spec.clients * spec.rounds * online_share(spec.availability)
@@ -113,10 +167,19 @@ def run_workload(spec: AnyRun, images: ImageFacts) -> tuple[float, float]:
             evaluated = evaluations * (tested + (spec.evaluation.train_images or images["train"]))
         else:
             evaluated = evaluations * spec.clients * spec.partition.get("test_images", images["test"] / spec.clients)
-    steps = spec.training.steps
+    return trained * _local_steps(spec, images), evaluated
+
+
+def _intervals(speeds: Mapping[str, Any]) -> Sequence[float]:
+    """Return the virtual seconds between the rounds of each class of nodes, or 1 if the options do not give them."""
+    return cast("Sequence[float]", speeds.get("intervals", [1.0]))
+
+
+def _local_steps(spec: AnyRun, images: ImageFacts) -> int:
+    """Return the number of training steps in a client's round."""
     if spec.training.unit == "epochs":
-        steps *= ceil(images["train"] / spec.clients / spec.training.batch_size)
-    return trained * steps, evaluated
+        return spec.training.steps * ceil(images["train"] / spec.clients / spec.training.batch_size)
+    return spec.training.steps
 
 
 def published_images(plan: Plan, spec: Spec) -> ImageFacts:
@@ -128,8 +191,8 @@ def published_images(plan: Plan, spec: Spec) -> ImageFacts:
     source = plan.sources[spec["dataset"]["kind"]]
     if "images" not in source.entry and not source.downloads:
         raise ConfigError(
-            f"dataset {source.name}: time and memory cannot be estimated for your own data, whose size the catalog "
-            "does not know; run `outagefl reproduce` with few rounds, which shows the time that is left"
+            f"dataset {source.name}: the catalog does not know the size of your own data; `outagefl estimate` reads "
+            "the data and times a few rounds"
         )
     if "images" not in source.entry:
         raise ConfigError(
@@ -162,22 +225,65 @@ def network(spec: AnyRun, images: ImageFacts) -> NetworkKey:
     }
 
 
+def operations_key(spec: AnyRun, images: ImageFacts) -> OperationsKey:
+    """Return the key under which the files of costs list the operations of a run's network."""
+    steps = min(_local_steps(spec, images), roofline.MOST_STEPS)
+    extras = [option for option in EXTRAS if getattr(spec.training, option)]
+    return {**network(spec, images), "bf16": spec.training.precision == "bf16", "extras": extras, "steps": steps}
+
+
+def prepared_dataset(plan: Plan, run: Run) -> str:
+    """Return the path of a run's whole data set. A tuning trial reads a split of it."""
+    path = run.inputs["dataset"]
+    return plan.inputs[path].needs.get("dataset", path)
+
+
+def plugins_of(spec: Spec) -> dict[str, Spec]:
+    """Return the settings of a user's own components that decide the time of a run, by family."""
+    found = {}
+    for name in COMPONENTS if plugins.folders() else ():
+        if settings := spec.get(name):
+            family = f"{spec['engine']} rule" if name == "rule" else name
+            file = components.source_file(family, settings["kind"])
+            if file and plugins.PACKAGE not in file.parents:
+                found[family] = {"kind": settings["kind"]} if name == "rule" else settings  # its options get tuned
+    return found
+
+
+def timing_key(plan: Plan, run: Run) -> str:
+    """Return the key of a run among the timed ones. It changes with the data and with the code of plug-ins."""
+    spec, own = run.spec, plugins_of(run.spec)
+    code = own_code(components.module_name(family, settings["kind"]) for family, settings in own.items())
+    trained = network(run.settings, {"shape": [], "classes": 0, "train": 0, "test": 0})
+    size = spec["clients"], spec["training"]["steps"], spec["training"]["unit"]  # of a round
+    return short_hash([prepared_dataset(plan, run), trained, size, own, code])
+
+
 def network_of(entry: NetworkCost) -> NetworkKey:
     """Return the key of an entry in a file of costs, without its measurements."""
     return cast("NetworkKey", {key: value for key, value in entry.items() if key not in MEASURED})
 
 
 @accepts_mappings(spec=typed_run)
-def model_bytes(spec: AnyRun, measured: NetworkCost) -> int:
+def model_bytes(spec: AnyRun, measured: NetworkCost | TimedRun) -> int:
     """Return the size of all models that a run holds in memory, in float32."""
     return spec.clients * MODELS[spec.engine] * measured["parameters"] * 4
 
 
-def read_costs(file: Path) -> dict[str, DeviceCosts]:
-    """Read a file of costs, by kind of device. A missing file counts as empty; a damaged one raises ConfigError."""
+def read_cost_file(file: Path) -> CostFile:
+    """Read a file of costs. A missing file counts as empty; a damaged one raises ConfigError."""
     content = read_yaml(file) if file.exists() else {}
     check(content, "costs", str(file))
-    return content
+    return cast("CostFile", content)
+
+
+def read_costs(file: Path) -> dict[str, DeviceCosts]:
+    """Read the measured networks in a file of costs, by kind of device."""
+    return _sections(read_cost_file(file))
+
+
+def _sections(content: CostFile) -> dict[str, DeviceCosts]:
+    return {device: content[device] for device in ("cpu", "cuda") if device in content}
 
 
 class Costs:
@@ -213,11 +319,16 @@ class Costs:
     def run(self, spec: AnyRun, images: ImageFacts) -> dict[str, float]:
         """Return the ``seconds`` and the ``memory_mb`` that a run takes."""
         measured = self.of(network(spec, images))
-        steps, evaluated = run_workload(spec, images)
-        return {
-            "seconds": (steps * measured["step_ms"] + evaluated * measured["image_ms"]) / 1000,
-            "memory_mb": measured["memory_mb"] + (model_bytes(spec, measured) + data_bytes(images)) / 1e6,
-        }
+        return {"seconds": _seconds(spec, images, measured), "memory_mb": _memory_mb(spec, images, measured)}
+
+
+def _seconds(spec: AnyRun, images: ImageFacts, measured: NetworkCost | TimedRun) -> float:
+    steps, evaluated = run_workload(spec, images)
+    return (steps * measured["step_ms"] + evaluated * measured["image_ms"]) / 1000
+
+
+def _memory_mb(spec: AnyRun, images: ImageFacts, measured: NetworkCost | TimedRun) -> float:
+    return measured["memory_mb"] + (model_bytes(spec, measured) + data_bytes(images)) / 1e6
 
 
 def recorded_costs(device: str) -> Costs:
@@ -226,44 +337,172 @@ def recorded_costs(device: str) -> Costs:
     return Costs("cuda" if on_gpu else "cpu")
 
 
-def rough_seconds(plan: Plan, on_gpu: bool) -> dict[str, float]:
-    """Estimate the time of each run by path, even on a GPU or with a network that nobody has measured.
+def trains_on_gpu(device: str) -> bool:
+    """Return whether costs are those of a GPU for the configured ``device``."""
+    return device == "cuda" or (device == "auto" and bool(devices.visible_devices()))
 
-    A run is left out if the catalog does not count its images, or if a plug-in's options do not give its workload.
+
+@dataclass(frozen=True)
+class RunCost:
+    """The cost of one run.
+
+    Attributes:
+        device_seconds: How long it keeps a core or a GPU busy.
+        memory_mb: The memory of a job that trains it.
+        origin: The machine on which it was measured and the file that says so. Empty if the time is modelled.
+        is_guess: Whether this is the cost of the most similar run, because nothing was recorded for this one.
+        host_seconds: On a modelled GPU, how long it keeps the job's process busy.
+        bounds: On a modelled GPU, the ``device_seconds`` by what bounds the operations.
     """
-    measured = _all_measured(on_gpu)
-    nearest: dict[str, NetworkCost] = {}
-    seconds = {}
-    for path, run in plan.runs.items():
-        with suppress(ConfigError, LookupError, TypeError, ValueError, ArithmeticError):
-            spec, images = run.settings, published_images(plan, run.spec)
-            wanted = network(spec, images)
-            if (key := repr(wanted)) not in nearest:
-                nearest[key] = _nearest(measured, wanted)
-            times = nearest[key]
-            steps, evaluated = run_workload(spec, images)
-            step_ms = times["step_ms"] * wanted["batch_size"] / times["batch_size"]
-            seconds[path] = (steps * step_ms + evaluated * times["image_ms"]) / 1000
-    return seconds
+
+    device_seconds: float
+    memory_mb: float
+    origin: str = ""
+    is_guess: bool = False
+    host_seconds: float = 0.0
+    bounds: Mapping[str, float] = field(default_factory=dict)
+
+    def seconds(self, jobs: int = MOST_JOBS) -> float:
+        """Return the time of a core, or of a GPU that so many jobs share."""
+        return max(self.device_seconds, self.host_seconds / jobs)
 
 
-def _all_measured(on_gpu: bool) -> list[NetworkCost]:
-    """Return the networks of all files of costs, the most relevant first. For a GPU, those of CPUs follow, sped up."""
-    speedups = {"cuda": 1, "cpu": GPU_SPEEDUP} if on_gpu else {"cpu": 1}
-    contents = [read_costs(packaged.find(file)) for file in COSTS]
-    return [
-        {**entry, "step_ms": entry["step_ms"] / speedup, "image_ms": entry["image_ms"] / speedup}
-        for device, speedup in speedups.items()
-        for content in contents
-        if device in content
-        for entry in content[device]["networks"]
-    ]
+class CostModel:
+    """The cost of each run of a plan, on a CPU or on a GPU.
+
+    A timed run of the same kind counts first, then a measurement of the run's network on the device. Without either, a
+    GPU's time is modelled. Within each of these, an earlier file wins.
+
+    Attributes:
+        device: ``cpu`` or ``cuda``.
+        chip: The GPU that is modelled.
+        job_seconds: The time that a job takes to start.
+    """
+
+    def __init__(
+        self, plan: Plan, on_gpu: bool, files: Sequence[Path] = COSTS, chip: roofline.Chip = roofline.H200
+    ) -> None:
+        """Read the files of costs. Raises ConfigError if one is damaged."""
+        self._plan = plan
+        self.device = "cuda" if on_gpu else "cpu"
+        self.chip = chip
+        # A user's copy of config/costs.yaml may come from a release that had fewer networks, or no operations.
+        found = [*map(packaged.find, files)]
+        if (last := packaged.CONFIG / COSTS[1].name).resolve() not in map(Path.resolve, found):
+            found.append(last)
+        contents = {file: read_cost_file(file) for file in found}
+        self._networks: dict[str, list[tuple[NetworkCost, str]]] = {"cpu": [], "cuda": []}
+        self._timed: dict[str, tuple[TimedRun, str]] = {}
+        self._samples: dict[str, ImageFacts] = {}
+        self._operations = [entry for content in contents.values() for entry in content.get("operations", [])]
+        starts: dict[str, float] = {}
+        for file, content in contents.items():
+            for device, section in _sections(content).items():
+                origin = f"{section['device']}, torch {section['torch']}, {section['date']} ({file})"
+                self._networks[device] += [(entry, origin) for entry in section["networks"]]
+                starts.setdefault(device, section["job_s"])
+            for timed in content.get("runs", []):
+                self._samples.setdefault(timed["dataset"], timed["samples"])
+                if timed["device"] == self.device:
+                    self._timed.setdefault(timed["key"], (timed, f"{timed['processor']} ({file})"))
+        self.job_seconds = starts.get(self.device, starts["cpu"])
+        self._batches = Counter(map(_batch_of, plan.runs.values())) if on_gpu else Counter()
+        self._nearest: dict[str, Any] = {}
+        self._modelled: dict[tuple[object, ...], tuple[Counter[str], float]] = {}
+
+    def samples(self, run: Run) -> ImageFacts:
+        """Return the sizes of a run's data set. Raises ConfigError unless the catalog or a timed run has them."""
+        if "images" not in self._plan.sources[run.spec["dataset"]["kind"]].entry and (
+            timed := self._samples.get(prepared_dataset(self._plan, run))
+        ):
+            return timed
+        return published_images(self._plan, run.spec)
+
+    def of(self, run: Run, samples: ImageFacts | None = None) -> RunCost:
+        """Return the cost of a run of the plan or of a tuning trial, by default with its data set's ``samples``."""
+        spec, samples = run.settings, samples or self.samples(run)
+        if self._timed and (key := timing_key(self._plan, run)) in self._timed:
+            timed, origin = self._timed[key]
+            return RunCost(_seconds(spec, samples, timed), _memory_mb(spec, samples, timed), origin)
+        wanted = network(spec, samples)
+        if self.device == "cpu":
+            cost = self._measured("cpu", spec, samples, wanted)
+            return replace(cost, is_guess=True) if plugins_of(run.spec) else cost
+        if self._networks["cuda"] and not (cost := self._measured("cuda", spec, samples, wanted)).is_guess:
+            return cost
+        return self._model(run, spec, samples, self._measured("cpu", spec, samples, wanted).memory_mb)
+
+    def known(self, runs: Mapping[str, Run]) -> dict[str, RunCost]:
+        """Return the costs of runs by path, without those whose data have an unknown size."""
+        costs = {}
+        for path, run in runs.items():
+            with suppress(*UNKNOWN_WORK):
+                costs[path] = self.of(run)
+        return costs
+
+    def _measured(self, device: str, spec: AnyRun, samples: ImageFacts, wanted: NetworkKey) -> RunCost:
+        if (key := f"{device} {wanted}") not in self._nearest:
+            entries = [entry for entry, _ in self._networks[device]]
+            self._nearest[key] = self._networks[device][entries.index(_nearest(entries, wanted))]
+        entry, origin = self._nearest[key]
+        is_guess = network_of(entry) != wanted
+        if is_guess:
+            entry = {**entry, "step_ms": entry["step_ms"] * wanted["batch_size"] / entry["batch_size"]}
+        return RunCost(_seconds(spec, samples, entry), _memory_mb(spec, samples, entry), origin, is_guess)
+
+    def _model(self, run: Run, spec: AnyRun, samples: ImageFacts, memory_mb: float) -> RunCost:
+        wanted = operations_key(spec, samples)
+        if (key := repr(wanted)) not in self._nearest:
+            self._nearest[key] = _nearest(self._operations, wanted)
+        counted = self._nearest[key]
+        steps, evaluated = run_workload(spec, samples)
+        # Without common rounds, a run takes as many turns as its fastest nodes.
+        turns = spec.horizon / min(_intervals(spec.speeds)) if spec.engine == "events" else spec.rounds
+        work = roofline.Work(
+            client_rounds=steps / counted["steps"] * wanted["batch_size"] / counted["batch_size"],
+            clients_at_once=steps / _local_steps(spec, samples) / turns,
+            evaluated=evaluated,
+            has_messages=spec.engine == "events",
+        )
+        runs, precision = min(self._batches[_batch_of(run)] or 1, roofline.MOST_RUNS), spec.training.precision
+        if (case := (key, work, runs, precision)) not in self._modelled:
+            bounds = roofline.gpu_seconds(counted, work, runs, precision, self.chip)
+            self._modelled[case] = bounds, roofline.host_seconds(counted, work, runs)
+        bounds, host_seconds = self._modelled[case]
+        is_guess = any(counted[name] != value for name, value in wanted.items())
+        return RunCost(bounds.total(), memory_mb, is_guess=is_guess, host_seconds=host_seconds, bounds=bounds)
 
 
-def _nearest(measured: Sequence[NetworkCost], wanted: NetworkKey) -> NetworkCost:
+def _batch_of(run: Run) -> tuple[str, str, str]:
+    """Return what the runs have in common that a GPU can train together."""
+    return run.spec["study"], run.inputs["dataset"], repr(run.spec["model"])
+
+
+def rough_seconds(plan: Plan, on_gpu: bool) -> dict[str, float]:
+    """Estimate the time of each run by path: the seconds of one core, or of a GPU that jobs share to keep it busy.
+
+    A network that has no recorded cost counts as the most similar one. A run is left out if the size of its data is
+    unknown. `outagefl estimate` measures both.
+    """
+    return {path: cost.seconds() for path, cost in CostModel(plan, on_gpu).known(plan.runs).items()}
+
+
+def unshared_seconds(plan: Plan, device: str) -> dict[str, float]:
+    """Estimate the time of each run in a job that has its core or GPU to itself, as on a cluster.
+
+    This time has to fit a job's limit. On a GPU it can be several times the ``rough_seconds``.
+
+    Args:
+        plan: The runs.
+        device: The configured device.
+    """
+    return {path: cost.seconds(1) for path, cost in CostModel(plan, trains_on_gpu(device)).known(plan.runs).items()}
+
+
+def _nearest(entries: Iterable[Entry], wanted: NetworkKey) -> Entry:
     """Return the first of the networks that are most like the wanted one: in image size, then model, then all else."""
     return min(
-        measured,
+        entries,
         key=lambda entry: (
             abs(prod(entry["images"]) - prod(wanted["images"])),
             entry["model"].get("kind") != wanted["model"]["kind"],

@@ -9,6 +9,7 @@ import sys
 import time
 from collections.abc import Callable, Iterable
 from contextlib import suppress
+from dataclasses import replace
 from datetime import UTC, datetime
 from math import ceil
 from statistics import median
@@ -89,16 +90,35 @@ def smallest_first(networks: Iterable[Network]) -> list[Network]:
     return sorted(networks, key=parameters)
 
 
+def random_images(images: ImageFacts, count: int) -> ImageData:
+    """Return a data set of so many random images, which serve for both training and tests."""
+    rng = np.random.default_rng(0)
+    x = rng.integers(0, 256, (count, *images["shape"]), dtype=np.uint8)
+    y = rng.integers(0, images["classes"], count)
+    half = (0.5,) * images["shape"][2]
+    return ImageData(x, y, x, y, tuple(map(str, range(images["classes"]))), half, half, "")
+
+
+def drawn_samples(data: ImageData, count: int) -> ImageData:
+    """Return a data set of so many training samples, drawn with replacement, which also serve for tests."""
+    chosen = np.random.default_rng(0).integers(len(data.y_train), size=count)
+    x, y = data.x_train[chosen], data.y_train[chosen]
+    return replace(data, x_train=x, y_train=y, x_test=x, y_test=y, writers=None)
+
+
 @accepts_mappings(spec=typed_run)
-def time_network(spec: AnyRun, images: ImageFacts, runs: int, device: torch.device, backend: str) -> NetworkCost:
+def time_network(
+    spec: AnyRun, images: ImageFacts, runs: int, device: torch.device, backend: str, data: ImageData | None = None
+) -> NetworkCost:
     """Measure a network's entry in a costs file: milliseconds per step and per evaluated image, and peak megabytes.
 
     Args:
         spec: A run that trains the network.
-        images: The shape and number of classes of the data set. The timed images are random.
+        images: The shape and number of classes of the data set.
         runs: The number of runs in a job, whose clients a GPU trains together. A CPU trains up to ten clients.
         device: The device to measure.
         backend: The training back end, ``auto`` or ``autograd``.
+        data: The data set whose samples are timed. The default is random images.
     """
     keep_freed_memory()
     torch.set_num_threads(1)
@@ -106,20 +126,15 @@ def time_network(spec: AnyRun, images: ImageFacts, runs: int, device: torch.devi
     if device.type == "cuda":
         torch.use_deterministic_algorithms(True, warn_only=True)
         torch.utils.deterministic.fill_uninitialized_memory = False  # type: ignore[attr-defined]
-    height, width, channels = images["shape"]
-    shape = (height, width, channels)
-    classes = images["classes"]
-    module = initial_model(spec.model, shape, classes, 0)
+    module = initial_model(spec.model, (data or random_images(images, 1)).sample_shape, images["classes"], 0)
     trainer_type = trainer_class(device, module)
     max_clients = spec.clients * runs if trainer_type.stacks else 10
     steps = _steps(spec.training, module)
     options = {**dict(spec.training), "unit": "batches", "steps": steps}
     train_images = steps * spec.training.batch_size
-    rng = np.random.default_rng(0)
-    x = rng.integers(0, 256, (train_images + IMAGES, *shape), dtype=np.uint8)
-    y = rng.integers(0, classes, len(x))
-    half = (0.5,) * shape[2]
-    data = ImageData(x, y, x, y, tuple(map(str, range(classes))), half, half, "")
+    count = train_images + IMAGES
+    data = drawn_samples(data, count) if data else random_images(images, count)
+    x, y = data.x_test, data.y_test
     parts = (np.arange(train_images),) * max_clients
     trainer = trainer_type(module, data, Partition(parts, parts), 0, device, backend=backend, **options)
     test_images = min(IMAGES, spec.partition.get("test_images", IMAGES))
@@ -172,10 +187,15 @@ def rounded(content: Any) -> Any:
     return float(f"{content:.3g}") if isinstance(content, float) else content
 
 
+def name_of_device(device: torch.device) -> str:
+    """Return the model of the processor or of the GPU."""
+    return processor() if device.type == "cpu" else torch.cuda.get_device_name()
+
+
 def new_section(device: torch.device) -> DeviceCosts:
     """Return a new section of a costs file for a device, with no networks yet."""
     return {
-        "device": processor() if device.type == "cpu" else torch.cuda.get_device_name(),
+        "device": name_of_device(device),
         "torch": str(torch.__version__),
         "date": datetime.now(UTC).date().isoformat(),
         "job_s": rounded(time_job_start()),
