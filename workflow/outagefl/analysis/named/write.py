@@ -1,6 +1,7 @@
 """Write the files of a named result."""
 
 import shutil
+from dataclasses import replace
 from pathlib import Path
 
 from outagefl.analysis.claims.fidelity import AS_PUBLISHED, Fidelity, run_differences
@@ -42,7 +43,7 @@ def write_named_result(step: Step, root: Path) -> None:
     if result.table:
         table = tabulate(result, cells)
         parts = [f"{result.heading(name)}: {result.title}.", table.caption, result.note]
-        parts += [f"Data: {data}." if data else "", f"These runs are {deviations}." if deviations else ""]
+        parts += [f"Data: {data}." if data else "", f"The runs are {deviations}." if deviations else ""]
         caption = " ".join(filter(None, parts))
         write_csv(table.tidy, step.output["csv"])
         write_latex(table.shown, step.output["tex"], caption, f"{study}-{name}".replace("_", "-"), table.marks)
@@ -50,7 +51,7 @@ def write_named_result(step: Step, root: Path) -> None:
     else:
         with theme(), distinct_looks(list(dict.fromkeys(cell.method for cell in cells.cells))):
             figure = draw(result, cells)
-        save(figure, step.output["pdf"], step.output["png"], note="; ".join(filter(None, [data, deviations])))
+        save(figure, step.output["pdf"], step.output["png"], note="; ".join(filter(None, [data, deviations and f"the runs are {deviations}"])))
 
 
 def _deviations(cells: Cells) -> str:
@@ -59,6 +60,6 @@ def _deviations(cells: Cells) -> str:
     for cell in cells.cells:
         for seed, path in cell.runs[:1]:
             ours = ExperimentRun(cell.levels, cell.method, seed, read_record(cells.root / path, "spec"))
-            differences += run_differences(ours, ExperimentRun(cell.levels, cell.method, seed, cell.spec))
+            differences += run_differences(ours, replace(ours, seed=cell.spec["seed"], spec=cell.spec))
     fidelity = Fidelity.of(each for each in differences if each.level != AS_PUBLISHED)
-    return f"not the paper's in every setting ({fidelity.differences})" if fidelity.differences else ""
+    return f"not as in the paper ({fidelity.differences})" if fidelity.differences else ""

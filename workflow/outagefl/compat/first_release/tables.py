@@ -113,7 +113,7 @@ def quirk_name(protocol: str) -> str:
 
 def published_leads(index: pd.DataFrame, root: Path, baseline: str, curves: str | None) -> pd.DataFrame:
     """Return the leads at the ends of the published curves, with the columns setting, method and value."""
-    own = index[index[audit.SWITCH] == audit.PAPER].drop(columns=audit.SWITCH)
+    own = index[index[audit.SWITCH] == audit.RELEASED].drop(columns=audit.SWITCH)
     ends = curves_beside(own, root, curves).pivot_table("accuracy", "setting", "method", "last", sort=False)
     if baseline not in ends:
         return pd.DataFrame(columns=[*CELL, "value"])

@@ -1,0 +1,70 @@
+"""A user's paper is reproduced piece by piece: by name, as a rehearsal, as a target, and from recorded runs."""
+
+import pandas as pd
+
+from tests.support import paper_study
+from tests.workflow.conftest import outagefl
+
+SMALL = ("--scale", "paper", "--study", "./small", "--device", "cpu")
+
+
+def call(project, *arguments):
+    done = outagefl(project, *arguments)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout + done.stderr
+
+
+def states(results):
+    return pd.read_csv(results / "contents.csv").set_index("name")["state"].to_dict()
+
+
+def test_a_paper_is_reproduced_piece_by_piece(project):
+    paper_study.write(project.root)
+    results, runs = project.root / "results/paper", project.root / "results/runs/small"
+
+    printed = call(project, "reproduce", *SMALL, "--only", "small/table_2")
+    assert "results/paper/small/table_2.csv: Table 2, complete" in printed
+    assert "results/paper/small/table_1.csv: Table 1, 2 of 6 cells trained" in printed
+    assert "--scale paper" not in printed
+    assert states(results) == {"table_1": "partial", "table_2": "complete", "run_times": "omitted"}
+    assert "not trained" in (results / "small/table_1.csv").read_text()
+    assert "They depend on the authors&#39; hardware." in (results / "report.html").read_text()
+    first = {run: run.stat().st_mtime_ns for run in runs.glob("*/metrics.parquet")}
+    assert len(first) == 4
+
+    call(project, "reproduce", *SMALL, "--only", "headline")
+    assert {run: run.stat().st_mtime_ns for run in first} == first
+    assert len(list(runs.iterdir())) == 8
+    assert states(results)["table_2"] == "complete"
+    claims = pd.read_csv(results / "claims.csv").set_index("id")
+    assert claims.loc["P1", "n"] == 2
+    assert (claims.loc["P2", "settings_run"], claims.loc["P2", "settings_claimed"]) == (1, 2)
+    assert "Nothing to be done" in call(project, "dry-run", *SMALL, "--only", "headline")
+    assert "all files match" in call(project, "verify", *SMALL)
+
+    call(project, "record", *SMALL)
+    call(project, "report", "recorded", "--output", "again")
+    for name in ("small/table_1.csv", "contents.csv"):
+        assert (project.root / "again/results/paper" / name).read_text() == (results / name).read_text()
+
+    call(project, "reproduce", *SMALL)
+    assert states(results)["table_1"] == "complete"
+    assert (results / "small/main/comparisons.csv").is_file()
+    assert not (results / "small/longer").exists()
+    call(project, "record", *SMALL)
+    assert not (project.root / "recorded/paper/small/main/partial").exists()
+
+    call(project, "reproduce", *SMALL, "--", "results/paper/small/longer/comparisons.csv")
+    assert len(pd.read_csv(results / "small/longer/runs.csv")) == 4
+
+
+def test_a_rehearsal_reaches_the_report_and_judges_nothing(project):
+    paper_study.write(project.root)
+    printed = call(project, "reproduce", *SMALL, "--rehearse")
+    results = project.root / "results/paper-rehearsal"
+    assert "This is a rehearsal" in printed
+    assert "Lead of SFG" not in printed
+    assert not (project.root / "results/paper").exists()
+    assert set(pd.read_csv(results / "claims.csv")["verdict"]) == {"demonstration"}
+    assert "This is a rehearsal" in (results / "report.html").read_text()
+    assert "a rehearsal" in (results / "small/table_1.html").read_text()
