@@ -163,7 +163,7 @@ def area(curve: pd.DataFrame) -> float:
 
 def first_round(curve: pd.DataFrame, target: float) -> float:
     """Return the first round in which a curve reaches the target, or infinity if it never does."""
-    reached = curve.loc[curve["value"] >= target - 1e-9, "round"]
+    reached = curve["round"].to_numpy()[curve["value"].to_numpy() >= target - 1e-9]
     return float(reached.min()) if len(reached) else np.inf
 
 

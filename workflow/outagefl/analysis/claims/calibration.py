@@ -17,6 +17,7 @@ from outagefl.analysis.claims.fidelity import has_same_length, has_same_scenario
 from outagefl.analysis.claims.selection import Experiment
 from outagefl.analysis.claims.verdicts import CALIBRATED, MISSED, NOTHING_PUBLISHED
 from outagefl.analysis.published import published_for, read_published
+from outagefl.analysis.stats.effects import Seeds
 from outagefl.analysis.styles import label
 from outagefl.study import tuning
 from outagefl.study.expand import ExperimentRun, canonical_json
@@ -86,6 +87,49 @@ class Outcome:
     baselines: str = ""
 
 
+@dataclass(frozen=True)
+class Measured:
+    """What our seeds of one method have reached in one setting.
+
+    Attributes:
+        finals: The final accuracies of the seeds in %, under ``test`` and ``train``.
+        curve: The mean test accuracy in % (``value``) by ``round``.
+        is_complete: Whether the runs are as long as the paper's.
+    """
+
+    finals: Mapping[str, Seeds]
+    curve: pd.DataFrame
+    is_complete: bool
+
+    def against(self, entry: Mapping[Hashable, Any], tolerance: Calibration) -> tuple[float, bool] | None:
+        """Return our value for a row of published values and whether the two agree, or None if the runs cannot say."""
+        if entry["metric"] != ROUNDS:
+            if not self.is_complete or entry["metric"] not in self.finals:
+                return None
+            value = float(self.finals[entry["metric"]].mean())
+            return value, abs(value - entry["mean"]) <= tolerance.points
+        if entry["mean"] <= 0:
+            return None
+        target = entry["target"]
+        passed = matches_published_round(self.curve, target, entry["mean"], tolerance, is_complete=self.is_complete)
+        return None if passed is None else (runs.first_round(self.curve, target), passed)
+
+
+@dataclass(frozen=True)
+class Basis:
+    """The runs that a claim rests on, as far as its calibration depends on them.
+
+    Attributes:
+        settings: The levels of each of its settings.
+        tasks: Its data sets with their networks and protocols, as in ``Comparison.task``.
+        is_tuned: Whether its runs had tuned hyperparameters.
+    """
+
+    settings: frozenset[Levels]
+    tasks: frozenset[str]
+    is_tuned: bool
+
+
 def compare(experiment: Experiment) -> list[Comparison]:
     """Compare an experiment's runs with every published value that applies to them.
 
@@ -137,18 +181,16 @@ def _compare_method(experiment: Experiment, rows: pd.DataFrame, published: pd.Da
     if not applicable:
         yield from (comparison(entry, math.nan, False) for entry in _published_for(full, published)[:1])
         return
-    tolerance = experiment.calibration
-    curve = runs.mean_accuracy(rows, experiment.root)
-    finals = runs.finals(rows, experiment.root, experiment.tail).groupby("metric")["value"].mean()
+    finals = runs.finals(rows, experiment.root, experiment.tail).groupby("metric")["value"]
+    measured = Measured(
+        {str(metric): values.to_numpy() for metric, values in finals},
+        runs.mean_accuracy(rows, experiment.root),
+        is_complete,
+    )
     for entry in applicable:
-        if entry["metric"] != ROUNDS:
-            if is_complete and entry["metric"] in finals:
-                value = float(finals[entry["metric"]])
-                yield comparison(entry, value, abs(value - entry["mean"]) <= tolerance.points)
-        elif entry["mean"] > 0 and not is_tuned:  # tuning for the final accuracy may change the early speed
-            passed = matches_published_round(curve, entry["target"], entry["mean"], tolerance, is_complete=is_complete)
-            if passed is not None:
-                yield comparison(entry, runs.first_round(curve, entry["target"]), passed)
+        # Tuning for the final accuracy may change the early speed.
+        if not (is_tuned and entry["metric"] == ROUNDS) and (result := measured.against(entry, experiment.calibration)):
+            yield comparison(entry, *result)
 
 
 def matches_published_round(
@@ -173,10 +215,11 @@ def matches_published_round(
     if math.isinf(published_round):
         return True if is_complete else None
     # The deadline is an evaluated round, so that sparse evaluations do not count against a run.
-    deadline = curve.loc[curve["round"] >= published_round * tolerance.round_factor, "round"].min()
+    rounds = curve["round"].to_numpy()
+    deadlines = rounds[rounds >= published_round * tolerance.round_factor]
     reached = runs.first_round(curve, target - tolerance.points)
-    if pd.notna(deadline):
-        return bool(reached <= deadline)
+    if len(deadlines):
+        return bool(reached <= deadlines.min())
     if math.isfinite(reached):
         return True
     return False if is_complete else None
@@ -197,18 +240,27 @@ def calibrate(
     if not of_study:
         return Outcome(NOTHING_PUBLISHED)
     records = rows.drop_duplicates([*runs.factors(rows), "method"]).to_dict("records")
-    settings = {_levels(row, runs.factors(rows)) for row in records}
-    is_tuned = any(row.get(tuning.FACTOR) == tuning.TUNED for row in records)
-    in_same_settings = [each for each in own if each.levels in settings]
-    if chosen := _of_baselines(claim, experiment.calibration, _for_tuning(in_same_settings, is_tuned)):
-        return summarise(chosen, experiment.calibration)
+    basis = Basis(
+        settings=frozenset(_levels(row, runs.factors(rows)) for row in records),
+        tasks=frozenset(_task(experiment, row) for row in records),
+        is_tuned=any(row.get(tuning.FACTOR) == tuning.TUNED for row in records),
+    )
+    return calibrate_basis(claim, basis, experiment.calibration, own, of_study)
+
+
+def calibrate_basis(
+    claim: Claim, basis: Basis, tolerance: Calibration, own: Sequence[Comparison], of_study: Sequence[Comparison]
+) -> Outcome:
+    """Decide as ``calibrate`` does, given what the claim rests on and the study's tolerances. No run is read."""
+    in_same_settings = [each for each in own if each.levels in basis.settings]
+    if chosen := _of_baselines(claim, tolerance, _for_tuning(in_same_settings, basis.is_tuned)):
+        return summarise(chosen, tolerance)
     # Nothing is published for these settings. If the same data and network miss elsewhere, they are no better here.
-    tasks = {_task(experiment, row) for row in records}
-    with_same_task = [each for each in of_study if each.task in tasks]
-    chosen = _of_baselines(claim, experiment.calibration, _for_tuning(with_same_task, is_tuned))
+    with_same_task = [each for each in of_study if each.task in basis.tasks]
+    chosen = _of_baselines(claim, tolerance, _for_tuning(with_same_task, basis.is_tuned))
     if all(each.passed for each in chosen):
         return Outcome(NOTHING_PUBLISHED)
-    elsewhere = summarise(chosen, experiment.calibration).baselines
+    elsewhere = summarise(chosen, tolerance).baselines
     return Outcome(MISSED, f"with the same data and network in another setting, {elsewhere}")
 
 

@@ -51,7 +51,12 @@ def write_named_result(step: Step, root: Path) -> None:
     else:
         with theme(), distinct_looks(list(dict.fromkeys(cell.method for cell in cells.cells))):
             figure = draw(result, cells)
-        save(figure, step.output["pdf"], step.output["png"], note="; ".join(filter(None, [data, deviations and f"the runs are {deviations}"])))
+        save(
+            figure,
+            step.output["pdf"],
+            step.output["png"],
+            note="; ".join(filter(None, [data, deviations and f"the runs are {deviations}"])),
+        )
 
 
 def _deviations(cells: Cells) -> str:

@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from outagefl.execution.cache.jobs import seconds_of_runs
 from outagefl.execution.cache.plan import Plan, with_needs
+from outagefl.execution.costs import trains_on_gpu
 from outagefl.execution.selection.budget import Budget
 from outagefl.execution.selection.names import named_pieces
 from outagefl.execution.selection.pieces import Claims, Member, Piece, pieces_of
@@ -33,7 +34,7 @@ def selected_plan(whole: Plan, settings: Settings, claims: Claims, finished: Col
     budget = None
     taken = asked
     if settings.budget:
-        unit = "GPU-hours" if settings.device == "cuda" else "CPU-hours"
+        unit = "GPU-hours" if trains_on_gpu(settings.device) else "CPU-hours"
         budget = Budget(settings.budget, unit, whole, seconds_of_runs(settings, whole))
         taken = budget.take(asked, finished)
     available = {*finished, *(path for piece in taken for path in piece.runs)}

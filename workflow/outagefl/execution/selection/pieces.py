@@ -85,14 +85,15 @@ def _parts(
     for name, claim in claims.items():
         if claim.experiment in experiments:
             compared = members([claim.experiment], claim.compares)
-            yield name, _worth(claim), compared if PROTOCOL in claim.factors else _deciding(compared, study.protocols)
+            yield name, worth_of(claim), compared if PROTOCOL in claim.factors else _deciding(compared, study.protocols)
     for name, result in study.results.items():
         yield name, Worth.RESULT, members(result.experiments, result.shows)
     for name in experiments:
         yield name, Worth.EXPERIMENT, members([name], lambda levels, method: True)
 
 
-def _worth(claim: Claim) -> Worth:
+def worth_of(claim: Claim) -> Worth:
+    """Return what kind of piece a claim is."""
     if not claim.headline:
         return Worth.CLAIM
     return Worth.MAIN_CLAIM if claim.role == "lead" else Worth.HEADLINE_CLAIM
