@@ -78,6 +78,19 @@ def test_a_tie_that_allows_a_large_loss_is_no_recommendation():
     assert re.search(r"^No recommendation: 12 seeds.* B .*simplest.*loss of \d+\.\d points", recommendation)
 
 
+@pytest.mark.parametrize(
+    ("seeds", "complexity", "expected"),
+    [
+        (4, {"a": {"options": 1}}, r"^No recommendation: 4 seeds.*--seeds"),
+        (6, {"a": {"options": 1}}, r"^Recommendation: use B.*by 0\.0 points with each of the 6 seeds.*no interval"),
+        (6, {}, r"^Recommendation: use A.*from B and C is the same for every seed"),
+    ],
+)
+def test_tied_seeds_promise_no_bound_on_the_loss(seeds, complexity, expected):
+    tidy = ranked({"a": 90, "b": 90, "c": 90}, seeds, spread=0, **complexity)
+    assert re.search(expected, " ".join(advice.advise(tidy)))
+
+
 def test_open_tuning_makes_a_recommendation_provisional_and_each_doubt_has_a_next_step():
     tidy = ranked({"a": 90, "b": 80}).assign(edge=["", "highest mu"], rising=True, duration=600, dataset="digits")
     recommendation, steps = advice.advise(tidy)

@@ -67,20 +67,23 @@ def test_sign_test(wins, losses, expected):
 @pytest.mark.parametrize("values", [[2.0, 2.0, 2.0], [0.1 + 0.2, 0.3, 0.3]])
 def test_equal_differences_have_a_sign_test_but_no_t_test(values):
     result = compare(values, margin=5)
-    assert result["low"] == result["difference"] == result["high"]
-    assert np.isnan([result["p_t"], result["p_equivalence"]]).all()
-    assert result["p_sign"] == pytest.approx(0.25)
+    assert np.isnan([result["low"], result["high"]]).all()
+    assert [result["p_t"], result["p_sign"], result["p_equivalence"]] == pytest.approx([0.25, 0.25, 0.125])
 
 
-def test_methods_that_do_the_same_are_equivalent():
-    assert compare([0.0, 0.0], margin=0.5)["p_equivalence"] == 0
-    assert compare([0.0] * 4, 0.5, [0, 0, 1, 1])["p_equivalence"] == 0
+@pytest.mark.parametrize("seeds", [2, 5, 6, 10])
+def test_tied_seeds_are_as_much_evidence_of_equivalence_as_the_sign_test_finds(seeds):
+    result = compare([0.0] * seeds, margin=0.5)
+    assert result["p_equivalence"] == pytest.approx(0.5**seeds)
+    assert (result["p_t"], result["p_sign"], result["wins"], result["losses"]) == (1, 1, 0, 0)
+    interval = [0, 0] if seeds >= 6 else [np.nan, np.nan]
+    assert [result["low"], result["high"]] == pytest.approx(interval, nan_ok=True)
+    means = effects.over_seeds(pd.DataFrame({"setting": "", "method": "", "value": [0.0] * seeds}), possible=(-1, 1))
+    assert list(means.loc[0, ["low", "high"]]) == pytest.approx(interval, nan_ok=True)
 
 
-def test_no_difference_at_all():
-    result = compare([0.0, 0.0, 0.0], margin=1)
-    assert (result["p_t"], result["p_sign"]) == (1, 1)
-    assert (result["low"], result["high"], result["wins"], result["losses"]) == (0, 0, 0, 0)
+def test_rounding_errors_are_neither_spread_nor_a_lead():
+    assert effects.p_nonzero(np.array([1e-14, 1.1e-14] * 5)) == 1
 
 
 def test_one_pair_proves_nothing():
@@ -142,8 +145,8 @@ def test_swapping_the_methods_mirrors_the_comparison(differences):
     assert (one["wins"], one["losses"]) == (other["losses"], other["wins"])
     mirrored = [one["p_t"], one["p_sign"], one["p_equivalence"]]
     assert mirrored == pytest.approx([other["p_t"], other["p_sign"], other["p_equivalence"]], nan_ok=True)
-    assert one["low"] <= one["difference"] + 1e-9
-    assert one["high"] >= one["difference"] - 1e-9
+    assert not one["low"] > one["difference"] + 1e-9  # tied seeds may have no interval
+    assert not one["high"] < one["difference"] - 1e-9
 
 
 def test_frozen_experiment():

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from typing import Protocol
 
 import numpy as np
+from scipy.special import stdtr, stdtrit
 from statsmodels.stats.proportion import binom_test, proportion_confint
 
 from outagefl.analysis.stats import effects
@@ -41,7 +42,7 @@ class Sample(Protocol):
 def sample_from_contrast(name: str, contrast: Contrast) -> Sample:
     """Estimate a contrast by its mean over seeds, or by its median if a t-test is not applicable.
 
-    A t-test is not applicable if some values are not finite, or if all seeds have the same nonzero value.
+    A t-test is not applicable if some values are not finite, or if all seeds have the same value.
     """
     values = effects.seed_means(contrast.to_numpy(float), contrast.index.get_level_values("seed"))
     if not np.isfinite(values).all():
@@ -49,32 +50,36 @@ def sample_from_contrast(name: str, contrast: Contrast) -> Sample:
         if undecided := int(np.isnan(values).sum()):
             note += f", of which {undecided} of {len(values)} favour neither side"
         return Median(name, values, note)
-    if len(values) > 1 and np.ptp(values) == 0 and values[0]:
+    if len(values) > 1 and not effects.has_spread(values):
         return Median(name, values, "the same for every seed: the sign test counts seeds")
     return Mean(name, values)
 
 
 class Mean(Sample):
-    """The mean over seeds, with t-tests."""
+    """The mean over seeds, with t-tests. Values without spread have none; ``sample_from_contrast`` handles these.
+
+    Simulations of power run millions of these tests, so they call SciPy's t distribution directly.
+    """
 
     def __init__(self, name: str, values: effects.Seeds) -> None:
         self.name = name
         self.value = float(values.mean())
         self.n = len(values)
         self.note = "one seed: no interval and no test" if self.n < 2 else ""
-        self._values = values
+        self._error = math.sqrt(values.var(ddof=1) / self.n) if effects.has_spread(values) else math.nan
 
     def above(self, bound: float) -> float:
         """Return the p-value of the one-sided t-test for a mean above the bound."""
-        return effects.p_above(self._values, bound)
+        return float(stdtr(self.n - 1, (bound - self.value) / self._error))
 
     def below(self, bound: float) -> float:
         """Return the p-value of the one-sided t-test for a mean below the bound."""
-        return effects.p_below(self._values, bound)
+        return float(stdtr(self.n - 1, (self.value - bound) / self._error))
 
     def interval(self, level: float) -> tuple[float, float]:
         """Return the t confidence interval."""
-        return effects.t_interval(self._values, level)
+        half_width = float(stdtrit(self.n - 1, (1 + level) / 2)) * self._error
+        return self.value - half_width, self.value + half_width
 
 
 class Median(Sample):

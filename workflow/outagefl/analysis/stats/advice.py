@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from outagefl.analysis.stats import outage_cost, ranking, seeds_needed
+from outagefl.analysis.stats import effects, outage_cost, ranking, seeds_needed
 from outagefl.analysis.styles import counted
 from outagefl.data.input_summary import format_duration
 from outagefl.data.trace import DAY
@@ -56,6 +56,8 @@ def recommend(rows: pd.DataFrame) -> Recommendation:
     if rule["method"] == best["method"]:
         loss = min(rows["high"].max(), 100 - best["accuracy"])
         is_narrow = is_informative.all() or best["n"] >= seeds_needed.fewest_seeds(len(rows))
+    elif pd.isna(rule["low"]):  # the difference is the same for every seed
+        loss, is_narrow = -rule["difference"], best["n"] >= effects.fewest_tied_seeds()
     else:
         loss, is_narrow = -rule["low"], True
     is_supported = is_narrow and loss <= LARGEST_LOSS and not _runs_without_updates(rows)
@@ -126,11 +128,21 @@ def _recommendation(choice: Recommendation, rows: pd.DataFrame) -> Iterator[str]
     yield f"{heading}: use {rule['label']}" + (f", with {rule['tuned']}." if rule["tuned"] else ".")
     if rule["tuned"] and rule.get("training"):
         yield f"These values were tuned for {rule['training']}; tune them again for another task."
-    if not choice.is_best:
+    if not choice.is_best and pd.isna(rule["low"]):
+        yield (
+            f"It is simpler than the best, {best['label']}, and trails it by {choice.loss:z.1f} points with each of "
+            f"the {seeds} seeds. Such ties give no interval, so other seeds may show a larger loss."
+        )
+    elif not choice.is_best:
         yield (
             f"It is the simplest rule that, with {seeds} seeds, is not significantly behind the best, {best['label']} "
             f"({rule['accuracy']:.1f} % against {best['accuracy']:.1f} %). That does not prove them equal: the "
             f"interval allows a loss of up to {choice.loss:.1f} points."
+        )
+    elif rows["low"].isna().any():
+        yield (
+            f"It has the highest mean accuracy, {rule['accuracy']:.1f} %. Its difference from "
+            f"{ranking.join_labels(rows[rows['low'].isna()])} is the same for every seed, which gives no interval."
         )
     elif choice.loss > 0:
         yield (
@@ -169,6 +181,9 @@ def _more_seeds(choice: Recommendation) -> Iterator[str]:
     elif choice.is_best:
         if not choice.is_supported:
             yield f"Run again with --seeds {2 * seeds}, and only the leading rules (--methods)."
+    elif pd.isna(rule["low"]):
+        if not choice.is_supported:
+            yield f"Run again with --seeds {2 * seeds}, since the difference is the same for every seed so far."
     elif choice.loss > (margin := rule.get("margin", 0)):
         deviation = (rule["high"] - rule["low"]) / 2 / seeds_needed.half_width(seeds, choice.methods)
         # The comparison is settled when the interval excludes either 0 or all losses above the margin.

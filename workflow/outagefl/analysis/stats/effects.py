@@ -11,7 +11,8 @@ The settings of one seed are not independent. Tests over several settings theref
 seed counts once.
 
 Too little data is not evidence. A number that cannot be computed, such as the interval of a single pair, is NaN.
-``holm`` skips it, and no verdict counts it as significant.
+``holm`` skips it, and no verdict counts it as significant. Seeds that all have the same value are no certainty either,
+because accuracies on a small test set often tie by chance. The exact sign test then takes the place of the t-test.
 
 Tests and intervals come from statsmodels, except for the signed-rank test, which only SciPy has. These libraries take a
 second to import and every command imports this module, so each function imports what it uses.
@@ -20,6 +21,7 @@ second to import and every command imports this module, so each function imports
 # ruff: noqa: PLC0415
 
 import gc
+import math
 from functools import cache
 from typing import Any, TypeAlias
 
@@ -37,6 +39,7 @@ LEVEL = 0.95  # the default confidence level
 PERCENT, POINTS = (0.0, 100.0), (-100.0, 100.0)  # the possible ranges of accuracies and of their differences
 ALPHA = 0.05  # the significance level
 DECIMALS = 9  # differences are rounded, so that equal accuracies give an exact zero in whatever order they were summed
+ROUNDING = 2 * 10.0**-DECIMALS  # values that are at most this far apart are tied
 ENUMERATED = 13  # with ties, the signed-rank test enumerates all sign patterns up to this many seeds, like SciPy
 
 # Pairs
@@ -121,30 +124,27 @@ def _statsmodels_sample(values: Seeds) -> Any:
     return DescrStatsW(values)
 
 
-def _has_spread(values: Seeds) -> bool:
-    """Return whether the values have a finite, positive standard deviation, which a t statistic needs."""
-    return bool(len(values) > 1 and np.isfinite(values).all() and np.ptp(values) > 0)
+def has_spread(values: Seeds) -> bool:
+    """Return whether the values are finite and differ by more than rounding, which a t statistic needs."""
+    return bool(len(values) > 1 and np.isfinite(values).all() and np.ptp(values) > ROUNDING)
 
 
 def p_above(values: Seeds, bound: float) -> float:
     """Return the p-value of the one-sided t-test of the null hypothesis that the mean is at most ``bound``.
 
-    The t-test is undefined in three cases:
+    A single value has no p-value. In two further cases the t-test is undefined, and the exact sign test counts the
+    seeds above the bound instead:
 
-    - If two or more seeds are all exactly zero, as for two methods that compute the same, the mean is taken to be zero
-      with certainty. The p-value is then 0 or 1.
-    - A single value, or any other constant values, allow no estimate of the variance. The p-value is NaN.
-    - A value is infinite if a method never reaches a target, and NaN if neither method of a pair does. The exact sign
-      test then counts the seeds above the bound, and a NaN counts for neither side.
+    - All seeds have the same value, so there is no estimate of the variance.
+    - A value is infinite because a method never reaches a target, or NaN because neither method of a pair does. A NaN
+      counts for neither side.
     """
     if len(values) < 2:
         return np.nan
     if np.isinf(bound):
         return float(bound > 0)
-    if not np.isfinite(values).all():
-        return p_at_least((values > bound).sum(), len(values))
-    if np.ptp(values) == 0:
-        return float(bound >= 0) if values[0] == 0 else np.nan
+    if not has_spread(values):
+        return p_at_least(int((values > bound + ROUNDING).sum()), len(values))
     _, p, _ = _statsmodels_sample(values).ttest_mean(bound, alternative="larger")
     return float(p)
 
@@ -161,7 +161,7 @@ def two_sided(p: float) -> float:
 
 def p_nonzero(values: Seeds) -> float:
     """Return the p-value of the two-sided t-test of the null hypothesis that the mean is zero."""
-    if _has_spread(values):
+    if has_spread(values):
         _, p, _ = _statsmodels_sample(values).ttest_mean(0)
         return float(p)
     return two_sided(min(p_above(values, 0), p_below(values, 0)))
@@ -169,7 +169,7 @@ def p_nonzero(values: Seeds) -> float:
 
 def p_between(values: Seeds, low: float, high: float) -> float:
     """Return the p-value for a mean between two bounds, by two one-sided t-tests (TOST, Schuirmann 1987)."""
-    if np.isfinite([low, high]).all() and _has_spread(values):
+    if np.isfinite([low, high]).all() and has_spread(values):
         p, _, _ = _statsmodels_sample(values).ttost_mean(low, high)
         return float(p)
     return float(np.maximum(p_above(values, low), p_below(values, high)))  # unlike max, this propagates NaN
@@ -178,13 +178,21 @@ def p_between(values: Seeds, low: float, high: float) -> float:
 def t_interval(values: Seeds, level: float = LEVEL) -> tuple[float, float]:
     """Return the t confidence interval of the mean.
 
-    Both ends are NaN if there is only one value or if any value is not finite. If all values are equal, both ends are
-    that value.
+    Both ends are NaN if there is only one value or if any value is not finite. Tied values get the interval of the sign
+    test: that value if there are enough seeds to rule out any other, which takes six at 95 %, and otherwise NaN.
     """
     if len(values) < 2 or not np.isfinite(values).all():
         return np.nan, np.nan
+    if not has_spread(values):
+        value = float(values.mean()) if len(values) >= fewest_tied_seeds(level) else np.nan
+        return value, value
     low, high = _statsmodels_sample(values).tconfint_mean(alpha=1 - level)
     return float(low), float(high)
+
+
+def fewest_tied_seeds(level: float = LEVEL) -> int:
+    """Return the fewest seeds with which the sign test has a confidence interval at this level."""
+    return math.ceil(math.log2(2 / (1 - level)))
 
 
 def t_half_width(deviation: ArrayLike, n: ArrayLike, level: float = LEVEL) -> np.ndarray:
@@ -205,7 +213,8 @@ def t_half_width(deviation: ArrayLike, n: ArrayLike, level: float = LEVEL) -> np
 def over_seeds(values: pd.DataFrame, *keys: str, possible: tuple[float, float]) -> pd.DataFrame:
     """Average values over seeds, with 95 % t confidence intervals.
 
-    With two seeds the interval is NaN, because it would extend twelve standard errors to either side.
+    With two seeds the interval is NaN, because it would extend twelve standard errors to either side. Tied seeds
+    have an interval only if ``t_interval`` gives them one.
 
     Args:
         values: One row per seed, with the columns setting, method, value and those in ``keys``.
@@ -217,13 +226,15 @@ def over_seeds(values: pd.DataFrame, *keys: str, possible: tuple[float, float]) 
     """
     groups = values.groupby(["setting", "method", *keys], sort=False)["value"]
     table = groups.agg(mean="mean", deviation="std", n="count").reset_index()
-    half = t_half_width(table.pop("deviation").where(table["n"] > 2), table["n"])
+    deviation = table.pop("deviation")
+    fewest = np.where(deviation > ROUNDING, 3, fewest_tied_seeds())
+    half = t_half_width(deviation.where(table["n"] >= fewest), table["n"])
     return table.assign(low=(table["mean"] - half).clip(*possible), high=(table["mean"] + half).clip(*possible))
 
 
 def effect_size(values: Seeds) -> float:
     """Return Cohen's d_z, the mean of paired differences over their standard deviation. NaN if that is zero."""
-    return float(values.mean() / values.std(ddof=1)) if _has_spread(values) else np.nan
+    return float(values.mean() / values.std(ddof=1)) if has_spread(values) else np.nan
 
 
 def signed_rank_test(values: Seeds) -> float:

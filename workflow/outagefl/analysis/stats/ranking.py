@@ -45,7 +45,8 @@ def against_best(scores: pd.DataFrame) -> pd.DataFrame:
     rows = {}
     for method in means.index:
         differences = (scores[method] - scores[means.index[0]]).to_numpy()
-        low, high = t_interval(differences, simultaneous_level(len(means)))
+        is_best = method == means.index[0] and len(scores) > 1
+        low, high = (0.0, 0.0) if is_best else t_interval(differences, simultaneous_level(len(means)))
         rows[method] = {"difference": differences.mean(), "low": low, "high": high, "tied": not high < 0}
     return pd.DataFrame.from_dict(rows, orient="index").assign(accuracy=means, n=len(scores))
 
