@@ -67,6 +67,9 @@ def test_no_time_is_promised_for_unknown_data_until_the_speed_is_observed(clock:
     shown.update(Event(STARTED, 7))
     assert next(shown.lines()) == "Measuring the speed. 0 of 4 runs are trained."
     clock.now += 60
+    assert next(shown.lines()).startswith("Measuring the speed.")
+    log("train/sfg", "08:01:00 sfg-digits-s0: round 5/20, accuracy 0.512, ETA 180 s\n", clock)
+    clock.now += 60
     assert next(shown.lines()).startswith("About ")
 
 

@@ -1,6 +1,7 @@
 """Show the progress of a workflow on a terminal."""
 
-from collections.abc import Callable, Iterator, Sequence
+import time
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 
 from rich.console import Console, Group
@@ -9,6 +10,24 @@ from rich.progress_bar import ProgressBar
 from rich.text import Text
 
 from outagefl.live import View
+
+WATCH_SECONDS = 2.0  # from one look at the jobs to the next, if there is no terminal
+
+
+class _PlainView(View):
+    """Prints a line once a minute, but watches the jobs in between, because the time left is learnt from them."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._next_look = 0.0
+        self._lines: list[str] = []
+
+    def draw(self, lines: Callable[[], Iterable[str]]) -> None:
+        if (begun := time.monotonic()) >= self._next_look or not self._lines:
+            self._lines = list(lines())
+            # Look less often if that is slow, as with many jobs on a slow disk.
+            self._next_look = time.monotonic() + max(WATCH_SECONDS, 20 * (time.monotonic() - begun))
+        super().draw(lambda: self._lines)
 
 
 class _LiveView(View):
@@ -35,7 +54,7 @@ def display(share: Callable[[], float]) -> Iterator[View]:
     Args:
         share: Returns the fraction of the work that is done.
     """
-    plain = View()
+    plain = _PlainView()
     if not plain.is_terminal:
         yield plain
         return

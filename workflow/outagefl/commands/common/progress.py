@@ -4,30 +4,36 @@ Jobs may run on other machines, so all information comes from Snakemake's log ev
 """
 
 import os
-from collections.abc import Callable, Iterator
+import re
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
 from statistics import mean
 from time import time
 
 from outagefl.commands.common.arguments import RESULTS
-from outagefl.commands.estimate import duration, published_images, recorded_costs
+from outagefl.commands.common.forecast import ALONE, Forecast, Job, Kind
+from outagefl.commands.common.forecast import HALF_LIFE as HALF_LIFE  # noqa: PLC0414 (released under this module)
+from outagefl.commands.costs import runs_and_trials
+from outagefl.commands.estimate import duration
 from outagefl.conversion import accepts_mappings
-from outagefl.errors import ConfigError
-from outagefl.execution.cache.keys import Run
 from outagefl.execution.cache.plan import Plan, is_finished
 from outagefl.execution.cache.unfinished import saved_round, share_left
+from outagefl.execution.costs import UNKNOWN_WORK, CostModel, ImageFacts, trains_on_gpu
 from outagefl.execution.orchestration import events
 from outagefl.execution.orchestration.events import Event
 from outagefl.execution.orchestration.job_log import last_lines, training_progress
+from outagefl.execution.training import search_job
 from outagefl.live import View
 from outagefl.study.settings import Settings
 
 INPUT_SECONDS = 0.01
 STEP_SECONDS = {"index": 0.3, "scenarios": 0.3, "theory": 2.0, "figure": 1.5, "claims": 7.0}  # of forked jobs
 USUAL_SECONDS = 1.0  # for any other job that trains nothing
-ALONE = ("claims/", "report/")  # jobs that never run in parallel with others
-HALF_LIFE = 15.0  # seconds after which the weight of recorded costs halves, in favour of the observed speed
+# Stands in for data of an unknown size, so that runs are still weighed by their rounds and clients.
+USUAL_DATA: ImageFacts = {"shape": [28, 28, 1], "classes": 10, "train": 10_000, "test": 2000}
+MANIFEST = re.compile(r"\.manifests/(.+)\.json$")  # finds the name of the job that writes a manifest
 
 
 class Progress:
@@ -41,20 +47,21 @@ class Progress:
         """Start with no known jobs.
 
         Args:
-            cost: Returns the expected core-seconds of each part of a planned job (see ``job_seconds``).
+            cost: Returns the expected seconds of each part of a planned job (see ``job_seconds``).
             cores: The number of cores that the workflow uses.
             has_costs: Whether ``cost`` rests on measurements. If not, no time is shown until the speed is observed.
         """
         self._has_costs = has_costs
         self._cost = cost
-        self._cores = cores
+        self._forecast = Forecast(cores)
         self._seconds: dict[int, dict[str, float]] = {}  # job → expected seconds of each of its parts
         self._logs: dict[int, Path] = {}
         self._runs: set[str] = set()
         self._resumed: dict[str, int] = {}  # name of a run → the round of the checkpoint that it continues from
         self._finished: set[str] = set()  # runs and steps
+        self._trained: dict[int, dict[str, float]] = {}  # job → name of a run → the share that its log has reported
+        self._kinds: dict[int, dict[str, Kind]] = {}  # training job → the kind of each of its parts
         self._began: dict[int, float] = {}  # job → start time
-        self._ended: dict[int, float] = {}
         self._is_error = False
         self._is_repeat = False  # whether the current error was shown before, and the workflow repeats it at its end
         self._shown: set[str] = set()  # the first lines of the notes and errors that were shown
@@ -85,106 +92,138 @@ class Progress:
     def update(self, event: Event) -> None:
         """Record that a job was planned, has started or has ended."""
         if event.kind == events.PLANNED:
-            self._seconds[event.job] = self._cost(event)
-            self._logs[event.job] = Path(event.log or os.devnull)
-            runs = [path for path in event.missing if path.startswith("runs/")]
-            self._runs.update(runs)
-            self._resumed |= {Path(path).name: saved_round(RESULTS, path) for path in runs}
+            self._plan(event)
+        elif event.job not in self._seconds:  # a target, which does nothing
+            return
         elif event.kind == events.STARTED:
             self._began[event.job] = time()
-            self._ended.pop(event.job, None)
+            self._forecast.start(event.job, time())
         else:
-            self._ended[event.job] = time()
-        if event.kind == events.FINISHED:
-            self._finished.update(self._seconds.get(event.job, ()))
+            if event.kind == events.FINISHED:
+                self._finish(event.job)
+            self._forecast.end(event.job, time(), has_failed=event.kind == events.FAILED)
 
     def lines(self) -> Iterator[str]:
         """Yield a line with the remaining time and the progress, then the last log line of each running job."""
         if not self._began:
             return
-        running = (self._began.keys() & self._logs.keys()) - self._ended.keys()
-        log_tails = {job: last_lines(self._logs[job], self._began[job]) for job in sorted(running)}
-        logs = {job: log for job, log in log_tails.items() if log}
-        trained = {
-            name: self._share_trained(name, done, rounds)
-            for log in logs.values()
-            for name, done, rounds, _ in training_progress("\n".join(log))
-        }
-        in_training = {path for job in logs for path in self._runs & self._seconds.get(job, {}).keys() - self._finished}
-        self._finished |= {path for path in in_training if is_finished(RESULTS / path)}
-        done = {
-            job: sum(s * (path in self._finished or trained.get(Path(path).name, 0)) for path, s in parts.items())
-            for job, parts in self._seconds.items()
-        }
-        self.share = sum(done.values()) / (sum(sum(parts.values()) for parts in self._seconds.values()) or 1)
+        jobs = self._forecast.jobs
+        logs = [log for job in sorted(self._began) if not jobs[job].has_ended and (log := self._watch(job))]
+        left = self._forecast.seconds_left(time())
+        total = {job: sum(parts.values()) for job, parts in self._seconds.items()}
+        is_finished_job = {number: job.has_ended and not job.has_failed for number, job in jobs.items()}
+        done = sum(total[job] if is_finished_job[job] else sum(jobs[job].done.values()) for job in jobs)
+        self.share = done / (sum(total.values()) or 1)
         runs = "1 run is" if len(self._runs) == 1 else f"{len(self._runs)} runs are"
-        count = f"{len(self._runs & self._finished)} of {runs} trained" if self._runs else "No run is missing"
-        if self._has_costs or time() - min(self._began.values()) > 2 * HALF_LIFE:
-            yield f"About {duration(self._seconds_left(done, max(self._cores, len(logs))))} left. {count}."
+        counts = [f"{len(self._runs & self._finished)} of {runs} trained"] if self._runs else []
+        if searches := sum(job.may_end_early and not job.has_ended for job in jobs.values()):
+            counts.append(f"{searches} search{'es' * (searches > 1)} may end early")
+        count = ", and ".join(counts) or "No run is missing"
+        if self._has_costs or self._forecast.knows_speed:
+            yield f"About {duration(left)} left. {count}."
         else:
             yield f"Measuring the speed. {count}."
-        yield from [f"  {log[-1]}" for log in logs.values()] or ["  Snakemake prepares the next jobs."]
+        yield from [f"  {log[-1]}" for log in logs] or ["  Snakemake prepares the next jobs."]
+
+    def _plan(self, event: Event) -> None:
+        self._seconds[event.job] = parts = self._cost(event)
+        self._logs[event.job] = Path(event.log or os.devnull)
+        runs = [path for path in event.missing if path.startswith("runs/")]
+        self._runs.update(runs)
+        self._resumed |= {Path(path).name: saved_round(RESULTS, path) for path in runs}
+        needs = frozenset(found[1] for file in event.remade if (found := MANIFEST.search(file)))
+        is_search = event.name.startswith("train/") and bool(event.missing) and not runs
+        if (runs or is_search) and event.name not in parts and sum(parts.values()):
+            self._kinds[event.job] = {path: _kind_of(path, event.name) for path in parts}
+            work = self._by_kind(event.job, parts)
+            self._forecast.jobs[event.job] = Job(event.name, work, needs=needs, may_end_early=is_search)
+        else:
+            self._forecast.jobs[event.job] = Job(event.name, seconds=sum(parts.values()), needs=needs)
+
+    def _by_kind(self, job: int, seconds: Mapping[str, float]) -> dict[Kind, float]:
+        sums: defaultdict[Kind, float] = defaultdict(float)
+        for path, part in seconds.items():
+            sums[self._kinds[job][path]] += part
+        return dict(sums)
+
+    def _watch(self, job: int) -> list[str]:
+        """Tell the forecast how far a job has come, and return the last lines of its log."""
+        log = self._read_log(job)
+        if job in self._kinds and log:
+            unfinished = self._runs & self._seconds[job].keys() - self._finished
+            self._finished |= {path for path in unfinished if is_finished(RESULTS / path)}
+            self._forecast.report(job, time(), self._done(job))
+        elif job in self._kinds:
+            self._forecast.wait(job, time())
+        return log
+
+    def _finish(self, job: int) -> None:
+        self._finished.update(self._seconds[job])
+        if job in self._kinds and job in self._began:
+            self._read_log(job)
+            self._forecast.report(job, time(), self._done(job), is_last=True)
+
+    def _read_log(self, job: int) -> list[str]:
+        """Return the last lines of a job's log, and note the progress of the runs that they report."""
+        log = last_lines(self._logs[job], self._began[job])
+        for name, done, rounds, _ in training_progress("\n".join(log)):
+            self._trained.setdefault(job, {})[name] = self._share_trained(name, done, rounds)
+        return log
+
+    def _done(self, job: int) -> dict[Kind, float]:
+        """Return the work that a training job has done, in expected seconds."""
+        parts, trained = self._seconds[job], self._trained.get(job, {})
+        if self._forecast.jobs[job].may_end_early:  # the names of a search's runs are not known beforehand
+            shares = dict(zip(parts, trained.values(), strict=False))
+        else:
+            shares = {path: 1 if path in self._finished else trained.get(Path(path).name, 0) for path in parts}
+        return self._by_kind(job, {path: share * parts[path] for path, share in shares.items()})
 
     def _share_trained(self, run: str, done: int, rounds: int) -> float:
         """Return the share that is done of those rounds that a run still had to train when the workflow started."""
         resumed = self._resumed.get(run, 0)
         return max(done - resumed, 0) / max(rounds - resumed, 1)  # an unusable checkpoint starts the run again
 
-    def _seconds_left(self, done: dict[int, float], at_once: int) -> float:
-        """Estimate the time until all jobs have ended, from the speed of those that have started.
 
-        A job that has reported no progress is assumed to be on schedule until its first part should have finished.
-
-        Args:
-            done: The completed work of each job, in expected seconds.
-            at_once: The number of jobs that run in parallel.
-        """
-        now, elapsed = time(), 0.0
-        for job in self._began.keys() & done:
-            elapsed += (job_elapsed := self._ended.get(job, now) - self._began[job])
-            parts = [*self._seconds[job].values()]
-            done[job] = done[job] or min(job_elapsed, parts[0])
-        speed = (sum(done.values()) / elapsed) ** (1 - 0.5 ** (elapsed / HALF_LIFE)) if elapsed else 1.0
-        waiting = {job: sum(self._seconds[job].values()) for job in self._seconds.keys() - self._ended.keys()}
-        return sum(total - done[job] or total / 10 for job, total in waiting.items()) / speed / at_once
+def _kind_of(path: str, job: str) -> Kind:
+    """Return the kind of a run, or of the runs of a search, from the readable parts of its path and its job's name."""
+    study, words = Path(path).parent.name, Path(path).name.split("-")[:-1] or [""]  # without the hash
+    if path.startswith("runs/"):  # <rule>-<data set>-<scenario>-<seed>, in the job train/<study>-<data set>-<hash>
+        return job.removeprefix("train/").rpartition("-")[0], words[0], "-".join(words[:-1])
+    return f"{study}-{words[-1]}", words[0], "search"  # <rule>-tuned-<data set>
 
 
 def has_recorded_costs(settings: Settings, plan: Plan) -> bool:
-    """Return whether the time of any run is known beforehand. It is not for a user's own data or network."""
-    costs = recorded_costs(settings.device)
-    for run in plan.runs.values():
-        with suppress(ConfigError):
-            costs.run(run.settings, published_images(plan, run.spec))
-            return True
-    return not plan.runs
+    """Return whether the time of all runs is known beforehand. For a user's own study, `estimate` records it."""
+    runs = runs_and_trials(plan)
+    costs = CostModel(plan, trains_on_gpu(settings.device)).known(runs)
+    return len(costs) == len(runs) and not any(cost.is_guess for cost in costs.values())
 
 
 @accepts_mappings(settings=Settings)
 def job_seconds(settings: Settings, plan: Plan, cores: int) -> Callable[[Event], dict[str, float]]:
-    """Return a function that estimates the core-seconds of a planned job.
+    """Return a function that estimates the seconds of a planned job.
 
-    That function returns the estimate for what is left of each run by path or, for a job without planned runs, one
-    estimate under the job's name.
+    That function returns the estimate for what is left of each run by path. For a search it has an entry for each run
+    that the budget still allows. Any other job has one estimate in core-seconds, under the job's name.
     """
-    costs = recorded_costs(settings.device)
-    known: dict[str, float] = {}
-    for path, run in plan.runs.items():
-        with suppress(ConfigError):  # this network has no recorded cost, or the number of images is unknown
-            known[path] = costs.run(run.settings, published_images(plan, run.spec))["seconds"]
+    model = CostModel(plan, trains_on_gpu(settings.device))
+    runs = runs_and_trials(plan)
+    known = {path: cost.seconds(1) for path, cost in model.known(runs).items()}
+    for path in runs.keys() - known.keys():
+        with suppress(*UNKNOWN_WORK):
+            known[path] = model.of(runs[path], USUAL_DATA).seconds(1)
     usual = mean(known.values() or [10.0])
 
-    def trial_seconds(run: Run) -> float:
-        with suppress(ConfigError):
-            return costs.run(run.settings, published_images(plan, run.spec))["seconds"]
-        return usual
-
     def seconds_by_part(job: Event) -> dict[str, float]:
-        if runs := [path for path in job.missing if path in plan.runs]:
-            left = {path: known.get(path, usual) * share_left(RESULTS, path, plan.runs[path]) for path in runs}
-            return {path: seconds + costs.section["job_s"] / len(runs) for path, seconds in left.items()}
-        if searches := [plan.searches[path] for path in job.missing if path in plan.searches]:
-            return {job.name: sum(search.most_runs * trial_seconds(search.first[0]) for search in searches)}
+        parts = {}
+        for path in job.missing:
+            if path in plan.runs:
+                parts[path] = known.get(path, usual) * share_left(RESULTS, path, plan.runs[path])
+            elif path in plan.searches:
+                left = search_job.progress(path, plan.searches[path], RESULTS).left(RESULTS)
+                parts |= {f"{path}#{number}": known.get(path, usual) for number in range(left)}
         seconds = STEP_SECONDS.get(job.name.partition("/")[0], USUAL_SECONDS) + INPUT_SECONDS * len(job.missing)
-        return {job.name: seconds * (cores if job.name.startswith(ALONE) else 1)}
+        return parts or {job.name: seconds * (cores if job.name.startswith(ALONE) else 1)}
 
     return seconds_by_part
