@@ -87,6 +87,9 @@ def page() -> str:
     for title, name in {"A method": "Method", "An experiment": "Experiment", "An analysis": "StudyAnalysis"}.items():
         lines += _file_section(title, study["$defs"][name])
     lines += [f"By default the `baseline` is the study's first method, and `tail` is {TAIL}.\n"]
+    layouts = {"A named result": "NamedResult", "A table's layout": "TableLayout", "A figure's layout": "FigureLayout"}
+    for title, name in layouts.items():
+        lines += _file_section(title, study["$defs"][name])
     lines += _file_section("Equal tuning", study["$defs"]["Tune"])
     lines += _file_section("A range in a search space", Range.model_json_schema(schema_generator=FileSchema))
     shared = set.intersection(*(set(declared[run.__name__]["properties"]) for run in RUNS.values()))

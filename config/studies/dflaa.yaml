@@ -329,14 +329,17 @@ results:
     experiment: tau
     methods: [dflaa]
     table: {rows: [rule.tau], metrics: [test, loss, AUC, age], digits: 2, published: {age: *lowest_mean_age}}
-    note: *only_captions
+    note: &ages >-
+      Our copy of the paper lacks this table's cells, so the published values are those that its text states or implies. Its mean
+      ages were taken at t = 1000 s, when nearly all messages are at their oldest. Ours are taken at the last evaluations and are
+      lower; the theory check message_age compares them at the same moment.
   table_6:
     label: Table VI
     title: DFL-AA on EMNIST by the level of staleness, at 10 % packet loss and τ = 5
     experiment: staleness
     methods: [dflaa]
     table: {rows: [speeds], metrics: [age, test, loss, AUC], digits: 2, published: {age: *mean_ages}}
-    note: *only_captions
+    note: *ages
   figure_9:
     title: The estimate of a link's reception rate by the forgetting factor β
     theory: reception_rate

@@ -167,3 +167,11 @@ def test_a_rehearsal_has_every_selected_cell_once_briefly_and_in_a_folder_of_its
     assert cells(plan) == AUDIT
     assert [run.spec["rounds"] for run in plan.runs.values()] == [3, 3]
     assert plan.runs.keys().isdisjoint(project().whole_plan().runs)
+
+
+def test_a_result_is_narrowed_to_levels_that_are_whole_numbers(tmp_path):
+    study = paper_study.STUDY.replace("[0.5, 0.9]", "[0.5, 1]")
+    paper_study.write(
+        tmp_path, study.replace("methods: [local]", "methods: [local]\n    where: {availability.probability: 1}")
+    )
+    assert cells(project(only=["small/table_2"]).plan()) == {("main", "local", "1")}

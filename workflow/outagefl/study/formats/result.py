@@ -1,14 +1,18 @@
 """The model of a named result: a table or figure of the paper, under the paper's own number."""
 
 from collections.abc import Mapping
-from typing import Self
+from typing import Annotated, Self
 
 from pydantic import Field, model_validator
 
 from outagefl.study.formats.base import BadKeyError, FileModel, MissingKeyError, Some, Text, Unset
-from outagefl.study.formats.claim import Levels
 from outagefl.study.formats.result_figure import FigureLayout
 from outagefl.study.formats.result_table import TableLayout
+
+Level = str | int | float  # a whole number stays one, since levels are compared as text
+Levels = Annotated[
+    Level | Annotated[list[Level], Field(min_length=1)], Field(description="a level or a list of levels")
+]
 
 
 class NamedResult(FileModel):
