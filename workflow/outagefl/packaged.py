@@ -20,12 +20,17 @@ def find(path: Path | str) -> Path:
     If neither exists, the path is returned unchanged.
     """
     path = Path(path)
-    is_packaged = any(map(path.is_relative_to, FOLDERS)) and (ROOT / path).exists()
-    if not is_packaged:
+    has_packaged = any(map(path.is_relative_to, FOLDERS)) and (ROOT / path).exists()
+    if not has_packaged:
         return path
     folder, *inside = path.parts
     is_old_copy = folder == CONFIG.name and is_superseded(Path(folder), "/".join(inside))
     return ROOT / path if is_old_copy or not os.path.lexists(path) else path
+
+
+def is_packaged(file: Path) -> bool:
+    """Return whether a configuration file comes with outagefl, and is not the user's own."""
+    return file.resolve().is_relative_to(CONFIG.resolve())
 
 
 def is_superseded(folder: Path, name: str) -> bool:
@@ -44,8 +49,8 @@ def portable(path: str) -> str:
     if path.startswith("results/"):  # a shortcut, since there are thousands of these paths
         return path
     absolute = Path(os.path.abspath(path))
-    is_packaged = any(absolute.is_relative_to(ROOT / folder) for folder in FOLDERS)
-    return absolute.relative_to(ROOT).as_posix() if is_packaged else path
+    is_inside = any(absolute.is_relative_to(ROOT / folder) for folder in FOLDERS)
+    return absolute.relative_to(ROOT).as_posix() if is_inside else path
 
 
 def config_file(folder: Path, name: str) -> Path:

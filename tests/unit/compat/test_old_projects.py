@@ -7,9 +7,11 @@ import tarfile
 from pathlib import Path
 
 import pytest
+import yaml
 
 from outagefl import components, packaged
 from outagefl.__main__ import main
+from outagefl.analysis.claims.registry import declared_claims
 from outagefl.analysis.outputs import result_steps
 from outagefl.compat.config_copies import DIGESTS
 from outagefl.errors import ConfigError
@@ -158,3 +160,18 @@ def test_the_estimate_has_all_keys_and_types_of_the_first_release(command):
         for key in ("runs", "jobs", "disk_bytes", "at_most_runs"):
             assert parts["in all"][key] == parts["sfg"][key] + parts["other jobs"][key]
     assert estimate["missing"]["other jobs"]["jobs"] == estimate["everything"]["other jobs"]["jobs"] - 1
+
+
+@pytest.mark.parametrize("scale", ["quick", "paper"])
+def test_a_copy_of_a_study_that_predates_some_experiments_works_with_the_packaged_scales_and_claims(
+    tmp_path, monkeypatch, scale
+):
+    study = yaml.safe_load((packaged.CONFIG / "studies/dflaa.yaml").read_text())
+    del study["experiments"]["ablation_unequal"], study["results"]
+    (tmp_path / "config/studies").mkdir(parents=True)
+    (tmp_path / "config/studies/dflaa.yaml").write_text(yaml.safe_dump(study, sort_keys=False))
+    monkeypatch.chdir(tmp_path)
+    project = Project.resolve({"scale": scale, "studies": ["dflaa"]})
+    claims = declared_claims(project.resolved, project.folder)["dflaa"]
+    assert "D3-necessary" in claims
+    assert "D3-necessary-unequal" not in claims

@@ -225,7 +225,14 @@ def load(
             study = complete(merge(study, read_yaml(own, may_be_empty=True), str(own)), str(own))
         for place, overlays in layers:
             if name in overlays:  # validate after each layer, so that an error names the layer that caused it
-                study = complete(merge(study, overlays[name], f"{place}: {name}"), f"{place}: {name}")
+                overlay = overlays[name]
+                if (
+                    overlays is scale.studies
+                    and packaged.is_packaged(scale_file)
+                    and not packaged.is_packaged(study_file)
+                ):
+                    overlay = _for_own_copy(overlay, study)
+                study = complete(merge(study, overlay, f"{place}: {name}"), f"{place}: {name}")
         if study.get("calibration") != calibration:  # tolerances must be fixed before the results are known
             raise ConfigError(
                 f"{name}.calibration: a scale or an override changes it to {study.get('calibration')}; "
@@ -238,6 +245,13 @@ def load(
     runs = sum(map(sizes.count_runs, resolved["study_settings"].values()))
     limits.RUNS.require(runs, "config: studies", " + ".join(main.studies))
     return resolved
+
+
+def _for_own_copy(overlay: Mapping[str, Any], study: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a packaged scale's changes without those to experiments that the user's copy of the study predates."""
+    experiments = overlay.get("experiments", {})
+    known = {name: each for name, each in experiments.items() if name in study["experiments"] or "title" in each}
+    return {**overlay, "experiments": known}
 
 
 def _overridden_audits(main: Config, studies: Mapping[str, Any]) -> Iterator[str]:

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
-from outagefl import components
+from outagefl import components, packaged
 from outagefl.analysis.requirements import TOTALS
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.errors import ConfigError, require_known
@@ -62,6 +62,12 @@ def declared_claims(config: Settings, folder: Path) -> ClaimEntries:
             raise ConfigError(f"{path}: the id {duplicates[0]!r} stands twice")
         for study in [study for study in registry if study in config.studies]:
             declared = as_model(Study, read_study(locator.study(study)))
+            if packaged.is_packaged(path) and not packaged.is_packaged(locator.study(study)):
+                # The user's copy of the study may be older than some experiments.
+                known = ("", *declared.experiments)
+                registry[study] = {
+                    name: each for name, each in registry[study].items() if each.get("experiment", "") in known
+                }
             for name, claim in registry[study].items():
                 check_claim(Claim(**claim), declared, locator.scales, f"{path}: {study}.{name}")
             chosen[study] = chosen.get(study, {}) | registry[study]
