@@ -6,7 +6,7 @@ claim. ``docs/explanation/verdicts.md`` explains the rules.
 """
 
 import math
-from collections.abc import Hashable, Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -254,18 +254,43 @@ def calibrate_basis(
     """Decide as ``calibrate`` does, given what the claim rests on and the study's tolerances. No run is read."""
     in_same_settings = [each for each in own if each.levels in basis.settings]
     if chosen := _of_baselines(claim, tolerance, _for_tuning(in_same_settings, basis.is_tuned)):
-        return summarise(chosen, tolerance)
+        decisive = _decisive_misses(claim, chosen)
+        return Outcome(MISSED if decisive else CALIBRATED, summarise(decisive or chosen, tolerance).baselines)
     # Nothing is published for these settings. If the same data and network miss elsewhere, they are no better here.
     with_same_task = [each for each in of_study if each.task in basis.tasks]
     chosen = _of_baselines(claim, tolerance, _for_tuning(with_same_task, basis.is_tuned))
-    if all(each.passed for each in chosen):
+    if not (decisive := _decisive_misses(claim, chosen)):
         return Outcome(NOTHING_PUBLISHED)
-    elsewhere = summarise(chosen, tolerance).baselines
+    elsewhere = summarise(decisive, tolerance).baselines
     return Outcome(MISSED, f"with the same data and network in another setting, {elsewhere}")
 
 
+def _decisive_misses(claim: Claim, comparisons: Sequence[Comparison]) -> list[Comparison]:
+    """Return the missed values that withhold a claim's verdict, given the comparisons of the baselines that count.
+
+    Among many values, some miss by chance. So a baseline fails on a data set only if it misses half of its accuracies
+    there, or half of its rounds. One of the claim's own baselines that fails withholds it. Baselines that only stand in
+    for its own show a fault of the whole setting if half of them fail.
+    """
+    groups: dict[tuple[str, str, bool], list[Comparison]] = {}
+    for each in comparisons:
+        groups.setdefault((each.task, each.method, each.metric == ROUNDS), []).append(each)
+    failed = {key: own for key, own in groups.items() if 2 * sum(not each.passed for each in own) >= len(own)}
+
+    def baselines(keys: Iterable[tuple[str, str, bool]], task: str) -> int:
+        return len({method for of_task, method, _ in keys if of_task == task})
+
+    return [
+        each
+        for (task, method, _), own in failed.items()
+        if method in claim.methods or 2 * baselines(failed, task) >= baselines(groups, task)
+        for each in own
+        if not each.passed
+    ]
+
+
 def summarise(comparisons: Sequence[Comparison], tolerance: Calibration) -> Outcome:
-    """Summarise comparisons as one outcome.
+    """Summarise comparisons as one outcome, which is a miss if any value misses.
 
     The text names the values that miss, or all values if none does. Test accuracies come first, and the largest
     deviations first among them.
@@ -305,6 +330,8 @@ def _for_tuning(comparisons: Sequence[Comparison], is_tuned: bool) -> list[Compa
     runs calibrate a tuned claim too. The tuned runs count instead if there are no untuned ones, if they fall short of
     the published values, or if only they reach them.
     """
+    if not any(each.is_tuned for each in comparisons):
+        return list(comparisons)
     by_method: dict[tuple[Levels, str, str], list[Comparison]] = {}
     for each in comparisons:
         by_method.setdefault((each.levels, each.task, each.method), []).append(each)
