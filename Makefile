@@ -3,7 +3,7 @@
 SCALE ?=
 CORES ?= all
 PYTHON ?= python3
-# How long `make reproduce` may take before it looks for more seeds no more, in place of the scale's `hours`
+# The hours of training that `make reproduce` may spend on more seeds, in place of the scale's `hours`
 HOURS ?=
 # A part of the scale: make reproduce SCALE=paper ONLY=fedswe/table_2 BUDGET=10. REHEARSE=true tries it with a few rounds.
 ONLY ?=

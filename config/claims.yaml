@@ -559,7 +559,7 @@ fedswe:
   F6-fedswe:
     source: Table 6
     text: FedSWE's best initial learning rate is 0.1 on every data set
-    experiment: tuning
+    experiment: local_rates
     statistic: {kind: peak, method: fedswe_k0, factor: training.learning_rate, at: 0.1}
     where: {server_learning_rate: 1.0}
     each: [task]
@@ -569,7 +569,7 @@ fedswe:
   F6-active:
     source: Table 6
     text: The best initial learning rate of FedAvg over active clients is 0.05
-    experiment: tuning
+    experiment: local_rates
     statistic: {kind: peak, method: fedavg_active, factor: training.learning_rate, at: 0.05}
     where: {server_learning_rate: 1.0}
     each: [task]
@@ -579,7 +579,7 @@ fedswe:
   F6-server:
     source: Table 6
     text: The best global learning rate is 1 for FedSWE and for FedAvg
-    experiment: tuning
+    experiment: server_rates
     statistic: {kind: peak, method: [fedswe_k0, fedavg_active], factor: server_learning_rate, at: 1.0}
     where: {training.learning_rate: [0.1, 0.05]}
     each: [task]
@@ -836,9 +836,9 @@ dflaa:
     where: {task: emnist, links.loss: *lossy}
     each: [links.loss]
     says: at most
-    within: 0
     published: 30
     unit: "%"
+    note: with the study's margin, since the paper's own curve reaches 30.03 %
   D3-reaches-70:
     source: VI-B, Figure 4
     quote: &reaches DFL-AA reaches 70% accuracy, while all other baselines fail to reach that level at that loss level

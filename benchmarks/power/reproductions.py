@@ -10,6 +10,7 @@ import numpy as np
 
 from outagefl.analysis.claims import outcomes
 from outagefl.analysis.claims.judgement import Analysis, Judgement, decide
+from outagefl.commands.common.further_seeds import urgency
 from outagefl.execution.costs import rough_seconds
 from outagefl.execution.project import Project
 from outagefl.execution.selection.pieces import worth_of
@@ -151,7 +152,7 @@ class Simulation:
             yield self._reproduce(number, drawn, withheld)
 
     def _reproduce(self, number: int, truths: Mapping[Key, Truth], withheld: set[Key]) -> Reproduction:
-        """Judge all claims, and add seeds for open ones in the order of their worth while the hours last."""
+        """Judge all claims, and add seeds for open ones as `reproduce` does while the hours last."""
         analyses: dict[Key, list[Analysis]] = {key: [] for key in self.claims}
         requests = {key: each.design.counts[0] for key, each in self.claims.items()}
         further: dict[tuple[str, int], float] = {}  # the hours of each further run, by cell and seed
@@ -161,7 +162,8 @@ class Simulation:
                 analyses[key].append(self.claims[key].analysis(truths[key], number, seeds))
             judged = _judge(analyses, self.plan.claims, withheld)
             requests = {}
-            for key in (key for key in self.claims if key in judged and judged[key].is_open):
+            open_claims = [key for key in self.claims if key in judged and judged[key].is_open]
+            for key in sorted(open_claims, key=lambda key: urgency(judged[key].verdict, self.plan.claims[key].role)):
                 counts = self.claims[key].design.counts
                 if len(analyses[key]) < len(counts):
                     wanted = range(counts[0], counts[len(analyses[key])])

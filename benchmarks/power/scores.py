@@ -88,9 +88,12 @@ class Scores:
         """Return by how much each run's final accuracy deviates from the cell's true one."""
         published = [each["sd"] for each in cell.entries if each["metric"] == metric and not np.isnan(each["sd"])]
         method = cell.run.method
+        # Soft-DSGD is erratic because the graph decides which of its messages count. On the complete graph all do.
+        is_complete = cell.run.spec.get("topology", {}).get("kind") == "directed_complete"
+        erratic = {} if is_complete else self.spread.erratic
         return (
             next(iter(published), self.spread.seed) * self._normal("seed")
-            + self.spread.erratic.get(method, self.spread.method) * self._normal(method)
+            + erratic.get(method, self.spread.method) * self._normal(method)
             + self.spread.run * self._normal(cell.key)
         )
 

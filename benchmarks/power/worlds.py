@@ -36,7 +36,7 @@ class SimulatedClaim:
     Attributes:
         claim: The claim.
         design: Its interim analyses.
-        is_known: Whether the paper's numbers say what is true of it.
+        is_known: Whether the paper's numbers make it true.
     """
 
     def __init__(self, claim: Claim, cells: Sequence[Cell], scores: Scores, design: Design, margin: float) -> None:
@@ -44,7 +44,6 @@ class SimulatedClaim:
         self._seeds = design.counts[-1]
         measured = [_measure(claim, cell, scores) for cell in cells]
         has_cells = all(is_published for _, _, is_published in measured)
-        self.is_known = has_cells or claim.published is not None
         noise_free = _contrasts(claim, cells, [np.array([true]) for true, _, _ in measured])
         self._drawn = _contrasts(claim, cells, [draws[:, : self._seeds].ravel() for _, draws, _ in measured])
         self._reproductions = scores.shape[0]
@@ -54,6 +53,9 @@ class SimulatedClaim:
                 (level, name): _centre(each) for level, named in self._drawn for name, each in named.items()
             }
         self._right = dict(self._centres) if has_cells else dict.fromkeys(self._centres, self._published())
+        bounds = evidence.bounds(claim, margin)
+        holds = [bounds.low < true < bounds.high for true in self._right.values()]
+        self.is_known = claim.published is not None or (has_cells and (any(holds) if claim.any else all(holds)))
 
     def _published(self) -> float:
         claim = self.claim

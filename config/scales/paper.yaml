@@ -4,13 +4,34 @@ only: [papers]                # our audits train on request: --only audits
 # GPUs, one run per job may be faster: --config runs_per_job=1 on the command line, or config: [runs_per_job=1] in a profile.
 runs_per_job: 12
 jobs_per_gpu: auto            # up to six, by its memory: with large networks a single job would leave the GPU idle most of the time
-hours: 48                     # for more seeds, where headline claims are open
+hours: 6.5                    # of training, for more seeds where headline claims are open
 # On a GPU, products and convolutions have the precision of its tensor cores. By a roofline estimate that takes a third of the time, and
 # where a CPU imitated it, results stayed the same (benchmarks/precision.py).
+# The numbers of seeds come from simulated reproductions (benchmarks/README.md, "Verdicts"). Cheap experiments and those
+# with small published effects get more.
 studies:
-  sfg: {setting: {training: {precision: tf32}}}
-  fedswe: {setting: {training: {precision: bf16}}}
+  sfg:
+    setting: {training: {precision: tf32}}
+    looks: [20]
+  fedswe:
+    setting: {training: {precision: bf16}}
+    looks: [5, 8]
+    experiments:
+      dynamics: {seeds: 6}
+      nonstationarity: {seeds: 8}
+      heterogeneity: {seeds: 8}
+      # Table 6 shows these methods. The paper gives no number of seeds for its search.
+      tuning: {seeds: 1, methods: [fedswe_k0, fedavg_active, fedavg_all, fedau, f3ast, fedavg_known, mifa]}
+      local_rates: {skip: false}
+      server_rates: {skip: false}
   dflaa:
     setting: &tf32 {training: {precision: tf32}}
     presets: {task: {cifar10: *tf32, cifar10_40: *tf32, cifar10_80: *tf32, cifar10_resnet: *tf32}}
-    experiments: {soft_dsgd: {skip: false}, protocols: {skip: false}, ablation_unequal: {skip: false}}
+    looks: [10]
+    experiments:
+      tau: {seeds: 10}
+      nodes: {seeds: 3}
+      heterogeneity: {seeds: 3}
+      soft_dsgd: {skip: false}
+      protocols: {skip: false}
+      ablation_unequal: {skip: false}

@@ -229,10 +229,25 @@ experiments:
     setting: {rounds: 500}
     factors:
       task: [svhn, cifar10, cinic10]
-      training.learning_rate: [0.1, 0.05, 0.01, 0.005, 0.001, 0.0005]
-      server_learning_rate: [0.5, 1.0, 1.5, 5.0, 10.0, 50.0]
+      training.learning_rate: &local_rates [0.1, 0.05, 0.01, 0.005, 0.001, 0.0005]
+      server_learning_rate: &server_rates [0.5, 1.0, 1.5, 5.0, 10.0, 50.0]
     methods: [fedswe_k0, fedswe_km, fedavg_active, fedavg_all, gfedavg, fedau, f3ast, fedavg_known, mifa, fedvarp]
-    analysis: {baseline: fedavg_active, figures: [], published: null}
+    analysis: &search {baseline: fedavg_active, figures: [], published: null}
+  # The parts of that grid which claims compare, so that only these need several seeds.
+  local_rates:
+    title: Local learning rates after 500 rounds
+    setting: {rounds: 500}
+    factors: {task: [svhn, cifar10, cinic10], training.learning_rate: *local_rates, server_learning_rate: [1.0]}
+    methods: [fedswe_k0, fedavg_active]
+    analysis: *search
+    skip: true                # but for the scales that ask for it
+  server_rates:
+    title: Global learning rates after 500 rounds
+    setting: {rounds: 500}
+    factors: {task: [svhn, cifar10, cinic10], training.learning_rate: [0.1, 0.05], server_learning_rate: *server_rates}
+    methods: [fedswe_k0, fedavg_active]
+    analysis: *search
+    skip: true                # but for the scales that ask for it
 
 # The paper's theory, checked by computation. Values that the paper does not state are our choice.
 theory:

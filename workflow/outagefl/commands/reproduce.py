@@ -1,6 +1,7 @@
 """Train what is missing, write the report, and print a summary of each study.
 
-Headline claims that are still open get more seeds in interim analyses (`looks` in a study), as long as --hours allows.
+Headline claims that are still open get more seeds in interim analyses (`looks` in a study), as far as --hours or
+--budget allows.
 You can stop the command at any time. When you start it again, it continues where it stopped.
 """
 
@@ -8,7 +9,7 @@ import argparse
 import math
 import subprocess
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
@@ -19,30 +20,36 @@ from outagefl.analysis.claims.outcomes import describe_outcome
 from outagefl.analysis.claims.registry import declared_claims
 from outagefl.analysis.claims.selection import select_runs
 from outagefl.analysis.claims.verdict_table import read_claims
-from outagefl.analysis.claims.verdicts import ClaimResult, from_table
+from outagefl.analysis.claims.verdicts import from_table
 from outagefl.analysis.requirements import COSTS
 from outagefl.analysis.runs import elapsed_seconds, no_update_note
 from outagefl.analysis.styles import counted
 from outagefl.commands.common.arguments import RESULTS, show
 from outagefl.commands.common.data_first import prepare_data
+from outagefl.commands.common.further_seeds import affordable_seeds
+from outagefl.commands.common.further_seeds import next_interim_analysis as next_interim_analysis  # noqa: PLC0414 (released here)
 from outagefl.commands.common.launch import Launch, add_launch, pending, prepare
-from outagefl.commands.estimate import duration
 from outagefl.commands.results import show_results
 from outagefl.conversion import accepts_mappings
 from outagefl.execution.cache.fingerprint import step_code
 from outagefl.execution.cache.plan import Plan, is_finished
+from outagefl.execution.project import Project
 from outagefl.execution.provenance import input_summaries
 from outagefl.execution.provenance.records import require_readable
 from outagefl.execution.provenance.steps import Step, write_record
+from outagefl.execution.selection.budget import hours_unit
 from outagefl.files import write_json
 from outagefl.study.formats.claim import HEADLINE, Claim
-from outagefl.study.sequential import WantedSeeds, interim_seed_counts, more_seeds_file, request
-from outagefl.study.settings import ResolvedStudy, Settings
+from outagefl.study.sequential import WantedSeeds, interim_seed_counts, more_seeds_file
+from outagefl.study.settings import Settings
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare what the command takes."""
-    what = "the time within which interim analyses may add seeds: 0 for none, inf for all; default: the scale's"
+    what = (
+        "the hours of training that interim analyses may add in all, counted as for --budget: 0 for none, inf for "
+        "all; default: what --budget leaves, or else the scale's"
+    )
     parser.add_argument("--hours", type=_hours, help=what)
     add_launch(parser)
     parser.set_defaults(creates_directory=True)
@@ -57,25 +64,26 @@ def _hours(text: str) -> float:
 
 def execute(arguments: argparse.Namespace) -> int:
     """Prepare the data, train and write the report. Return Snakemake's exit status, or 1 if a source has failed."""
-    started = time.monotonic()
     require_readable(RESULTS)
     launch = prepare(arguments)
     if not launch.runs_jobs:
         return subprocess.call(launch.command())
     prepared = prepare_data(launch, launch.project.plan())
-    status = prepared.status or _train_and_report(prepared.launch, prepared.plan, arguments, started)
+    status = prepared.status or _train_and_report(prepared.launch, prepared.plan, arguments)
     for warning in prepared.warnings:
         show(warning)
     return status or int(bool(prepared.warnings))
 
 
-def _train_and_report(launch: Launch, plan: Plan, arguments: argparse.Namespace, started: float) -> int:
-    """Run Snakemake once for each interim analysis, and return its exit status. ``started`` is a monotonic time."""
+def _train_and_report(launch: Launch, plan: Plan, arguments: argparse.Namespace) -> int:
+    """Run Snakemake once for each interim analysis, and return its exit status."""
     project = launch.project
     settings = project.resolved
     scale = project.scale
     registry = declared_claims(settings, project.folder)
-    hours = project.hours if arguments.hours is None else arguments.hours
+    hours = arguments.hours
+    if hours is None:
+        hours = math.inf if settings.budget else project.hours  # a budget limits the further seeds too
     ordinary = [run for experiment in plan.experiments.values() for run, _ in experiment.members]
     if more_seeds_file(scale).exists() and not all(is_finished(RESULTS / run) for run in ordinary):
         write_wanted({}, scale)  # runs have changed, and perhaps fewer seeds will do now
@@ -89,28 +97,43 @@ def _train_and_report(launch: Launch, plan: Plan, arguments: argparse.Namespace,
         if not is_trained or (arguments.options and pending(project, str(project.results / "report.html"))):
             show("The report is not up to date yet. Run the command without these Snakemake options to finish it.")
             return 0
-        claims = from_table(read_claims(RESULTS / scale / "claims.csv"))
-        claims = [result for result in claims if result.family == HEADLINE and result.n]
-        wanted = next_interim_analysis(claims, settings.study_settings, registry)
-        following = project.plan(wanted)
-        if following.runs.keys() <= plan.runs.keys():
+        if not (following := _plan_next_analysis(project, plan, registry, hours)):
             break
-        for result in (each for each in claims if not math.isnan(each.next_seeds)):
-            seeds = counted(f"{result.n:.0f}", "seeds")
-            show(f"  {result.study}: {result.headline}, {seeds}: {describe_outcome(result)}")
-        seconds = expected_seconds(following) / launch.cores
-        look = f"The next interim analysis trains for about {duration(seconds)}"
-        if seconds and time.monotonic() - started + seconds > 3600 * hours:
-            show(f"{look}, which is more than is left of {hours:g} hours. Give a larger --hours to run it.")
-            break
-        show(f"{look}.")
-        write_wanted(wanted, scale)
         plan = following
     if not status:
         show_results(project.results)
         for warning in (*input_summaries.warnings(plan, RESULTS), *_runs_without_updates(plan)):
             show(warning)
     return status
+
+
+def _plan_next_analysis(project: Project, plan: Plan, registry: Mapping[str, Any], hours: float) -> Plan | None:
+    """Request more seeds for open headline claims, and return the plan with them. None if there is nothing to add."""
+    claims = from_table(read_claims(project.results / "claims.csv"))
+    claims = [result for result in claims if result.family == HEADLINE and result.n]
+    further = affordable_seeds(claims, plan, project.resolved, registry, hours)
+    open_claims = [each for each in claims if not math.isnan(each.next_seeds)]
+    if not open_claims or project.resolved.is_rehearsal:
+        return None
+    for result in open_claims:
+        seeds = counted(f"{result.n:.0f}", "seeds")
+        show(f"  {result.study}: {result.headline}, {seeds}: {describe_outcome(result)}")
+    following = project.plan(further.wanted)
+    if not following.runs.keys() <= plan.runs.keys():
+        show(
+            f"The next interim analysis trains {counted(f'{len(following.runs.keys() - plan.runs.keys()):,}', 'runs')}."
+        )
+        write_wanted(further.wanted, project.scale)
+        return following
+    if further.left_out:
+        unit = hours_unit(project.resolved.device)
+        show(
+            f"With the next interim analysis, further seeds would cost {further.hours_for_all:.2g} {unit}, which is "
+            f"more than the {hours:g} allowed. Give a larger --hours to run it."
+        )
+    else:
+        show("These claims get more seeds only if --only selects them and --budget pays for them.")
+    return None
 
 
 def _runs_without_updates(plan: Plan) -> Iterator[str]:
@@ -133,20 +156,6 @@ def describe_planned_claims(settings: Settings, plan: Plan, registry: Mapping[st
             counts = interim_seed_counts(settings.study_settings[study], experiment.name)
             if not gap and len(counts) > 1:
                 yield f"  {study}: {claim.headline}: {', '.join(map(str, counts))} seeds"
-
-
-def next_interim_analysis(
-    claims: Sequence[ClaimResult], studies: Mapping[str, ResolvedStudy], registry: Mapping[str, Any]
-) -> WantedSeeds:
-    """Experiment → its claims with the seeds that each wants: open ones more than now, decided ones as many."""
-    wanted: WantedSeeds = {}
-    for result in claims:
-        seeds = int(result.n if math.isnan(result.next_seeds) else result.next_seeds)
-        if seeds > interim_seed_counts(studies[result.study], result.experiment)[0]:
-            claim = Claim(**registry[result.study][result.id])
-            runs = request(claim, result.protocol, seeds, result.hyperparameters)
-            wanted.setdefault(f"{result.study}/{result.experiment}", []).append(runs)
-    return wanted
 
 
 def expected_seconds(plan: Plan) -> float:

@@ -188,7 +188,7 @@ class Project:
 
     @property
     def hours(self) -> float:
-        """The time that the scale allows for interim analyses."""
+        """The hours of training that the scale allows for interim analyses."""
         return float(read_yaml(self.shelf.scale(self.scale)).get("hours", 0))
 
     @cached_property

@@ -41,14 +41,16 @@ class Design:
 
     Attributes:
         counts: The number of seeds at each analysis, in increasing order.
+        is_headline: Whether the claim's family is protected against any error, or only against many.
     """
 
     counts: tuple[int, ...]
+    is_headline: bool = True
 
     @classmethod
     def of(cls, claim: Claim, counts: Sequence[int]) -> "Design":
         """Return a claim's design. A headline claim uses all of its experiment's ``counts``, any other the first."""
-        return cls(tuple(counts if claim.headline else counts[:1]))
+        return cls(tuple(counts if claim.headline else counts[:1]), bool(claim.headline))
 
     def share(self, alpha: float) -> float:
         """Return the part of the error rate ``alpha`` that one analysis may spend."""

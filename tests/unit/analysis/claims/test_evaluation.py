@@ -77,7 +77,6 @@ def test_known_truths(runs):
         "Ratio": gain(1.08, ratio=True, unit="×"),
     }
     expected = dict.fromkeys(claims, "reproduced") | {
-        "Best": SIZE_OPEN,  # six seeds do not pin it to ± 0.45 in so large a family
         "Larger": "direction only",
         "Twice": "larger than published",
         "Twice-a-ratio": "larger than published",
@@ -125,10 +124,10 @@ def test_p_values_are_corrected_over_the_tested_claims_of_a_study(runs):
 
 def test_headline_claims_are_corrected_by_themselves(runs):
     alone = table({"A": gain()}, runs).loc["A", "p"]
-    claims = {"A": gain(headline="Gain"), "B": gain(3.0), "C": gain(2.0), "D": gain(1.0)}
+    claims = {"A": gain(headline="Gain"), "B": gain(3.0), "C": gain(2.0, headline="Too"), "D": gain(1.0)}
     found = table(claims, runs)
-    assert list(found["family"]) == ["headline", "other", "other", "other"]
-    assert list(found["p"]) == pytest.approx([alone, *[3 * alone] * 3])
+    assert list(found["family"]) == ["headline", "other", "headline", "other"]
+    assert list(found["p"]) == pytest.approx([2 * alone, alone, 2 * alone, alone])
 
 
 @pytest.fixture(scope="module")

@@ -22,7 +22,7 @@ function takes each claim through these steps, once per protocol and once each f
    ``analysis.contrasts``. ``evidence.comparisons`` wraps each contrast in a ``samples.Sample``, which provides the
    estimate, the confidence interval and one-sided tests.
 6. ``evidence.assess_evidence`` tests the direction and the size of the effect, at each interim analysis.
-7. ``judgement.decide`` corrects the p-values for the interim analyses and over the claim's family (Holm), and
+7. ``judgement.decide`` corrects the p-values for the interim analyses and over the claim's family, and
    ``judgement.judge`` maps them to one of ``verdicts.VERDICTS``. The outcome is a ``verdicts.ClaimResult``, which is
    one row of ``claims.csv``.
 

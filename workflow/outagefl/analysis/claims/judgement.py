@@ -1,8 +1,8 @@
 """Turn the evidence on a family of claims into verdicts, by the one rule of ``docs/explanation/verdicts.md``.
 
 Direction and size are separate questions, and each has one p-value for the claim and one against it. Each of the four
-is corrected twice: for the planned interim analyses, among which alpha is spent evenly (``study.sequential``), and over
-the family by the Holm correction.
+is corrected over the claim's family. Headline claims take the Holm correction, after alpha is spent evenly among their
+interim analyses (``study.sequential``). The other claims are tested once, with the Benjamini–Hochberg correction.
 """
 
 from bisect import bisect_left
@@ -95,13 +95,22 @@ def decide(family: Sequence[Sequence[Analysis]]) -> list[Judgement]:
 
 
 def _judge_together(family: Sequence[Analysis]) -> list[Judgement]:
-    """Judge one analysis of each claim, with the Holm correction applied to each kind of p-value."""
+    """Judge one analysis of each claim, with the family's correction applied to each kind of p-value."""
+    correct = effects.holm if family[0].design.is_headline else _benjamini_hochberg
     by_claim = np.array([[each.design.corrected(p) for p in each.p_values] for each in family])
-    corrected = np.column_stack([effects.holm(column) for column in by_claim.T])
+    corrected = np.column_stack([correct(column) for column in by_claim.T])
     return [
         Judgement(*judge(analysis.evidence, PValues(*row)), PValues(*row), analysis, len(family))
         for analysis, row in zip(family, corrected.tolist(), strict=True)
     ]
+
+
+def _benjamini_hochberg(p_values: np.ndarray) -> np.ndarray:
+    """Correct p-values for a false discovery rate. NaN stays NaN and does not count as a test."""
+    corrected = p_values.copy()
+    if (tested := ~np.isnan(p_values)).any():
+        corrected[tested] = stats.false_discovery_control(p_values[tested])
+    return corrected
 
 
 def judge(evidence: Evidence, corrected: PValues) -> tuple[str, Sample]:

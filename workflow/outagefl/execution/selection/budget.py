@@ -6,6 +6,7 @@ from math import ceil
 
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import Plan
+from outagefl.execution.costs import trains_on_gpu
 from outagefl.execution.provenance.steps import listed
 from outagefl.execution.selection.pieces import Piece
 
@@ -98,6 +99,11 @@ class Budget:
                 f"budget: the cost of {path} is unknown; run `outagefl estimate` without a budget first, which times it"
             )
         return self.seconds[path]
+
+
+def hours_unit(device: str) -> str:
+    """Return what hours of training are on the configured device."""
+    return "GPU-hours" if trains_on_gpu(device) else "CPU-hours"
 
 
 def _rounded_up(hours: float) -> str:

@@ -5,10 +5,11 @@ from dataclasses import replace
 
 from outagefl.execution.cache.jobs import seconds_of_runs
 from outagefl.execution.cache.plan import Plan, with_needs
-from outagefl.execution.costs import trains_on_gpu
-from outagefl.execution.selection.budget import Budget
+from outagefl.execution.selection.budget import Budget, hours_unit
+from outagefl.execution.selection.chances import chance_notes
 from outagefl.execution.selection.names import named_pieces
 from outagefl.execution.selection.pieces import Claims, Member, Piece, pieces_of
+from outagefl.study.folders import FULL_SCALE
 from outagefl.study.settings import Settings
 
 Cell = tuple[str, ...]  # a study, an experiment, a method and the levels of the factors: the runs of all seeds
@@ -34,11 +35,12 @@ def selected_plan(whole: Plan, settings: Settings, claims: Claims, finished: Col
     budget = None
     taken = asked
     if settings.budget:
-        unit = "GPU-hours" if trains_on_gpu(settings.device) else "CPU-hours"
-        budget = Budget(settings.budget, unit, whole, seconds_of_runs(settings, whole))
+        budget = Budget(settings.budget, hours_unit(settings.device), whole, seconds_of_runs(settings, whole))
         taken = budget.take(asked, finished)
     available = {*finished, *(path for piece in taken for path in piece.runs)}
     notes = [budget.describe(asked)] if budget else []
+    if settings.scale == FULL_SCALE:
+        notes += chance_notes(piece for piece in taken if any(path not in finished for path in piece.runs))
     available |= _further_seeds(whole, [piece for piece in taken if piece.is_headline], budget, finished)
     plan = _narrowed(whole, [*taken, *(piece for piece in pieces if piece.runs <= available)], available)
     plan.notes += notes

@@ -60,7 +60,7 @@ class Scale(FileModel):
 
     runs_per_job: Count | ByDevice = Field(description=f"{RUNS_PER_JOB}, or {{cpu: N, gpu: N}}")
     jobs_per_gpu: Count | Auto = Field(default=1, description=JOBS_PER_GPU)
-    hours: NotNegative | Unset = Field(default=None, description="hours that `reproduce` may take for more seeds")
+    hours: NotNegative | Unset = Field(default=None, description="hours of training that interim analyses may add")
     only: Distinct[str] = Field(default=[], description=f"{ONLY}; the user's selection replaces it")
     studies: Overlays = Field(description=OVERLAYS)
     without: dict[str, Overlays] = Field(
