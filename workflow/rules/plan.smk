@@ -6,6 +6,7 @@ import re
 from outagefl.analysis.claims.baseline_cells import baseline_cells
 from outagefl.analysis.outputs import refuse_removed_results, result_steps
 from outagefl.execution.cache import jobs
+from outagefl.execution.costs import unshared_seconds
 from outagefl.execution.orchestration import patches, scheduling, startup
 from outagefl.execution.orchestration.pipeline import Pipeline, SharedPipeline
 from outagefl.execution.project import RESULTS
@@ -28,11 +29,10 @@ def pipeline_of(project):
         jobs.require_sources(plan, RESULTS)
     settings = project.resolved
     first = [run for cell in baseline_cells(settings, plan, project.folder) for run in cell.runs]
+    seconds = unshared_seconds(plan, settings.device)  # as on a cluster, whose jobs have a time limit
     return Pipeline(
         plan,
-        jobs.plan_jobs(
-            plan, RESULTS, jobs.size_of_jobs(settings), jobs.seconds_of_runs(settings, plan), first
-        ),
+        jobs.plan_jobs(plan, RESULTS, jobs.size_of_jobs(settings), seconds, first),
         result_steps(settings, plan, project.folder),
     )
 

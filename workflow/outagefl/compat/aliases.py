@@ -420,6 +420,9 @@ MOVED = {
     "study.traces": "study.trace_defaults",
     "study.tuning.in_order": "study.tuning.sorted_values",
     "study.tuning.spread": "study.tuning.subsample_grid",
+    # 3a0e9c69
+    "analysis.figures.accuracy_over_time.THIN": "analysis.curves.PUBLISHED_CURVE",
+    "analysis.figures.accuracy_over_time.MARK": "analysis.curves.PUBLISHED_VALUE",
 }
 REPLACED = {
     # 93484b3
