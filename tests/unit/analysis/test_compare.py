@@ -5,14 +5,10 @@ import re
 import subprocess
 import sys
 
-import pandas as pd
 import pytest
 from matplotlib.text import Text
 
 import outagefl
-from outagefl.analysis.interactive.table import comparison_summary
-from outagefl.analysis.stats.comparisons import comparisons
-from outagefl.analysis.stats.searches import Search
 from outagefl.errors import ConfigError, TrainingError
 from outagefl.simulation.rules.server import fedavg_active
 from tests.paths import REPOSITORY
@@ -140,7 +136,7 @@ PLACEBO = {"study": "fedswe", "methods": ["fedavg_active"], "training": {"learni
 def last_cells(table):
     """The placebo's difference and verdict."""
     difference, verdict = table.iloc[-1, -2:]
-    return float(difference.replace("−", "-").rstrip("*")), verdict
+    return float(difference.replace("−", "-").rstrip("*†")), verdict
 
 
 @pytest.mark.slow
@@ -160,7 +156,7 @@ def test_an_untuned_lead_gets_no_stars_and_every_rendering_says_why():
 @pytest.mark.slow
 def test_a_placebo_does_not_win_after_tuning():
     table = outagefl.compare(threefold, tune=True, **PLACEBO).table
-    assert last_cells(table)[1] == "unresolved"
+    assert last_cells(table)[1] == "undecided"
     assert "*" not in table.to_csv()
 
 
@@ -176,18 +172,3 @@ def test_incomplete_tuning_gives_no_verdict(space, verdict):
     table = outagefl.compare(threefold, tune={"space": space, "seeds": [7], "keep_untuned": False}, **PLACEBO).table
     assert last_cells(table)[1] == verdict
     assert "*" not in table.to_csv()
-
-
-@pytest.mark.parametrize(
-    ("lead", "cells"), [(5, ["+5.00***", "better"]), (1, ["+1.00", "none: within tuning error (2.0)"])]
-)
-def test_a_tuned_lead_has_stars_if_it_exceeds_a_step_of_the_search(lead, cells):
-    trials = [{"value": {"rate": rate}, "mean": mean} for rate, mean in ((1, 78), (2, 80), (4, 10))]
-    found = [Search("tuned", method, {"rate": 2}, trials) for method in "ab"]
-    scores = pd.DataFrame(
-        {"setting": "tuned", "method": method, "seed": seed, "value": 70 + seed + gain * (1 + (seed - 2) / 100)}
-        for method, gain in (("a", 0), ("b", lead))
-        for seed in range(5)
-    )
-    table = comparison_summary(comparisons(scores, ["a"], 0.5), found, ["rate"], 0.5)
-    assert list(table.iloc[1, -2:]) == cells

@@ -9,10 +9,11 @@ import pandas as pd
 import pytest
 import yaml
 
-from outagefl.analysis.claims import outcomes
+from outagefl.analysis.claims import outcomes, verdict_table
 from outagefl.analysis.claims.answers import capitalised, format_number
 from outagefl.analysis.claims.verdicts import VERDICTS, ClaimResult, to_table
 from outagefl.analysis.stats.comparisons import comparisons
+from outagefl.analysis.stats.judge import NOT_TUNED
 from outagefl.analysis.summary.finding import findings
 from outagefl.analysis.summary.studies import read_summaries
 from outagefl.analysis.summary.terminal import format_summaries
@@ -20,6 +21,7 @@ from outagefl.analysis.writers import write_csv
 from outagefl.commands.results import show_results
 from outagefl.errors import DataError
 from outagefl.study.config import read_yaml
+from outagefl.study.formats.claim import AT_LEAST, AT_MOST
 from tests.paths import CONFIG, REPOSITORY
 from tests.support.headlines import results
 
@@ -28,6 +30,7 @@ LEAD = ClaimResult(
     **{"verdict": "reproduced", "ours": 2, "low": 1, "high": 3, "published": 2.5, "unit": "points", "n": 5},
     **{"ran": "digits; 5 clients", "fidelity": "as published", "calibration": "passed", "experiment": "main"},
 )
+EXCLUDES = "the interval excludes {}, but the corrected p-value is not significant"
 
 
 def plain(text):
@@ -53,7 +56,9 @@ def store(folder, studies, claims=None, settings=("only",), tuned=False, baselin
                 for method, gain in (("a", 0), ("b", 2), ("c", -1))
                 for seed in range(3)
             )
-            write_csv(comparisons(scores, list(baselines), 0.5), folder / study / experiment / "comparisons.csv")
+            table = comparisons(scores, list(baselines), 0.5)
+            table = table.assign(verdict=table["decision"] if tuned else "none", reason="" if tuned else NOT_TUNED)
+            write_csv(table, folder / study / experiment / "comparisons.csv")
             index = scores[["method", "seed"]].assign(study=study, experiment=experiment, run="runs/none", checksum="")
             write_csv(
                 index.assign(hyperparameters="tuned") if tuned else index, folder / study / experiment / "runs.csv"
@@ -98,7 +103,10 @@ def test_every_verdict_has_one_of_five_outcomes_as_the_manual_says():
         ({"verdict": "direction only"}, "Holds but smaller."),
         ({"verdict": "negligible"}, "Holds but smaller (too small to matter)."),
         ({"verdict": "not reproduced"}, "Does not hold."),
-        ({"verdict": "too close to call here", "seeds_needed": 61}, "Undecided (about 61 seeds in all would decide)."),
+        (
+            {"verdict": "too close to call here", "seeds_needed": 61},
+            f"Undecided ({EXCLUDES.format(0)}; about 61 seeds in all would decide).",
+        ),
     ],
 )
 def test_a_judged_claim_has_its_outcome_and_both_values(changes, label):
@@ -110,7 +118,6 @@ def test_a_judged_claim_has_its_outcome_and_both_values(changes, label):
     ("changes", "label"),
     [
         ({"verdict": "uncalibrated"}, "Not tested (baselines miss their published values). "),
-        ({"verdict": "tuning incomplete"}, "Not tested (tuning incomplete). "),
         ({"calibration": "not recorded"}, "Not tested (stored by an earlier release). "),
         ({"verdict": "demonstration", "fidelity": "demonstration"}, ""),
     ],
@@ -146,13 +153,14 @@ def test_the_caveat_says_what_a_result_rests_on(changes, caveat):
 
 
 def test_the_main_result_hides_no_other():
-    tuned = replace(LEAD, hyperparameters="tuned", verdict="unresolved")
+    tuned = replace(LEAD, hyperparameters="tuned", verdict="unresolved", low=-1)
     ablation = replace(LEAD, id="A", role="reason", headline="ablation", verdict="not reproduced")
     other = ClaimResult(id="O", study="mine", family="other", verdict="not reproduced", n=5)
     found = finding(replace(LEAD, hyperparameters="untuned"), tuned, ablation, other)
     assert [plain(each).partition(":")[0] for each in found.statements] == [
-        "Holds. Gain, untuned",
+        "With equal tuning, the runs no longer show the lead. The estimate goes from 2.0 to 2.0 points.",
         "Undecided. Gain, with equal tuning",
+        "Holds. Gain, untuned",
         "Does not hold. Ablation",
     ]
     assert found.tally == "Of 4 claims tested by training, 1 holds, 2 do not hold, 1 is undecided."
@@ -160,6 +168,63 @@ def test_the_main_result_hides_no_other():
     agreeing = finding(LEAD, replace(ablation, verdict="reproduced"))
     assert len(agreeing.statements) == 1
     assert agreeing.details["Ablation"].startswith("Holds. Ablation")
+
+
+@pytest.mark.parametrize(
+    ("both", "tuned", "first"),
+    [
+        ({}, {}, "Holds."),
+        ({}, {"verdict": "tuning incomplete"}, "Holds."),
+        ({}, {"verdict": "negligible", "ours": 0.2, "low": 0.1, "high": 0.3}, "Equal tuning removes the lead."),
+        ({}, {"verdict": "not reproduced", "ours": -2, "low": -3, "high": -1}, "Equal tuning reverses the lead."),
+        ({"verdict": "uncalibrated"}, {"ours": 0, "low": -1, "high": 1}, "Equal tuning removes the lead."),
+        ({"verdict": "unresolved", "low": -1}, {"ours": -0.1}, "Undecided."),
+        (
+            {"unit": "×"},
+            {"verdict": "tuning incomplete", "ours": 0.7, "low": 0.6, "high": 0.8},
+            "Equal tuning reverses the lead.",
+        ),
+        (
+            {"says": AT_MOST, "published": 4},
+            {"verdict": "not reproduced", "ours": 6, "low": 5, "high": 7},
+            "With equal tuning, the runs no longer support the claim.",
+        ),
+    ],
+)
+def test_a_lead_that_tuning_takes_away_is_not_the_first_statement(both, tuned, first):
+    untuned = replace(LEAD, hyperparameters="untuned", **both)
+    assert finding(untuned, replace(untuned, hyperparameters="tuned", **tuned)).statements[0].label == first
+
+
+@pytest.mark.parametrize(
+    ("changes", "bound"),
+    [
+        ({}, "0"),
+        ({"low": -1}, None),
+        ({"low": np.nan, "high": np.nan}, None),
+        ({"low": -3, "high": -1, "within": 0.5}, "0"),
+        ({"low": -0.1, "high": 0.3, "within": 0.5}, "0.5"),
+        ({"unit": "×", "low": 0.9}, None),
+        ({"unit": "×", "low": 1.1}, "1"),
+        ({"says": "wins", "low": 55, "high": 90}, "50"),
+        ({"says": AT_LEAST, "within": 0.5}, None),
+        ({"says": AT_MOST, "published": 3, "within": 0.5}, "3.5"),
+        ({"says": AT_MOST, "published": 0}, "0"),
+        ({"says": "about", "within": 2}, "0.5 and 4.5"),
+    ],
+)
+def test_an_undecided_claim_whose_interval_excludes_the_bound_has_its_reason(changes, bound):
+    result = replace(LEAD, verdict="unresolved", **{"says": "effect"} | changes)
+    expected = f"undecided ({EXCLUDES.format(bound)})" if bound else "undecided"
+    assert verdict_table.claims_table(to_table([result]))["outcome"].item() == expected
+    assert ("after correction" in verdict_table.qualified_verdict(result)) == bool(bound)
+
+
+def test_incomplete_tuning_has_its_remedy_even_if_the_note_names_no_method():
+    [statement] = finding(replace(LEAD, verdict="tuning incomplete")).statements
+    assert re.match(
+        r"Not tested \(tuning incomplete\)\. Gain: .*3\.0\]\. The best trial .*more trials", plain(statement)
+    )
 
 
 def test_a_failed_claim_of_the_theory_is_marked_since_the_tally_leaves_it_out():
@@ -201,11 +266,11 @@ def test_a_study_without_claims_ends_with_its_ranked_methods(tmp_path, capsys):
         [""],
         ["Three rules, 3 seeds"],
         ["method", "accuracy (%)", "points over Base [95 % CI]"],
-        ["b", "83.0", "+2.00 [+1.95, +2.05] better"],
+        ["b", "83.0", "+2.00 [+1.95, +2.05] no verdict (1)"],
         ["Base", "81.0", "baseline"],
-        ["c", "80.0", "−1.00 [−1.02, −0.98] worse"],
+        ["c", "80.0", "−1.00 [−1.02, −0.98] no verdict (1)"],
     ]
-    assert "not tuned equally" in lines[7][0]
+    assert "(1) Nothing was tuned" in lines[7][0]
     assert lines[-1][0].startswith(f"{tmp_path / 'report.html'}: ")
 
 
@@ -228,9 +293,9 @@ def test_baselines_that_do_not_fit_are_mentioned(tmp_path, monkeypatch):
 
 
 def test_a_table_without_a_significant_difference_says_so(tmp_path):
-    file = store(tmp_path, mine()) / "mine/main/comparisons.csv"
+    file = store(tmp_path, mine(), tuned=True) / "mine/main/comparisons.csv"
     assert "No difference is significant" not in format_summaries(read_summaries(tmp_path))
-    file.write_text(re.sub("better|worse", "unresolved", file.read_text()))
+    file.write_text(re.sub("(better|worse),(better|worse)", "unresolved,undecided", file.read_text()))
     text = format_summaries(read_summaries(tmp_path))
     assert "] undecided" in text
     assert "No difference is significant" in text

@@ -120,9 +120,10 @@ def test_a_claim_is_judged_untuned_and_tuned(trained):
     assert tuned.ours == pytest.approx(0, abs=0.3)
     assert untuned.p == judged(index[index[tuning.FACTOR] == "untuned"])["p"].item()
     assert list(verdict_table.claims_table(table).index) == ["C1", "C1 (tuned)"]
-    first, second = findings(table)["fedswe"].statements
-    assert first.label == "Holds."
+    first, second, third = findings(table)["fedswe"].statements
+    assert first.label == "Equal tuning removes the lead."
     assert "with equal tuning" in second.measured
+    assert third.label == "Holds."
 
 
 def test_tuning_the_local_steps_is_a_demonstration():

@@ -1,12 +1,14 @@
 """Phrases about a claim's result: its value, what was run, its distance from the paper, and its caveats."""
 
 import math
+import re
 from collections.abc import Sequence
 
 import pandas as pd
 
 from outagefl.analysis.claims import fidelity, verdicts
 from outagefl.analysis.claims.verdicts import ClaimResult
+from outagefl.analysis.stats.judge import WIDEN_SEARCH
 from outagefl.analysis.styles import counted, label
 from outagefl.analysis.writers import DASH, NO_BREAK
 from outagefl.study.formats.claim import HEADLINE, PROTOCOLS, WINS
@@ -27,6 +29,7 @@ CALIBRATION_NOTICES = {
 }
 NAMED_DIFFERENCES = 4  # how many differences an answer names; claims.csv lists all of them
 WIDTH = 110  # characters
+_OPEN_SEARCHES = re.compile(r"best trial on the edge of the search: (.*?), so ")  # in the note of a result
 
 
 def headline_claims(evaluated: pd.DataFrame) -> list[ClaimResult]:
@@ -118,6 +121,15 @@ def calibration(result: ClaimResult) -> str:
         return ""
     values = f": {result.baselines}" if result.baselines else ""
     return f"{capitalised(verdicts.CALIBRATIONS[result.calibration])}{values}."
+
+
+def describe_incomplete_tuning(result: ClaimResult) -> str:
+    """Name the methods whose tuning is incomplete, and the remedy. Empty if there are none."""
+    methods = _OPEN_SEARCHES.search(result.note)
+    if not methods and result.verdict != verdicts.TUNING_INCOMPLETE:
+        return ""
+    whose = methods[1] if methods else "a method"
+    return f"The best trial of {whose} lies on the edge of the search, so {WIDEN_SEARCH}."
 
 
 def describe_basis(results: Sequence[ClaimResult]) -> str:

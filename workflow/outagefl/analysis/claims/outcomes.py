@@ -4,6 +4,7 @@ import math
 
 from outagefl.analysis.claims import fidelity, verdicts
 from outagefl.analysis.claims.answers import has_verdict
+from outagefl.analysis.claims.claimed_range import ClaimedRange
 from outagefl.analysis.claims.verdicts import ClaimResult
 
 HOLDS = "holds"
@@ -52,9 +53,19 @@ def qualifier(result: ClaimResult) -> str:
         return "stored by an earlier release"
     if result.fidelity == fidelity.DEMONSTRATION:
         return _QUALIFIERS[verdicts.DEMONSTRATION]
-    if outcome(result) == UNDECIDED and not math.isnan(result.seeds_needed):
-        return f"about {result.seeds_needed:,.0f} seeds in all would decide"
+    if outcome(result) == UNDECIDED:
+        seeds = "" if math.isnan(result.seeds_needed) else f"about {result.seeds_needed:,.0f} seeds in all would decide"
+        return "; ".join(filter(None, [undecided_reason(result), seeds]))
     return _QUALIFIERS.get(result.verdict, "")
+
+
+def undecided_reason(result: ClaimResult) -> str:
+    """Say why a claim is undecided although its interval seems to decide it. Empty for any other result."""
+    bounds = ClaimedRange.of(result).excluded_bounds(result.low, result.high)
+    if outcome(result) != UNDECIDED or not bounds:
+        return ""
+    excluded = " and ".join(f"{bound:.4g}".replace("-", "−") for bound in bounds)
+    return f"the interval excludes {excluded}, but the corrected p-value is not significant"
 
 
 def describe_outcome(result: ClaimResult, *limits: str) -> str:

@@ -13,6 +13,7 @@ from outagefl.analysis.claims.answers import calibration, describe_basis, notice
 from outagefl.analysis.claims.fidelity import NOT_RECORDED, REDUCED
 from outagefl.analysis.claims.verdicts import COLUMNS, THEORY, ClaimResult
 from outagefl.analysis.runs import read_table
+from outagefl.analysis.stats.judge import CORRECTED
 from outagefl.analysis.writers import DASH, NO_BREAK, p_value
 from outagefl.errors import ConfigError
 from outagefl.study.formats.claim import ABOUT, AT_LEAST, AT_MOST, ERRATA, HEADLINE
@@ -25,7 +26,7 @@ NUMBERS = {  # heading → the column that is shown there
 }
 LEGEND = (
     "Confidence levels are 95 % or more, to allow for a claim's interim analyses and comparisons. The p-values are "
-    "also corrected for the number of claims."
+    "also corrected for the number of claims, so the interval of an undecided result may exclude its bound."
 )
 REQUIRED = ("id", "study", "verdict", "text", "says", "published", "unit", "ours", "n")  # written by all releases
 # The columns that fit on a printed page. WIDTHS are shares of the line: first the claims' names, then these columns.
@@ -96,8 +97,8 @@ def _variants(row: ClaimResult) -> list[str]:
 
 
 def qualified_verdict(row: ClaimResult) -> str:
-    """Return the verdict with its limits: theory only, reduced runs, or only some of the claim's settings."""
-    limits = _verdict_limits(row)
+    """Return the verdict with its limits, such as reduced runs, and with its reason if it is surprising."""
+    limits = ", ".join(filter(None, [CORRECTED if outcomes.undecided_reason(row) else "", _verdict_limits(row)]))
     return f"{row.verdict} ({limits})" if limits else row.verdict
 
 

@@ -18,8 +18,7 @@ from outagefl.analysis.distinct_styles import distinct_looks
 from outagefl.analysis.drawing import theme
 from outagefl.analysis.interactive.objects import GivenObjects
 from outagefl.analysis.interactive.table import comparison_summary
-from outagefl.analysis.stats import comparisons
-from outagefl.analysis.stats.searches import searches
+from outagefl.analysis.stats import judge
 from outagefl.analysis.styles import describe_runs
 from outagefl.analysis.text.figure_text import drawn_by
 from outagefl.conversion import as_model
@@ -33,7 +32,6 @@ from outagefl.packaged import CONFIG
 from outagefl.study import expand, tuning
 from outagefl.study.config import load
 from outagefl.study.settings import ExperimentAnalysis, ResolvedStudy, Settings
-from outagefl.study.spec import RUNS
 from outagefl.study.styles import styles_of, use_styles
 from outagefl.study.validation.determinism_lint import function_notes, plugin_notes
 
@@ -142,10 +140,8 @@ def compare(
     own_methods = {rule.__name__: {"rule": {"kind": rule.__name__}} for rule in rules}
     names = [*(METHODS.get(name, declared.methods) if methods is None else methods), *own_methods]
     experiment = {"title": "Trial", "methods": names, "seeds": seeds, "analysis": {"baseline": names[:1]}}
-    fields = RUNS[declared.engine].model_fields
-    step_sizes = {key: each for key, each in tuning.STEP_SIZES.items() if key.partition(".")[0] in fields}
     if tune is True:
-        experiment["tune"] = {"space": step_sizes}
+        experiment["tune"] = {"space": judge.step_sizes(declared.engine)}
     elif isinstance(tune, Mapping):
         experiment["tune"] = dict(tune)
     elif tune is not None and tune is not False:
@@ -159,7 +155,7 @@ def compare(
         analysis = as_model(ExperimentAnalysis, expand.analysis_of(name, content, TRIAL))
         index = _train(list(expand.experiment_runs(name, content, TRIAL)), plan, Path(folder), trace)
         with use_styles(styles_of([settings.content])):
-            return _results(index, Path(folder), analysis, list(step_sizes))
+            return _results(index, Path(folder), analysis)
 
 
 def _with_defaults(overrides: Mapping[str, Any], defaults: Mapping[str, Any]) -> dict[str, Any]:
@@ -227,16 +223,12 @@ def _train(members: Sequence[expand.ExperimentRun], plan: Plan, root: Path, trac
     return index.assign(checksum=[checksum(root / run / "metrics.parquet") for run in index["run"]])
 
 
-def _results(index: pd.DataFrame, root: Path, analysis: ExperimentAnalysis, step_sizes: Sequence[str]) -> CompareResult:
+def _results(index: pd.DataFrame, root: Path, analysis: ExperimentAnalysis) -> CompareResult:
     metrics = runs.collect(index, root, lambda run: pd.read_parquet(run / "metrics.parquet"))
     labels = metrics.pop("setting")
     is_tuned = tuning.FACTOR in index
     metrics[tuning.FACTOR] = labels if is_tuned else tuning.UNTUNED
-    scores = runs.scores(index, root, analysis.tail)
-    table = comparisons.comparisons(scores, analysis.baseline, analysis.equivalence_margin)
-    table = comparison_summary(
-        table, searches(index, root) if is_tuned else [], step_sizes, analysis.equivalence_margin
-    )
+    judged = judge.judged_comparisons(index, root, analysis.tail, analysis.baseline, analysis.equivalence_margin)
     if not is_tuned:
         index = index.assign(experiment=index["experiment"] + "; not tuned")
     figures = {}
@@ -244,4 +236,4 @@ def _results(index: pd.DataFrame, root: Path, analysis: ExperimentAnalysis, step
         draw, _ = components.load("figure", {"kind": kind})
         with theme(), drawn_by("figure", kind), distinct_looks(list(index["method"].unique())):
             figures[kind] = draw(index, root, **expand.output_options(analysis.content, "figure", kind))
-    return CompareResult(metrics, table, figures)
+    return CompareResult(metrics, comparison_summary(judged), figures)

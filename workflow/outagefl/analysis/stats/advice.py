@@ -1,5 +1,6 @@
 """Turn a ranking into advice: the simplest rule that cannot be told from the best, its risk, and what to try next."""
 
+import math
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -56,7 +57,7 @@ def recommend(rows: pd.DataFrame) -> Recommendation:
     if rule["method"] == best["method"]:
         loss = min(rows["high"].max(), 100 - best["accuracy"])
         is_narrow = is_informative.all() or best["n"] >= seeds_needed.fewest_seeds(len(rows))
-    elif pd.isna(rule["low"]):  # the difference is the same for every seed
+    elif math.isnan(rule["low"]):  # the difference is the same for every seed
         loss, is_narrow = -rule["difference"], best["n"] >= effects.fewest_tied_seeds()
     else:
         loss, is_narrow = -rule["low"], True
@@ -124,11 +125,13 @@ def _recommendation(choice: Recommendation, rows: pd.DataFrame) -> Iterator[str]
         else:
             yield f"{best['label']} has the highest mean accuracy, but the intervals are too wide to rely on that."
         return
-    heading = "Provisional recommendation" if (rows["edge"] != "").any() else "Recommendation"
+    heading = (
+        "Provisional recommendation" if (ranking.with_verdicts(rows)["tuning_flaw"] != "").any() else "Recommendation"
+    )
     yield f"{heading}: use {rule['label']}" + (f", with {rule['tuned']}." if rule["tuned"] else ".")
     if rule["tuned"] and rule.get("training"):
         yield f"These values were tuned for {rule['training']}; tune them again for another task."
-    if not choice.is_best and pd.isna(rule["low"]):
+    if not choice.is_best and math.isnan(rule["low"]):
         yield (
             f"It is simpler than the best, {best['label']}, and trails it by {choice.loss:z.1f} points with each of "
             f"the {seeds} seeds. Such ties give no interval, so other seeds may show a larger loss."
@@ -156,8 +159,8 @@ def _recommendation(choice: Recommendation, rows: pd.DataFrame) -> Iterator[str]
 def _next_steps(choice: Recommendation, rows: pd.DataFrame, costs: pd.DataFrame | None) -> Iterator[str]:
     rule, best = choice.rule, choice.best
     yield from _more_seeds(choice)
-    if len(unenclosed := rows[rows["edge"] != ""]):
-        yield f"Tune {ranking.join_labels(unenclosed)} with more trials or wider ranges (--changes)."
+    if len(incomplete := ranking.incompletely_tuned(rows)):
+        yield f"Tune {ranking.join_labels(incomplete)} with more trials or a wider search space (--changes)."
     if rule["rising"] or best["rising"]:
         whose = rule if rule["rising"] else best
         yield f"Train longer (--rounds), since the accuracy of {whose['label']} is still rising."
@@ -181,7 +184,7 @@ def _more_seeds(choice: Recommendation) -> Iterator[str]:
     elif choice.is_best:
         if not choice.is_supported:
             yield f"Run again with --seeds {2 * seeds}, and only the leading rules (--methods)."
-    elif pd.isna(rule["low"]):
+    elif math.isnan(rule["low"]):
         if not choice.is_supported:
             yield f"Run again with --seeds {2 * seeds}, since the difference is the same for every seed so far."
     elif choice.loss > (margin := rule.get("margin", 0)):

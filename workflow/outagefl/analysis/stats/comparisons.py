@@ -1,6 +1,7 @@
 """Compare every method of an experiment with each baseline, in each setting and pooled over all settings.
 
-``comparisons`` computes the numbers, and ``comparison_table`` formats them for readers.
+``comparisons`` computes the numbers, and ``comparison_table`` formats them for readers. The ``decision``
+of the tests is not yet a verdict on the methods: ``judge`` also asks how they were tuned.
 """
 
 import math
@@ -18,6 +19,7 @@ from outagefl.study import tuning
 ALL = "all settings"
 BETTER = "better"
 WORSE = "worse"
+EQUIVALENT = "equivalent"
 UNRESOLVED = "unresolved"
 SIGNIFICANT = (BETTER, WORSE)  # the results of ``decide`` that report a significant difference
 TESTS = ["p_t", "p_wilcoxon", "p_sign", "p_equivalence"]
@@ -49,20 +51,20 @@ def comparisons(scores: pd.DataFrame, baselines: Sequence[str], margin: float) -
     for baseline in baselines:
         pairs = effects.pair(scores, baseline)
         families.append(_family(baseline, scores, pairs, margin))
-        for name, settings in _pools(scores).items():
+        for name, settings in pools(scores).items():
             pooled_scores = scores[scores["setting"].isin(settings)].assign(setting=name)
             pooled_pairs = pairs[pairs["setting"].isin(settings)].assign(setting=name)
             families.append(_family(baseline, pooled_scores, pooled_pairs, margin))
     return pd.concat(families, ignore_index=True)
 
 
-def _pools(scores: pd.DataFrame) -> dict[str, set[str]]:
+def pools(scores: pd.DataFrame) -> dict[str, set[str]]:
     """Return the groups of settings that are also compared as a whole. Tuned and untuned runs are pooled apart."""
-    pools = {ALL: set(scores["setting"])}
+    groups = {ALL: set(scores["setting"])}
     if tuning.FACTOR in scores:
         levels = scores.groupby(tuning.FACTOR, sort=False)
-        pools = {f"{ALL}, {level!s}": set(rows["setting"]) for level, rows in levels}
-    return {name: settings for name, settings in pools.items() if len(settings) > 1}
+        groups = {f"{ALL}, {level!s}": set(rows["setting"]) for level, rows in levels}
+    return {name: settings for name, settings in groups.items() if len(settings) > 1}
 
 
 def _family(baseline: str, scores: pd.DataFrame, pairs: pd.DataFrame, margin: float) -> pd.DataFrame:
@@ -130,7 +132,7 @@ def decide(difference: float, p: float, p_equivalence: float) -> str:
         return ""
     if p < effects.ALPHA:
         return BETTER if difference > 0 else WORSE
-    return "equivalent" if p_equivalence < effects.ALPHA else UNRESOLVED
+    return EQUIVALENT if p_equivalence < effects.ALPHA else UNRESOLVED
 
 
 def decision_label(decision: str) -> str:
@@ -138,12 +140,19 @@ def decision_label(decision: str) -> str:
     return "undecided" if decision == UNRESOLVED else decision
 
 
-def comparison_table(comparisons: pd.DataFrame) -> pd.DataFrame:
+def comparison_table(
+    comparisons: pd.DataFrame, marks: pd.Series | None = None, verdicts: pd.Series | None = None
+) -> pd.DataFrame:
     """Format comparisons as text, with a row per method and, per setting, a column for the score and each baseline.
 
     A score reads ``mean ± half the 95 % t interval``, or the mean alone for one or two seeds. A difference reads
     ``+4.02***``, with stars for the Holm-corrected paired t-test (* < .05, ** < .01, *** < .001). The baseline, which
     has none, shows a dash.
+
+    Args:
+        comparisons: The result of ``comparisons``.
+        marks: For each row, the mark that replaces its stars.
+        verdicts: For some rows, a verdict to show beside the difference.
     """
     baselines = comparisons["baseline"].unique()
     first = comparisons[comparisons["baseline"] == baselines[0]]
@@ -151,16 +160,19 @@ def comparison_table(comparisons: pd.DataFrame) -> pd.DataFrame:
     scores = [spread(mean, half_width, digits=2) for mean, half_width in zip(first["mean"], half_widths, strict=True)]
     printed = labels(baselines)
     headings = {name: f"Δ to {printed[name]}" if len(baselines) > 1 else "Δ (points)" for name in baselines}
+    if marks is None:
+        marks = comparisons["p_t_holm"].map(stars)
     gains = [
-        DASH if pd.isna(gain) else signed(gain) + stars(p)
-        for gain, p in zip(comparisons["difference"], comparisons["p_t_holm"], strict=True)
+        DASH if pd.isna(gain) else signed(gain) + mark
+        for gain, mark in zip(comparisons["difference"], marks, strict=True)
     ]
-    cells = pd.concat(
-        [
-            first.assign(column="accuracy (%)", text=scores),
-            comparisons.assign(column=comparisons["baseline"].map(headings), text=gains),
-        ]
-    )
+    parts = [first.assign(column="accuracy (%)", text=scores)]
+    for name, rows in comparisons.assign(text=gains).groupby("baseline", sort=False):
+        parts.append(rows.assign(column=headings[name]))
+        if verdicts is not None:
+            heading = f"verdict against {printed[str(name)]}" if len(baselines) > 1 else "verdict"
+            parts.append(rows.assign(column=heading, text=verdicts.reindex(rows.index)).dropna(subset="text"))
+    cells = pd.concat(parts)
     settings = list(first["setting"].unique())
     cells = cells.sort_values("setting", key=lambda names: names.map(settings.index), kind="stable")
     return wide(cells, ["method"], ["setting", "column"], "text")

@@ -2,7 +2,7 @@
 
 import ast
 import math
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -12,7 +12,9 @@ import pandas as pd
 from outagefl import components, plugins
 from outagefl.analysis import runs
 from outagefl.analysis.layout import signed
-from outagefl.analysis.stats.effects import ALPHA, POINTS, p_above, t_interval
+from outagefl.analysis.stats import judge
+from outagefl.analysis.stats.comparisons import EQUIVALENT, UNRESOLVED, WORSE, decide, decision_label
+from outagefl.analysis.stats.effects import ALPHA, POINTS, p_above, p_between, p_nonzero, t_interval
 from outagefl.analysis.stats.searches import key_name, searches, value_name
 from outagefl.analysis.stats.seeds_needed import fewest_seeds, simultaneous_level
 from outagefl.analysis.styles import counted, label
@@ -22,32 +24,38 @@ from outagefl.study import tuning
 TARGET = 0.9  # the default target accuracy, as a share of the best final accuracy
 BYTES = 4  # per model parameter
 TEXTS = ("setting", "method", "label", "tuned", "edge", "left_out")  # the columns that hold no numbers
+LATER_TEXTS = ("untuned", "dataset", "training", "decision", "verdict", "reason", "tuning_flaw")  # not in all releases
 
 STEEP = 2.0  # a late gain above this many points is mentioned even if it is not significant
 WIDEST = 100  # points; a wider interval covers more than the range of accuracies, and is not shown
 NOT_INFORMATIVE = "not informative"
 
 
-def against_best(scores: pd.DataFrame) -> pd.DataFrame:
+def against_best(scores: pd.DataFrame, margin: float = 0.0) -> pd.DataFrame:
     """Compare every method with the one that has the highest mean score.
 
-    The best method is picked from the same data, so the t intervals are Bonferroni-corrected for all pairs of methods.
-    They then hold simultaneously at 95 %, whichever method comes first.
+    The best method is picked from the same data, so the t intervals and the tests are Bonferroni-corrected for all
+    pairs of methods. They then hold simultaneously at 95 %, whichever method comes first.
 
     Args:
         scores: One row per seed and one column per method.
+        margin: The largest difference that counts as none.
 
     Returns:
         One row per method, the best first. The columns are the paired difference from the best, its interval (low,
-            high), tied (whether the method is not significantly behind), accuracy and n.
+            high), tied (whether the method is not significantly behind), the decision of the tests, accuracy and n.
     """
     means = scores.mean().sort_values(ascending=False, kind="stable")
+    pairs = math.comb(len(means), 2)
     rows = {}
     for method in means.index:
         differences = (scores[method] - scores[means.index[0]]).to_numpy()
-        is_best = method == means.index[0] and len(scores) > 1
+        is_best = method == means.index[0]
         low, high = (0.0, 0.0) if is_best else t_interval(differences, simultaneous_level(len(means)))
-        rows[method] = {"difference": differences.mean(), "low": low, "high": high, "tied": not high < 0}
+        p, p_equivalence = p_nonzero(differences), p_between(differences, -margin, margin)
+        decision = "" if is_best else decide(differences.mean(), pairs * p, pairs * p_equivalence)
+        rows[method] = {"difference": differences.mean(), "low": low, "high": high}
+        rows[method] |= {"tied": decision != WORSE, "decision": decision}
     return pd.DataFrame.from_dict(rows, orient="index").assign(accuracy=means, n=len(scores))
 
 
@@ -94,14 +102,15 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
         index: The runs of the setting.
         root: The folder that the runs' paths are relative to.
         tail: The share of last rounds over which a score is averaged or, above 1, their number.
-        margin: A method counts as still rising if its late gain is significant and above this many points.
+        margin: The largest difference in points that counts as none, between methods and as a late gain.
         target: The accuracy in % whose first round is reported. None means ``TARGET`` times the best final accuracy.
 
     Returns:
         One row per method, with the columns that ``docs/how_to/rank.md`` lists.
     """
     index = index[index["method"] != ALWAYS_ONLINE]
-    table = against_best(runs.scores(index, root, tail).pivot_table("value", "seed", "method", sort=False))
+    table = against_best(runs.scores(index, root, tail).pivot_table("value", "seed", "method", sort=False), margin)
+    tunings = judge.tuning_by_method(index, root)
     if target is None:
         target = default_target(table["accuracy"].max())
     curves = runs.mean_accuracy(index, root)
@@ -140,7 +149,31 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
                 "margin": margin,
             }
         )
-    return table.join(pd.DataFrame(rows, index=table.index)).reset_index(names="method")
+    ranked = table.join(pd.DataFrame(rows, index=table.index)).reset_index(names="method")
+    return _judged(ranked, [tunings[method] for method in table.index], margin)
+
+
+def _judged(rows: pd.DataFrame, tunings: Sequence[judge.Tuning], margin: float) -> pd.DataFrame:
+    """Add the verdict on each method of one setting against the first, and the flaw of its tuning."""
+    verdicts = [
+        judge.judge(row, own, tunings[0], margin) for row, own in zip(rows.to_dict("records"), tunings, strict=True)
+    ]
+    return rows.join(pd.DataFrame(verdicts, rows.index)).assign(tuning_flaw=[own.flaw for own in tunings])
+
+
+def with_verdicts(rows: pd.DataFrame) -> pd.DataFrame:
+    """Return the rows of one setting with verdicts. Earlier releases stored only ties and edges to judge by."""
+    if "verdict" in rows:
+        return rows
+    decisions = ["", *(UNRESOLVED if is_tied else WORSE for is_tied in rows["tied"].iloc[1:])]
+    flaws = rows["edge"].map(judge.not_enclosed).where(rows["tuned"] != "", judge.NOT_TUNED)
+    return _judged(rows.assign(decision=decisions), list(map(judge.Tuning, flaws)), 0.0)
+
+
+def incompletely_tuned(rows: pd.DataFrame) -> pd.DataFrame:
+    """Return those rows of one setting whose methods were tuned, but not well enough for a verdict."""
+    judged = with_verdicts(rows)
+    return judged[~judged["tuning_flaw"].isin(["", judge.NOT_TUNED])]
 
 
 def _options(spec: Mapping[str, Any]) -> list[str]:
@@ -186,7 +219,7 @@ def _peak_bytes(folder: Path, metric: str) -> float:
 
 def read_ranking(file: Path) -> pd.DataFrame:
     """Read the CSV file of the table ``ranking``."""
-    texts = (*TEXTS, "untuned", "dataset", "training")  # earlier releases did not write these three
+    texts = (*TEXTS, *LATER_TEXTS)
     return runs.read_table(file, "a ranking", TEXTS, texts=texts).fillna(dict.fromkeys(texts, ""))
 
 
@@ -200,7 +233,7 @@ def describe_ranking(tidy: pd.DataFrame) -> list[str]:
     settings = tidy[is_ranked].groupby("setting", sort=False)
     lines = []
     for name, rows in settings:
-        findings = [_describe_leader(rows), *_warnings(rows)]
+        findings = [_describe_leader(with_verdicts(rows)), *_warnings(rows)]
         lines += [f"{name}: {' '.join(findings)}"] if settings.ngroups > 1 else findings
     return lines + [f"Left out: {row['label']} {row['left_out']}." for _, row in tidy[~is_ranked].iterrows()]
 
@@ -210,22 +243,20 @@ def _describe_leader(rows: pd.DataFrame) -> str:
     others = rows.iloc[1:]
     tuned = " after equal tuning" if best["tuned"] else ""
     text = f"{best['label']} has the highest mean accuracy{tuned}, {best['accuracy']:.1f} %."
-    is_complete = (rows["edge"] == "").all()
-    if not is_complete:
-        unenclosed = join_labels(rows[rows["edge"] != ""])
-        text = f"No winner is declared, because tuning may not have found the best values for {unenclosed}. {text}"
-        if best["edge"]:
-            return text
-        others = others[others["edge"] == ""]
-    is_tied = others["tied"].astype(bool)
-    if is_tied.any():
-        text += (
-            f" With {counted(str(int(best['n'])), 'seeds')}, it is not significantly ahead of "
-            f"{join_labels(others[is_tied])}."
-        )
-    if not is_tied.all():
-        behind = "every other rule" if is_complete and not is_tied.any() else join_labels(others[~is_tied])
-        text += f" It is significantly ahead of {behind}."
+    if best["tuning_flaw"] == judge.NOT_TUNED:
+        return f"No winner is declared, because {judge.NOT_TUNED}. {text}"
+    if len(incomplete := incompletely_tuned(rows)):
+        whose = join_labels(incomplete)
+        text = f"No winner is declared, because tuning may not have found the best values for {whose}. {text}"
+    if len(tied := others[others["verdict"] == decision_label(UNRESOLVED)]):
+        text += f" With {counted(str(int(best['n'])), 'seeds')}, it is not significantly ahead of {join_labels(tied)}."
+    if len(equivalent := others[others["verdict"] == EQUIVALENT]):
+        text += f" It is equivalent to {join_labels(equivalent)}."
+    if len(close := others[others["reason"].str.startswith(judge.TUNING_ERROR)]):
+        text += f" Its lead over {join_labels(close)} is significant, but within the tuning error."
+    if len(behind := others[others["verdict"] == WORSE]):
+        whom = "every other rule" if len(behind) == len(others) else join_labels(behind)
+        text += f" It is significantly ahead of {whom}."
     return text
 
 
@@ -247,6 +278,9 @@ def _warnings(rows: pd.DataFrame) -> Iterator[str]:
     for edge, at_edge in rows[rows["edge"] != ""].groupby("edge", sort=False):
         advice = "more trials or a wider search may do better"
         yield f"The best trial of {join_labels(at_edge)} is not enclosed by worse trials ({edge}), so {advice}."
+    incomplete = incompletely_tuned(rows)
+    for flaw, fixed in incomplete[incomplete["edge"] == ""].groupby("tuning_flaw", sort=False):
+        yield f"Tuning is incomplete for {join_labels(fixed)} ({flaw}), so {judge.COMPLETE_SPACE}."
     if "untuned" in rows and len(partly_tuned := rows[rows["untuned"] != ""]):
         named = partly_tuned.assign(label=partly_tuned["label"] + " [" + partly_tuned["untuned"] + "]")
         yield f"Options were left untuned in {join_labels(named)}, so a low rank does not show that the rule is worse."

@@ -16,13 +16,16 @@ from outagefl.analysis.claims.answers import (
     capitalised,
     conditions,
     describe_fidelity,
+    describe_incomplete_tuning,
     format_number,
     has_verdict,
     headline_claims,
     unit,
 )
+from outagefl.analysis.claims.claimed_range import ClaimedRange
 from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.styles import counted
+from outagefl.analysis.summary.tuning_effect import Lead, tuning_effect
 from outagefl.analysis.writers import DASH, NO_BREAK
 
 _CALIBRATION = {
@@ -30,6 +33,7 @@ _CALIBRATION = {
     verdicts.MISSED: "the baselines miss their published values",
     verdicts.NOTHING_PUBLISHED: "no baseline values are published",
 }
+_NO_LONGER_SHOWN = "With equal tuning, the runs no longer support the claim"  # of a bound or a value
 _VERBS = {  # in the singular and in the plural
     outcomes.HOLDS: ("holds", "hold"),
     outcomes.SMALLER: ("holds but smaller", "hold but smaller"),
@@ -45,7 +49,8 @@ class Statement:
     Attributes:
         outcome: One of ``outcomes.OUTCOMES``.
         label: The outcome with its qualifier. It is empty for a demonstration, whose caveat says that once.
-        measured: The comparison with our value, its confidence interval and the published value.
+        measured: The comparison with our value, its confidence interval and the published value. If tuning is
+            incomplete, a second sentence names the methods and the remedy.
     """
 
     outcome: str
@@ -57,7 +62,8 @@ class Statement:
         """Put a result into words."""
         is_demonstration = result.fidelity == fidelity.DEMONSTRATION
         label = "" if is_demonstration else f"{capitalised(outcomes.describe_outcome(result))}."
-        return cls(outcomes.outcome(result), label, _describe_measurement(result))
+        measured = f"{_describe_measurement(result)} {describe_incomplete_tuning(result)}".strip()
+        return cls(outcomes.outcome(result), label, measured)
 
     def __str__(self) -> str:
         return f"{self.label} {self.measured}".strip()
@@ -86,10 +92,18 @@ class Finding:
 
     @property
     def statements(self) -> list[Statement]:
-        """The main result, followed by the tuned one and by any ablation whose outcome differs from it."""
+        """The main result, followed by the tuned one and by any ablation whose outcome differs from it.
+
+        If equal tuning takes the lead away, a statement says that first, and the tuned result precedes the untuned one.
+        """
         main = outcomes.outcome(self.lead)
-        shown = [each for each in self.others if each.role == "lead" or outcomes.outcome(each) != main]
-        return [Statement.of(each) for each in (self.lead, *shown)]
+        leads = [self.lead, *(each for each in self.others if each.role == "lead")]
+        ablations = [each for each in self.others if each.role != "lead" and outcomes.outcome(each) != main]
+        tuned = next((each for each in leads if each.is_tuned), None)
+        untuned = next((each for each in leads if not each.is_tuned), None)
+        if tuned and untuned and (warning := _lost_by_tuning(untuned, tuned)):
+            return [warning, *map(Statement.of, (tuned, untuned, *ablations))]
+        return [Statement.of(each) for each in (*leads, *ablations)]
 
     @property
     def caveat(self) -> str:
@@ -168,6 +182,28 @@ def _first_claim(results: list[ClaimResult], role: str) -> list[ClaimResult]:
     """Return the results of the first claim with a role. There are two if it was judged both untuned and tuned."""
     with_role = [each for each in results if each.role == role]
     return [each for each in with_role if each.id == with_role[0].id]
+
+
+def _lost_by_tuning(untuned: ClaimResult, tuned: ClaimResult) -> Statement | None:
+    """Say that a claim's support is gone after equal tuning, whether or not the tuned result has a verdict."""
+    effect = tuning_effect(_as_lead(untuned), _as_lead(tuned))
+    if not effect:
+        return None
+    label = effect if ClaimedRange.of(tuned).is_lead else _NO_LONGER_SHOWN
+    change = f"The estimate goes from {format_number(untuned.ours)} to {format_number(tuned.ours)}"
+    return Statement(outcomes.outcome(tuned), f"{label}.", f"{change}{NO_BREAK}{unit(tuned)}.")
+
+
+def _as_lead(result: ClaimResult) -> Lead:
+    """Measure a result from the value of no effect. Without a verdict, its interval tells whether it shows a lead."""
+    claimed = ClaimedRange.of(result)
+    if has_verdict(result):
+        is_affirmed = outcomes.outcome(result) in (outcomes.HOLDS, outcomes.SMALLER)
+        is_shown = is_affirmed and result.verdict != verdicts.NEGLIGIBLE
+    else:
+        is_shown = claimed.contains(result.low, result.high)
+    origin = claimed.low if claimed.is_lead else 0.0
+    return Lead(result.ours - origin, result.high - origin, is_shown)
 
 
 def _describe_claim(result: ClaimResult) -> str:

@@ -1,8 +1,8 @@
 """The methods of one experiment, ranked by final accuracy, from its stored comparisons."""
 
-from collections.abc import Hashable, Mapping
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
@@ -10,9 +10,11 @@ import pandas as pd
 
 from outagefl.analysis import runs
 from outagefl.analysis.layout import signed
-from outagefl.analysis.stats.comparisons import ALL, SIGNIFICANT, UNRESOLVED, decision_label
+from outagefl.analysis.stats import judge
+from outagefl.analysis.stats.comparisons import ALL, BETTER, SIGNIFICANT, UNRESOLVED
 from outagefl.analysis.stats.effects import POINTS
 from outagefl.analysis.styles import counted, labels
+from outagefl.analysis.summary.tuning_effect import Lead, tuning_effect
 from outagefl.analysis.writers import NO_BREAK
 from outagefl.errors import DataError
 from outagefl.study import tuning
@@ -20,11 +22,20 @@ from outagefl.study import tuning
 MOST_SETTINGS = 4  # with more, the table shows the means over all settings
 MOST_BASELINES = 3  # more would not fit a line
 _COLUMNS = ("baseline", "setting", "method", "mean", "difference", "low", "high")  # written by all releases
+_TEXTS = ("baseline", "setting", "method", "decision", "verdict", "reason", "tuning_flaw")
+MOST_WARNINGS = 3  # the largest leads that tuning takes away are named, and the others counted
+NOT_CHECKED = "tuning not checked by the release that stored this"
+_EXPLANATIONS = {  # by the beginning of a reason
+    judge.NOT_TUNED: "so a difference may come from the learning rates",
+    judge.TUNING_ERROR: "which is the equivalence margin or the effect of one step of the search, in points",
+    judge.CORRECTED: "because the p-value is corrected for the number of comparisons and the interval is not",
+    NOT_CHECKED: "so run `outagefl report` to judge the runs again",
+}
 
 
 @dataclass(frozen=True)
 class Row:
-    """A method's line of the table, as text. It has a difference and its test's decision for each baseline."""
+    """A method's line of the table, as text. It has a difference and its verdict for each baseline."""
 
     method: str
     accuracy: str
@@ -46,7 +57,8 @@ class RankedMethods:
         settings: The rows of each setting that is shown.
         overall: The rows of the means over all settings. If methods were tuned, they are the tuned ones.
         averaged: The number of settings that ``overall`` is the mean of.
-        notes: The caveats of the table, as sentences.
+        notes: The caveats of the table, as sentences. The numbered ones give the reasons for its verdicts.
+        warnings: The leads that equal tuning takes away, as sentences that precede the table.
     """
 
     title: str
@@ -55,6 +67,7 @@ class RankedMethods:
     overall: list[Row]
     averaged: int
     notes: list[str]
+    warnings: list[str] = field(default_factory=list)
 
     @property
     def names_settings(self) -> bool:
@@ -74,21 +87,27 @@ def read_methods(folder: Path, title: str) -> RankedMethods:
         DataError: The comparisons or the index of runs are missing or damaged.
     """
     index = runs.read_index(folder / "runs.csv")
-    table = runs.read_table(folder / "comparisons.csv", "a table of comparisons", _COLUMNS, texts=_COLUMNS[:3])
+    table = runs.read_table(folder / "comparisons.csv", "a table of comparisons", _COLUMNS, texts=_TEXTS)
     if table.empty:
         raise DataError(f"{folder / 'comparisons.csv'}: has no rows; delete it and start the workflow again")
     all_baselines = table["baseline"].unique()
     baselines = all_baselines[:MOST_BASELINES]
-    table = table[table["baseline"].isin(baselines)].fillna({"setting": ""})
+    table = _with_verdicts(table[table["baseline"].isin(baselines)], index)
     names = labels(table["method"].unique())
-    rows = {str(setting): _ranked_rows(own, names) for setting, own in table.groupby("setting", sort=False)}
-    single = [setting for setting in rows if not setting.startswith(ALL)]
-    pooled = [setting for setting in rows if setting.startswith(ALL)] or single
+    settings = list(table["setting"].unique())
+    single = [setting for setting in settings if not setting.startswith(ALL)]
+    pooled = [setting for setting in settings if setting.startswith(ALL)] or single
     tuned = [setting for setting in pooled if setting.endswith(f" {tuning.TUNED}")]
     shown = single if len(single) <= MOST_SETTINGS else pooled
-    decisions = set(table.loc[table["setting"].isin(shown)].get("decision", []))
+    pairs = table[table["setting"].isin(shown) & (table["method"] != table["baseline"])]
+    reasons = list(dict.fromkeys(filter(None, pairs["reason"])))
+    rows = {str(setting): _ranked_rows(own, names, reasons) for setting, own in table.groupby("setting", sort=False)}
+    decisions = set(pairs["decision"])
     is_inconclusive = UNRESOLVED in decisions and decisions.isdisjoint(SIGNIFICANT)
-    notes = ["No difference is significant."] if is_inconclusive else []
+    notes = [f"({number}) {_explained(reason)}" for number, reason in enumerate(reasons, 1)]
+    notes += _incomplete_tuning(table[table["setting"].isin(shown)], names)
+    if is_inconclusive:
+        notes.append("No difference is significant.")
     if len(all_baselines) > MOST_BASELINES:
         notes.append(f"{len(baselines)} of {len(all_baselines)} baselines are shown; comparisons.csv has all.")
     return RankedMethods(
@@ -97,38 +116,84 @@ def read_methods(folder: Path, title: str) -> RankedMethods:
         {setting: rows[setting] for setting in shown},
         rows[(tuned or pooled)[-1]],
         len(single) // len(pooled),
-        notes + _notes(index, folder.parents[2]),
+        notes + _divergence(index, folder.parents[2]),
+        _lost_leads(table, index, names),
     )
 
 
-def _ranked_rows(comparisons: pd.DataFrame, names: dict[str, str]) -> list[Row]:
+def _with_verdicts(table: pd.DataFrame, index: pd.DataFrame) -> pd.DataFrame:
+    """Fill in the texts. Earlier releases stored no verdicts, and nothing about tuning from which to derive them."""
+    filled = table.assign(**{column: table[column].fillna("") if column in table else "" for column in _TEXTS})
+    if "verdict" in table:
+        return filled
+    return filled.assign(verdict=judge.NONE, reason=NOT_CHECKED if tuning.FACTOR in index else judge.NOT_TUNED)
+
+
+def _ranked_rows(comparisons: pd.DataFrame, names: dict[str, str], reasons: Sequence[str]) -> list[Row]:
     ranked = comparisons.sort_values("mean", ascending=False, kind="stable")
     return [
         Row(
             names[str(method)],
             f"{own['mean'].iloc[0]:.1f}",
-            tuple(map(_difference, own.sort_index().to_dict("records"))),
+            tuple(_difference(each, reasons) for each in own.sort_index().to_dict("records")),
         )
         for method, own in ranked.groupby("method", sort=False)
     ]
 
 
-def _difference(comparison: Mapping[Hashable, Any]) -> str:
+def _difference(comparison: Mapping[Hashable, Any], reasons: Sequence[str]) -> str:
+    """Format a difference with its verdict, and with the number of the note that gives its reason."""
     if comparison["method"] == comparison["baseline"]:
         return "baseline"
     parts = [signed(comparison["difference"])]
     if POINTS[0] < comparison["low"] <= comparison["high"] < POINTS[1]:
         parts.append(f"[{signed(comparison['low'])},{NO_BREAK}{signed(comparison['high'])}]")
-    if isinstance(decision := comparison.get("decision"), str):  # the first release stored none
-        parts.append(decision_label(decision))
+    parts.append("no verdict" if comparison["verdict"] == judge.NONE else comparison["verdict"])
+    if comparison["reason"] in reasons:
+        parts.append(f"({reasons.index(comparison['reason']) + 1})")
     return " ".join(parts)
 
 
-def _notes(index: pd.DataFrame, root: Path) -> list[str]:
-    notes = []
+def _explained(reason: str) -> str:
+    explanations = [text for start, text in _EXPLANATIONS.items() if reason.startswith(start)]
+    return ", ".join([reason[0].upper() + reason[1:], *explanations]) + "."
+
+
+def _incomplete_tuning(rows: pd.DataFrame, names: Mapping[str, str]) -> Iterator[str]:
+    """Name the methods whose tuning allows no verdict, and the remedy."""
+    incomplete = rows[~rows["tuning_flaw"].isin(["", judge.NOT_TUNED])]
+    for remedy, own in incomplete.groupby(incomplete["tuning_flaw"].map(judge.remedy), sort=False):
+        yield f"Tuning is incomplete for {', '.join(names[name] for name in own['method'].unique())}, so {remedy}."
+
+
+def _lost_leads(table: pd.DataFrame, index: pd.DataFrame, names: Mapping[str, str]) -> list[str]:
+    """Name the leads over baselines that equal tuning takes away, in the only setting or over all settings."""
+    if tuning.FACTOR not in index or index[tuning.FACTOR].nunique() < 2:
+        return []
+    leads = {}
+    for level, own in runs.setting(index).groupby(index[tuning.FACTOR]):
+        setting = own.iloc[0] if own.nunique() == 1 else f"{ALL}, {level!s}"
+        leads[level] = {
+            (row["method"], row["baseline"]): Lead(row["difference"], row["high"], row["decision"] == BETTER)
+            for row in table[table["setting"] == setting].to_dict("records")
+        }
+    sentences = []
+    for (method, baseline), before in sorted(leads[tuning.UNTUNED].items(), key=_by_size):
+        after = leads[tuning.TUNED][method, baseline]
+        if effect := tuning_effect(before, after):
+            change = f"{signed(before.value)} points become {signed(after.value)}"
+            sentences.append(f"{effect} of {names[method]} over {names[baseline]}: {change}.")
+    if more := sentences[MOST_WARNINGS:]:
+        return [*sentences[:MOST_WARNINGS], f"Tuning takes away {len(more)} more of the leads."]
+    return sentences
+
+
+def _by_size(entry: tuple[Any, Lead]) -> float:
+    return -entry[1].value if entry[1].is_shown else 0.0
+
+
+def _divergence(index: pd.DataFrame, root: Path) -> list[str]:
     with suppress(DataError, OSError):  # a kept report has no runs beside it
         if diverged := runs.divergence_note(index, root):
-            notes.append(f"Runs that diverged, and are scored at chance level from then on: {diverged}.")
-    if tuning.FACTOR not in index and index["method"].nunique() > 1:
-        notes.append("The methods were not tuned equally, so a difference may come from their learning rates.")
-    return notes
+            return [f"Runs that diverged, and are scored at chance level from then on: {diverged}."]
+    return []

@@ -78,6 +78,8 @@ def _table(methods: RankedMethods, width: int) -> Iterator[str]:
         padded[1] = row[1].rjust(widths[1])  # the accuracies
         return f"    {'  '.join(padded)}".rstrip()
 
+    for warning in methods.warnings:
+        yield from _indented(warning, width)
     yield from _indented(methods.title, width)
     yield line(methods.headings)
     for setting, rows in cells.items():

@@ -229,7 +229,8 @@ def _caption(tidy: pd.DataFrame, tail: float, baselines: Sequence[str], diverged
         "mean ± half the 95 % t interval over seeds. Δ: the paired difference to "
         f"{' and to '.join(labels(baselines).values())} with its 95 % interval; paired t-test, Holm-corrected for "
         "each measure: * p < .05, ** p < .01, *** p < .001. With fewer than three seeds, only means are shown. Final "
-        f"accuracies and per-client accuracies are means over the {runs.last_rounds(tail)}."
+        f"accuracies and per-client accuracies are means over the {runs.last_rounds(tail)}. The intervals are not "
+        "corrected, so one may exclude zero without a star. Stars compare these runs, and do not judge the methods."
     ]
     if (tidy["reached"] < tidy["n"]).any():
         parts.append(

@@ -8,7 +8,7 @@ import pandas as pd
 
 from outagefl.analysis.layout import signed
 from outagefl.analysis.runs import last_rounds, setting
-from outagefl.analysis.stats import advice, ranking
+from outagefl.analysis.stats import advice, judge, ranking
 from outagefl.analysis.styles import label
 from outagefl.analysis.writers import BOLD, DASH, NEVER, Table
 
@@ -36,7 +36,7 @@ def tabulate(
     marks["accuracy (%)"] = [BOLD if row in recommended else "" for row in ranked.index]
     caption = (
         f"accuracy over the {last_rounds(tail)}, and the paired difference to the best in points, with simultaneous "
-        "95 % intervals."
+        "95 % intervals. The verdict compares a rule with the best, and needs both to be fully tuned."
     )
     if recommended:
         caption += " Bold: the simplest rule that is not significantly behind the best."
@@ -47,7 +47,8 @@ def tabulate(
 
 def for_readers(tidy: pd.DataFrame) -> pd.DataFrame:
     """The ranked methods as text, without columns that say nothing."""
-    ranked = tidy[tidy["left_out"] == ""]
+    settings = tidy[tidy["left_out"] == ""].groupby("setting", sort=False)
+    ranked = pd.concat(ranking.with_verdicts(rows) for _, rows in settings)
     is_best = ~ranked["setting"].duplicated()
     rows = [_cells(row, is_best=first) for (_, row), first in zip(ranked.iterrows(), is_best, strict=True)]
     shown = pd.DataFrame(rows, index=row_names(ranked)).fillna(DASH)
@@ -63,10 +64,13 @@ def row_names(tidy: pd.DataFrame) -> pd.Index:
 def _cells(row: pd.Series, *, is_best: bool) -> dict[str, str]:
     """Format one method. Its tuned values would make the table too wide, and are in the table ``tuned_values``."""
     has_interval = not is_best and not math.isnan(row["low"])
+    # The paragraphs below the table name the values that are not enclosed.
+    reason = judge.NOT_ENCLOSED if row["reason"].startswith(judge.NOT_ENCLOSED) else row["reason"]
     return {
         "accuracy (%)": f"{row['accuracy']:.2f}",
         "Δ to best": DASH if is_best else signed(row["difference"]),
         "95 % interval": ranking.format_interval(row["low"], row["high"]) if has_interval else DASH,
+        "verdict": DASH if row["verdict"] == judge.BASELINE else str(judge.Verdict(row["verdict"], reason)),
         f"rounds to {row['target']:g} %": NEVER if math.isinf(row["rounds"]) else f"{row['rounds']:.0f}",
         "alters training": "yes" if row.get("changes_training") else DASH,
         "client kB": _kilobytes(row["client_bytes"]),

@@ -3,8 +3,9 @@
 from collections.abc import Mapping
 from pathlib import Path
 
-from outagefl.analysis.runs import data_note, divergence_note, no_update_note, read_index, scores
-from outagefl.analysis.stats.comparisons import comparison_table, comparisons
+from outagefl.analysis.runs import data_note, divergence_note, no_update_note, read_index
+from outagefl.analysis.stats.judge import NOT_TUNED, judged_comparisons
+from outagefl.analysis.stats.judged_table import judged_table, legend
 from outagefl.analysis.styles import label
 from outagefl.analysis.writers import DASH, write_csv, write_html, write_latex
 from outagefl.conversion import accepts_mappings
@@ -33,14 +34,11 @@ def write_comparisons(
     """
     baselines = analysis.baseline
     index = read_index(index_file)
-    table = comparisons(scores(index, root, analysis.tail), baselines, analysis.equivalence_margin)
+    table = judged_comparisons(index, root, analysis.tail, baselines, analysis.equivalence_margin)
     spread = " ± half the 95 % t interval" if table["mean_low"].notna().any() else ""
     is_alone = table["method"].nunique() == 1
-    tests = (
-        f", paired differences to {' and to '.join(map(label, baselines))}; "
-        "paired t-test, Holm-corrected: * p < .05, ** p < .01, *** p < .001"
-    )
-    caption = f"{title}: mean{spread} over seeds{'' if is_alone else tests}."
+    tests = f", paired differences to {' and to '.join(map(label, baselines))}; paired t-test, Holm-corrected"
+    caption = f"{title}: mean{spread} over seeds" + ("." if is_alone else f"{tests}. {legend(table)}")
     if diverged := divergence_note(index, root):
         caption += f" Runs that diverged and are scored at chance level from then on: {diverged}."
     if idle := no_update_note(index, root):
@@ -48,7 +46,8 @@ def write_comparisons(
     if note := data_note(index, root):
         caption += f" Data: {note}."
     write_csv(table, output["comparisons"])
-    shown = comparison_table(table)
+    tuned = table.loc[table["reason"] != NOT_TUNED, "setting"]  # for the other settings, the caption says it once
+    shown = judged_table(table, set() if is_alone else set(tuned))
     if is_alone:
         shown = shown.loc[:, (shown != DASH).any()]
     write_latex(shown, output["tex"], caption, experiment.replace("/", "-"))

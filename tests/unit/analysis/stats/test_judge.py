@@ -1,0 +1,150 @@
+"""``reproduce``, ``compare`` and ``rank`` say the same of the same runs, and the summary puts tuning first."""
+
+import re
+
+import numpy as np
+import pandas as pd
+import pytest
+import yaml
+
+from outagefl.analysis import runs
+from outagefl.analysis.claims.evaluation import Claim, Experiment, evaluate
+from outagefl.analysis.interactive.compare import _results
+from outagefl.analysis.stats import advice, judge, ranking
+from outagefl.analysis.summary.methods import read_methods
+from outagefl.analysis.summary.studies import read_summaries
+from outagefl.analysis.summary.terminal import format_summaries
+from outagefl.analysis.tables import ranking as ranking_table
+from outagefl.analysis.write.comparisons import write_comparisons
+from outagefl.analysis.writers import write_csv
+from outagefl.conversion import as_model
+from outagefl.study.settings import ExperimentAnalysis
+from tests.support.tuned_runs import RATE, choice, write_experiment
+
+NOISE = np.array([-1.0, 1.0, -0.5, 0.5])
+BASE = 70 + np.arange(4.0)
+AT_EDGE = choice((70, 75, 80))
+
+
+def reproduce(root, accuracies, choices=None, baseline="a"):
+    """Write runs and their comparisons as ``reproduce`` does. Return their index, analysis settings and folder."""
+    file = write_experiment(root, accuracies, choices)
+    options = {"baseline": [baseline], "tail": 0.1, "equivalence_margin": 0.5, "figures": []}
+    analysis = as_model(ExperimentAnalysis, options)
+    output = {key: file.with_name(f"comparison.{key}") for key in ("tex", "html")}
+    output["comparisons"] = file.with_name("comparisons.csv")
+    write_comparisons(output, file, root, analysis=analysis, experiment="mine/main", title="Main")
+    return runs.read_index(file), analysis, file.parent
+
+
+@pytest.mark.parametrize(
+    ("level", "behind", "choices", "expected", "mark"),
+    [
+        ("tuned", 5 + NOISE / 10, {}, "worse", "***"),
+        ("tuned", 0.1 + NOISE / 10, {}, "equivalent", ""),
+        ("tuned", 1 + 3 * NOISE, {}, "undecided", ""),
+        ("tuned", 0 * NOISE, {}, "undecided", ""),
+        ("tuned", 1 + NOISE / 10, {}, "none: within tuning error (2.0)", "†"),
+        ("tuned", 5 + NOISE, {"a": AT_EDGE}, "none: baseline not fully tuned", "†"),
+        ("tuned", 5 + NOISE, {"b": choice((70, 75, 80), [RATE])}, "none: not enclosed (highest learning rate)", "†"),
+        ("tuned", 5 + NOISE, {"b": choice(keys=[RATE])}, "none: server learning rate not tuned", "†"),
+        ("untuned", 5 + NOISE, {}, "none: nothing was tuned", "†"),
+    ],
+)
+def test_all_three_give_the_same_runs_the_same_verdict(tmp_path, level, behind, choices, expected, mark):
+    index, analysis, folder = reproduce(tmp_path, {level: {"a": BASE, "b": BASE - behind}}, choices)
+    verdict, _, reason = expected.partition(": ")
+
+    stored = pd.read_csv(folder / "comparisons.csv", keep_default_na=False).iloc[-1]
+    assert (stored["verdict"], stored["reason"]) == (verdict, reason)
+    assert stored["decision"] == ("worse" if mark else verdict.replace("undecided", "unresolved"))
+    difference, compared = _results(index, tmp_path, analysis).table.iloc[-1, -2:]
+    assert (compared, difference.lstrip("−0123456789.")) == (expected, mark)
+    page = (folder / "comparison.html").read_text()
+    assert f">{difference}<" in page
+    assert (f">{expected}<" if level == "tuned" else "Untuned methods get no verdict") in page
+
+    summary = read_methods(folder, "Main")
+    assert summary.overall[-1].differences[0].endswith("no verdict (1)" if reason else verdict)
+    assert not reason or summary.notes[0].lower().startswith(f"(1) {reason}")
+
+    write_csv(ranking_table.tabulate(index, tmp_path, tail=0.1, equivalence_margin=0.5).tidy, tmp_path / "ranking.csv")
+    ranked = ranking.read_ranking(tmp_path / "ranking.csv")
+    assert tuple(ranked.iloc[-1][["verdict", "reason"]]) == (verdict, reason)
+    assert expected.startswith(ranking_table.for_readers(ranked)["verdict"].iloc[-1])
+    assert ("is significantly ahead" in ranking.describe_ranking(ranked)[0]) == (verdict == "worse")
+    assert ("Provisional" in advice.advise(ranked)[0]) == (level == "untuned" or bool(choices))
+
+
+def test_a_pooled_comparison_needs_complete_tuning_in_every_setting(tmp_path):
+    parts = []
+    for name, choices in (("x", {}), ("y", {"b": AT_EDGE})):
+        file = write_experiment(tmp_path / name, {"tuned": {"a": BASE, "b": BASE + 5 + NOISE}}, choices)
+        part = runs.read_index(file)
+        parts.append(part.assign(place=name, run=f"{name}/" + part["run"]))
+    judged = judge.judged_comparisons(pd.concat(parts, ignore_index=True), tmp_path, 0.1, ["a"], 0.5)
+    verdicts = judged.query("method == 'b'").set_index("setting")["verdict"]
+    assert verdicts.to_dict() == {"x": "better", "y": "none", "all settings, tuned": "none"}
+
+
+def test_an_undecided_difference_whose_interval_excludes_zero_has_its_reason(tmp_path):
+    methods = {"a": BASE, "b": BASE + 1.6 + NOISE, "c": BASE + 3 * NOISE}
+    index, analysis, folder = reproduce(tmp_path, {"tuned": methods})
+    expected = "undecided: not significant after correction"
+    assert list(_results(index, tmp_path, analysis).table.iloc[1:, -1]) == [expected, "undecided"]
+    assert expected in (folder / "comparison.tex").read_text().replace("\\\\", " ")
+    summary = read_methods(folder, "Main")
+    assert summary.overall[0].differences == ("+1.60 [+0.15,\u00a0+3.05] undecided (1)",)
+    assert re.match(r"\(1\) Not significant after correction.*the interval is not", summary.notes[0])
+    ranked = ranking_table.tabulate(index, tmp_path, tail=0.1, equivalence_margin=0.5).tidy
+    assert (ranked.loc[ranked["verdict"] == "undecided", "high"] > 0).all()  # its intervals are corrected too
+
+
+@pytest.mark.parametrize(("level", "reason"), [("tuned", "outagefl report"), ("untuned", "Nothing was tuned")])
+def test_stored_comparisons_without_verdicts_open_and_declare_no_winner(tmp_path, level, reason):
+    *_, folder = reproduce(tmp_path, {level: {"a": BASE, "b": BASE + 5 + NOISE}})
+    file = folder / "comparisons.csv"
+    write_csv(pd.read_csv(file).drop(columns=["verdict", "reason", "tuning_flaw"]), file)
+    summary = read_methods(folder, "Main")
+    assert summary.overall[0].differences[0].endswith("no verdict (1)")
+    assert reason in summary.notes[0]
+
+
+def focus(root, *, has_claim):
+    """Summarise a lead of 13.9 points that becomes −0.9 with tuning, which is incomplete for a third method."""
+    means = {
+        "untuned": {"focus": 35.2, "scaffold": 21.3, "fedau": 20.5},
+        "tuned": {"focus": 41.0, "scaffold": 41.9, "fedau": 37.4},
+    }
+    accuracies = {
+        level: {method: mean + (0.9 * NOISE if method == "focus" else 0 * NOISE) for method, mean in own.items()}
+        for level, own in means.items()
+    }
+    index, _, folder = reproduce(root, accuracies, {"fedau": AT_EDGE}, baseline="scaffold")
+    study = {"title": "FOCUS", "experiments": {"main": {}}}
+    (root / "quick/config.yaml").write_text(yaml.safe_dump({"study_settings": {"mine": study}}))
+    if has_claim:
+        claim = Claim(
+            **{"text": "FOCUS leads", "source": "made up", "headline": "lead", "role": "lead", "experiment": "main"},
+            **{"says": "effect", "published": None, "unit": "points"},
+            statistic={"kind": "ordering", "order": ["focus", ["scaffold", "fedau"]]},
+        )
+        claims = evaluate({"mine": {"C": claim}}, {"mine/main": Experiment(index, root, 0.1, 0.5)}, None, "quick")
+        write_csv(claims, root / "quick/claims.csv")
+    return " ".join(format_summaries(read_summaries(folder.parents[1])).split())
+
+
+def test_the_summary_says_first_that_tuning_removes_the_lead_and_how_to_complete_the_tuning(tmp_path):
+    assert re.search(
+        r"This run Equal tuning removes the lead\. The estimate goes from 13\.9 to −0\.90 points\. "
+        r"Not tested \(tuning incomplete\)\. Lead, with equal tuning: −0\.90 points \[.*?\]\. "
+        r"The best trial of FedAU \(highest learning rate.*?\) lies on the edge of the search, so allow more trials.*"
+        r"Holds\. Lead, untuned: 13\.9 points",
+        focus(tmp_path, has_claim=True),
+    )
+
+
+def test_a_study_without_claims_says_so_above_its_table(tmp_path):
+    text = focus(tmp_path, has_claim=False)
+    assert text.startswith("FOCUS Equal tuning removes the lead of focus over SCAFFOLD: +13.90 points become −0.90.")
+    assert "Tuning is incomplete for FedAU, so allow more trials" in text

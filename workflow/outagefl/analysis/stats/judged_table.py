@@ -1,0 +1,47 @@
+"""Format judged comparisons for readers, in the same way for ``reproduce`` and for ``compare``."""
+
+from collections.abc import Collection
+
+import pandas as pd
+
+from outagefl.analysis.layout import stars
+from outagefl.analysis.stats import judge
+from outagefl.analysis.stats.comparisons import SIGNIFICANT, comparison_table
+
+DAGGER = "†"
+
+
+def judged_table(judged: pd.DataFrame, settings: Collection[str]) -> pd.DataFrame:
+    """Format the result of ``judge.judged_comparisons``, with columns for the verdicts in these settings."""
+    verdicts = pd.Series(map(judge.Verdict, judged["verdict"], judged["reason"]), judged.index).map(str)
+    return comparison_table(judged, _marks(judged), verdicts[judged["setting"].isin(settings)])
+
+
+def _marks(judged: pd.DataFrame) -> pd.Series:
+    """Return stars for the verdicts better and worse, and a dagger for a significant difference without a verdict."""
+    withheld = judged["decision"].isin(SIGNIFICANT).map({True: DAGGER, False: ""})
+    return judged["p_t_holm"].map(stars).where(judged["verdict"].isin(SIGNIFICANT), withheld)
+
+
+def legend(judged: pd.DataFrame) -> str:
+    """Explain the marks and the reasons that the table of these comparisons has."""
+    marks = set(_marks(judged))
+    reasons = set(judged["reason"])
+    sentences = []
+    if marks - {"", DAGGER}:
+        sentences.append("Stars mark the verdicts better and worse: * p < .05, ** p < .01, *** p < .001.")
+    if DAGGER in marks:
+        sentences.append(f"{DAGGER} marks a difference that is significant (p < .05), but gets no verdict.")
+    if judge.NOT_TUNED in reasons:
+        sentences.append("Untuned methods get no verdict, because a difference may come from their step sizes.")
+    if reasons != {judge.NOT_TUNED}:
+        sentences.append(
+            "A verdict needs worse trials on both sides of both methods' best step sizes. Better and worse also need a "
+            "difference that exceeds the equivalence margin and the effect of one step of the search."
+        )
+    if judge.CORRECTED in reasons:
+        sentences.append(
+            f"{judge.CORRECTED.capitalize()} means that the 95 % interval of the difference excludes zero, but the "
+            "p-value does not pass once it is corrected for the number of comparisons."
+        )
+    return " ".join(sentences)
