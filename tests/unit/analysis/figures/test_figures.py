@@ -77,7 +77,8 @@ def test_labels_and_units(tmp_path, name):
     if name == "paired_differences":
         assert [label.get_text() for label in figure.axes[0].get_yticklabels()] == ["SFG"]
     else:
-        assert [text.get_text() for text in figure.legends[0].get_texts()] == ["DFedAvg", "SFG", "95 % interval"]
+        interval = [] if name == "self_weight" else ["95 % interval"]  # these weights are the same for every seed
+        assert [text.get_text() for text in figure.legends[0].get_texts()] == ["DFedAvg", "SFG", *interval]
 
 
 @pytest.mark.parametrize("study", sorted((REPOSITORY / "config" / "studies").iterdir()), ids=lambda path: path.stem)
