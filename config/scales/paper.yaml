@@ -15,6 +15,7 @@ studies:
     looks: [20]
   fedswe:
     setting: {training: {precision: bf16}}
+    use_choices: true         # the rates that the paper does not publish
     looks: [5, 8]
     experiments:
       dynamics: {seeds: 6}

@@ -84,20 +84,41 @@ named:
     # Small ones, for 8×8 digits and for 28×28 letters and digits (our choice).
     cnn_emnist: {kind: cnn, channels: [16, 32], hidden: [128]}
 
-# Initial learning rates are from Table 6. For gfedavg and fedvarp none are published (our choice, see experiment tuning).
+# Initial learning rates are from Table 6. It omits gfedavg and fedvarp, and does not name the k of FedSWE. These rates are
+# chosen as in Appendix H.1: from its grids, after 500 rounds. docs/explanation/fedswe.md gives the reasons for the candidates.
 # The released code clips the averaged update for k = 0, and has no other k. Clipping it for every k is our choice.
+use_choices: false            # scale paper turns this on; the other scales keep the rates of the setting
 methods:
   fedswe_k0: {rule: {kind: fedswe, k: 0, innovation_clip: 0.5}, training: {learning_rate: 0.1}}
-  fedswe_km: {rule: {kind: fedswe, k: 100, innovation_clip: 0.5}, training: {learning_rate: 0.1}}
-  fedswe: {rule: {kind: fedswe, k: 0, innovation_clip: 0.5}, training: {learning_rate: 0.1}}     # with k as a factor
+  fedswe_km:
+    rule: {kind: fedswe, k: 100, innovation_clip: 0.5}
+    training: {learning_rate: 0.1}
+    choose:
+      key: server_learning_rate
+      candidates: [1.0, 1.5]
+      grid: [0.5, 1.0, 1.5, 5.0, 10.0, 50.0]
+      <<: &after_500_rounds {setting: {task: cifar10, availability: sine, rounds: 500}, seeds: [1000], tail: 50}
+  fedswe: {rule: {kind: fedswe, k: 0, innovation_clip: 0.5}, training: {learning_rate: 0.1}}     # with k as a factor; Table 6's rates for every k
   fedavg_active: {rule: {kind: fedavg_active}}
   fedavg_all: {rule: {kind: fedavg_all}}
-  gfedavg: {rule: {kind: gfedavg, period: 100, amplification: 10}}
+  gfedavg:
+    rule: {kind: gfedavg, period: 100, amplification: 10}
+    choose:
+      key: training.learning_rate
+      candidates: [0.001, 0.005, 0.01]
+      grid: &local_grid [0.0005, 0.001, 0.005, 0.01, 0.05, 0.1]
+      <<: *after_500_rounds
   fedau: {rule: {kind: fedau, longest_interval: 50}}
   f3ast: {rule: {kind: f3ast, beta: 0.001, initial: first_round}}
   fedavg_known: {rule: {kind: fedavg_known}, training: {learning_rate: 0.1}}
   mifa: {rule: {kind: mifa}}
-  fedvarp: {rule: {kind: fedvarp}}
+  fedvarp:
+    rule: {kind: fedvarp}
+    choose:
+      key: training.learning_rate
+      candidates: [0.05, 0.1]
+      grid: *local_grid
+      <<: *after_500_rounds
   # Not in the paper: they also change local training. An override can add them to an experiment: methods+: [scaffold]
   fedprox: {rule: {kind: fedprox, mu: 0.1}}
   scaffold: {rule: {kind: scaffold}}

@@ -6,13 +6,15 @@ import yaml
 from outagefl.commands.common.arguments import load_config_and_plan
 from outagefl.study.config import load
 from outagefl.study.expand import experiment_runs
+from outagefl.study.resolve import choice_of, validation_specs
 from tests.paths import CONFIG
 
 
-def specs(scale, experiment):
+def specs(scale, experiment, **override):
     """Method → spec, for one seed of an experiment."""
     main = yaml.safe_load((CONFIG / "config.yaml").read_text())
-    settings = load({**main, "scale": scale, "studies": ["fedswe"]}, CONFIG)["study_settings"]["fedswe"]
+    main |= {"scale": scale, "studies": ["fedswe"], "overrides": {"fedswe": override}}
+    settings = load(main, CONFIG)["study_settings"]["fedswe"]
     return {member.method: member.spec for member in experiment_runs("fedswe", settings, experiment)}
 
 
@@ -32,14 +34,14 @@ def test_every_scale_follows_the_released_code(scale):
 
 
 def test_laptop_has_the_published_schedule():
-    published = specs("paper", "dynamics")
+    published = specs("paper", "dynamics", use_choices=False)
     for method, spec in specs("laptop", "dynamics").items():
         assert schedule(spec) == schedule(published[method])
         assert spec["rounds"] == 2000
 
 
 def test_quick_has_the_published_schedule_with_fewer_clients():
-    published = specs("paper", "dynamics")
+    published = specs("paper", "dynamics", use_choices=False)
     for method, spec in specs("quick", "dynamics").items():
         expected = schedule(published[method]) | {"clients": 10}
         if method == "fedswe_km":
@@ -61,10 +63,36 @@ def test_server_rules_follow_a_trace_as_the_docs_print_it(tmp_path):
 
 
 def test_the_rates_of_table_6_are_kept_at_full_size():
-    rates = {method: spec["training"]["learning_rate"] for method, spec in specs("paper", "dynamics").items()}
+    published = specs("paper", "dynamics", use_choices=False)
+    rates = {method: spec["training"]["learning_rate"] for method, spec in published.items()}
     assert {method for method, rate in rates.items() if rate == 0.1} == {"fedswe_k0", "fedswe_km", "fedavg_known"}
     assert {rate for rate in rates.values() if rate != 0.1} == {0.05}
-    assert {spec["server_learning_rate"] for spec in specs("paper", "dynamics").values()} == {1.0}
+    assert {spec["server_learning_rate"] for spec in published.values()} == {1.0}
+
+
+def test_scale_paper_chooses_the_unpublished_rates_from_seven_runs():
+    trials = [
+        trial for spec in specs("paper", "dynamics").values() if choice_of(spec) for trial in validation_specs(spec)
+    ]
+    rates = [(each["rule"]["kind"], each["training"]["learning_rate"], each["server_learning_rate"]) for each in trials]
+    assert rates == [
+        *(("fedswe", 0.1, rate) for rate in (1.0, 1.5)),
+        *(("gfedavg", rate, 1.0) for rate in (0.001, 0.005, 0.01)),
+        *(("fedvarp", rate, 1.0) for rate in (0.05, 0.1)),
+    ]
+    settings = {
+        (each["dataset"]["kind"], each["availability"]["probability"]["kind"], each["rounds"]) for each in trials
+    }
+    assert settings == {("cifar10", "sine", 500)}
+    assert not any(map(choice_of, specs("paper", "interpolation").values()))
+
+
+@pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "full_cpu"])
+def test_the_smaller_scales_do_not_depend_on_the_choice_of_rates(scale):
+    outcomes = {"fedswe_km": 1.5, "gfedavg": 0.005, "fedvarp": 0.1}
+    undeclared = specs(scale, "dynamics", methods={name: {"choose": None} for name in outcomes})
+    stored = {name: {"choose": {"chosen": value}} for name, value in outcomes.items()}
+    assert specs(scale, "dynamics") == specs(scale, "dynamics", methods=stored) == undeclared
 
 
 @pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "full_cpu", "paper"])

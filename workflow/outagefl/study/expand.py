@@ -15,12 +15,14 @@ from typing import Any
 
 from outagefl import components
 from outagefl.errors import ConfigError, require_known, unknown
-from outagefl.study import tuning
+from outagefl.study import tuning, unpublished
 from outagefl.study.config import load, merge, parse_scalars
 from outagefl.study.formats.tune import Tune
+from outagefl.study.lookup import get_dotted
 from outagefl.study.resolve import (
     COMPONENTS,
     NESTED,
+    TUNING,
     assemble,
     choice_of,
     component,
@@ -28,9 +30,11 @@ from outagefl.study.resolve import (
     require_unused_seeds,
     resolve,
     seeds_of,
+    with_value,
 )
 from outagefl.study.spec import DEFAULTS, RUNS, Training
 from outagefl.study.typed_run import Spec
+from outagefl.study.unpublished import Unpublished
 from outagefl.study.validation import sizes
 from outagefl.study.validation.declarations import unmet_needs
 from outagefl.study.validation.factor_conflicts import Cell
@@ -55,7 +59,9 @@ class ExperimentRun:
     spec: Spec
 
 
-def experiment_runs(study: str, settings: StudyContent, experiment: str) -> Iterator[ExperimentRun]:
+def experiment_runs(
+    study: str, settings: StudyContent, experiment: str, *, mark_choices: bool = False
+) -> Iterator[ExperimentRun]:
     """Yield the runs of one experiment, ordered by factor levels, then by method, then by seed.
 
     A factor is a field of the setting, the name of a group of presets, or a dotted option of a component, such as
@@ -65,12 +71,14 @@ def experiment_runs(study: str, settings: StudyContent, experiment: str) -> Iter
         study: The study's name.
         settings: The completed study.
         experiment: The experiment's name.
+        mark_choices: Whether to only mark the values that methods choose (``Unpublished.mark``). Such runs describe
+            the paper, and cannot be trained.
 
     Raises:
         ConfigError: A name does not exist, a value is invalid, or a method or preset overrides a factor.
     """
     seeds = seeds_of(settings["experiments"][experiment].get("seeds", settings["seeds"]))
-    for labels, specs in _cells(study, settings, experiment, len(seeds)):
+    for labels, specs in _cells(study, settings, experiment, len(seeds), mark_choices=mark_choices):
         for (method, spec), seed in product(specs.items(), seeds):
             yield ExperimentRun(dict(labels), method, seed, {**spec, "seed": seed})
 
@@ -82,7 +90,7 @@ def check_experiment_runs(study: str, settings: StudyContent, experiment: str) -
 
 
 def _cells(
-    study: str, settings: StudyContent, experiment: str, seeds: int
+    study: str, settings: StudyContent, experiment: str, seeds: int, *, mark_choices: bool = False
 ) -> Iterator[tuple[dict[str, str], dict[str, Spec]]]:
     """Yield the labels of each combination of factor levels, with each method's spec without a seed."""
     declared = settings["experiments"][experiment]
@@ -90,7 +98,13 @@ def _cells(
     base = merge(settings["setting"], declared.get("setting", {}))
     factors, all_presets = declared.get("factors", {}), settings.get("presets", {})
     _check_names(settings, declared, {**base, **all_presets}, where)
-    methods = merge(settings["methods"], declared.get("method_settings", {}))
+    methods = merge(unpublished.run_keys_of_methods(settings), declared.get("method_settings", {}))
+    open_values = {
+        name: value
+        for name in declared["methods"]
+        if (value := Unpublished.of_method(settings["methods"][name])) and get_dotted(methods[name], value.key) is None
+    }
+    choices = {} if mark_choices else {name: unpublished.changes_of(study, settings, name) for name in open_values}
     fields = [key for key in factors if "." not in key]
     presets = {key: all_presets[key] for key in fields if key in all_presets}
     # Levels of presets that have changed no run so far. One that changes none is a mistake.
@@ -113,6 +127,11 @@ def _cells(
         ineffective -= {(key, str(setting[key])) for key in presets if presets[key][str(setting[key])].keys() - unused}
         # Defaults are written out, so that a run's cache key depends on them.
         specs = {method: {**spec, "training": DEFAULTS | spec["training"]} for method, (spec, _) in resolved.items()}
+        for name, value in open_values.items():
+            if not cell.sets(value.key):
+                specs[name] = (
+                    value.mark(specs[name]) if mark_choices else _with_choice(specs[name], choices[name], where)
+                )
         runs = 0
         for tuned, variants in _variants(study, declared, cell, specs):
             runs += len(variants) * seeds + sizes.validation_runs(map(choice_of, variants.values()))
@@ -121,6 +140,13 @@ def _cells(
     for key, level in sorted(ineffective):
         keys = ", ".join(presets[key][level])
         raise ConfigError(f"{where}.factors.{key}: {level!r} changes nothing here: no run has any of {keys}")
+
+
+def _with_choice(spec: Spec, changes: Mapping[str, Any], where: str) -> Spec:
+    """Return a spec with the changes that ``unpublished.changes_of`` gives for its method."""
+    if TUNING in changes:
+        unpublished.require_plain_rule(spec, where)
+    return with_value(spec, changes)
 
 
 def _variants(
@@ -137,7 +163,8 @@ def _variants(
     if tune.keep_untuned:
         yield {tuning.FACTOR: tuning.UNTUNED}, specs
     analysis = _with_tail(cell.study["analysis"]) | _with_tail(declared.get("analysis", {}))
-    yield {tuning.FACTOR: tuning.TUNED}, tuning.tuned_specs(tune, specs, analysis["tail"], where)
+    plain = {name: with_value(spec, {}) for name, spec in specs.items()}  # a run can wait for only one choice
+    yield {tuning.FACTOR: tuning.TUNED}, tuning.tuned_specs(tune, plain, analysis["tail"], where)
 
 
 def _check_names(settings: StudyContent, declared: Mapping[str, Any], fields: Iterable[str], where: str) -> None:
@@ -186,13 +213,14 @@ def check_declarations(study: str, settings: StudyContent) -> None:
     for family, names in named.items():
         for name in names:
             component(name, family, named, f"{where}.named.{family}.{name}")
-    setting, methods = settings["setting"], settings["methods"]
+    setting, methods = settings["setting"], unpublished.run_keys_of_methods(settings)
     # An experiment may give a rule what it needs and the study's setting lacks. If one uses it, it is checked there.
     methods = {name: each for name, each in methods.items() if not _lacks_needs(settings, each)} or methods
     any_rule = {"rule": next(iter(methods.values()))["rule"]}
     resolve(study, settings, setting | any_rule, {}, f"{where}.setting")
     for name, method in methods.items():
         spec, _ = resolve(study, settings, merge(setting, method), {}, f"{where}.methods.{name}")
+        unpublished.changes_of(study, settings, name)
         if "rounds" in method and "devices" not in spec:
             raise ConfigError(
                 f"{where}.methods.{name}.rounds: {method['rounds']} (expected: the setting's rounds; methods may "

@@ -39,6 +39,7 @@ NESTED = {
 # Keys of a spec that no engine sees, see ``formats.tune.TuningKeys``.
 TUNING = "tuning"
 HOLDOUT = "holdout"
+SETTING = "setting"  # within ``tuning``, see ``shared_setting``
 
 Named = Mapping[str, Mapping[str, Any]]  # short names of components, by family
 
@@ -109,6 +110,8 @@ def check_spec(spec: Any, where: str) -> None:
         spec = {key: value for key, value in spec.items() if key != HOLDOUT}
     for candidate in candidate_specs(spec):
         check_run(candidate, where)
+    for trial in validation_specs(spec) if shared_setting(spec) else ():
+        check_run(trial, f"{where}: {TUNING}.{SETTING}")
 
 
 # The results of lower seeds were known when the tests of claims and the smaller scales were designed, so these seeds
@@ -281,6 +284,17 @@ def choice_of(spec: Any) -> dict[str, Any]:
     return dict(spec.get(TUNING) or {}) if isinstance(spec, Mapping) else {}
 
 
+def shared_setting(spec: Any) -> dict[str, Any]:
+    """Return the setting in which a run's unpublished value is chosen, as a spec without a seed. Empty if none."""
+    return dict(choice_of(spec).get(SETTING) or {})
+
+
+def tuned_in(spec: dict[str, Any]) -> dict[str, Any]:
+    """Return the tuned spec whose setting a run's trials have: the run's own, unless it shares an unpublished value."""
+    setting = shared_setting(spec)
+    return {**setting, TUNING: spec[TUNING]} if setting else spec
+
+
 def with_value(spec: Mapping[str, Any], value: float | Mapping[str, Any]) -> dict[str, Any]:
     """Return a copy of a tuned spec with fixed values, as an engine takes it.
 
@@ -309,4 +323,5 @@ def validation_specs(spec: dict[str, Any]) -> list[dict[str, Any]]:
     """Return the specs of the validation runs of a tuned run, ordered by candidate and then by seed."""
     choice = choice_of(spec)
     data = {HOLDOUT: choice[HOLDOUT]} if HOLDOUT in choice else {}
-    return [{**candidate, **data, "seed": seed} for candidate in candidate_specs(spec) for seed in choice["seeds"]]
+    candidates = candidate_specs(tuned_in(spec))
+    return [{**candidate, **data, "seed": seed} for candidate in candidates for seed in choice["seeds"]]

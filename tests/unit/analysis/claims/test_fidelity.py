@@ -10,6 +10,7 @@ import pytest
 from outagefl.analysis.claims.fidelity import OWN_SETTINGS, FullExperiment, theory_check_fidelity
 from outagefl.study.config import load, read_yaml
 from outagefl.study.expand import analysis_of, experiment_runs
+from outagefl.study.unpublished import without_mark
 from tests.unit.analysis.claims.test_evaluation import TIMES, experiment, gain, table
 from tests.unit.study.test_config import CONFIG, main_config
 
@@ -65,7 +66,7 @@ def test_full_cpu_trains_the_papers_own_runs(study, name):
     reference = full(study, name)
     for run in experiment_runs(study, settings, name):
         ours, papers = run.spec, reference.counterpart(run).spec
-        assert {key for key in papers if ours[key] != papers[key]} <= {"seed", "evaluation"}
+        assert {key for key in without_mark(papers) if ours[key] != papers[key]} <= {"seed", "evaluation"}
 
 
 @pytest.mark.parametrize(

@@ -3,6 +3,8 @@
 The study's own file is the reference, and whatever a scale or an override changes is a difference. Runs that judge the
 paper may differ only in the keys that this module lists. Any other key, including one that is added later, counts as
 part of the scenario, so changing it makes the runs a demonstration.
+
+A value that the paper does not publish (``study.unpublished``) may be the setting's or any declared candidate.
 """
 
 import re
@@ -18,9 +20,10 @@ from outagefl.data.notes import marks_stand_in, typed_notes
 from outagefl.errors import ConfigError
 from outagefl.study.expand import ExperimentRun, StudyContent, analysis_of, experiment_runs
 from outagefl.study.lookup import get_dotted
-from outagefl.study.resolve import with_value
+from outagefl.study.resolve import choice_of, shared_setting, with_value
 from outagefl.study.spec import DEFAULTS
 from outagefl.study.tuning import tuned_keys
+from outagefl.study.unpublished import Unpublished, without_mark
 
 AS_PUBLISHED = "as published"
 REDUCED = "reduced"
@@ -145,8 +148,9 @@ class FullExperiment:
         """The experiment's runs for one seed. Empty if the study is incomplete without a scale."""
         one_seed = {**self.settings["experiments"][self.name], "seeds": 1}
         one_seed.pop("tune", None)
+        settings = {**self.settings, "experiments": {self.name: one_seed}}
         try:
-            return list(experiment_runs(self.study, {**self.settings, "experiments": {self.name: one_seed}}, self.name))
+            return list(experiment_runs(self.study, settings, self.name, mark_choices=True))
         except ConfigError:
             return []
 
@@ -248,15 +252,38 @@ def _nearest_run(run: ExperimentRun, full: Iterable[ExperimentRun]) -> Experimen
 
 def run_differences(run: ExperimentRun, full: ExperimentRun) -> list[Difference]:
     """List the differences between our run and the paper's. A tuned hyperparameter counts as one difference."""
-    ours = {**run.spec, "training": DEFAULTS | run.spec["training"], "seed": full.seed}
+    ours = {**without_mark(run.spec), "training": DEFAULTS | run.spec["training"], "seed": full.seed}
+    papers = without_mark(full.spec)
+    unpublished = Unpublished.of_spec(full.spec)
     keys = tuned_keys(ours)
-    if keys:  # tuning overrides the spec's values for these keys, so they are not compared
-        ours = with_value(ours, {key: get_dotted(full.spec, key) for key in keys})
-    tuned = [
-        Difference(REDUCED if key.startswith(TUNABLE + REDUCTIONS) else DEMONSTRATION, f"{_display_name(key)} tuned")
-        for key in keys
-    ]
-    return [*tuned, *_differences(ours, full.spec)]
+    found = [_tuning_difference(key, ours, unpublished) for key in keys]
+    if unpublished and unpublished.key not in keys:
+        found += _unpublished_differences(ours, papers, unpublished)
+        keys.append(unpublished.key)
+    if keys:  # these are compared above
+        ours = with_value(ours, {key: get_dotted(papers, key) for key in keys})
+    return [*filter(None, found), *_differences(ours, papers)]
+
+
+def _tuning_difference(key: str, ours: Mapping[str, Any], unpublished: Unpublished | None) -> Difference | None:
+    """Return the difference that it makes to tune a key, or None if the study's file chooses its value in this way."""
+    name = _display_name(key)
+    if not shared_setting(ours):
+        return Difference(REDUCED if key.startswith(TUNABLE + REDUCTIONS) else DEMONSTRATION, f"{name} tuned")
+    tried = [trial[key] for trial in choice_of(ours)["trials"]]
+    if unpublished and unpublished.key == key and set(tried).issubset(unpublished.candidates):
+        return None
+    return Difference(DEMONSTRATION, f"{name} chosen from candidates that the study's file does not have")
+
+
+def _unpublished_differences(
+    ours: Mapping[str, Any], papers: Mapping[str, Any], unpublished: Unpublished
+) -> Iterator[Difference]:
+    """Compare a plain number with the stored outcome of a choice, or else with the value of the setting."""
+    value, guess = (get_dotted(spec, unpublished.key) for spec in (ours, papers))
+    expected = guess if unpublished.chosen is None else unpublished.chosen
+    for difference in _differences(value, expected, unpublished.key):
+        yield replace(difference, level=AS_PUBLISHED) if value in (guess, *unpublished.candidates) else difference
 
 
 def _display_name(key: str) -> str:

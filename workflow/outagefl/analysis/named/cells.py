@@ -4,7 +4,7 @@ A cell is one method in one setting. The study's own file defines the cells, so 
 scale and under every selection. Cells without runs are shown as not trained.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
@@ -16,8 +16,10 @@ from outagefl.execution.cache.plan import Experiment
 from outagefl.files import checksum
 from outagefl.study.expand import StudyContent, canonical_json
 from outagefl.study.formats.result import NamedResult
+from outagefl.study.resolve import TUNING, shared_setting, with_value
 from outagefl.study.settings import ExperimentAnalysis
 from outagefl.study.typed_run import Spec
+from outagefl.study.unpublished import Unpublished, without_mark
 
 
 @dataclass(frozen=True)
@@ -108,7 +110,8 @@ class CellFinder:
                 members.sort(key=lambda each: (settings.index(tuple(each.factors.values())), order.index(each.method)))
             for member in members:
                 in_place = self._by_place.get(_place(name, member.factors, member.method), {})
-                runs = self._by_training.get(_training(member.spec), in_place)
+                alike = (self._by_training.get(training) for training in _trainings_of_paper(member.spec))
+                runs = next(filter(None, alike), in_place)
                 cells.append(Cell(name, member.factors, member.method, member.spec, sorted(runs.items())))
         return cells
 
@@ -117,8 +120,24 @@ def _place(experiment: str, levels: dict[str, str], method: str) -> str:
     return canonical_json([experiment, levels, method])
 
 
+def _trainings_of_paper(spec: Spec) -> Iterator[str]:
+    """Identify the runs that train as the paper's does.
+
+    Where the paper leaves a value open, these are the runs with the stored outcome, then those that wait for the
+    choice, and then those with the value of the setting.
+    """
+    plain = without_mark(spec)
+    if value := Unpublished.of_spec(spec):
+        if value.chosen is not None:
+            yield _training(with_value(plain, {value.key: value.chosen}))
+        yield _training({**plain, TUNING: {"trials": [{value.key: candidate} for candidate in value.candidates]}})
+    yield _training(plain)
+
+
 def _training(spec: Spec) -> str:
     """Identify what a run trains: its spec without the seed, the precision and the number of evaluated images."""
     training = {key: value for key, value in spec["training"].items() if key != "precision"}
     evaluation = {key: value for key, value in spec["evaluation"].items() if not key.endswith("images")}
+    if shared_setting(spec):
+        spec = {**spec, TUNING: {"trials": spec[TUNING]["trials"]}}
     return canonical_json({**spec, "seed": None, "training": training, "evaluation": evaluation})

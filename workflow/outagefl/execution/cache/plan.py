@@ -12,7 +12,7 @@ from outagefl.errors import ConfigError, unknown
 from outagefl.execution.cache.keys import HOLDOUT_MODULE, INPUTS, Input, Run, choice_path, input_path, run_path
 from outagefl.execution.cache.legacy_keys import probability_mark, source_path
 from outagefl.study import expand, sequential
-from outagefl.study.resolve import HOLDOUT, choice_of, nested_components, validation_specs, with_value
+from outagefl.study.resolve import HOLDOUT, choice_of, nested_components, tuned_in, validation_specs, with_value
 from outagefl.study.settings import ExperimentAnalysis, Settings
 from outagefl.study.slots import availability_rows
 from outagefl.study.typed_run import Spec
@@ -174,7 +174,7 @@ class Plan:
             self._check_images(spec)
         inputs = dict(self._inputs_of[fields])
         if choice_of(spec):
-            inputs["choice"] = self._add_choice(spec)
+            inputs["choice"] = self._add_choice(tuned_in(spec))
         return Run(spec, inputs, method)
 
     def _add_inputs(self, spec: Spec) -> dict[str, str]:

@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from outagefl.execution.cache.plan import Plan
+from outagefl.study.resolve import SETTING, TUNING, shared_setting
 from outagefl.study.typed_run import Spec
 
 ROUNDS = 3  # or simulated seconds
@@ -21,10 +22,13 @@ def rehearsal_of(plan: Plan) -> Plan:
 
 
 def _shortened(spec: Spec) -> Spec:
-    """Return the spec of a run with a few rounds of one training step each."""
+    """Return the spec of a run with a few rounds of one training step each. Its trials are as short."""
     length = "horizon" if "horizon" in spec else "rounds"
     evaluation = {**spec["evaluation"], "every": 1}
     if images := {"server": "train_images", "events": "images"}.get(spec["engine"]):
         evaluation[images] = min(evaluation.get(images) or IMAGES, IMAGES)
     training = {**spec["training"], "steps": 1, "unit": "batches"}
-    return {**spec, length: min(spec[length], ROUNDS), "training": training, "evaluation": evaluation}
+    short = {**spec, length: min(spec[length], ROUNDS), "training": training, "evaluation": evaluation}
+    if setting := shared_setting(spec):
+        short[TUNING] = {**spec[TUNING], SETTING: _shortened(setting)}
+    return short

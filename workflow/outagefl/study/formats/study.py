@@ -27,6 +27,7 @@ Preset = Annotated[
 COMPONENT = "a name, or a mapping with a kind and its options"
 NAME = "up to 60 lower-case letters, digits and underscores"
 TAIL = 0.1  # the default for a study that has neither tail nor last_rounds
+CHOICE_SEEDS = [1000]  # the default seeds of the runs from which an unpublished value is chosen
 SEEDS = "a number of seeds (100, 101, …) or a list of them"
 # The fields of a run that a setting may not hold, because they come from the study, a method or an experiment.
 NO_SETTING = ("study", "engine", "seed", "rule")
@@ -111,6 +112,41 @@ class Style(FileModel):
         return self
 
 
+class Choose(FileModel):
+    """A value that the paper does not publish. It is chosen once, and then serves the method in all experiments."""
+
+    key: Literal[
+        "training.learning_rate",
+        "training.momentum",
+        "training.weight_decay",
+        "training.clip_norm",
+        "server_learning_rate",
+    ] = Field(description="the key whose value is chosen; a method, preset or factor that sets it keeps its own value")
+    candidates: Annotated[Distinct[float], Field(min_length=2)] = Field(
+        description="a list of two or more different numbers; the one with the best mean accuracy is chosen"
+    )
+    grid: Distinct[float] = Field(
+        default=[],
+        description="a list of all numbers that the paper searches, for a warning if the best may be untried",
+    )
+    setting: CheckedSetting | Unset = Field(
+        default=None, description="keys that override the study's setting in the runs of the candidates"
+    )
+    seeds: Some[Index] = Field(default=CHOICE_SEEDS, description="a list of seeds that no experiment of the study has")
+    tail: Positive = Field(default=TAIL, description="the last rounds over which candidates are scored, as in analysis")
+    chosen: float | Unset = Field(
+        default=None, description="the stored outcome, one of the candidates; none of them is then trained"
+    )
+
+    @model_validator(mode="after")
+    def _check_values(self) -> Self:
+        if self.chosen is not None and self.chosen not in self.candidates:
+            raise BadKeyError("chosen", self.chosen, f"one of the candidates, {self.candidates}")
+        if self.grid and not set(self.candidates).issubset(self.grid):
+            raise BadKeyError("candidates", self.candidates, f"numbers of the grid, {self.grid}")
+        return self
+
+
 class Method(Style):
     """A rule, and what its runs have in place of the setting's."""
 
@@ -125,6 +161,7 @@ class Method(Style):
     rounds: Count | Unset = Field(
         default=None, description="the number of rounds of this method only, in a setting with devices"
     )
+    choose: Choose | Unset = Field(default=None, description="a value that the paper omits, and how it is chosen")
 
 
 class Targets(FileModel):
@@ -258,6 +295,9 @@ class Study(FileModel):
         default={}, description="fields of the setting that each stand for a set of others"
     )
     methods: dict[str, Method] = Field(min_length=1, description="a mapping of names to methods")
+    use_choices: bool = Field(
+        default=True, description="true or false: whether what methods `choose` replaces the values of the setting"
+    )
     seeds: Count | Some[Index] = Field(default=5, description=SEEDS)
     looks: Distinct[Count] = Field(
         default=[],

@@ -4,7 +4,7 @@ from typing import Annotated, Any, Literal, Self
 
 from pydantic import Field, model_validator
 
-from outagefl.study.formats.base import BadKeyError, FileModel, Some, T, Unset
+from outagefl.study.formats.base import BadKeyError, FileModel, MissingKeyError, Some, T, Unset
 from outagefl.study.spec import Count, Index, NotNegative, Positive
 
 NotEmpty = Annotated[list[T], Field(min_length=1)]
@@ -124,12 +124,16 @@ class Search(FileModel):
     """The trials of one method in one setting, and how they are scored.
 
     A search with ranges knows only its first trial in advance. It also has ``axes``, ``budget`` and ``tolerance``.
+
+    The trials of an unpublished value (``study.unpublished``) have no ``holdout``, and a ``setting`` of their own,
+    which is a spec without a seed.
     """
 
     trials: NotEmpty[dict[str, Any]]
     seeds: NotEmpty[Index]
-    holdout: Holdout
+    holdout: Holdout | None = None
     tail: Positive
+    setting: dict[str, Any] | None = None
     axes: dict[str, Axis] | None = None
     budget: Count | None = None
     tolerance: NotNegative | None = None
@@ -138,6 +142,10 @@ class Search(FileModel):
     def _check_complete(self) -> Self:
         if len({self.axes is None, self.budget is None, self.tolerance is None}) > 1:
             raise ValueError("expected all of axes, budget and tolerance, or none of them")
+        if self.setting is None and self.holdout is None:
+            raise MissingKeyError("holdout", "the share of training images that scores the trials")
+        if self.setting is not None and (self.holdout or self.axes):
+            raise ValueError("expected neither holdout nor axes in trials with a setting of their own")
         return self
 
 

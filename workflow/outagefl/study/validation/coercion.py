@@ -100,7 +100,7 @@ def coerce_study(content: Mapping[str, Any]) -> dict[str, Any]:
         return study
     run = value_type(model.__name__)
     with_values = ("setting", "presets.*.*", "experiments.*.setting", "experiments.*.method_settings.*")
-    for fields in _mappings_at(study, with_values):
+    for fields in _mappings_at(study, (*with_values, "methods.*.choose.setting")):
         for key, value in fields.items():
             fields[key] = _convert(value, run.at(*key.split(".")))
     with_lists = ("experiments.*.factors", "experiments.*.tune.space", "experiments.*.tune.method_spaces.*")

@@ -64,6 +64,16 @@ class Cell:
                     "(expected: a key that is either a factor or tuned)"
                 )
 
+    def sets(self, key: str) -> bool:
+        """Return whether a factor or a preset gives a dotted key its value in this cell."""
+        presets = self.study.get("presets", {})
+        keys = set(self.options)
+        for field in presets.keys() & self.setting.keys():
+            keys.update(presets[field][str(self.setting[field])])
+        for factor in self.factors.keys() - presets.keys() - self.options.keys():
+            keys.update(self._varied_keys(factor))
+        return not keys.isdisjoint((key, key.partition(".")[0]))
+
     def check_method(self, name: str, method: Mapping[str, Any], spec: Mapping[str, Any]) -> None:
         """Raise ConfigError if a method overrides a factor.
 

@@ -52,6 +52,10 @@ def check_study(study: Mapping[str, Any], where: str) -> None:
     check_seeds(typed.seeds, f"{where}: seeds")
     limits.SEEDS.require(max(typed.looks, default=0), f"{where}: looks")
     limits.METHODS.require(len(typed.methods), f"{where}: methods")
+    for name, method in typed.methods.items():
+        if choose := method.choose:
+            check_seeds(choose.seeds, f"{where}: methods.{name}.choose.seeds")
+            limits.TRIALS.require(len(choose.candidates), f"{where}: methods.{name}.choose.candidates")
     for name, experiment in typed.experiments.items():
         place = f"{where}: experiments.{name}"
         check_seeds(experiment.seeds or 0, f"{place}.seeds")
