@@ -16,7 +16,7 @@ MEANINGS = {
     HOLDS: "the effect is significant, and not shown to be smaller than the paper says",
     SMALLER: "the effect is significant, but smaller than published, or too small to matter",
     FAILS: "the effect is significantly absent or reversed, or a stated value or bound is wrong",
-    UNDECIDED: "the confidence interval allows both answers, so more seeds are needed",
+    UNDECIDED: "the corrected tests allow both answers, so more seeds are needed",
     NOT_TESTED: "the claim was not run, or its runs are too far from the paper's to judge it",
 }
 OUTCOMES = tuple(MEANINGS)

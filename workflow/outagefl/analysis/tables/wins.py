@@ -6,8 +6,9 @@ from pathlib import Path
 import pandas as pd
 
 from outagefl.analysis.layout import signed
-from outagefl.analysis.runs import last_rounds, scores
-from outagefl.analysis.stats.comparisons import ALL, comparisons, decision_label
+from outagefl.analysis.runs import last_rounds
+from outagefl.analysis.stats.comparisons import ALL
+from outagefl.analysis.stats.judge import Verdict, judged_comparisons
 from outagefl.analysis.styles import label, labels
 from outagefl.analysis.writers import DASH, NO_BREAK, Table, p_value
 
@@ -20,8 +21,8 @@ POOLED = (
 def tabulate(
     index: pd.DataFrame, root: Path, *, tail: float, baseline: Sequence[str], equivalence_margin: float
 ) -> Table:
-    """A row per baseline, setting and other method; tidy: as ``comparisons.comparisons`` has them."""
-    tidy = comparisons(scores(index, root, tail), baseline, equivalence_margin).dropna(subset="n")
+    """A row per baseline, setting and other method; tidy: as ``judge.judged_comparisons`` has them."""
+    tidy = judged_comparisons(index, root, tail, baseline, equivalence_margin).dropna(subset="n")
     is_pooled = tidy["setting"].str.startswith(ALL).any()
     return Table(tidy, _shown(tidy), _caption(baseline, tail, equivalence_margin) + (POOLED if is_pooled else ""))
 
@@ -38,7 +39,7 @@ def _shown(tidy: pd.DataFrame) -> pd.DataFrame:
             "95 % interval": intervals,
             "p (sign test)": tidy["p_sign_holm"].map(p_value),
             "p (t-test)": tidy["p_t_holm"].map(p_value),
-            "decision": tidy["decision"].map(decision_label),
+            "verdict": [str(Verdict(*each)) for each in zip(tidy["verdict"], tidy["reason"], strict=True)],
         }
     )
     rows = [tidy["setting"], tidy["method"].map(labels(tidy["method"]))]
@@ -52,8 +53,7 @@ def _caption(baselines: Sequence[str], tail: float, margin: float) -> str:
     name = label(baselines[0]) if len(baselines) == 1 else "its baseline"
     return (
         f"in how many pairs of runs a method is more accurate than {name} (mean over the {last_rounds(tail)}), and by "
-        "how many points on average, with the 95 % t interval. The decision is better or worse if the paired t-test "
-        f"is significant, equivalent if the difference is significantly within ±{margin:g} points, and otherwise "
-        "undecided. The p-values are Holm-corrected and the intervals are not, so the interval of an undecided "
-        "difference may exclude zero."
+        "how many points on average, with the 95 % t interval. The p-values are Holm-corrected, and the intervals are "
+        "not. Only equally tuned methods get a verdict: better or worse if the paired t-test is significant, "
+        f"equivalent if the difference is significantly within ±{margin:g} points, and otherwise undecided."
     )
