@@ -90,6 +90,7 @@ def page() -> str:
     layouts = {"A named result": "NamedResult", "A table's layout": "TableLayout", "A figure's layout": "FigureLayout"}
     for title, name in layouts.items():
         lines += _file_section(title, study["$defs"][name])
+    lines += _file_section("An unpublished value", study["$defs"]["Choose"])
     lines += _file_section("Equal tuning", study["$defs"]["Tune"])
     lines += _file_section("A range in a search space", Range.model_json_schema(schema_generator=FileSchema))
     shared = set.intersection(*(set(declared[run.__name__]["properties"]) for run in RUNS.values()))

@@ -21,6 +21,7 @@ studies:
       dynamics: {seeds: 6}
       nonstationarity: {seeds: 8}
       heterogeneity: {seeds: 8}
+      bias: {methods: [fedavg_active]}      # as in Figure 3
       # Table 6 shows these methods. The paper gives no number of seeds for its search.
       tuning: {seeds: 1, methods: [fedswe_k0, fedavg_active, fedavg_all, fedau, f3ast, fedavg_known, mifa]}
       local_rates: {skip: false}

@@ -121,6 +121,13 @@ def test_a_selection_has_the_candidates_only_if_it_needs_them():
     assert {run.spec["seed"] for run in project(only=["small/table_2"]).plan().runs.values()} == {100, 101}
 
 
+def test_runs_are_left_out_if_the_data_of_their_choice_are_unavailable():
+    elsewhere = sfg(choose={"setting": {"dataset": "cifar10"}})
+    plan = project(elsewhere, unavailable=["cifar10"]).plan()
+    assert set(plan.sources) == {"digits"}
+    assert {run.method for run in plan.runs.values()} == {"dfedavg", "local"}
+
+
 def test_a_rehearsal_shortens_the_candidates_and_recommends_nothing():
     rehearsal = project(rehearse=True)
     plan = rehearsal.plan()

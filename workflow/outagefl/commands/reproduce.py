@@ -31,6 +31,7 @@ from outagefl.commands.common.further_seeds import next_interim_analysis as next
 from outagefl.commands.common.launch import Launch, add_launch, pending, prepare
 from outagefl.commands.results import show_results
 from outagefl.conversion import accepts_mappings
+from outagefl.execution.cache.chosen_values import describe_choices
 from outagefl.execution.cache.fingerprint import step_code
 from outagefl.execution.cache.plan import Plan, is_finished
 from outagefl.execution.project import Project
@@ -70,8 +71,8 @@ def execute(arguments: argparse.Namespace) -> int:
         return subprocess.call(launch.command())
     prepared = prepare_data(launch, launch.project.plan())
     status = prepared.status or _train_and_report(prepared.launch, prepared.plan, arguments)
-    for warning in prepared.warnings:
-        show(warning)
+    for line in (*describe_choices(prepared.plan, launch.project.resolved, RESULTS), *prepared.warnings):
+        show(line)
     return status or int(bool(prepared.warnings))
 
 

@@ -10,7 +10,15 @@ from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.gpu.devices import one_gpu
 from outagefl.execution.provenance.records import check_format
-from outagefl.study.resolve import TUNING, check_spec, chosen_option, expand_components, walk_components
+from outagefl.study.resolve import (
+    TUNING,
+    check_spec,
+    chosen_option,
+    expand_components,
+    shared_setting,
+    walk_components,
+    with_value,
+)
 
 CATALOG = Path(__file__).parents[3] / "config" / "sources.yaml"
 
@@ -32,6 +40,8 @@ def read_spec(path: Path) -> dict[str, Any]:
         raise ConfigError(
             f"{path}: {TUNING}.seeds: {seeds} include the seed of the run itself; expected different seeds"
         )
+    if shared_setting(spec) and content.get("choice"):  # its trials may need another data set
+        spec = with_value(spec, content["choice"]["value"])
     return expand_components(spec, spec["engine"], {}, str(path))
 
 

@@ -22,6 +22,7 @@ from outagefl.execution.cache.jobs import metrics_file
 from outagefl.execution.provenance.records import Records
 from outagefl.simulation.scores import Choice, read_choice
 from outagefl.study.config import read_yaml
+from outagefl.study.resolve import shared_setting
 from outagefl.study.styles import styles_of, use_styles
 
 TEST = "test"
@@ -71,12 +72,14 @@ def _scores(folder: Path, studies: Mapping[Any, Any]) -> Iterator[dict[str, Any]
             common = {"study": study, "experiment": name, "setting": levels, "method": run["method"]}
             inputs = runs.read_record(root / run["run"], "inputs")
             choice = read_choice(root / inputs["choice"]) if "choice" in inputs else None
-            trials |= {trial["run"]: common | trial for trial in (_trials(choice) if choice else ())}
+            is_shared = bool(shared_setting(runs.read_record(root / run["run"], "spec")))
+            of_trials = common | ({"setting": ""} if is_shared else {})
+            trials |= {trial["run"]: of_trials | trial for trial in (_trials(choice) if choice else ())}
             yield common | {
                 "role": TEST,
                 "seed": run["seed"],
                 "score": run["value"],
-                "published": None if choice else means.get((run["setting"], run["method"])),
+                "published": None if choice and not is_shared else means.get((run["setting"], run["method"])),
                 "values": json.dumps(choice["value"]) if choice else "",
                 "run": run["run"],
             }

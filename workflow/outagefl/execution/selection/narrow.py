@@ -67,6 +67,8 @@ def _without_sources(
     }
     lost_runs = {path for path, run in plan.runs.items() if not lost_inputs.isdisjoint(run.inputs.values())}
     lost_runs.difference_update(finished)
+    lost_choices = {path for path, choice in plan.choices.items() if not lost_runs.isdisjoint(choice.runs)}
+    lost_runs |= {path for path, run in plan.runs.items() if run.inputs.get("choice") in lost_choices} - {*finished}
     lost = {_cell(member) for piece in pieces for member in piece.members if member[1] in lost_runs}
     kept = [
         replace(piece, members=tuple(each for each in piece.members if _cell(each) not in lost)) for piece in pieces
