@@ -626,6 +626,76 @@ study_settings:
         mean_off: 16
         rounds: 50
         repetitions: 60
+    results:
+      weights:
+        label: Worked example
+        title: The weight that a returning client gives its own stale model
+        theory: scalar_toy
+      gain:
+        label: Gain
+        title: Gain of SFG-Cut over DFedAvg in mean personalized accuracy
+        experiment: outages
+        methods:
+        - dfedavg
+        - sfg_cut
+        table:
+          rows:
+          - method
+          mean_over: &id001
+          - task
+          - availability
+          - topology
+          metrics:
+          - gain
+          baseline: dfedavg
+          published:
+            gain: 4.0
+      wins:
+        label: Wins
+        title: Paired runs in which SFG-Cut beats DFedAvg
+        experiment: outages
+        methods:
+        - dfedavg
+        - sfg_cut
+        table:
+          rows:
+          - method
+          mean_over: *id001
+          metrics:
+          - wins
+          - pairs
+          baseline: dfedavg
+          published:
+            wins: 119
+            pairs: 120
+      aoi_gain:
+        label: Gain by age of information
+        title: Gain of the best age-of-information baseline over DFedAvg
+        experiment: outages
+        methods:
+        - dfedavg
+        - aoi_received
+        - aoi_inclusive
+        table:
+          best_of:
+          - method
+          mean_over: *id001
+          metrics:
+          - gain
+          baseline: dfedavg
+          published:
+            gain: 1.8
+        note: The article does not define its age-of-information baselines, so the
+          two candidates are ours.
+      clients:
+        label: Number of clients
+        title: Gain over DFedAvg with up to 300 clients
+        experiment: clients
+        figure:
+          x: clients
+          baseline: dfedavg
+        note: The article says that its experiments have at most 300 clients, but
+          gives no results by their number.
   fedswe:
     title: 'FedSWE: federated learning under non-stationary client availability'
     idea: Clients scale their updates by the rounds they missed, so the server does
@@ -1391,6 +1461,279 @@ study_settings:
         - 1
         classes: 10
         clients: 1000
+    results:
+      figure_2:
+        title: The expected output of FedAvg for two clients that are not equally
+          available
+        theory: fedavg_bias
+        note: Our copy of the paper has Example 2 but not this figure's caption, so
+          the arrangement is ours.
+      figure_3:
+        title: Final accuracy of FedAvg on SVHN by the degree of non-stationarity
+          γ
+        experiment: bias
+        methods:
+        - fedavg_active
+        figure:
+          columns:
+          - metric
+          metrics:
+          - train_accuracy
+          - accuracy
+          x: availability.probability.gamma
+          lines: availability.probability.base.probability
+        note: The text of the paper names only p = 0.1, and not the variant of FedAvg.
+          We average over the active clients.
+      figure_4:
+        title: The spectral norm ρ_k by the number k of virtual clients
+        theory: mixing
+        note: The paper averages over 1,000 repetitions. We compute the expectation
+          exactly.
+      figure_5:
+        title: Two clients that are available alternately, without and with interpolation
+        theory: interpolation
+      figure_6:
+        title: Consensus error of FedSWE under cyclic participation, by k
+        experiment: interpolation
+        methods:
+        - fedswe
+        figure:
+          rows:
+          - task
+          columns:
+          - availability
+          metrics:
+          - consensus_error
+          log:
+          - consensus_error
+          lines: rule.k
+          every: 100
+          labels: &id002
+            periodic: stationary windows
+            periodic_staircase: staircase windows
+        note: The values of k are ours. The panels (e) and (f) of this figure and
+          of Figures 7 and 10 only illustrate the two dynamics, and are left out.
+      figure_7:
+        title: Test accuracy on SVHN under cyclic participation, without and with
+          interpolation
+        experiment: periodic
+        where:
+          task: svhn_long
+        figure: &id003
+          rows:
+          - method
+          columns:
+          - availability
+          in_every_panel:
+          - fedavg_active
+          - gfedavg
+          - fedau
+          - fedavg_known
+          - mifa
+          - fedvarp
+          every: 100
+          labels: *id002
+        note: As in the paper, the curves are sampled every 100 rounds, and so always
+          after the second group's window. The figure window_ends of the experiment
+          periodic shows both groups' windows.
+      figure_8:
+        title: Final test accuracy of FedSWE on SVHN by k
+        experiment: interpolation
+        where:
+          task: svhn_long
+        methods:
+        - fedswe
+        figure:
+          columns:
+          - availability
+          x: rule.k
+          labels: *id002
+        note: The text of the paper does not list its values of k, so these are ours.
+      figure_9:
+        title: Rounds until FedSWE reaches a test accuracy of 40 % on SVHN, by k
+        experiment: interpolation
+        where:
+          task: svhn_long
+        methods:
+        - fedswe
+        figure:
+          columns:
+          - availability
+          x: rule.k
+          target: 40
+          labels: *id002
+        note: The text of the paper does not list its values of k, so these are ours.
+      figure_10:
+        title: Test accuracy on CIFAR-10 under cyclic participation, without and with
+          interpolation
+        experiment: periodic
+        where:
+          task: cifar10_long
+        figure: *id003
+        note: As in the paper, the curves are sampled every 100 rounds, and so always
+          after the second group's window. The figure window_ends of the experiment
+          periodic shows both groups' windows.
+      figure_11:
+        title: Final test accuracy of FedSWE on CIFAR-10 by k
+        experiment: interpolation
+        where:
+          task: cifar10_long
+        methods:
+        - fedswe
+        figure:
+          columns:
+          - availability
+          x: rule.k
+          labels: *id002
+        note: The text of the paper does not list its values of k, so these are ours.
+      figure_12:
+        title: Rounds until FedSWE reaches a test accuracy of 40 % on CIFAR-10, by
+          k
+        experiment: interpolation
+        where:
+          task: cifar10_long
+        methods:
+        - fedswe
+        figure:
+          columns:
+          - availability
+          x: rule.k
+          target: 40
+          labels: *id002
+        note: The text of the paper does not list its values of k, so these are ours.
+      table_2:
+        title: Accuracy under stationary and non-stationary availability
+        experiment: dynamics
+        table:
+          rows:
+          - availability
+          - method
+          columns:
+          - task
+          metrics:
+          - train
+          - test
+      figure_14:
+        title: The classes of 20 clients under Dirichlet(α = 0.1)
+        figure:
+          inputs:
+            show: classes
+            setting:
+              clients: 20
+            class_sizes: &id004
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+        note: This is a random sample, as in the paper. The study's own code draws
+          it with the first seed from the sizes of CIFAR-10's classes, which is all
+          that the partition uses of a data set.
+      table_6:
+        title: Initial and global learning rates that are best after 500 rounds
+        experiment: tuning
+        methods:
+        - fedavg_active
+        - fedavg_known
+        - fedavg_all
+        - fedau
+        - f3ast
+        - fedswe_k0
+        - mifa
+        table:
+          rows:
+          - task
+          columns:
+          - method
+          best_of:
+          - training.learning_rate
+          - server_learning_rate
+        note: The paper names neither the availability nor the k of this search. Ours
+          has sine availability and k = 0.
+      f3ast_search:
+        label: Appendix H.1, β of F3AST
+        title: The search for the β of F3AST
+        omitted: The paper gives the grid and the chosen β = 0.001, but neither the
+          setting of the search nor any accuracy from it. Our runs of F3AST use that
+          β.
+      run_times:
+        label: Appendix H.1, run times
+        title: The hours that a set of experiments takes
+        omitted: These times describe the authors' code and hardware, not the methods.
+          `outagefl estimate` gives the times of our runs.
+      figure_15:
+        title: The base probabilities of 100 clients
+        figure:
+          inputs:
+            show: probabilities
+            class_sizes: *id004
+        note: This is a random sample, as in the paper. The study's own code draws
+          it with the first seed from the sizes of CIFAR-10's classes, which is all
+          that the partition uses of a data set.
+      figure_16:
+        title: Probabilities and sampled availability under the three dynamics
+        figure:
+          inputs:
+            show: availability
+            setting:
+              rounds: 60
+            dynamics:
+            - stationary
+            - staircase
+            - sine
+            probabilities:
+            - 0.1
+            - 0.5
+            - 0.9
+        note: A box marks a round in which the client is available. The study's own
+          code draws this sample with the first seed.
+      table_7:
+        title: First round to reach a test accuracy under sine availability
+        experiment: dynamics
+        where:
+          availability: sine
+        methods:
+        - fedswe_k0
+        - fedavg_active
+        - fedavg_all
+        - fedau
+        - f3ast
+        - fedavg_known
+        - mifa
+        table:
+          rows:
+          - method
+          columns:
+          - task
+          metrics:
+          - rounds
+      table_8:
+        title: Accuracy on SVHN by the degree of non-stationarity γ
+        experiment: nonstationarity
+        table:
+          rows:
+          - method
+          columns:
+          - availability.probability.gamma
+          metrics:
+          - train
+          - test
+      table_9:
+        title: Accuracy on SVHN by the heterogeneity α of the clients' data
+        experiment: heterogeneity
+        table:
+          rows:
+          - method
+          columns:
+          - partition.alpha
+          metrics:
+          - train
+          - test
   dflaa:
     title: 'DFL-AA: asynchronous decentralised learning over lossy links'
     idea: Nodes exchange models without rounds, giving less weight to old models and
@@ -2100,6 +2443,171 @@ study_settings:
         - 1.96
         time: 1000
         graphs: 100
+    results:
+      table_3:
+        label: Table III
+        title: Accuracy, loss and AUC of 20 nodes by packet loss
+        experiment: loss
+        table:
+          rows:
+          - task
+          - method
+          columns:
+          - links.loss
+          metrics:
+          - test
+          - loss
+          - AUC
+          digits: 2
+        note: Our copy of the paper has this table's caption but not its cells. So
+          the arrangement is ours, and the published values are those that the text
+          states or that follow from its differences.
+      figure_4:
+        title: Accuracy of 20 nodes over virtual time, by packet loss
+        experiment: loss
+        figure:
+          rows:
+          - task
+          columns:
+          - links.loss
+      figure_5:
+        title: Consensus distance of 20 nodes over virtual time, by packet loss
+        experiment: loss
+        figure:
+          rows:
+          - task
+          columns:
+          - links.loss
+          metrics:
+          - consensus_distance
+          log:
+          - consensus_distance
+      figure_6:
+        title: Accuracy and consensus distance by the number of nodes, at 10 % packet
+          loss
+        experiment: nodes
+        figure:
+          rows:
+          - metric
+          columns:
+          - task
+          wrap: 3
+          metrics: &id005
+          - accuracy
+          - consensus_distance
+          log:
+          - consensus_distance
+          labels:
+            emnist: EMNIST, 20 nodes
+            cifar10: CIFAR-10, 20 nodes
+        note: The published curves for 20 nodes are those of Figure 4. We have none
+          for 40 or 80 nodes.
+      table_4:
+        label: Table IV
+        title: Accuracy, loss and AUC of 20 nodes by topology, at 10 % packet loss
+        experiment: topology
+        table:
+          rows:
+          - task
+          - method
+          columns:
+          - topology
+          metrics:
+          - test
+          - loss
+          - AUC
+          digits: 2
+        note: Our copy of the paper has this table's caption but not its cells. So
+          the arrangement is ours, and the published values are those that the text
+          states or that follow from its differences.
+      figure_7:
+        title: Accuracy and consensus distance on CIFAR-10 with less heterogeneous
+          data, at 10 % packet loss
+        experiment: heterogeneity
+        where:
+          partition.alpha:
+          - 0.5
+          - 1.0
+        figure:
+          rows:
+          - partition.alpha
+          columns:
+          - metric
+          metrics: *id005
+          log:
+          - consensus_distance
+      figure_8:
+        title: Accuracy and consensus distance on CIFAR-10 with unequal links, and
+          with ResNet-18
+        experiment:
+        - links
+        - resnet
+        where:
+          links: unlike
+        figure:
+          rows:
+          - experiment
+          columns:
+          - metric
+          metrics: *id005
+          log:
+          - consensus_distance
+          labels:
+            links: links that lose 5 to 50 % of the packets
+            resnet: ResNet-18, 10 % packet loss
+      table_5:
+        label: Table V
+        title: DFL-AA on EMNIST by the time constant τ, at 10 % packet loss
+        experiment: tau
+        methods:
+        - dflaa
+        table:
+          rows:
+          - rule.tau
+          metrics:
+          - test
+          - loss
+          - AUC
+          - age
+          digits: 2
+          published:
+            age: 1.09
+        note: Our copy of the paper lacks this table's cells, so the published values
+          are those that its text states or implies. Its mean ages were taken at t
+          = 1000 s, when nearly all messages are at their oldest. Ours are taken at
+          the last evaluations and are lower; the theory check message_age compares
+          them at the same moment.
+      table_6:
+        label: Table VI
+        title: DFL-AA on EMNIST by the level of staleness, at 10 % packet loss and
+          τ = 5
+        experiment: staleness
+        methods:
+        - dflaa
+        table:
+          rows:
+          - speeds
+          metrics:
+          - age
+          - test
+          - loss
+          - AUC
+          digits: 2
+          published:
+            age:
+            - 1.09
+            - 1.38
+            - 1.96
+        note: Our copy of the paper lacks this table's cells, so the published values
+          are those that its text states or implies. Its mean ages were taken at t
+          = 1000 s, when nearly all messages are at their oldest. Ours are taken at
+          the last evaluations and are lower; the theory check message_age compares
+          them at the same moment.
+      figure_9:
+        title: The estimate of a link's reception rate by the forgetting factor β
+        theory: reception_rate
+        note: The estimate does not depend on the models, so the link is simulated
+          without training.
 local_names:
   cifar10: cifar10_jpeg.tar.xz
   flash_matrix: flash_availability_matrix.npy
