@@ -4,7 +4,7 @@ only: [papers]                # our audits train on request: --only audits
 # GPUs, one run per job may be faster: --config runs_per_job=1 on the command line, or config: [runs_per_job=1] in a profile.
 runs_per_job: 12
 jobs_per_gpu: auto            # up to six, by its memory: with large networks a single job would leave the GPU idle most of the time
-hours: 6                      # of training, for more seeds where headline claims are open
+hours: 6.4                    # of training, for more seeds where headline claims are open
 # On a GPU, products and convolutions have the precision of its tensor cores. By a roofline estimate that takes a third of the time, and
 # where a CPU imitated it, results stayed the same (benchmarks/precision.py).
 # The numbers of seeds come from simulated reproductions (benchmarks/README.md, "Verdicts"). Cheap experiments and those

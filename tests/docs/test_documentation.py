@@ -7,9 +7,9 @@ import subprocess
 from pathlib import Path
 
 import pytest
+import write_results
 import yaml
 
-from outagefl.analysis.claims.registry import declared_claims
 from outagefl.commands.common.arguments import load_config_and_plan
 from outagefl.study.formats.files import Config
 from tests.platforms import time_limit
@@ -81,13 +81,15 @@ def test_the_commands_for_running_work_as_printed(as_it_is, tiny_everywhere, sub
                 assert command in (REPOSITORY / ".ci" / "run").read_text()
             elif "--profile" in command:  # submitted for real in tests/slurm
                 call(tiny_everywhere, command.replace("reproduce", "dry-run"))
+            elif re.search("--(only|budget)|(ONLY|BUDGET)=", command):  # planned only; tests/workflow trains selections
+                planned = re.sub("reproduce|dry-run", "estimate", command.replace(" --offline", ""))
+                assert "Wall time" in call(as_it_is, re.sub(r" --local \S+", "", planned))
             elif "outagefl estimate" in command:  # by costs that were recorded for these scales
                 assert "Wall time" in call(as_it_is, command)
             else:
                 call(tiny_everywhere, command)
     results = tiny_everywhere.root / "results"
     assert (results / "quick" / "report.html").stat().st_size > 50_000
-    assert (results / "laptop" / "claims.csv").exists()
     assert (results / "outagefl-quick.zip").exists()
     assert (tiny_everywhere.root / "again/results/quick/report.html").exists()
     assert (tiny_everywhere.root / "evidence/sfg-outages-accuracy_over_time.png").exists()
@@ -140,13 +142,8 @@ def test_targets_that_pages_name_exist():
             assert f"\n{target}:" in makefile, (page, target)
 
 
-@pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "full_cpu", "paper"])
-def test_the_docs_count_runs_and_claims_rightly(scale):
-    settings, plan = load_config_and_plan({"scale": scale}, REPOSITORY / "config")
-    page = RUNNING.read_text()
-    [row] = [line for line in page.splitlines() if line.startswith(f"| `{scale}`")]
-    assert f"| {len(plan.runs):,} |" in row
-    assert f"has {sum(map(len, declared_claims(settings, REPOSITORY / 'config').values()))} claims" in page
+def test_the_list_of_results_is_up_to_date():
+    assert write_results.PAGE.read_text() == write_results.page(), "run `make evidence`"
 
 
 def test_the_page_about_the_configuration_leads_to_every_key():

@@ -105,8 +105,13 @@ def test_the_recorded_runs_give_the_evidence_of_full_cpu(tmp_path):
         environment = os.environ | {"PYTHONPATH": str(RECORDED.parent / "workflow")}
         subprocess.run([sys.executable, "-m", "outagefl", *arguments], cwd=tmp_path, env=environment, check=True)
 
+    contents = pd.read_csv(remade / "results/full_cpu/contents.csv", keep_default_na=False)
+    assert len(contents) == 36
+    assert list(contents["file"] == "") == list(contents["state"] == "omitted")
+    assert all((remade / "results/full_cpu" / file).is_file() for file in contents["file"] if file)
+
     columns = ["id", "n", "ours", "low", "high", "verdict", "calibration"]
-    for name in ("scores.csv", "calibration.csv", "origin.csv", "claims.csv"):
+    for name in ("scores.csv", "calibration.csv", "origin.csv", "contents.csv", "claims.csv"):
         tables = [pd.read_csv(folder / name) for folder in (evidence, SHIPPED / "full_cpu")]
         if name == "claims.csv":  # the checks of theory do not rest on runs
             tables = [table.query("n > 0")[columns] for table in tables]

@@ -1,4 +1,4 @@
-"""A miss withholds only the claims that rest on that baseline and data set, and a single stray value withholds none."""
+"""A miss withholds only the claims that rest on that baseline and data set, and a stray accuracy withholds none."""
 
 import math
 
@@ -43,9 +43,9 @@ def status(baseline, task, missed):
 
 @pytest.mark.parametrize(
     ("metric", "count", "expected"),
-    [("test", 1, CALIBRATED), ("test", 2, MISSED), ("rounds", 1, CALIBRATED), ("rounds", 2, MISSED)],
+    [("test", 1, CALIBRATED), ("test", 2, MISSED), ("rounds", 0, CALIBRATED), ("rounds", 1, MISSED)],
 )
-def test_a_baseline_fails_if_it_misses_half_of_its_accuracies_or_of_its_rounds(metric, count, expected):
+def test_a_baseline_fails_if_it_misses_half_of_its_accuracies_or_any_round(metric, count, expected):
     assert status("au", "svhn", {("au", "svhn", metric): count}) == expected
 
 

@@ -268,25 +268,33 @@ def calibrate_basis(
 def _decisive_misses(claim: Claim, comparisons: Sequence[Comparison]) -> list[Comparison]:
     """Return the missed values that withhold a claim's verdict, given the comparisons of the baselines that count.
 
-    Among many values, some miss by chance. So a baseline fails on a data set only if it misses half of its accuracies
-    there, or half of its rounds. One of the claim's own baselines that fails withholds it. Baselines that only stand in
-    for its own show a fault of the whole setting if half of them fail.
+    Among many accuracies, some miss by chance. So a baseline fails on a data set only if it misses half of them there.
+    It also fails if it misses a published round, whose tolerance is too wide for chance. One of the claim's own
+    baselines that fails withholds it. Baselines that only stand in for its own show a fault of the whole setting if
+    half of them fail.
     """
-    groups: dict[tuple[str, str, bool], list[Comparison]] = {}
+    groups: dict[tuple[str, str], list[Comparison]] = {}
     for each in comparisons:
-        groups.setdefault((each.task, each.method, each.metric == ROUNDS), []).append(each)
-    failed = {key: own for key, own in groups.items() if 2 * sum(not each.passed for each in own) >= len(own)}
+        groups.setdefault((each.task, each.method), []).append(each)
+    failed = {key: own for key, own in groups.items() if _fails(own)}
 
-    def baselines(keys: Iterable[tuple[str, str, bool]], task: str) -> int:
-        return len({method for of_task, method, _ in keys if of_task == task})
+    def baselines(keys: Iterable[tuple[str, str]], task: str) -> int:
+        return sum(of_task == task for of_task, _ in keys)
 
     return [
         each
-        for (task, method, _), own in failed.items()
+        for (task, method), own in failed.items()
         if method in claim.methods or 2 * baselines(failed, task) >= baselines(groups, task)
         for each in own
         if not each.passed
     ]
+
+
+def _fails(comparisons: Sequence[Comparison]) -> bool:
+    """Return whether a baseline misses one of these rounds, or half of these accuracies."""
+    accuracies = [each.passed for each in comparisons if each.metric != ROUNDS]
+    misses_accuracies = bool(accuracies) and 2 * accuracies.count(False) >= len(accuracies)
+    return misses_accuracies or any(each.metric == ROUNDS and not each.passed for each in comparisons)
 
 
 def summarise(comparisons: Sequence[Comparison], tolerance: Calibration) -> Outcome:
