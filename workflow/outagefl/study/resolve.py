@@ -39,6 +39,7 @@ NESTED = {
 # Keys of a spec that no engine sees, see ``formats.tune.TuningKeys``.
 TUNING = "tuning"
 HOLDOUT = "holdout"
+CHOOSE = "choose"  # the key of a method that is no field of its runs, see ``unpublished``
 SETTING = "setting"  # within ``tuning``, see ``shared_setting``
 
 Named = Mapping[str, Mapping[str, Any]]  # short names of components, by family
@@ -65,6 +66,7 @@ def resolve(
     require_known("engine", [settings["engine"]], RUNS, f"studies.{study}.engine")
     with mistakes_located(in_run=True):
         fields, unused = assemble(settings, setting, changes, where)
+        fields.pop(CHOOSE, None)  # a caller may pass a method whole
         spec = {"study": study, "engine": settings["engine"], **fields}
         check_spec({**spec, "seed": 0}, where)
         if option := chosen_option(spec):

@@ -15,11 +15,19 @@ from outagefl.errors import ConfigError
 from outagefl.study.config import merge
 from outagefl.study.formats.study import CHOICE_SEEDS, TAIL
 from outagefl.study.lookup import get_dotted
-from outagefl.study.resolve import SETTING, TUNING, check_spec, chosen_option, require_unused_seeds, resolve, with_value
+from outagefl.study.resolve import (
+    CHOOSE,
+    SETTING,
+    TUNING,
+    check_spec,
+    chosen_option,
+    require_unused_seeds,
+    resolve,
+    with_value,
+)
 from outagefl.study.spec import DEFAULTS
 from outagefl.study.typed_run import Spec
 
-CHOOSE = "choose"  # the key of a method
 MARK = "unpublished"  # the key under which the paper's runs have an ``Unpublished``; no planned run has it
 
 
