@@ -11,6 +11,7 @@ from tempfile import TemporaryDirectory
 from outagefl import packaged
 from outagefl.analysis.named.contents import CONTENTS, Entry, read_contents
 from outagefl.analysis.recorded.files import shipped_folders
+from outagefl.execution.cache.plan import Plan
 from outagefl.execution.costs import rough_seconds
 from outagefl.execution.project import Project
 from outagefl.execution.selection.names import named_pieces
@@ -49,6 +50,7 @@ COSTS = ["runs", "GPU-hours", "CPU-hours"]
 class Prices:
     """The pieces of scale paper, and the seconds of each run on a GPU and on a CPU."""
 
+    plan: Plan
     settings: Settings
     claims: Claims
     pieces: list[Piece]
@@ -57,6 +59,8 @@ class Prices:
     def of(self, name: str) -> list[str]:
         """Return the cells of ``COSTS`` for an entry of ``--only``."""
         runs = {run for piece in named_pieces([name], self.pieces, self.settings, self.claims) for run in piece.runs}
+        tuned = {self.plan.runs[run].inputs.get("choice", "") for run in runs} & self.plan.choices.keys()
+        runs.update(run for path in tuned for run in self.plan.choices[path].runs)
         hours = [sum(seconds[run] for run in runs) / 3600 for seconds in self.seconds]
         return [f"{len(runs):,}", *(f"{each:,.0f}" if each >= 10 else f"{each:.2g}" for each in hours)]
 
@@ -95,7 +99,8 @@ def page() -> str:
         project = Project.resolve({"scale": "paper"})
         plan, claims = project.whole_plan(), claims_by_study(project.resolved, project.shelf)
         seconds: list[Mapping[str, float]] = [rough_seconds(plan, on_gpu) for on_gpu in (True, False)]
-    return "\n".join(_sections(Prices(project.resolved, claims, pieces_of(plan, project.resolved, claims), seconds)))
+    prices = Prices(plan, project.resolved, claims, pieces_of(plan, project.resolved, claims), seconds)
+    return "\n".join(_sections(prices))
 
 
 if __name__ == "__main__":

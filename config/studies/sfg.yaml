@@ -229,7 +229,7 @@ results:
     title: The weight that a returning client gives its own stale model
     theory: scalar_toy
   gain:
-    label: Gain
+    label: Main result
     title: Gain of SFG-Cut over DFedAvg in mean personalized accuracy
     experiment: outages
     methods: [dfedavg, sfg_cut]
@@ -251,7 +251,7 @@ results:
       baseline: dfedavg
       published: {wins: 119, pairs: 120}
   aoi_gain:
-    label: Gain by age of information
+    label: Best baseline
     title: Gain of the best age-of-information baseline over DFedAvg
     experiment: outages
     methods: [dfedavg, aoi_received, aoi_inclusive]

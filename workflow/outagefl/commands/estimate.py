@@ -25,6 +25,7 @@ from typing import Any
 import pandas as pd
 
 from outagefl.commands.common.arguments import RESULTS, add_config, add_cores, format_bytes, given_settings, show
+from outagefl.commands.common.missing_sources import without_missing_files
 from outagefl.commands.costs import measure_unknown, runs_and_trials
 from outagefl.conversion import accepts_mappings
 from outagefl.errors import ConfigError
@@ -94,6 +95,11 @@ def execute(arguments: argparse.Namespace) -> int:
     if settings.budget:  # it chooses among all runs by their costs
         _measure(settings, project.whole_plan())
     plan = project.plan()
+    if settings.budget:  # it is spent as by `reproduce`, only on data that can be had
+        remaining = without_missing_files(project, plan)
+        plan = remaining.plan
+        for warning in remaining.warnings:
+            print(warning, file=sys.stderr)
     _measure(settings, plan)
     for note in project.notes(plan):
         print(f"outagefl: note: {note}", file=sys.stderr)

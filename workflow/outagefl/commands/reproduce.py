@@ -89,7 +89,7 @@ def _train_and_report(launch: Launch, plan: Plan, arguments: argparse.Namespace)
     if more_seeds_file(scale).exists() and not all(is_finished(RESULTS / run) for run in ordinary):
         write_wanted({}, scale)  # runs have changed, and perhaps fewer seeds will do now
         plan = project.plan({})
-    if planned := list(describe_planned_claims(settings, plan, registry)):
+    if not settings.is_rehearsal and (planned := list(describe_planned_claims(settings, plan, registry))):
         show("\n".join(["Headline comparisons, and the seeds of their interim analyses:", *planned]))
     calibration = EarlyCalibration(project, plan, RESULTS)
     while not (status := launch.attempt(plan, warnings=calibration.warnings).status):

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from outagefl.commands.common.missing_sources import without_missing_files
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.jobs import seconds_of_runs
 from outagefl.execution.project import Project
@@ -115,7 +116,8 @@ def test_a_budget_takes_headline_claims_first_and_says_what_it_leaves_out():
     assert cells(plan) == P1
     [note] = plan.notes
     assert "CPU-hours takes 1 of 5 pieces" in note
-    assert re.search(r"leaves out.*small/table_1:digits \(.*small/table_2:digits", note)
+    assert "It takes small/P1.\n" in note
+    assert "It leaves out small/table_1, small/table_2, 2 of the pieces of other claims and experiments." in note
     enough = float(re.search(r"--budget (\S+) would take all", note)[1])
     assert cells(project(budget=enough).plan()) == MAIN
 
@@ -175,3 +177,23 @@ def test_a_result_is_narrowed_to_levels_that_are_whole_numbers(tmp_path):
         tmp_path, study.replace("methods: [local]", "methods: [local]\n    where: {availability.probability: 1}")
     )
     assert cells(project(only=["small/table_2"]).plan()) == {("main", "local", "1")}
+
+
+def test_offline_a_budget_goes_to_the_data_that_are_there(tmp_path):
+    both = paper_study.STUDY.replace("probability: [0.5, 0.9]}", "probability: [0.5], dataset: [emnist, digits]}")
+    paper_study.write(tmp_path, both)
+    budget = 1.001 * hours(project(only=["headline:emnist"]).plan())
+    selection = project(only=["headline"], budget=budget, offline=True)
+    assert list(selection.plan().sources) == ["emnist"]
+    remaining = without_missing_files(selection, selection.plan())
+    assert list(remaining.plan.sources) == ["digits"]
+    assert "the source emnist is not available" in remaining.warnings[0]
+
+
+def test_a_result_at_a_scale_without_results_or_of_another_study_gets_the_remedy():
+    with pytest.raises(
+        ConfigError, match="only: dflaa/table_6: scale quick has no named results of dflaa; add --scale paper"
+    ):
+        project(scale="quick", studies=["dflaa"], only=["dflaa/table_6"]).plan()
+    with pytest.raises(ConfigError, match="the study dflaa is not among the configured ones"):
+        project(only=["dflaa/table_6"]).plan()

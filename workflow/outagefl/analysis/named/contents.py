@@ -44,6 +44,8 @@ class Entry:
     def of(cls, study: str, name: str, result: NamedResult, cells: Sequence[Cell]) -> Self:
         """Describe a result, given its cells."""
         file = "" if result.omitted else f"{study}/{name}.{'csv' if result.table else 'pdf'}"
+        if result.table and result.table.hides_baseline:  # its runs alone fill nothing
+            cells = [cell for cell in cells if cell.method != result.table.baseline]
         trained = sum(bool(cell.runs) for cell in cells)
         return cls(study, name, result.heading(name), result.title, file, trained, len(cells), result.omitted or "")
 

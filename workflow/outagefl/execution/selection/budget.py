@@ -1,5 +1,6 @@
 """Spend a budget of training hours on whole pieces."""
 
+from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from math import ceil
@@ -7,10 +8,7 @@ from math import ceil
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.costs import trains_on_gpu
-from outagefl.execution.provenance.steps import listed
-from outagefl.execution.selection.pieces import Piece
-
-NAMED = 8  # how many of the pieces that are left out a note names
+from outagefl.execution.selection.pieces import Piece, Worth
 
 
 @dataclass
@@ -71,15 +69,14 @@ class Budget:
         """Say what the budget has bought of the selected pieces, and what it leaves out."""
         left_out = [piece for piece in pieces if self.price(piece.runs)]
         text = f"the budget of {self.hours:g} {self.unit} takes "
+        spent = f"for an estimated {self.spent:.3g} {self.unit}"
         if not left_out:
-            return f"{text}the whole selection, which is estimated at {self.spent:.3g}"
-        prices = [f"{piece} ({_rounded_up(self.price(piece.runs))})" for piece in left_out]
+            return f"{text}the whole selection, {spent}"
+        taken = [piece for piece in pieces if not self.price(piece.runs)]
         total = self.spent + self.price(path for piece in left_out for path in piece.runs)
-        return (
-            f"{text}{len(pieces) - len(left_out)} of {len(pieces)} pieces, estimated at {self.spent:.3g} with the runs "
-            f"that are finished. It leaves out, with the hours that each would add: {listed(prices, NAMED)}. "
-            f"--budget {_rounded_up(total)} would take all"
-        )
+        lines = [f"{text}{len(taken)} of {len(pieces)} pieces, {spent}."]
+        lines += [f"  It takes {_named(taken, pieces)}.", f"  It leaves out {_named(left_out, pieces)}."]
+        return "\n".join([*lines, f"  --budget {_rounded_up(total)} would take all."])
 
     def _costs(self, runs: Iterable[str]) -> dict[str, float]:
         """Return the seconds of these runs, and of the tuning that they wait for."""
@@ -99,6 +96,22 @@ class Budget:
                 f"budget: the cost of {path} is unknown; run `outagefl estimate` without a budget first, which times it"
             )
         return self.seconds[path]
+
+
+def _named(some: Sequence[Piece], pieces: Sequence[Piece]) -> str:
+    """Name the headline claims and results among some of the pieces, with their data sets unless all are there."""
+    of_all = Counter((piece.study, piece.name, piece.worth) for piece in pieces)
+    datasets: dict[tuple[str, str, Worth], list[str]] = {}
+    for piece in some:
+        if piece.worth <= Worth.RESULT or piece.worth == pieces[0].worth:
+            datasets.setdefault((piece.study, piece.name, piece.worth), []).append(piece.dataset)
+    names = [
+        f"{key[0]}/{key[1]}" + (f" ({', '.join(own)})" if len(own) < of_all[key] else "")
+        for key, own in datasets.items()
+    ]
+    if others := len(some) - sum(map(len, datasets.values())):
+        names.append(f"{others} of the pieces of other claims and experiments")
+    return ", ".join(names)
 
 
 def hours_unit(device: str) -> str:

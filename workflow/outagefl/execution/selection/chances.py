@@ -20,6 +20,7 @@ def chance_notes(pieces: Iterable[Piece]) -> Iterator[str]:
         rows = [row for row in csv.DictReader(file) if (row["study"], row["claim"]) in selected]
     if unlikely := [f"{row['claim']} ({float(row['chance']):.0%})" for row in rows if float(row["chance"]) < UNLIKELY]:
         yield (
-            "even if the papers are right, the planned seeds will probably leave these claims undecided (with their "
-            f"chances of a yes): {listed(unlikely, NAMED)}"
+            "even if the papers are right, the planned seeds will probably leave these claims undecided, because their "
+            f"effects are small beside the scatter of runs: {listed(unlikely, NAMED)}. The brackets give how often "
+            'each held in simulations (benchmarks/README.md, "Verdicts")'
         )

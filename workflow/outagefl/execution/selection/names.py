@@ -3,8 +3,10 @@
 from collections.abc import Iterable, Sequence
 from difflib import get_close_matches
 
+from outagefl import packaged
 from outagefl.errors import ConfigError, require_known
 from outagefl.execution.selection.pieces import Claims, Piece
+from outagefl.study.config import read_yaml
 from outagefl.study.folders import FULL_SCALE
 from outagefl.study.settings import Settings
 
@@ -56,18 +58,27 @@ def _require_computed(name: str, pieces: Sequence[Piece], settings: Settings, cl
             raise ConfigError(f"only: {name} has no runs at scale {settings.scale}; expected a name that has some")
     elif name in GROUPS:
         raise ConfigError(f"only: {name} has no runs at scale {settings.scale}; expected a name that has some")
+    _refuse_packaged_name(study, part, settings)
     valid = {each for piece in pieces for each in _names_of(piece)}
     valid |= {f"{study}/{part}" for study, declared in settings.study_settings.items() for part in declared.results}
     valid |= {f"{study}/{part}" for study, own in claims.items() for part in own}
     raise ConfigError(f"only: unknown name {name!r}; {_advice(name, valid, settings)}")
 
 
+def _refuse_packaged_name(study: str, part: str, settings: Settings) -> None:
+    """Raise ConfigError with the remedy for the name of a packaged study or result that this configuration lacks."""
+    if study not in packaged.config_names(packaged.CONFIG, "studies"):
+        return
+    if study not in settings.studies:
+        raise ConfigError(f"only: the study {study} is not among the configured ones; add --study {study}")
+    if part in read_yaml(packaged.CONFIG / "studies" / f"{study}.yaml").get("results", {}):
+        raise ConfigError(
+            f"only: {study}/{part}: scale {settings.scale} has no named results of {study}; add --scale {FULL_SCALE}"
+        )
+
+
 def _advice(name: str, valid: set[str], settings: Settings) -> str:
-    study, slash, _ = name.partition("/")
-    if study in settings.study_settings and slash and not settings.study_settings[study].results:
-        expected = f"scale {settings.scale} has no named results of {study}; try --scale {FULL_SCALE}"
-    else:
-        expected = f"expected {FORMS} (studies: {', '.join(settings.studies)})"
+    expected = f"expected {FORMS} (studies: {', '.join(settings.studies)})"
     by_spelling = {each.lower(): each for each in sorted(valid)}
     wanted = name.lower().replace(" ", "_")
     nearest = [each for each in by_spelling if each.endswith(f"/{wanted}")] or get_close_matches(wanted, by_spelling)
