@@ -7,7 +7,7 @@ jobs_per_gpu: auto            # up to six, by its memory: with large networks a 
 hours: 6.4                    # of training, for more seeds where headline claims are open
 # On a GPU, products and convolutions have the precision of its tensor cores. By a roofline estimate that takes a third of the time, and
 # where a CPU imitated it, results stayed the same (benchmarks/precision.py).
-# The numbers of seeds come from simulated reproductions (benchmarks/README.md, "Verdicts"). Cheap experiments and those
+# The numbers of seeds come from simulated reproductions (benchmarks/verdicts.py). Cheap experiments and those
 # with small published effects get more.
 studies:
   sfg:

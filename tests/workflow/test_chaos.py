@@ -3,6 +3,7 @@
 import os
 import random
 import re
+import signal
 import subprocess
 import sys
 from pathlib import Path
@@ -65,6 +66,7 @@ def test_of_workflows_that_start_at_once_one_goes_on_and_the_other_is_told_which
     try:
         wait_for(lambda: sum(process.poll() is None for process in started) == 1)
         [winner] = [process for process in started if process.poll() is None]
+        os.killpg(winner.pid, signal.SIGSTOP)  # or it might finish before the dry run has planned
         assert project.planned(RUNS)  # looking is always allowed
         for process, log in zip(started, logs, strict=True):
             if process is not winner:

@@ -51,13 +51,13 @@ def agrees(value: float, published: float) -> bool:
 
 @cache
 def runs(study: str, experiment: str) -> pd.DataFrame:
-    """The runs of an experiment at scale ``paper``, one for all seeds: factors, method, seed and spec."""
+    """The runs of an experiment at scale ``paper``, one for all seeds: factors, method, seed, and the spec as ``run``."""
     config = load(read_yaml(CONFIG / "config.yaml") | {"scale": "paper", "studies": [study]}, CONFIG)
     rows = [
-        {**run.factors, "method": run.method, "seed": 0, "spec": run.spec}
+        {**run.factors, "method": run.method, "seed": 0, "run": run.spec}
         for run in experiment_runs(study, config["study_settings"][study], experiment)
     ]
-    return pd.DataFrame(rows).drop_duplicates([column for column in rows[0] if column != "spec"])
+    return pd.DataFrame(rows).drop_duplicates([column for column in rows[0] if column != "run"])
 
 
 def tabled(study: str, measure: dict) -> pd.DataFrame:
@@ -86,12 +86,12 @@ def from_tables(study: str, claim: dict) -> float:
     for factor, levels in claim.required_levels.items():
         rows = rows[rows[factor].isin(levels)]
     values = []
-    for method, spec in zip(rows["method"], rows["spec"], strict=True):
+    for method, spec in zip(rows["method"], rows["run"], strict=True):
         own = facts[facts["method"] == method].to_dict("records") if len(facts) else []
         values.append(next((fact["mean"] for fact in own if fits(fact, keys, spec)), np.nan))
     if gap or np.isnan(values).any():
         return np.nan
-    compared = comparisons(claim, contrasts(claim, rows.drop(columns="spec").assign(value=values)))
+    compared = comparisons(claim, contrasts(claim, rows.drop(columns="run").assign(value=values)))
     return in_unit(claim, assess_evidence(claim, compared, experiment.margin).extreme.value)
 
 

@@ -22,5 +22,5 @@ def chance_notes(pieces: Iterable[Piece]) -> Iterator[str]:
         yield (
             "even if the papers are right, the planned seeds will probably leave these claims undecided, because their "
             f"effects are small beside the scatter of runs: {listed(unlikely, NAMED)}. The brackets give how often "
-            'each held in simulations (benchmarks/README.md, "Verdicts")'
+            "each held in simulated reproductions (docs/explanation/verdicts.md)"
         )
