@@ -51,7 +51,7 @@ def agrees(value: float, published: float) -> bool:
 
 @cache
 def runs(study: str, experiment: str) -> pd.DataFrame:
-    """The runs of an experiment at scale ``paper``, one for all seeds: factors, method, seed, and the spec as ``run``."""
+    """The runs of an experiment at scale ``paper``, one for all seeds: factors, method, seed, spec (``run``)."""
     config = load(read_yaml(CONFIG / "config.yaml") | {"scale": "paper", "studies": [study]}, CONFIG)
     rows = [
         {**run.factors, "method": run.method, "seed": 0, "run": run.spec}
@@ -81,7 +81,7 @@ def from_tables(study: str, claim: dict) -> float:
     claim = Claim(**claim)
     facts = tabled(study, claim.measure)
     keys = [key for key in facts if key not in ("table", "method", "metric", "target", "mean", "sd")]
-    experiment = Experiment(runs(study, claim.experiment), None, 0.1, 0.5)
+    experiment = Experiment(runs(study, claim.experiment), None, 0.1, 0.5, protocols=["released"])
     rows, gap = select_runs(claim, next(by_protocol(claim, experiment))[1])
     for factor, levels in claim.required_levels.items():
         rows = rows[rows[factor].isin(levels)]
