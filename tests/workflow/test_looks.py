@@ -32,7 +32,7 @@ def test_open_claims_get_more_seeds_and_nothing_else_does(finished):
     output = reproduce(finished, "0")
     assert f"  {WINS}: 2, 3" in output
     assert f"{WINS}, 2 seeds: not tested (demonstration)" in output
-    assert "more than is left of 0 hours" in output
+    assert "more than the 0 allowed" in output
     assert trained(finished) == ordinary
 
     before = finished.metrics()

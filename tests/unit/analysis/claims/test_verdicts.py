@@ -82,8 +82,10 @@ def around(mean, spread=0.1, seeds=10):
         (around(9), {"published": 1.7, "says": "at least"}, "reproduced"),
         (around(2), {"published": 1.8, "says": "about"}, "reproduced"),
         (around(3), {"published": 1.8, "says": "about"}, "not reproduced"),
-        ([0, 0, 0], {}, "not reproduced"),  # methods that do the same leave no doubt
-        ([1e-13, 0, -1e-13], {"published": 0, "says": "about"}, "reproduced"),
+        ([0, 0, 0], {}, "unresolved"),  # a few tied seeds are no certainty
+        ([0] * 10, {}, "not reproduced"),
+        ([1e-13, 0, -1e-13], {"published": 0, "says": "about"}, "unresolved"),
+        ([1e-13, 0, -1e-13] * 3, {"published": 0, "says": "about"}, "reproduced"),
         ([40] * 10, {}, "reproduced"),  # no spread: the sign test
         ([40] * 3, {}, "unresolved"),
         ([40], {}, "unresolved"),

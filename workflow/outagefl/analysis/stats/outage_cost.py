@@ -54,11 +54,11 @@ def outage_cost(index: pd.DataFrame, root: Path, tail: float, target: float | No
             "same_rule": method == same_rule,
             "n": len(scores),
             "accuracy": scores[method].mean(),
-            **_mean_with_interval("cost", scores[ALWAYS_ONLINE] - scores[method]),
+            **_mean_with_interval("cost", scores[ALWAYS_ONLINE] - scores[method], is_reference=method == ALWAYS_ONLINE),
             "target": target,
             "reached": times[method].count(),
             "time": times[method].mean(skipna=False),
-            **_mean_with_interval("delay", times[method] - times[ALWAYS_ONLINE]),
+            **_mean_with_interval("delay", times[method] - times[ALWAYS_ONLINE], is_reference=method == ALWAYS_ONLINE),
             "duration": durations[method],
             "unit": SECONDS if specs[method].get("devices") else "rounds",
         }
@@ -67,10 +67,11 @@ def outage_cost(index: pd.DataFrame, root: Path, tail: float, target: float | No
     return pd.DataFrame(rows)
 
 
-def _mean_with_interval(name: str, differences: pd.Series) -> dict[str, float]:
+def _mean_with_interval(name: str, differences: pd.Series, *, is_reference: bool) -> dict[str, float]:
     """Return the mean and its t interval. All are NaN if a seed has no value, since the rest would be biased."""
     values = differences.to_numpy(float)
-    low, high = t_interval(values)
+    is_exact = is_reference and len(values) > 1  # its difference from itself is no sample
+    low, high = (float(np.mean(values)),) * 2 if is_exact else t_interval(values)
     return {name: float(np.mean(values)), f"{name}_low": low, f"{name}_high": high}
 
 
