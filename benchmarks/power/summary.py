@@ -20,7 +20,7 @@ FALSE_WORLDS = {
 Row = tuple[str, str, str]  # a world, what is measured, and its value
 
 
-def _percent(share: float) -> str:
+def _percent(share: float | np.floating) -> str:
     return f"{100 * share:.1f} %"
 
 

@@ -112,7 +112,8 @@ def _measure(claim: Claim, cell: Cell, scores: Scores) -> tuple[float, Draws, bo
         counted = rounds % measure.get("multiple_of", 1) == 0
 
         def first_rounds(accuracies: Draws) -> Draws:
-            return np.where((accuracies >= measure["target"]) & counted, rounds, np.inf).min(axis=-1)
+            first: Draws = np.where((accuracies >= measure["target"]) & counted, rounds, np.inf).min(axis=-1)
+            return first
 
         return float(first_rounds(cell.true_curve()[1])), first_rounds(curves), True
     metric = FINAL.get(measure.get("metric", ""), "") if measure["kind"] in ("final", "largest") else ""

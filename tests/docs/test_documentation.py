@@ -7,9 +7,9 @@ import subprocess
 from pathlib import Path
 
 import pytest
-import write_results
 import yaml
 
+import write_results
 from outagefl.commands.common.arguments import load_config_and_plan
 from outagefl.study.formats.files import Config
 from tests.platforms import time_limit

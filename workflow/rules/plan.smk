@@ -29,7 +29,9 @@ def pipeline_of(project):
         jobs.require_sources(plan, RESULTS)
     settings = project.resolved
     first = [run for cell in baseline_cells(settings, plan, project.folder) for run in cell.runs]
-    seconds = unshared_seconds(plan, settings.device)  # as on a cluster, whose jobs have a time limit
+    seconds = unshared_seconds(
+        plan, settings.device
+    )  # as on a cluster, whose jobs have a time limit
     return Pipeline(
         plan,
         jobs.plan_jobs(plan, RESULTS, jobs.size_of_jobs(settings), seconds, first),

@@ -632,7 +632,7 @@ study_settings:
         title: The weight that a returning client gives its own stale model
         theory: scalar_toy
       gain:
-        label: Gain
+        label: Main result
         title: Gain of SFG-Cut over DFedAvg in mean personalized accuracy
         experiment: outages
         methods:
@@ -669,7 +669,7 @@ study_settings:
             wins: 119
             pairs: 120
       aoi_gain:
-        label: Gain by age of information
+        label: Best baseline
         title: Gain of the best age-of-information baseline over DFedAvg
         experiment: outages
         methods:
