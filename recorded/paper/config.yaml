@@ -1,0 +1,991 @@
+runs_per_job: 12
+jobs_per_gpu: auto
+checkpoint_minutes: 10
+describe: []
+device: auto
+local:
+  emnist: sha256:6683e29ae1c8565060c3024af8b20857d8e4857f090635493417ac585447fea1
+offline: true
+overrides: {}
+plugins: []
+scale: paper
+studies:
+- dflaa
+without: []
+study_settings:
+  dflaa:
+    title: 'DFL-AA: asynchronous decentralised learning over lossy links'
+    idea: Nodes exchange models without rounds, giving less weight to old models and
+      more to those from lossy links.
+    engine: events
+    protocols:
+    - released
+    setting:
+      task: emnist
+      protocol: paper
+      clients: 20
+      horizon: 1000
+      partition:
+        kind: dirichlet_over_clients
+        alpha: 0.1
+      topology: random
+      links:
+        kind: homogeneous
+        loss: 0.1
+      channel: bernoulli
+      speeds: low
+      training:
+        steps: 3
+        unit: batches
+        batch_size: 64
+        order: whole_epochs
+        optimiser: adam
+        learning_rate: 0.001
+        precision: tf32
+      init: pytorch
+      chunk: 350
+      fill_at: aggregation
+      exchange: all
+      evaluation:
+        every: 50
+        clock: seconds
+    presets:
+      task:
+        emnist:
+          dataset: emnist
+          model: mlp
+        emnist_40:
+          dataset: emnist
+          model: mlp
+          clients: 40
+          horizon: 2000
+        emnist_80:
+          dataset: emnist
+          model: mlp
+          clients: 80
+          horizon: 4000
+        cifar10:
+          dataset: cifar10
+          model: cnn
+          horizon: 4000
+          evaluation.every: 80
+          training:
+            steps: 3
+            unit: batches
+            batch_size: 64
+            order: whole_epochs
+            optimiser: sgd
+            momentum: 0.9
+            learning_rate: 0.01
+            weight_decay: 0.0005
+            nesterov: false
+            clip_norm: null
+            precision: tf32
+        cifar10_40:
+          dataset: cifar10
+          model: cnn
+          horizon: 8000
+          evaluation.every: 80
+          training:
+            steps: 3
+            unit: batches
+            batch_size: 64
+            order: whole_epochs
+            optimiser: sgd
+            momentum: 0.9
+            learning_rate: 0.01
+            weight_decay: 0.0005
+            nesterov: false
+            clip_norm: null
+            precision: tf32
+          clients: 40
+        cifar10_80:
+          dataset: cifar10
+          model: cnn
+          horizon: 15000
+          evaluation.every: 80
+          training:
+            steps: 3
+            unit: batches
+            batch_size: 64
+            order: whole_epochs
+            optimiser: sgd
+            momentum: 0.9
+            learning_rate: 0.01
+            weight_decay: 0.0005
+            nesterov: false
+            clip_norm: null
+            precision: tf32
+          clients: 80
+        cifar10_resnet:
+          dataset: cifar10
+          model: resnet18
+          horizon: 4000
+          evaluation.every: 80
+          training:
+            steps: 3
+            unit: batches
+            batch_size: 64
+            order: whole_epochs
+            optimiser: sgd
+            momentum: 0.9
+            learning_rate: 0.01
+            weight_decay: 0.0005
+            nesterov: false
+            clip_norm: null
+            precision: tf32
+      protocol:
+        paper: {}
+        released:
+          rule.over: out_neighbours
+          rule.if_lossy: none
+          rule.update_on: aggregation
+          topology.cycle: true
+          topology.both_ways: false
+          fill_at: reception
+          training.nesterov: true
+          training.clip_norm: 1
+          evaluation.clock: events
+        released_but_in_neighbours:
+          rule.over: in_neighbours
+          rule.if_lossy: none
+          rule.update_on: aggregation
+          topology.cycle: true
+          topology.both_ways: false
+          fill_at: reception
+          training.nesterov: true
+          training.clip_norm: 1
+          evaluation.clock: events
+        only_out_neighbours:
+          rule.over: out_neighbours
+        only_local_if_lossy:
+          rule.if_lossy: none
+        only_rates:
+          rule.update_on: aggregation
+        only_cycle:
+          topology.cycle: true
+          topology.both_ways: false
+        only_fill:
+          fill_at: reception
+        only_optimiser:
+          training.nesterov: true
+          training.clip_norm: 1
+        only_evaluation:
+          evaluation.clock: events
+        only_parameters:
+          exchange: parameters
+        epochs:
+          training.unit: epochs
+    named:
+      links:
+        alike:
+          kind: homogeneous
+          loss: 0.1
+        unlike:
+          kind: uniform
+          low: 0.05
+          high: 0.5
+      speeds:
+        low:
+          kind: classes
+          intervals:
+          - 0.5
+          - 1.0
+          - 2.0
+        medium:
+          kind: classes
+          intervals:
+          - 0.5
+          - 1.0
+          - 3.5
+        high:
+          kind: classes
+          intervals:
+          - 0.2
+          - 1.0
+          - 5.0
+      topology:
+        random:
+          kind: directed_erdos_renyi
+          degree: 4
+          cycle: false
+        ring:
+          kind: directed_ring
+          both_ways: true
+        complete:
+          kind: directed_complete
+      channel:
+        bursty:
+          kind: gilbert_elliott
+          mean_burst: 20
+      model:
+        mlp:
+          kind: mlp
+          hidden:
+          - 256
+          - 256
+          dropout: 0.1
+        cnn:
+          kind: residual_cnn
+          channels:
+          - 64
+          - 128
+          - 128
+          hidden:
+          - 256
+          dropout: 0.2
+    methods:
+      dflaa:
+        rule:
+          kind: dflaa
+          tau: 5
+          beta: 0.05
+          c_min: 0.1
+          q_floor: 0.05
+          update_on: reception
+      swift:
+        rule:
+          kind: swift
+          own_weight: 0.5
+      swift_adaptive:
+        rule:
+          kind: swift_adaptive
+      ipw_only:
+        rule:
+          kind: ipw_only
+          beta: 0.05
+          c_min: 0.1
+          q_floor: 0.05
+          update_on: reception
+      aoi_only:
+        rule:
+          kind: aoi_only
+          tau: 5
+          c_min: 0.1
+      dflaa_additive:
+        rule:
+          kind: dflaa_additive
+          tau: 5
+          beta: 0.05
+          c_min: 0.1
+          q_floor: 0.05
+          update_on: reception
+      ad_psgd:
+        rule:
+          kind: ad_psgd
+      soft_dsgd:
+        rule:
+          kind: soft_dsgd
+          over: in_neighbours
+      fedavg_drop:
+        rule:
+          kind: fedavg_drop
+          over: in_neighbours
+          if_lossy: complete
+    styles:
+      dflaa:
+        label: DFL-AA
+        colour: '#aa3377'
+        dash: '-'
+      ipw_only:
+        label: IPW only
+        colour: '#aa3377'
+        dash: --
+      aoi_only:
+        label: AoI only
+        colour: '#aa3377'
+        dash: ':'
+      dflaa_additive:
+        label: DFL-AA (additive)
+        colour: '#aa3377'
+        dash: -.
+      swift:
+        label: SWIFT
+        colour: '#4477aa'
+        dash: '-'
+      swift_adaptive:
+        label: SWIFT (adaptive)
+        colour: '#4477aa'
+        dash: --
+      ad_psgd:
+        label: AD-PSGD
+        colour: '#228833'
+        dash: '-'
+      soft_dsgd:
+        label: Soft-DSGD
+        colour: '#ccbb44'
+        dash: '-'
+      fedavg_drop:
+        label: FedAvg (drop)
+        colour: '#bbbbbb'
+        dash: '-'
+      emnist_40:
+        label: EMNIST, 40 nodes
+      emnist_80:
+        label: EMNIST, 80 nodes
+      cifar10_40:
+        label: CIFAR-10, 40 nodes
+      cifar10_80:
+        label: CIFAR-10, 80 nodes
+      cifar10_resnet:
+        label: CIFAR-10, ResNet-18
+      alike:
+        label: equal links
+      unlike:
+        label: unequal links
+      released:
+        label: released code
+      released_but_in_neighbours:
+        label: released code, but Soft-DSGD as in the text
+      only_out_neighbours:
+        label: paper, but out neighbours as released
+      only_local_if_lossy:
+        label: paper, but local if lossy as released
+      only_rates:
+        label: paper, but rates as released
+      only_cycle:
+        label: paper, but cycle as released
+      only_fill:
+        label: paper, but fill as released
+      only_optimiser:
+        label: paper, but optimiser as released
+      only_evaluation:
+        label: paper, but evaluation as released
+      only_parameters:
+        label: paper, but parameters as released
+    seeds: 5
+    looks:
+    - 10
+    analysis:
+      score: test accuracy
+      baseline: dflaa
+      tail: 0.1
+      equivalence_margin: 0.5
+      figures:
+      - accuracy_over_time
+      - consensus_over_time
+      - paired_differences
+      tables:
+      - accuracy_table
+      metrics:
+      - test
+      - loss
+      - AUC
+      published: config/published/dflaa.csv
+      curves: config/published/dflaa_curves.csv
+    calibration:
+      baselines:
+      - swift
+      - ad_psgd
+      - soft_dsgd
+      - fedavg_drop
+      points: 2
+    experiments:
+      loss:
+        title: Every method by loss
+        factors:
+          task:
+          - emnist
+          - cifar10
+          protocol:
+          - released
+          links.loss:
+          - 0.1
+          - 0.2
+          - 0.3
+          - 0.5
+        methods:
+        - dflaa
+        - swift
+        - ad_psgd
+        - soft_dsgd
+        - fedavg_drop
+        analysis:
+          level: links.loss
+          figures:
+          - accuracy_over_time
+          - consensus_over_time
+          - accuracy_by_level
+          - paired_differences
+      protocols:
+        title: Every method by loss, as the text describes it and as released
+        audit: true
+        factors:
+          task:
+          - emnist
+          - cifar10
+          protocol:
+          - paper
+          - released
+          links.loss:
+          - 0
+          - 0.1
+          - 0.2
+          - 0.3
+          - 0.5
+        methods:
+        - dflaa
+        - swift
+        - ad_psgd
+        - soft_dsgd
+        - fedavg_drop
+        analysis:
+          level: links.loss
+          figures:
+          - accuracy_over_time
+          - consensus_over_time
+          - accuracy_by_level
+          - paired_differences
+        skip: false
+      ablation:
+        title: What each factor of DFL-AA adds
+        audit: true
+        factors:
+          task:
+          - emnist
+          - cifar10
+          links.loss:
+          - 0.1
+          - 0.2
+          - 0.3
+          - 0.5
+        methods:
+        - dflaa
+        - ipw_only
+        - aoi_only
+        - dflaa_additive
+        - soft_dsgd
+        analysis:
+          level: links.loss
+          figures:
+          - accuracy_by_level
+          - paired_differences
+      ablation_unequal:
+        title: What each factor of DFL-AA adds on unequal links
+        audit: true
+        setting:
+          links: unlike
+        factors:
+          task:
+          - emnist
+          - cifar10
+        methods:
+        - dflaa
+        - ipw_only
+        - aoi_only
+        - dflaa_additive
+        - soft_dsgd
+        analysis:
+          figures:
+          - accuracy_over_time
+          - paired_differences
+        skip: false
+      soft_dsgd:
+        title: Soft-DSGD as the text defines it, all else as released
+        audit: true
+        setting:
+          protocol: released_but_in_neighbours
+        factors:
+          links.loss:
+          - 0.1
+          - 0.5
+        methods:
+        - dflaa
+        - swift
+        - ad_psgd
+        - soft_dsgd
+        skip: false
+      epochs:
+        title: Three batches or three epochs at a time
+        audit: true
+        factors:
+          protocol:
+          - paper
+          - epochs
+        methods:
+        - dflaa
+        - swift
+        - ad_psgd
+        - soft_dsgd
+        - fedavg_drop
+      topology:
+        title: Every method by topology
+        setting:
+          protocol: released
+        factors:
+          task:
+          - emnist
+          - cifar10
+          topology:
+          - random
+          - ring
+          - complete
+        methods:
+        - dflaa
+        - swift
+        - ad_psgd
+        - soft_dsgd
+        - fedavg_drop
+      tau:
+        title: Time constant of the age-of-information decay
+        setting:
+          protocol: released
+        factors:
+          rule.tau:
+          - 1
+          - 2
+          - 3
+          - 5
+          - 10
+          - 15
+          - 20
+        methods:
+        - dflaa
+        - aoi_only
+        - swift
+        analysis:
+          level: rule.tau
+          figures:
+          - accuracy_over_time
+          - accuracy_by_level
+        seeds: 10
+      staleness:
+        title: Heterogeneity of the nodes' speeds
+        setting:
+          protocol: released
+        factors:
+          speeds:
+          - low
+          - medium
+          - high
+        methods:
+        - dflaa
+        - swift
+        - swift_adaptive
+        - ipw_only
+        - ad_psgd
+      nodes:
+        title: Number of nodes
+        setting:
+          protocol: released
+        factors:
+          task:
+          - emnist
+          - emnist_40
+          - emnist_80
+          - cifar10
+          - cifar10_40
+          - cifar10_80
+        methods:
+        - dflaa
+        - swift
+        - ad_psgd
+        - soft_dsgd
+        - fedavg_drop
+        seeds: 3
+      heterogeneity:
+        title: Heterogeneity of the nodes' data
+        setting:
+          task: cifar10
+          protocol: released
+        factors:
+          partition.alpha:
+          - 0.1
+          - 0.5
+          - 1.0
+        methods:
+        - dflaa
+        - swift
+        - ad_psgd
+        - soft_dsgd
+        - fedavg_drop
+        analysis:
+          level: partition.alpha
+          figures:
+          - accuracy_over_time
+          - consensus_over_time
+          - accuracy_by_level
+          - paired_differences
+        seeds: 3
+      links:
+        title: Homogeneous and heterogeneous packet loss
+        setting:
+          task: cifar10
+          protocol: released
+        factors:
+          links:
+          - alike
+          - unlike
+        methods:
+        - dflaa
+        - swift
+        - ad_psgd
+        - soft_dsgd
+        - fedavg_drop
+      resnet:
+        title: A deeper network
+        setting:
+          task: cifar10_resnet
+          protocol: released
+        methods:
+        - dflaa
+        - swift
+        - ad_psgd
+        - soft_dsgd
+        - fedavg_drop
+      audit:
+        title: How much of DFL-AA's lead is the rule, the self weight, or an implementation
+          difference
+        audit: true
+        factors:
+          protocol:
+          - paper
+          - only_out_neighbours
+          - only_local_if_lossy
+          - only_rates
+          - only_fill
+          - only_cycle
+          - only_evaluation
+          - released
+          topology:
+          - random
+          - ring
+          - complete
+          links.loss:
+          - 0.1
+          - 0.5
+        methods:
+        - dflaa
+        - swift
+        - swift_adaptive
+        - ipw_only
+        - aoi_only
+        - ad_psgd
+        - soft_dsgd
+        - fedavg_drop
+        analysis:
+          control: soft_dsgd
+          figures: []
+          tables:
+          - audit
+      audit_cifar10:
+        title: The audit on CIFAR-10
+        audit: true
+        setting:
+          task: cifar10
+        factors:
+          protocol:
+          - paper
+          - only_out_neighbours
+          - only_local_if_lossy
+          - only_rates
+          - only_fill
+          - only_cycle
+          - only_evaluation
+          - only_optimiser
+          - only_parameters
+          - released
+          links.loss:
+          - 0.1
+          - 0.5
+        methods:
+        - dflaa
+        - swift
+        - swift_adaptive
+        - ipw_only
+        - aoi_only
+        - ad_psgd
+        - soft_dsgd
+        - fedavg_drop
+        analysis:
+          control: soft_dsgd
+          figures: []
+          tables:
+          - audit
+      bursty:
+        title: Losses in bursts
+        audit: true
+        factors:
+          channel:
+          - bernoulli
+          - bursty
+          links.loss:
+          - 0.1
+          - 0.5
+        methods:
+        - dflaa
+        - swift
+        - swift_adaptive
+        - ipw_only
+        - aoi_only
+        - ad_psgd
+        - soft_dsgd
+        - fedavg_drop
+    theory:
+      local_fill:
+        kind: local_fill
+        rates:
+        - 0.5
+        - 0.7
+        - 0.8
+        - 0.9
+        - 1
+        chunks: 800
+        chunk: 5
+        mean_burst: 20
+        moved: 0.2
+        repetitions: 4000
+      push_sum_drain:
+        kind: push_sum_drain
+        nodes: 20
+        degree: 4
+        rates:
+        - 0.5
+        - 0.7
+        - 0.9
+        - 1
+        rounds: 20
+        chunks: 800
+        repetitions: 200
+      inverse_weighting:
+        kind: inverse_weighting
+        ages:
+        - 0
+        - 0.5
+        - 1
+        - 2
+        rates:
+        - 0.3
+        - 0.5
+        - 0.7
+        - 0.9
+        - 1
+        tau: 5
+        beta: 0.05
+        chunks: 800
+        repetitions: 2000
+      reception_rate:
+        kind: reception_rate
+        rate: 0.8
+        betas:
+        - 0.01
+        - 0.02
+        - 0.05
+        - 0.1
+        - 0.2
+        - 0.3
+        chunks: 799
+        messages: 1000
+        repetitions: 200
+        wider: 5
+      message_age:
+        kind: message_age
+        nodes: 20
+        degree: 4
+        cycle: true
+        levels:
+        - - 0.5
+          - 1.0
+          - 2.0
+        - - 0.5
+          - 1.0
+          - 3.5
+        - - 0.2
+          - 1.0
+          - 5.0
+        published:
+        - 1.09
+        - 1.38
+        - 1.96
+        time: 1000
+        graphs: 100
+    results:
+      table_3:
+        label: Table III
+        title: Accuracy, loss and AUC of 20 nodes by packet loss
+        experiment: loss
+        table:
+          rows:
+          - task
+          - method
+          columns:
+          - links.loss
+          metrics:
+          - test
+          - loss
+          - AUC
+          digits: 2
+        note: Our copy of the paper has this table's caption but not its cells. So
+          the arrangement is ours, and the published values are those that the text
+          states or that follow from its differences.
+      figure_4:
+        title: Accuracy of 20 nodes over virtual time, by packet loss
+        experiment: loss
+        figure:
+          rows:
+          - task
+          columns:
+          - links.loss
+      figure_5:
+        title: Consensus distance of 20 nodes over virtual time, by packet loss
+        experiment: loss
+        figure:
+          rows:
+          - task
+          columns:
+          - links.loss
+          metrics:
+          - consensus_distance
+          log:
+          - consensus_distance
+      figure_6:
+        title: Accuracy and consensus distance by the number of nodes, at 10 % packet
+          loss
+        experiment: nodes
+        figure:
+          rows:
+          - metric
+          columns:
+          - task
+          wrap: 3
+          metrics:
+          - accuracy
+          - consensus_distance
+          log:
+          - consensus_distance
+          labels:
+            emnist: EMNIST, 20 nodes
+            cifar10: CIFAR-10, 20 nodes
+        note: The published curves for 20 nodes are those of Figure 4. We have none
+          for 40 or 80 nodes.
+      table_4:
+        label: Table IV
+        title: Accuracy, loss and AUC of 20 nodes by topology, at 10 % packet loss
+        experiment: topology
+        table:
+          rows:
+          - task
+          - method
+          columns:
+          - topology
+          metrics:
+          - test
+          - loss
+          - AUC
+          digits: 2
+        note: Our copy of the paper has this table's caption but not its cells. So
+          the arrangement is ours, and the published values are those that the text
+          states or that follow from its differences.
+      figure_7:
+        title: Accuracy and consensus distance on CIFAR-10 with less heterogeneous
+          data, at 10 % packet loss
+        experiment: heterogeneity
+        where:
+          partition.alpha:
+          - 0.5
+          - 1.0
+        figure:
+          rows:
+          - partition.alpha
+          columns:
+          - metric
+          metrics:
+          - accuracy
+          - consensus_distance
+          log:
+          - consensus_distance
+      figure_8:
+        title: Accuracy and consensus distance on CIFAR-10 with unequal links, and
+          with ResNet-18
+        experiment:
+        - links
+        - resnet
+        where:
+          links: unlike
+        figure:
+          rows:
+          - experiment
+          columns:
+          - metric
+          metrics:
+          - accuracy
+          - consensus_distance
+          log:
+          - consensus_distance
+          labels:
+            links: links that lose 5 to 50 % of the packets
+            resnet: ResNet-18, 10 % packet loss
+      table_5:
+        label: Table V
+        title: DFL-AA on EMNIST by the time constant τ, at 10 % packet loss
+        experiment: tau
+        methods:
+        - dflaa
+        table:
+          rows:
+          - rule.tau
+          metrics:
+          - test
+          - loss
+          - AUC
+          - age
+          digits: 2
+          published:
+            age: 1.09
+        note: Our copy of the paper lacks this table's cells, so the published values
+          are those that its text states or implies. Its mean ages were taken at t
+          = 1000 s, when nearly all messages are at their oldest. Ours are taken at
+          the last evaluations and are lower; the theory check message_age compares
+          them at the same moment.
+      table_6:
+        label: Table VI
+        title: DFL-AA on EMNIST by the level of staleness, at 10 % packet loss and
+          τ = 5
+        experiment: staleness
+        methods:
+        - dflaa
+        table:
+          rows:
+          - speeds
+          metrics:
+          - age
+          - test
+          - loss
+          - AUC
+          digits: 2
+          published:
+            age:
+            - 1.09
+            - 1.38
+            - 1.96
+        note: Our copy of the paper lacks this table's cells, so the published values
+          are those that its text states or implies. Its mean ages were taken at t
+          = 1000 s, when nearly all messages are at their oldest. Ours are taken at
+          the last evaluations and are lower; the theory check message_age compares
+          them at the same moment.
+      figure_9:
+        title: The estimate of a link's reception rate by the forgetting factor β
+        theory: reception_rate
+        note: The estimate does not depend on the models, so the link is simulated
+          without training.
+only:
+- papers
+local_names:
+  emnist: emnist_bymerge_test.npz
+left_out:
+- dflaa/loss
+- dflaa/protocols
+- dflaa/ablation
+- dflaa/ablation_unequal
+- dflaa/soft_dsgd
+- dflaa/epochs
+- dflaa/topology
+- dflaa/tau
+- dflaa/staleness
+- dflaa/nodes
+- dflaa/heterogeneity
+- dflaa/links
+- dflaa/resnet
+- dflaa/audit
+- dflaa/audit_cifar10
+- dflaa/bursty
