@@ -93,6 +93,13 @@ def test_after_ctrl_c_the_job_is_waited_for_and_the_server_starts_again(run, tmp
     assert run("") == 0
 
 
+@pytest.mark.parametrize("options", ["", "background_thread:true,narenas:2"], ids=["default", "the user's options"])
+def test_the_server_has_one_thread_after_importing_pyarrow(run, monkeypatch, capfd, options):
+    monkeypatch.setenv(fork_server.ARROW_ALLOCATOR, options)
+    assert run("import psutil, pyarrow\nprint(psutil.Process().parents()[1].num_threads())") == 0
+    assert capfd.readouterr() == ("1\n", "")
+
+
 def test_the_switch_turns_forking_off(monkeypatch):
     monkeypatch.setenv(fork_server.SWITCH, "0")
     assert not fork_server.is_available()

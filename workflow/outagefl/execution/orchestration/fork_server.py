@@ -42,6 +42,8 @@ ONE_THREAD = dict.fromkeys(
     ],
     "1",
 )
+# The options of the allocator in pyarrow, which by default starts a thread when pyarrow is imported.
+ARROW_ALLOCATOR = "JE_ARROW_MALLOC_CONF"
 # Slow modules that a script imports only while it runs. The server also imports those at the top of the script.
 # A module that is missing here costs time, and changes no result.
 _READING = ("pyarrow.parquet", "pyarrow.dataset", "pyarrow.acero", "pyarrow.pandas_compat")
@@ -119,12 +121,17 @@ class ForkServer:
             self._running = None
         if not self._running:
             ours, theirs = socket.socketpair()
-            # PYTHONSAFEPATH keeps the files in this folder from hiding modules of the same names.
-            environment = {**os.environ, **ONE_THREAD, "PYTHONSAFEPATH": "1"}
             with theirs:
-                process = subprocess.Popen([sys.executable, __file__], stdin=theirs.fileno(), env=environment)
+                process = subprocess.Popen([sys.executable, __file__], stdin=theirs.fileno(), env=_server_environment())
             self._running = process, ours
         return self._running[1]
+
+
+def _server_environment() -> dict[str, str]:
+    """Return an environment in which imports start no thread, whose locks a fork could inherit while they are held."""
+    allocator = ",".join(filter(None, [os.environ.get(ARROW_ALLOCATOR), "background_thread:false"]))
+    # PYTHONSAFEPATH keeps the files in this folder from hiding modules of the same names.
+    return {**os.environ, **ONE_THREAD, ARROW_ALLOCATOR: allocator, "PYTHONSAFEPATH": "1"}
 
 
 def serve() -> None:
