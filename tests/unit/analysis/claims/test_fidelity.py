@@ -8,6 +8,7 @@ import numpy as np
 import pytest
 
 from outagefl.analysis.claims.fidelity import OWN_SETTINGS, FullExperiment, theory_check_fidelity
+from outagefl.data.notes import NoteKind
 from outagefl.study.config import load, read_yaml
 from outagefl.study.expand import analysis_of, experiment_runs
 from outagefl.study.unpublished import without_mark
@@ -158,3 +159,20 @@ def test_saying_how_a_file_is_written_is_no_difference_unless_the_study_says_oth
     trace = {"kind": "custom", "online": ["idle"]}
     study = {"theory": {"check": {"availability": {"trace": trace}}}}
     assert theory_check_fidelity({"availability": {"trace": trace | option}}, "check", study).level == level
+
+
+def test_stand_in_data_judge_a_comparison_at_the_full_setting_but_no_accuracy_of_one_method(tmp_path):
+    reference = full("sfg", "outages")
+    levels = reference.members[0].factors
+    specs = {run.method: run.spec for run in reference.members if run.factors == levels}
+    runs = replace(experiment(tmp_path, {"dfedavg": 0, "sfg_cut": 0.04}, settings=[levels]), full=reference)
+    note = {"kind": NoteKind.STAND_IN.value, "text": "recompressed images"}
+    for run in runs.index.itertuples():
+        record = {"spec": specs[run.method], "data_note": note["text"], "data_notes": [note], **TIMES}
+        (tmp_path / run.run / "run.json").write_text(json.dumps(record))
+    value = {"says": "about", "within": 3, "unit": "%", "statistic": {"kind": "value", "method": "sfg_cut"}}
+    claims = {"Gain": gain(where=levels, scale="paper"), "Value": gain(54.0, where=levels, scale="paper", **value)}
+    found = table(claims, runs, scale="paper")
+    assert list(found.loc["Gain", ["fidelity", "verdict"]]) == ["reduced", "reproduced"]
+    assert found.loc["Value", "verdict"] == "not run at this scale"
+    assert "recompressed images" in found.loc["Value", "note"]

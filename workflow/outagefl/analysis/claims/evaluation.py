@@ -223,6 +223,15 @@ def _has_full_schedule(claim: Claim, experiment: Experiment | None) -> bool:
     return all(experiment.fidelity(claim, part, name).level in (AS_PUBLISHED, REDUCED) for name, part in by_protocol)
 
 
+def _admits(claim: Claim, fidelity: Fidelity) -> bool:
+    """Return whether reduced runs may judge a claim about the full setting.
+
+    Stand-in data shift the accuracy of all runs. That could change the answer about a method's own value, but it
+    largely cancels in a comparison of runs on the same data.
+    """
+    return fidelity.full_settings and claim.statistic["kind"] != "value"
+
+
 def _analyse(
     claim: Claim, result: ClaimResult, experiment: Experiment, index: pd.DataFrame, comparisons: Comparisons
 ) -> _AnalysedClaim:
@@ -235,7 +244,7 @@ def _analyse(
     if missing:
         raise InsufficientDataError(f"{missing} of {claim.experiment} here")
     fidelity = experiment.fidelity(claim, runs, result.protocol)
-    if claim.scale == FULL_SCALE and fidelity.level == REDUCED:
+    if claim.scale == FULL_SCALE and fidelity.level == REDUCED and not _admits(claim, fidelity):
         raise InsufficientDataError(f"needs the full setting, but has {fidelity.differences}")
     result = _with_fidelity(result, fidelity)
     result = _check_preconditions(claim, result, experiment, runs, comparisons)

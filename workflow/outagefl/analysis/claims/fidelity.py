@@ -93,12 +93,14 @@ class Difference:
         words: The description for readers.
         coverage: If only some of a claim's settings were run, their number and the number of all its settings.
         own_settings: Whether this is the caveat that the paper gives no settings.
+        stand_in: Whether this says that the data stand in for the paper's.
     """
 
     level: str
     words: str
     coverage: tuple[int, int] | None = None
     own_settings: bool = False
+    stand_in: bool = False
 
 
 @dataclass(frozen=True)
@@ -110,12 +112,14 @@ class Fidelity:
         differences: The descriptions of all differences, separated by semicolons.
         coverage: If only some of a claim's settings were run, their number and the number of all its settings.
         own_settings: Whether the paper gives no settings. If so, that caveat is the last of the differences.
+        full_settings: Whether the settings that were run are the paper's, apart from data that stand in for its own.
     """
 
     level: str = ""
     differences: str = ""
     coverage: tuple[int, int] | None = None
     own_settings: bool = False
+    full_settings: bool = False
 
     @classmethod
     def of(cls, differences: Iterable[Difference]) -> "Fidelity":
@@ -126,6 +130,7 @@ class Fidelity:
             differences="; ".join(each.words for each in ordered),
             coverage=next((each.coverage for each in ordered if each.coverage), None),
             own_settings=any(each.own_settings for each in ordered),
+            full_settings=all(each.level == AS_PUBLISHED or each.stand_in or each.coverage for each in ordered),
         )
 
 
@@ -204,7 +209,8 @@ class FullExperiment:
             words = f"scored on the {last_rounds(tail)} instead of the {last_rounds(full_tail)}"
             differences.append(Difference(REDUCED, words))
         for note in typed_notes(data_note):
-            differences.append(Difference(REDUCED if marks_stand_in(note) else AS_PUBLISHED, note.text))
+            stand_in = marks_stand_in(note)
+            differences.append(Difference(REDUCED if stand_in else AS_PUBLISHED, note.text, stand_in=stand_in))
         return Fidelity.of([*differences, *_caveats(self.settings)])
 
 
