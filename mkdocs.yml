@@ -39,6 +39,7 @@ nav:
       - config/README.md
   - Explanation:
       - docs/evidence/README.md
+      - docs/evidence/design.md
       - docs/explanation/sfg.md
       - docs/explanation/dflaa.md
       - docs/explanation/fedswe.md
