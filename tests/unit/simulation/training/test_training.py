@@ -100,23 +100,20 @@ def test_a_row_holds_parameters_then_running_statistics() -> None:
     assert torch.equal(row, expected.detach())
 
 
-def test_a_network_works_on_its_flat_state() -> None:
-    """Two SGD steps with BatchNorm equal those of torch's optimiser on a network of its own."""
-    torch_way, network = with_batch_norm(), FlatNetwork(with_batch_norm())
-    network.state.copy_(FlatNetwork(torch_way).state)
-    before = network.state.clone()
-    optimizer = torch.optim.SGD(torch_way.parameters(), lr=0.1)
-    images = torch.randn(2, 16, 2, 8, 8, generator=torch.Generator().manual_seed(0))
-    labels = torch.arange(16) % 3
-    for batch in images:
-        optimizer.zero_grad()
-        cross_entropy(torch_way(batch), labels).backward()
-        optimizer.step()
-        network.gradient.zero_()
-        cross_entropy(network.module(batch), labels).backward()
-        network.trained.sub_(0.1 * network.gradient)
-    torch.testing.assert_close(network.state, FlatNetwork(torch_way).state)
-    assert not torch.equal(network.state[-8:], before[-8:])
+def test_a_network_copies_a_row_in_and_out_and_shares_no_memory_with_it() -> None:
+    network = FlatNetwork(with_batch_norm())
+    start = network.state.clone()
+    row, stored = start + 1, torch.empty_like(start)
+    network.load(row)
+    tensors = [*network.module.parameters(), *network.module.buffers()]
+    assert torch.equal(torch.cat([tensor.flatten() for tensor in tensors]), row)
+    assert all(tensor.untyped_storage().nbytes() == tensor.nbytes for tensor in tensors)
+    network.module(torch.randn(16, 2, 8, 8))
+    network.store(stored)
+    assert torch.equal(stored[:-8], row[:-8])
+    assert not torch.equal(stored[-8:], row[-8:])
+    assert torch.equal(row, start + 1)
+    assert torch.equal(network.state, start)
 
 
 @given(

@@ -57,43 +57,33 @@ class Buffers:
         names |= {each.name for each in every if id(each.owner) in layers and _fits_row(each.tensor)}
         self._changing = [each for each in every if each.name in names]
         self._constant = [(each, each.tensor.clone()) for each in every if each.name not in names]
-        self._views: Sequence[Tensor] = ()
+        self._shapes = [each.tensor.shape for each in self._changing]
         self.changing = {each.name: each.tensor for each in self._changing}
 
-    def attach(self, views: Sequence[Tensor]) -> None:
-        """Set the parts of the network's row that hold the changing buffers. Those in float32 become these views."""
-        self._views = views
-        for buffer, view in zip(self._changing, views, strict=True):
-            if buffer.tensor.dtype == view.dtype:
-                buffer.tensor.data = view
-
-    def load(self) -> None:
-        """Set the buffers from the network's row."""
-        for buffer, view in zip(self._changing, self._views, strict=True):
+    def load(self, values: Sequence[Tensor]) -> None:
+        """Set the changing buffers to copies of their parts of a row."""
+        for buffer, value in zip(self._changing, values, strict=True):
             buffer.put_back()
-            if buffer.tensor.dtype == view.dtype:
-                buffer.tensor.data = view
-            else:
-                buffer.tensor.copy_(view if buffer.tensor.is_floating_point() else view.round())
+            rounded = value if buffer.tensor.is_floating_point() else value.round()
+            buffer.tensor.data = rounded.to(buffer.tensor.dtype, copy=True)
 
-    def store(self) -> None:
-        """Write the buffers into the network's row.
+    def current(self) -> list[Tensor]:
+        """Return the changing buffers as training has left them.
 
         Raises:
             NetworkError: A buffer has changed in a way that the row cannot hold, and would leak to the next client.
         """
-        for buffer, view in zip(self._changing, self._views, strict=True):
-            if buffer.current.shape != view.shape:
+        for buffer, shape in zip(self._changing, self._shapes, strict=True):
+            if buffer.current.shape != shape:
                 found = tuple(buffer.current.shape)
-                raise NetworkError(f"buffer {buffer.name} has become {found}; expected its shape {tuple(view.shape)}")
-            if buffer.current.data_ptr() != view.data_ptr():
-                view.copy_(buffer.current.detach())
+                raise NetworkError(f"buffer {buffer.name} has become {found}; expected its shape {tuple(shape)}")
         for buffer, value in self._constant:
             if not _are_equal(buffer.current, value):
                 raise NetworkError(
                     f"buffer {buffer.name} changed in training, but no buffer of its layer did in the first "
                     f"{TRIAL_STEPS} steps; expected one that changes in every step, such as a count of the steps"
                 )
+        return [buffer.current for buffer in self._changing]
 
 
 def _changed_by_training(module: nn.Module, buffers: Sequence[_Buffer], samples: Tensor) -> list[_Buffer]:

@@ -25,6 +25,7 @@ from outagefl.study.spec import Training
 
 BACKENDS = ("auto", "autograd")  # what a user can ask for
 NUMBERS_IN_CACHE = 1 << 22  # convolutions are slower when a layer's output has more numbers
+NUMBERS_ON_GPU = 1 << 26  # in a layer's output: 256 MiB, which keep any GPU busy
 TRIAL_SAMPLES = 3  # a network is tried on so many before training
 MOST_IMAGES = 1 << 10  # to measure at once; more are no faster, however small the network is
 
@@ -77,7 +78,7 @@ class LocalTrainer:
             feed=self._feed,
             dropout=self._dropout,
             numbers=trained_in(self.options.precision, device),
-            at_once=images_at_once(module, samples) if device.type == "cpu" else MOST_IMAGES,
+            at_once=images_at_once(module, samples),
             evaluation_seed=torch_seed(seed, "evaluation") // 2,  # leaves room for a batch's offset
         )
         self._autograd = Autograd(setup)
@@ -207,6 +208,7 @@ def _check_samples(data: ImageData, options: Training) -> None:
 
 
 def images_at_once(module: nn.Module, image: Tensor) -> int:
-    """How many samples like those in ``image`` to measure at once so that every layer's output fits the cache."""
+    """How many samples like those in ``image`` to measure at once so that no layer's output is too large."""
     widest = max([image[0].numel(), *(numbers for _, _, numbers in layers_met(module, image))])
-    return min(max(NUMBERS_IN_CACHE // widest, 1), MOST_IMAGES)
+    most = NUMBERS_IN_CACHE if image.is_cpu else NUMBERS_ON_GPU
+    return min(max(most // widest, 1), MOST_IMAGES)

@@ -7,6 +7,7 @@ module. All clients share them, so they cost no memory per client, and no rule o
 
 import logging
 from collections.abc import Iterable
+from functools import cached_property
 from typing import Any
 
 import torch
@@ -102,64 +103,63 @@ def layers_met(module: nn.Module, image: Tensor) -> list[tuple[nn.Module, torch.
 
 
 class FlatNetwork:
-    """One network whose state and gradients are flat tensors, for training and evaluating one model at a time.
+    """An ordinary network, and the copies between its tensors and a client's row.
 
-    A client's row is copied in with ``load`` and back with ``store``, so its results cannot depend on where the row
-    lies in memory.
+    No tensor of the network is a view of a row. GPU libraries expect each to be aligned as PyTorch allocates it, and
+    a client's results must not depend on where its row lies in memory.
 
     Attributes:
         module: The network.
-        parameters: Its trainable parameters, which are views of ``trained``.
-        state: The current row, float32 (d,).
+        parameters: Its trainable parameters.
+        state: The row that the network was built with, float32 (d,). Neither ``load`` nor training changes it.
         trained: The first p numbers of ``state``, which are the trainable parameters.
-        gradient: Their gradient, (p,).
     """
 
     def __init__(self, module: nn.Module, samples: Tensor | None = None) -> None:
         """Flatten a network. A batch of ``samples`` shows which buffers change; without one, all are assumed to."""
         self.module = module
+        named = {name: each for name, each in module.named_parameters() if each.requires_grad and not is_lazy(each)}
+        self.parameters = list(named.values())
+        for parameter in self.parameters:  # it may overlap with another one, or have gaps
+            parameter.data = parameter.data.clone(memory_format=torch.contiguous_format)
         for layer in module.modules():
             if isinstance(layer, _BatchNorm) and layer.momentum:  # it never reads the count, which takes time to keep
                 layer.register_buffer("num_batches_tracked", None)
-        named = {name: each for name, each in module.named_parameters() if each.requires_grad and not is_lazy(each)}
-        self.parameters = list(named.values())
+            if isinstance(layer, nn.RNNBase):
+                layer.flatten_parameters()  # as cuDNN wants them
         self._buffers = Buffers(module, samples)
         self._tensors: dict[str, Tensor] = named | self._buffers.changing
-        self.state = torch.cat([tensor.detach().flatten().float() for tensor in self._tensors.values()])
-        self._views = parts(self.state, self._tensors.values())
-        for parameter, view in zip(self.parameters, self._views, strict=False):
-            parameter.data = view
-        self._buffers.attach(self._views[len(self.parameters) :])
+        self.state = flattened(self._tensors.values())
         self.trained = self.state[: sum(parameter.numel() for parameter in self.parameters)]
-        self.gradient = torch.zeros_like(self.trained)
-        self._gradients = parts(self.gradient, self.parameters)
-        for parameter, gradient in zip(self.parameters, self._gradients, strict=True):
-            parameter.grad = gradient
+
+    @cached_property
+    def gradient(self) -> Tensor:
+        """Room for a flat gradient, (p,), for back ends that compute one."""
+        return torch.zeros_like(self.trained)
 
     def load(self, row: Tensor) -> None:
-        """Make a row (d,) the network's state."""
-        self.state.copy_(row)
-        self._buffers.load()
+        """Copy a row (d,) into the network's parameters and buffers."""
+        views = parts(row, self._tensors.values())
+        with torch.no_grad():
+            for parameter, view in zip(self.parameters, views, strict=False):
+                parameter.copy_(view)
+            self._buffers.load(views[len(self.parameters) :])
 
     def store(self, row: Tensor) -> None:
-        """Copy the network's state into a row (d,)."""
-        self._buffers.store()
-        row.copy_(self.state)
-
-    def backpropagate(self, loss: Tensor) -> list[int]:
-        """Write the gradient of a loss into ``gradient``, and return the indices of the parameters that it lacks."""
-        for parameter, view in zip(self.parameters, self._views, strict=False):
-            parameter.grad = None
-            if parameter.data_ptr() != view.data_ptr():  # the forward pass replaced it, as cuDNN's LSTM may
-                parameter.data = view.copy_(parameter.data)
-        loss.backward()
-        found = [torch.zeros_like(each) if each.grad is None else each.grad.to_dense() for each in self.parameters]
-        torch._foreach_copy_(self._gradients, found)
-        return [index for index, each in enumerate(self.parameters) if each.grad is None]
+        """Copy the network's parameters and buffers into a row (d,)."""
+        tensors = [*self.parameters, *self._buffers.current()]
+        with torch.no_grad():
+            for view, tensor in zip(parts(row, self._tensors.values()), tensors, strict=True):
+                view.copy_(tensor)
 
     def views(self, rows: Tensor) -> dict[str, Tensor]:
         """Return the state of k networks by name, as views (k, …) of their ``rows`` (k, d)."""
         return dict(zip(self._tensors, parts(rows, self._tensors.values()), strict=True))
+
+
+def flattened(tensors: Iterable[Tensor]) -> Tensor:
+    """Return a copy of the tensors' numbers, one tensor after the other, in float32."""
+    return torch.cat([tensor.detach().flatten().float() for tensor in tensors])
 
 
 def parts(flat: Tensor, like: Iterable[Tensor]) -> list[Tensor]:

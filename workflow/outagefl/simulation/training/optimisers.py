@@ -1,12 +1,15 @@
-"""The optimisers of local training: torch's own arithmetic on all parameters as one flat tensor.
-
-Each calls the operation that the optimiser of the same name in ``torch.optim`` ends with. For a small network the way
-there takes as long as the operation.
+"""The optimisers of local training: torch's own arithmetic, on memory that the caller keeps.
 
 An optimiser's memory belongs to the client, not to the network. It is the ``state``, float32 (s, d): s numbers for each
 parameter, all zero before the first step. The caller also passes how many steps came before.
 
-A step goes down the gradient for k models at once: it changes k parameters (d,) and states (s, d) in place.
+``step`` goes down the gradient for k models at once: it changes k flat parameters (d,) and states (s, d) in place. It
+calls the operation that the fused optimiser in ``torch.optim`` ends with, since for a small network the way there takes
+as long as the operation.
+
+``step_network`` takes the separate tensors of one network, and calls the function that ``step`` of the class in
+``torch.optim`` calls. A GPU gets that function's default implementation, and a CPU the fused one. The classes
+themselves import torch's compiler, which costs every job seconds.
 """
 
 from collections.abc import Callable, Sequence
@@ -15,6 +18,8 @@ from typing import ClassVar, TypeAlias
 
 import torch
 from torch import Tensor
+from torch.optim.adam import adam
+from torch.optim.sgd import sgd
 
 from outagefl.study.spec import Training
 
@@ -62,6 +67,23 @@ class Sgd:
             is_first_step=False,
         )
 
+    def step_network(
+        self, parameters: list[Tensor], gradients: list[Tensor], state: list[list[Tensor]], rate: float, done: int
+    ) -> None:
+        """Take a step. ``state`` has s lists, each with a tensor like every parameter."""
+        sgd(
+            parameters,
+            gradients,
+            [*state[0]] if self.momentum else [None] * len(parameters),
+            fused=(parameters[0].is_cpu and self != DESCENT) or None,
+            weight_decay=self.weight_decay,
+            momentum=self.momentum,
+            lr=rate,
+            dampening=0,
+            nesterov=self.nesterov,
+            maximize=False,
+        )
+
 
 DESCENT = Sgd()  # without memory
 
@@ -87,6 +109,27 @@ class Adam:
             beta1=0.9,
             beta2=0.999,
             lr=learning_rate,
+            weight_decay=self.weight_decay,
+            eps=1e-8,
+            maximize=False,
+        )
+
+    def step_network(
+        self, parameters: list[Tensor], gradients: list[Tensor], state: list[list[Tensor]], rate: float, done: int
+    ) -> None:
+        """Take a step. ``state`` has s lists, each with a tensor like every parameter."""
+        adam(
+            parameters,
+            gradients,
+            state[0],
+            state[1],
+            [],
+            list(torch.full((len(parameters),), float(done))),
+            fused=parameters[0].is_cpu or None,
+            amsgrad=False,
+            beta1=0.9,
+            beta2=0.999,
+            lr=rate,
             weight_decay=self.weight_decay,
             eps=1e-8,
             maximize=False,

@@ -3,14 +3,18 @@
 ``float32`` is what it says: torch's switches for TF32, which are partly on by default, are off. ``tf32`` rounds the
 factors of matrix products and convolutions to 10 bits of mantissa; a CPU knows no such thing and computes in float32.
 ``bf16`` trains the layers in bfloat16 where torch's autocast holds that to be safe, and evaluates as ``tf32`` does.
-On a CPU, dense networks that the compiled back end knows stay in float32. Models, losses, optimisers, clipping and
-mixing are float32 in any case.
+On a CPU, dense networks that the compiled back end knows stay in float32, and so do recurrent layers on a GPU. Models,
+losses, optimisers, clipping and mixing are float32 in any case.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager, nullcontext
+from functools import partial
+from typing import Any
 
 import torch
+from torch import Tensor, nn
+from torch.utils._pytree import tree_map_only
 
 
 def set_tf32(on: bool) -> None:
@@ -41,7 +45,8 @@ def in_effect(precision: str, device: torch.device, backend: str | None) -> str:
     """The precision that a back end trains in on a device, which may be finer than the one that was asked for."""
     if backend != "compiled" and trained_in(precision, device) == torch.bfloat16:
         return "bf16"
-    return "float32" if precision == "float32" or device.type == "cpu" else "tf32"
+    has_tf32 = device.type != "cpu" and torch.cuda.is_tf32_supported()
+    return "tf32" if precision != "float32" and has_tf32 else "float32"
 
 
 def forward(numbers: torch.dtype, device: torch.device) -> AbstractContextManager[object]:
@@ -50,3 +55,30 @@ def forward(numbers: torch.dtype, device: torch.device) -> AbstractContextManage
     Weights are converted each time they are used: autocast's cache would not see that rows change in place.
     """
     return nullcontext() if numbers == torch.float32 else torch.autocast(device.type, numbers, cache_enabled=False)
+
+
+@contextmanager
+def recurrent_in_float32(module: nn.Module, numbers: torch.dtype, device: torch.device) -> Iterator[None]:
+    """Within this context a network's recurrent layers ignore the lower precision of ``forward`` on a GPU.
+
+    Autocast gives cuDNN's recurrent layers float16, whichever type it was asked for. Nothing scales the loss here, so
+    small gradients would vanish.
+    """
+    is_affected = numbers != torch.float32 and device.type == "cuda"
+    layers = [layer for layer in module.modules() if isinstance(layer, nn.RNNBase)] if is_affected else []
+    own = [vars(layer).get("forward") for layer in layers]
+    for layer in layers:
+        vars(layer)["forward"] = partial(_without_autocast, layer.forward)
+    try:
+        yield
+    finally:
+        for layer, before in zip(layers, own, strict=True):
+            del vars(layer)["forward"]
+            if before is not None:
+                vars(layer)["forward"] = before
+
+
+def _without_autocast(call: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
+    args, kwargs = tree_map_only(Tensor, lambda x: x.float() if x.is_floating_point() else x, (args, kwargs))
+    with torch.autocast("cuda", enabled=False):
+        return call(*args, **kwargs)

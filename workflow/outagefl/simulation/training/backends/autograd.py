@@ -1,62 +1,87 @@
-"""The reference back end: torch's autograd and optimisers, one client after the other, for any network and device."""
+"""The plain back end, for any network and device: one client after the other, as a PyTorch tutorial trains.
 
-from collections.abc import Iterator, Sequence
+The network is an ordinary module with tensors of its own, and ``torch.optim`` takes the steps. The other back ends are
+checked against this one, so it should use PyTorch only in ways that many other programs do.
+"""
+
+import logging
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, nullcontext
+from functools import partial
 
 import torch
 from torch import Tensor, nn
 from torch.nn.functional import cross_entropy
 from torch.nn.modules.batchnorm import _BatchNorm
+from torch.nn.utils import get_total_norm
 
 from outagefl.data.global_random import seeded
-from outagefl.simulation.training.backends.interface import Backend, Ids, Pixels, Setup, Work
-from outagefl.simulation.training.network import FlatNetwork, logits_of, parts
-from outagefl.simulation.training.precision import forward, products
+from outagefl.simulation.training.backends.interface import Backend, Ids, Pixels, Setup, Term, Work
+from outagefl.simulation.training.network import flattened, logits_of, parts
+from outagefl.simulation.training.precision import forward, products, recurrent_in_float32
+
+log = logging.getLogger(__name__)
 
 
 class Autograd(Backend):
-    """Copies each client's model into the network, and back after its round."""
+    """Copies each client's model and optimiser's state into separate tensors, and back after its round."""
 
     name = "autograd"
     stacks = False
 
     def __init__(self, setup: Setup) -> None:
         self._setup = setup
+        self._at_once = setup.at_once  # images to measure; fewer once they did not fit in memory
 
     def train(self, work: Sequence[Work]) -> list[float]:
         """See ``Backend``."""
-        with products(self._setup.options.precision):
+        setup = self._setup
+        with (
+            products(setup.options.precision),
+            recurrent_in_float32(setup.network.module, setup.numbers, setup.load.device),
+        ):
             for one in work:
                 self._train_client(one)
         return sums_of(work)
 
     def measure(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids) -> Tensor:
         """See ``Backend``."""
-        totals = torch.zeros(len(rows), 2, dtype=torch.float64, device=self._setup.load.device)
-        # Not inference mode: a layer may keep a tensor that it makes here, and use it in training.
-        with torch.no_grad(), products(self._setup.options.precision):
-            for place, logits, labels in self._predictions(rows, x, y, chosen):
-                totals[place, 0] += (logits.argmax(dim=1) == labels).sum()
-                totals[place, 1] += cross_entropy(logits, labels, reduction="sum")
-        return totals / len(chosen)
+        return self._within_memory(partial(self._means, rows, x, y, chosen), len(chosen))
 
     def measure_samples(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids) -> Tensor:
         """Return for each of the n ``chosen`` samples whether a model classifies it rightly, and its loss, (2, n)."""
-        with torch.no_grad(), products(self._setup.options.precision):
-            results = [
-                torch.stack([logits.argmax(dim=1) == labels, cross_entropy(logits, labels, reduction="none")])
-                for _, logits, labels in self._predictions([row], x, y, chosen)
-            ]
-        return torch.cat(results, dim=1)
+        return self._within_memory(partial(self._each_sample, row, x, y, chosen), len(chosen))
 
-    def _predictions(
-        self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids
-    ) -> Iterator[tuple[int, Tensor, Tensor]]:
-        """For each batch and model, yield the model's place among the ``rows``, its logits and the labels."""
+    def _within_memory(self, measure: Callable[[], Tensor], images: int) -> Tensor:
+        """Measure on so many images, and start again with half as many at once whenever the GPU's memory runs out."""
+        while True:
+            tried = min(self._at_once, images)
+            try:
+                # Not inference mode: a layer may keep a tensor that it makes here, and use it in training.
+                with torch.no_grad(), products(self._setup.options.precision):
+                    return measure()
+            except torch.OutOfMemoryError:
+                if tried <= 1:
+                    raise
+            self._at_once = -(-tried // 2)
+            log.info("not enough memory to evaluate %d samples at once; continuing with %d", tried, self._at_once)
+            torch.cuda.empty_cache()
+
+    def _means(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids) -> Tensor:
+        totals = torch.zeros(len(rows), 2, dtype=torch.float64, device=self._setup.load.device)
+        for place, scores in self._scores(rows, x, y, chosen):
+            totals[place] += scores.sum(dim=1, dtype=torch.float64)
+        return totals / len(chosen)
+
+    def _each_sample(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids) -> Tensor:
+        return torch.cat([scores for _, scores in self._scores([row], x, y, chosen)], dim=1)
+
+    def _scores(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids) -> Iterator[tuple[int, Tensor]]:
+        """For each batch and model, yield the model's place among the ``rows``, and its hits and losses, (2, b)."""
         setup = self._setup
         setup.network.module.eval()
-        for start in range(0, len(chosen), setup.at_once):
-            batch = chosen[start : start + setup.at_once]
+        for start in range(0, len(chosen), self._at_once):
+            batch = chosen[start : start + self._at_once]
             images = setup.load.plain(x, batch)  # once for all models
             labels = setup.load.labels(y, batch)
             for place, row in enumerate(rows):
@@ -64,7 +89,7 @@ class Autograd(Backend):
                 # A network may draw in evaluation, too, and may change its input in place.
                 with seeded(setup.evaluation_seed + start, setup.load.device):
                     logits = _logits(setup.network.module, images.clone())
-                yield place, logits, labels
+                yield place, torch.stack([logits.argmax(dim=1) == labels, _loss(logits, labels, "none")])
 
     def _train_client(self, one: Work) -> None:
         setup = self._setup
@@ -72,25 +97,49 @@ class Autograd(Backend):
         whole = [*setup.feed.loaded(one.portion.batches, one.portion.moves), *setup.dropout.masks([one.draws()])]
         batches = zip(*(part.split(one.portion.sizes) for part in whole), strict=True)
         network.load(one.row)
+        kept = [parts(flat, network.parameters) for flat in one.state]
+        state = [list(map(_laid_out_like, network.parameters, views)) for views in kept]
         with seeded(one.seed(), setup.load.device):
             for done, (x, y, *masks) in enumerate(batches, one.steps_done):
                 # Batches are views of one tensor, so changing one in place would invalidate the others' graphs.
-                unused = self._backpropagate(x.clone(), y, masks)
-                adjust(network.gradient[None], network.trained[None], [one], setup.options.clip_norm)
-                with _unchanged(unused if one.term is None else [], network, one.state):
-                    setup.optimiser.step([network.trained], [network.gradient], [one.state], one.step_size, [done])
+                self._backpropagate(x.clone(), y, masks)
+                self._step(one, state, done)
         network.store(one.row)
+        for views, tensors in zip(kept, state, strict=True):
+            for view, tensor in zip(views, tensors, strict=True):
+                view.copy_(tensor)
 
-    def _backpropagate(self, x: Tensor, y: Tensor, masks: Sequence[Tensor]) -> list[int]:
-        """Compute the gradient of a batch's loss, and return the indices of the parameters that it did not reach."""
+    def _backpropagate(self, x: Tensor, y: Tensor, masks: Sequence[Tensor]) -> None:
+        """Give the parameters the gradient of a batch's loss. Those that it does not reach have none."""
         setup = self._setup
         module = setup.network.module
         module.train()
+        for parameter in setup.network.parameters:
+            parameter.grad = None
         single = _running_statistics_where_needed(module) if len(x) == 1 else nullcontext()
         with single, setup.dropout.using(masks, replay=True):
             with forward(setup.numbers, setup.load.device):
                 logits = _logits(module, x)
-            return setup.network.backpropagate(cross_entropy(logits.float(), y))
+            _loss(logits, y, "mean").backward()
+
+    @torch.no_grad()
+    def _step(self, one: Work, state: list[list[Tensor]], done: int) -> None:
+        """Clip the gradient, add the method's term, and take the optimiser's step.
+
+        As in PyTorch, a parameter without a gradient gets neither decay nor momentum. A term gives each a gradient.
+        """
+        every, clip_norm = self._setup.network.parameters, self._setup.options.clip_norm
+        places = [place for place, each in enumerate(every) if each.grad is not None or one.term is not None]
+        if not places:
+            return
+        parameters: list[Tensor] = [every[place] for place in places]
+        state = [[tensors[place] for place in places] for tensors in state]
+        gradients = [torch.zeros_like(each) if each.grad is None else each.grad.to_dense() for each in parameters]
+        if clip_norm is not None:
+            gradients = _clipped(gradients, clip_norm)
+        if one.term is not None:
+            gradients = _with_term(gradients, parameters, one.term)
+        self._setup.optimiser.step_network(parameters, gradients, state, one.step_size, done)
 
 
 def _logits(module: nn.Module, x: Tensor) -> Tensor:
@@ -99,14 +148,27 @@ def _logits(module: nn.Module, x: Tensor) -> Tensor:
     return logits[None] if logits.ndim == 1 else logits
 
 
-@contextmanager
-def _unchanged(indices: Sequence[int], network: FlatNetwork, state: Tensor) -> Iterator[None]:
-    """Undo the optimiser's step for parameters without a gradient. PyTorch applies no decay or momentum to them."""
-    views = [parts(flat, network.parameters) for flat in (network.trained, state)] if indices else []
-    saved = [(each[index], each[index].clone()) for each in views for index in indices]
-    yield
-    for view, value in saved:
-        view.copy_(value)
+def _loss(logits: Tensor, labels: Tensor, reduction: str) -> Tensor:
+    """The loss of training and of evaluation: its ``mean`` over a batch, or with ``none`` that of each sample."""
+    return cross_entropy(logits.float(), labels, reduction=reduction)
+
+
+def _laid_out_like(parameter: Tensor, values: Tensor) -> Tensor:
+    """Return a copy of ``values`` with the parameter's order in memory, which fused optimisers rely on."""
+    return torch.empty_like(parameter).copy_(values)
+
+
+def _clipped(gradients: list[Tensor], clip_norm: float) -> list[Tensor]:
+    """``clip_grad_norm_`` without the 1e-6 that it adds to the norm, which the other back ends do not add."""
+    factor = (clip_norm / get_total_norm(gradients)).clamp(max=1)
+    return list(torch._foreach_mul(gradients, factor))
+
+
+def _with_term(gradients: list[Tensor], parameters: list[Tensor], term: Term) -> list[Tensor]:
+    """Return the gradients of all parameters plus a method's term, which takes and returns flat tensors."""
+    flat = flattened(parameters)
+    added = parts(term(flat).to(flat).expand_as(flat), parameters)
+    return [gradient + part for gradient, part in zip(gradients, added, strict=True)]
 
 
 @contextmanager
