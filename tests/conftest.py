@@ -22,6 +22,8 @@ QUICK_WORKFLOW_TESTS = ("test_smoke.py", "test_rules.py")
 # Read by PyTorch when it is imported. More threads than cores (threads times workers) only wait for each other, and one
 # thread gives the same bits everywhere. Snakemake sets it for its jobs itself.
 os.environ["OMP_NUM_THREADS"] = "1"
+# The tests already occupy all cores, so `compare` and `outagefl run` are to find only one.
+os.environ["LOKY_MAX_CPU_COUNT"] = "1"
 
 # Snakemake asks Slurm for its configuration at every start. Where Slurm is installed and does not run, the answer would
 # take ten seconds.

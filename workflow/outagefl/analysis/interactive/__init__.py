@@ -1,1 +1,1 @@
-"""``outagefl.compare``: compare rules from Python, in one process and without Snakemake."""
+"""``outagefl.compare``: compare rules from Python, without Snakemake."""

@@ -1,14 +1,14 @@
-"""Try a rule from Python, in one process and without Snakemake: ``outagefl.compare``."""
+"""Try a rule from Python, without Snakemake: ``outagefl.compare``."""
 
 import warnings
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
-from functools import partial
-from importlib import import_module
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from numbers import Integral
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, NamedTuple
 
+import joblib
 import pandas as pd
 from matplotlib.figure import Figure
 
@@ -17,6 +17,7 @@ from outagefl.analysis import runs
 from outagefl.analysis.distinct_styles import distinct_looks
 from outagefl.analysis.drawing import theme
 from outagefl.analysis.interactive.objects import GivenObjects
+from outagefl.analysis.interactive.parallel import train_plan
 from outagefl.analysis.interactive.table import comparison_summary
 from outagefl.analysis.stats import judge
 from outagefl.analysis.styles import describe_runs
@@ -29,6 +30,7 @@ from outagefl.execution.rank.fleet import read_fleet
 from outagefl.execution.training.train_job import make_inputs, train_missing
 from outagefl.files import checksum
 from outagefl.packaged import CONFIG
+from outagefl.simulation.training.devices import resolve
 from outagefl.study import expand, tuning
 from outagefl.study.config import load
 from outagefl.study.settings import ExperimentAnalysis, ResolvedStudy, Settings
@@ -91,11 +93,15 @@ def compare(
     tune: Mapping[str, Any] | bool | None = None,
     model: Any = None,
     dataset: Any = None,
+    cores: int | None = None,
     **setting: Any,
 ) -> CompareResult:
     """Train rules of your own and methods of a study under the same outages, in short runs of scale ``quick``.
 
     A warning is issued for a rule that reads the clock or draws random numbers without a seed.
+
+    On a CPU, several runs train at once, in worker processes that get copies of your rules and model. The results do
+    not depend on the number of cores.
 
     Args:
         *rules: Functions like those in ``simulation/rules/``, for the study's engine. A rule that keeps state needs an
@@ -115,6 +121,8 @@ def compare(
         dataset: The data, in place of the study's. Besides a name or mapping as in a study, it may be a PyTorch
             ``Dataset``, arrays or tensors ``(x, y)`` or ``(x, y, users)``, a pair ``(train, test)`` of either, or
             ``Images``. Without a test part, a fifth of each user or class is held out.
+        cores: The most cores to use. The default is all that this process may use. With 1, every run trains in this
+            process, where a debugger can stop in your rule.
         **setting: Fields of a run that replace the study's, such as ``rounds=50``.
 
     Raises:
@@ -122,6 +130,7 @@ def compare(
         DataError: For a trace or data set that cannot be used, before anything is trained.
         TrainingError: If runs have failed. The message gives the reason.
     """
+    cores = _usable_cores(cores)
     name, declared = _load_study(study, {})
     local_sources = {}
     if trace is not None:
@@ -148,14 +157,24 @@ def compare(
         raise ConfigError(f"tune: {tune!r} (expected: True, or a mapping with the key space)")
     overrides = {"setting": setting, "methods": own_methods, "experiments": {TRIAL: experiment}}
     _, settings = _load_study(study, {name: _with_defaults(overrides, SHORT.get(name, {}))})
-    given = GivenObjects.of(model, dataset, setting.get("training"))
+    given = GivenObjects.of(model, dataset, setting.get("training")).with_rules(f"{settings.engine} rule", rules)
     content = _with_last_preset(settings.content, given.fields)
-    with _registered_rules(f"{settings.engine} rule", rules), given.registered(), TemporaryDirectory() as folder:
+    with given.registered(), TemporaryDirectory() as folder:
         plan = Plan(sources(CONFIG / "sources.yaml", local_sources))
         analysis = as_model(ExperimentAnalysis, expand.analysis_of(name, content, TRIAL))
-        index = _train(list(expand.experiment_runs(name, content, TRIAL)), plan, Path(folder), trace)
+        index = _train(list(expand.experiment_runs(name, content, TRIAL)), plan, Path(folder), trace, given, cores)
         with use_styles(styles_of([settings.content])):
             return _results(index, Path(folder), analysis)
+
+
+def _usable_cores(limit: object) -> int:
+    """Return the number of cores that this process may use, or ``limit`` if that is lower."""
+    available: int = joblib.cpu_count()  # it respects the affinity and a container's quota
+    if limit is None:
+        return available
+    if isinstance(limit, bool) or not isinstance(limit, Integral) or int(limit) < 1:
+        raise ConfigError(f"cores: {limit!r} (expected: a whole number above 0, or None for all)")
+    return min(int(limit), available)
 
 
 def _with_defaults(overrides: Mapping[str, Any], defaults: Mapping[str, Any]) -> dict[str, Any]:
@@ -194,23 +213,14 @@ def _with_last_preset(study: Mapping[str, Any], fields: Mapping[str, Any]) -> di
     return {**study, "presets": presets, "setting": {**study["setting"], GIVEN: GIVEN}}
 
 
-@contextmanager
-def _registered_rules(family: str, rules: Sequence[Callable[..., Any]]) -> Iterator[None]:
-    """Register functions as rules for the duration of the context, like ``components.defined``.
-
-    A function's attributes, such as ``memory``, take the place of the other definitions in a rule's module.
-    """
-    with components.defined(family, rules):
-        for rule in rules:
-            name = components.module_name(family, rule.__name__)
-            module = import_module(name)
-            step = partial(rule)
-            step.__module__ = name  # engines find a rule's other definitions through its module
-            vars(module).update({**vars(rule), str(components.FAMILIES[family][1]): step})
-        yield
-
-
-def _train(members: Sequence[expand.ExperimentRun], plan: Plan, root: Path, trace: Path | str | None) -> pd.DataFrame:
+def _train(
+    members: Sequence[expand.ExperimentRun],
+    plan: Plan,
+    root: Path,
+    trace: Path | str | None,
+    given: GivenObjects,
+    cores: int,
+) -> pd.DataFrame:
     """Train the runs in the folder ``root`` and return their index."""
     index = pd.DataFrame(
         {**run.factors, "method": run.method, "seed": run.seed, "run": plan.add_run(run.spec)} for run in members
@@ -218,8 +228,13 @@ def _train(members: Sequence[expand.ExperimentRun], plan: Plan, root: Path, trac
     index["experiment"] = describe_runs(run.spec for run in members)  # the heading of table and figures
     if needed := [name for name, source in plan.sources.items() if not source.bundled and not source.local]:
         raise ConfigError(f"{needed[0]}: only the workflow downloads data; expected what needs no download")
-    make_inputs(plan, root, "auto", {"trace": Path(trace)} if trace else {})
-    train_missing(plan.runs, root, "auto")
+    files = {"trace": Path(trace)} if trace else {}
+    if cores == 1 or resolve("auto").type != "cpu":  # a GPU trains the runs together, in batches
+        make_inputs(plan, root, "auto", files)
+        train_missing(plan.runs, root, "auto")
+    else:
+        make_inputs(replace(plan, choices={}, searches={}), root, "cpu", files)
+        train_plan(plan, root, cores, given.without_data().registered)
     return index.assign(checksum=[checksum(root / run / "metrics.parquet") for run in index["run"]])
 
 

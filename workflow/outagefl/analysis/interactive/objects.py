@@ -1,10 +1,12 @@
-"""Turn the Python objects that ``compare`` takes as ``model`` and ``dataset`` into components of a run."""
+"""Turn the Python objects that ``compare`` takes, such as rules, a model and a data set, into components of a run."""
 
 import inspect
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from copy import deepcopy
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
+from functools import partial
+from importlib import import_module
 from typing import Any, Self
 
 import numpy as np
@@ -30,15 +32,19 @@ DATASETS = (
 
 @dataclass(frozen=True)
 class GivenObjects:
-    """The model and the data set of a call of ``compare``.
+    """The user's code and data in a call of ``compare``.
+
+    Worker processes get a copy of this object and enter ``registered``, so whatever it holds is available to them.
 
     Attributes:
         fields: The fields of a run that select them, by dotted key. They must win over the study's presets.
         functions: The component that stands for each object, by family. Names and mappings need none.
+        rules: The aggregation rules, by family.
     """
 
     fields: dict[str, Any]
     functions: dict[str, Callable[..., Any]]
+    rules: dict[str, Sequence[Callable[..., Any]]] = field(default_factory=dict)
 
     @classmethod
     def of(cls, model: Any, dataset: Any, training: Any) -> Self:
@@ -66,13 +72,39 @@ class GivenObjects:
                 fields.setdefault("model", FOR_TOKENS)
         return cls(fields | {family: {"kind": each.__name__} for family, each in functions.items()}, functions)
 
+    def with_rules(self, family: str, rules: Sequence[Callable[..., Any]]) -> Self:
+        """Return these objects together with the rules of a family, such as ``gossip rule``."""
+        return replace(self, rules={**self.rules, family: rules})
+
+    def without_data(self) -> Self:
+        """Return these objects without the data set. Training reads only its prepared files, which processes share."""
+        return replace(self, functions={family: each for family, each in self.functions.items() if family != "dataset"})
+
     @contextmanager
     def registered(self) -> Iterator[None]:
         """Make the objects available as components for the duration of the context."""
         with ExitStack() as stack:
             for family, function in self.functions.items():
                 stack.enter_context(components.defined(family, [function]))
+            for family, rules in self.rules.items():
+                stack.enter_context(_registered_rules(family, rules))
             yield
+
+
+@contextmanager
+def _registered_rules(family: str, rules: Sequence[Callable[..., Any]]) -> Iterator[None]:
+    """Register functions as rules for the duration of the context, like ``components.defined``.
+
+    A function's attributes, such as ``memory``, take the place of the other definitions in a rule's module.
+    """
+    with components.defined(family, rules):
+        for rule in rules:
+            name = components.module_name(family, rule.__name__)
+            module = import_module(name)
+            step = partial(rule)
+            step.__module__ = name  # engines find a rule's other definitions through its module
+            vars(module).update({**vars(rule), str(components.FAMILIES[family][1]): step})
+        yield
 
 
 def _builder(model: Any) -> Build:

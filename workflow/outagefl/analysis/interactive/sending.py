@@ -1,0 +1,41 @@
+"""Save the user's functions, classes and objects so that another process gets them as they are now."""
+
+import sys
+import sysconfig
+from pathlib import Path
+from types import ModuleType
+
+import cloudpickle
+
+INSTALLATION_FOLDERS = frozenset({"site-packages", "dist-packages"})
+
+
+def save(content: object, file: Path) -> None:
+    """Pickle an object together with the user's code that it refers to. Errors of pickling are passed on.
+
+    cloudpickle copies what a script or a notebook defines, but only names what other modules define. The user's own
+    modules are copied too, because importing them again would lose changed variables and might read an edited file.
+    """
+    copied = cloudpickle.list_registry_pickle_by_value()
+    own = [module for name, module in list(sys.modules.items()) if name not in copied and _is_own(name, module)]
+    for module in own:
+        cloudpickle.register_pickle_by_value(module)
+    try:
+        with open(file, "wb") as stream:
+            cloudpickle.dump(content, stream)
+    finally:
+        for module in own:
+            cloudpickle.unregister_pickle_by_value(module)
+
+
+def _is_own(name: str, module: object) -> bool:
+    """Return whether a module is a Python file that belongs neither to outagefl, to Python nor to a library."""
+    if not isinstance(module, ModuleType) or name.partition(".")[0] == "outagefl":
+        return False
+    attributes = object.__getattribute__(module, "__dict__")  # a lazy module would be loaded by the usual access
+    file = attributes.get("__file__")
+    if not isinstance(file, str) or not file.endswith(".py") or attributes.get("__name__") != name:
+        return False
+    path = Path(file)
+    is_installed = not INSTALLATION_FOLDERS.isdisjoint(path.parts) or path.is_relative_to(sysconfig.get_path("stdlib"))
+    return path.is_absolute() and not is_installed
