@@ -2,7 +2,8 @@
 only: [papers]                # our audits train on request: --only audits
 # On a GPU, a job trains its runs together. 12 runs with 100 clients each are 1,200 small models at once. On a cluster with many
 # GPUs, one run per job may be faster: --config runs_per_job=1 on the command line, or config: [runs_per_job=1] in a profile.
-runs_per_job: 12
+# A CPU trains a job's runs one after another, so there each run gets a job, and with it a core, of its own.
+runs_per_job: {cpu: 1, gpu: 12}
 jobs_per_gpu: auto            # up to six, by its memory: with large networks a single job would leave the GPU idle most of the time
 hours: 6.4                    # of training, for more seeds where headline claims are open
 # On a GPU, products and convolutions have the precision of its tensor cores. By a roofline estimate that takes a third of the time, and

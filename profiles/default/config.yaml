@@ -1,6 +1,6 @@
 # How Snakemake works on this machine. Snakemake finds this file when it starts in this folder. The command line wins over it.
 
-# Number of cores. Each training job takes one.
+# Number of cores. Each training job takes one, and borrows those for which no job is waiting.
 cores: all
 
 # Start the first jobs that fit, from a hundred candidates. The default scheduler weighs all jobs against each other before

@@ -6,7 +6,7 @@
 executor: slurm
 
 # The most jobs in the queue at the same time. Where the cluster takes fewer, the others wait for their turn.
-# --cores is the number of cores of one job; every job takes one.
+# --cores is the most cores of one job. Training jobs on a CPU take several, up to 8, if there are far fewer of them than this.
 jobs: 200
 
 # How often a failed job is tried again. The second attempt gets twice the memory and time of the first, the third three times,
@@ -33,7 +33,7 @@ set-resources:
     # Slurm warns a job 120 seconds before its time limit. The job then saves the state of its runs, and the next attempt goes
     # on from there. Keep TERM without "B:". Other signals miss the training, or kill only the Snakemake process around it.
     slurm_extra: "'--signal=TERM@120'"
-    # mem_mb: 4000 * attempt # default: 2000 * attempt, on a GPU 8000 * attempt
+    # mem_mb: 4000 * attempt # default: 2000 * attempt and 250 for each further core, on a GPU 8000 * attempt
     # runtime: 120 * attempt # default: 240 * attempt
     # gpu_model: "'a100-80gb'" # with device: cuda a job has one GPU, of any model
     # gres: "'gpu:a100:1'" # for clusters that want --gres in place of --gpus; needs gpu: 0

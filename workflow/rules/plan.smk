@@ -32,11 +32,11 @@ def pipeline_of(project):
     seconds = unshared_seconds(
         plan, settings.device
     )  # as on a cluster, whose jobs have a time limit
-    return Pipeline(
-        plan,
-        jobs.plan_jobs(plan, RESULTS, jobs.size_of_jobs(settings), seconds, first),
-        result_steps(settings, plan, project.folder),
-    )
+    cache_jobs = jobs.plan_jobs(plan, RESULTS, jobs.size_of_jobs(settings), seconds, first)
+    limits = workflow.resource_settings
+    if limits.nodes:  # the setting `jobs`, which only a cluster has
+        cache_jobs = cache_jobs.with_threads(limits.nodes, limits.cores or 1)
+    return Pipeline(plan, cache_jobs, result_steps(settings, plan, project.folder))
 
 
 def plan_unselected_targets():
@@ -160,6 +160,22 @@ def gpus(wildcards):
     """Request one GPU if training uses GPUs and this job has something to train, and otherwise none."""
     has_gpu = SETTINGS["device"] == "cuda" or "gpu" in workflow.global_resources
     return int(has_gpu and bool(PIPELINE.job(wildcards.job).missing))
+
+
+def reserved_cores(wildcards):
+    """Request one core, or several for a job that can use them while a cluster has few jobs to run."""
+    return 1 if gpus(wildcards) else PIPELINE.job(wildcards.job).threads
+
+
+def training_memory(threads):
+    """Return the megabytes of a training job's first attempt. Each further thread holds one more client's batches."""
+    return 8000 if SETTINGS["device"] == "cuda" else 2000 + 250 * (threads - 1)
+
+
+def borrows_cores(wildcards, output):
+    """Return whether this job also trains on the cores that the machine has idle. The parameter is untracked."""
+    is_on_local_cpu = workflow.local_exec and not gpus(wildcards)
+    return is_on_local_cpu and PIPELINE.job(wildcards.job).can_use_threads
 
 
 def job_priority(wildcards):

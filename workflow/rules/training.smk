@@ -66,10 +66,10 @@ rule train:
     priority: job_priority
     conda:
         "../../envs/environment.yaml"
-    threads: 1
+    threads: reserved_cores
     resources:
         # A job that fails without progress asks for more in its next attempt. On Slurm, the partition's limits cap both.
-        mem_mb=lambda w, attempt: (8000 if SETTINGS["device"] == "cuda" else 2000) * attempt,
+        mem_mb=lambda w, threads, attempt: training_memory(threads) * attempt,
         runtime=lambda w, attempt: jobs.RUNTIME_MINUTES * attempt,
         gpu=gpus,
     params:
@@ -77,6 +77,7 @@ rule train:
         searches=missing_in("results/choices/"),
         entries=all_entries,
         input_files=files_read_by_runs,  # in results/inputs/ and results/choices/
+        borrows_cores=borrows_cores,  # see execution/orchestration/idle_cores.py
         device=untracked(SETTINGS["device"]),
         # A cluster gives each job a GPU of its own.
         jobs_per_gpu=untracked(1 if workflow.remote_exec else SETTINGS["jobs_per_gpu"]),

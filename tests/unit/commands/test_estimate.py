@@ -148,6 +148,17 @@ ONE = "overrides={dflaa: {experiments: {loss: {seeds: 2}, audit: null, ablation:
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("study", "is_faster"), [("sfg", True), ("dflaa", False)])
+def test_more_cores_than_jobs_shorten_the_wall_time_unless_the_engine_is_serial(
+    folder: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any, study: str, is_faster: bool
+) -> None:
+    def wall_time(cores: int) -> str:
+        command(monkeypatch, "--cores", str(cores), "--config", "scale=quick", f"studies=[{study}]", "device=cpu")
+        return re.findall(r"Wall time .*: about (.*), within", capsys.readouterr().out)[0]
+
+    assert (wall_time(32) != wall_time(512)) == is_faster
+
+
 def test_the_command_tells_what_is_missing(folder: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any) -> None:
     command(monkeypatch, "--cores", "2", "--config", "scale=quick", "studies=[dflaa]", "device=cpu", ONE)
     text = capsys.readouterr().out

@@ -8,6 +8,7 @@ import pytest
 
 from outagefl.commands.common import progress
 from outagefl.commands.common.arguments import load_config_and_plan
+from outagefl.commands.common.forecast import Forecast, Job
 from outagefl.commands.common.progress import Progress, has_recorded_costs, job_seconds
 from outagefl.conversion import as_model
 from outagefl.execution.cache.jobs import manifest
@@ -134,6 +135,28 @@ def check(tmp_path, monkeypatch):
         return shown
 
     return play
+
+
+def test_the_time_left_includes_the_cores_that_the_last_job_will_borrow():
+    """Three jobs of 1,000 s on two cores: the third has both cores, and is as fast with them as is assumed."""
+    forecast = Forecast(2)
+    forecast.jobs = {n: Job(f"train/{n}", {("kind",): 1000}, borrows_cores=True) for n in range(3)}
+    forecast.start(0, 0)
+    forecast.start(1, 0)
+    assert forecast.seconds_left(0) == pytest.approx(1000 + 550, rel=0.01)
+    for number in (0, 1):
+        forecast.report(number, 1000, {("kind",): 1000}, is_last=True)
+        forecast.end(number, 1000, has_failed=False)
+    forecast.start(2, 1000)
+    forecast.report(2, 1110, {("kind",): 200})
+    forecast.report(2, 1220, {("kind",): 400})
+    assert forecast.seconds_left(1220) == pytest.approx(330, rel=0.01)
+
+
+def test_a_job_that_borrows_no_cores_sets_the_time_left():
+    forecast = Forecast(64)
+    forecast.jobs = {n: Job(f"train/{n}", {("kind",): 1000}, borrows_cores=bool(n)) for n in range(2)}
+    assert forecast.seconds_left(0) == pytest.approx(1000, rel=0.01)
 
 
 def test_slow_preparation_of_data_says_nothing_about_training(check):

@@ -29,7 +29,7 @@ from outagefl.commands.common.missing_sources import without_missing_files
 from outagefl.commands.costs import measure_unknown, runs_and_trials
 from outagefl.conversion import accepts_mappings
 from outagefl.errors import ConfigError
-from outagefl.execution.cache.jobs import input_jobs, runs_by_job, size_of_jobs
+from outagefl.execution.cache.jobs import can_use_threads, input_jobs, runs_by_job, size_of_jobs
 from outagefl.execution.cache.plan import Plan, is_finished
 from outagefl.execution.cache.unfinished import share_left
 from outagefl.execution.costs import (
@@ -51,6 +51,7 @@ from outagefl.execution.costs import (
 from outagefl.execution.disk_use import input_bytes, run_bytes
 from outagefl.execution.gpu.sharing import MOST_JOBS
 from outagefl.execution.project import Project
+from outagefl.execution.thread_shares import speedup
 from outagefl.execution.training.search_job import progress
 from outagefl.study.settings import Settings
 
@@ -188,6 +189,17 @@ class _Work:
         """The ``totals`` of all runs, if so many jobs are ``sharing`` a modelled GPU."""
         return self._totals(self._all_jobs, {}, sharing)
 
+    def cpu_wall_seconds(self, cores: int) -> float:
+        """The time in which so many cores train the unfinished runs. Cores without a job go to the threads of runs."""
+        threaded = [job for job in self._missing_jobs if can_use_threads(self._plan.runs[job[0]])]
+        serial = [job for job in self._missing_jobs if not can_use_threads(self._plan.runs[job[0]])]
+        of_threaded, of_serial = (
+            self._totals(jobs, self._left, 1).to_dict("index")["all"] for jobs in (threaded, serial)
+        )
+        threads = max(cores / max(len(threaded), 1), 1)
+        core_seconds = of_serial["seconds"] + of_threaded["seconds"] * threads / speedup(threads)
+        return float(max(core_seconds / cores, of_serial["longest"], of_threaded["longest"] / speedup(cores)))
+
     def _totals(self, jobs: Sequence[Sequence[str]], shares: Mapping[str, float], sharing: int) -> pd.DataFrame:
         run_costs = {
             path: {
@@ -218,7 +230,7 @@ def estimate(settings: Settings, plan: Plan, cores: int) -> str:
         lines += [prices.caveat, *_modelled_wall_times(work, prices.model.chip.card.places(settings.jobs_per_gpu))]
     else:
         where = "one GPU" if on_gpu else f"{cores} core{'s' * (cores > 1)}"
-        wall_seconds = max(missing["seconds"]["all"] / (1 if on_gpu else cores), missing["longest"]["all"])
+        wall_seconds = missing["seconds"]["all"] if on_gpu else work.cpu_wall_seconds(cores)
         lines.append(f"Wall time of training on {where}: about {duration(wall_seconds)}, within a factor of two.")
     lines.append("Inputs, theory checks, tables and figures take additional minutes.")
     if plan.searches:

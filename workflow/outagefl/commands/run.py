@@ -1,4 +1,4 @@
-"""Train a single run from its specification, without Snakemake."""
+"""Train a single run from its specification, without Snakemake. On a CPU it uses all cores."""
 
 import argparse
 import json
@@ -10,6 +10,7 @@ from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.gpu.devices import one_gpu
 from outagefl.execution.provenance.records import check_format
+from outagefl.simulation.training.threads import using_threads
 from outagefl.study.resolve import (
     TUNING,
     check_spec,
@@ -90,9 +91,11 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def execute(arguments: argparse.Namespace) -> int:
     """Train the run and say where it is."""
+    import joblib  # noqa: PLC0415 (other commands need not import it)
+
     if arguments.output.exists():
         raise ConfigError(f"--output {arguments.output}: exists already; expected a new folder")
-    with one_gpu(arguments.device) as device:
+    with one_gpu(arguments.device) as device, using_threads(joblib.cpu_count()):
         run_spec(
             read_spec(arguments.spec),
             arguments.source,

@@ -21,7 +21,7 @@ RUN = "runs/study/a"
 POLICY = "Job violates accounting/QOS policy (job submit limit, size and/or time limits)"
 NEEDLESS = "the plug-in no longer needs this"
 PARTITIONS = {
-    "cpu": {"max_runtime": 300, "max_mem_mb": 8000},
+    "cpu": {"max_runtime": 300, "max_mem_mb": 8000, "max_threads": 4},
     "gpu": {"max_runtime": 480, "max_mem_mb": 16000, "max_gpu": 1},
 }
 
@@ -60,10 +60,11 @@ class Slurm:
         self.executor = kind(workflow, logging.getLogger(__name__))
 
     def submit(self, rule="train", **resources):
-        job = MagicMock(threads=1, attempt=1, restart_times=3, output=["output"], wildcards=[])
+        job = MagicMock(attempt=1, restart_times=3, output=["output"], wildcards=[])
         job.configure_mock(name=rule, params={"runs": MissingEntries({RUN: {}})}, is_group=lambda: False)
         job._resources = ResourceList(fromdict={"runtime": 240, "mem_mb": 2000} | resources)
         type(job).resources = property(lambda _: job._resources)
+        type(job).threads = property(lambda _: job._resources.get("_cores", 1))
         self.executor.run_job(job)
         return job
 
@@ -167,6 +168,14 @@ def test_jobs_stay_within_their_partition(slurm, resources, asked):
     slurm.start()
     slurm.submit(**resources)
     assert slurm.asked() == asked
+
+
+@pytest.mark.parametrize(("threads", "cpus"), [(1, 1), (3, 3), (8, 4)])
+def test_threads_are_requested_as_cpus_within_the_limit_of_the_partition(slurm, threads, cpus):
+    slurm.start()
+    slurm.submit(_cores=threads)
+    assert slurm.asked() == "cpu 240 2000"
+    assert f"--cpus-per-task={cpus}" in slurm.calls("sbatch")[0].split()
 
 
 def test_a_model_of_gpu_may_have_a_hyphen(slurm):

@@ -2,15 +2,18 @@
 
 Expected times may be wrong by any factor, so they only weigh the work. Three things are learnt separately, because
 none says anything about the others: the speed of training, the time that a training job takes to start, and the time
-of the jobs that train nothing.
+of the jobs that train nothing. Speeds are those of one thread, and the effect of borrowed cores is added to them.
 """
 
 import heapq
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from graphlib import TopologicalSorter
 from statistics import mean, median_low
+from typing import NamedTuple
+
+from outagefl.execution.thread_shares import speedup
 
 # Runs of one kind are about equally fast. Kinds that begin alike are similar: (data set, rule, scenario).
 Kind = tuple[str, ...]
@@ -39,6 +42,8 @@ class Job:
         has_reported: Whether it has made any progress since it began.
         has_ended: Whether it has finished or failed.
         has_failed: Whether it has failed.
+        borrows_cores: Whether it trains on idle cores too.
+        gained: The seconds that borrowed cores have saved it after ``since``.
     """
 
     name: str
@@ -52,6 +57,8 @@ class Job:
     has_reported: bool = False
     has_ended: bool = False
     has_failed: bool = False
+    borrows_cores: bool = False
+    gained: float = 0.0
 
     @property
     def rule(self) -> str:
@@ -148,6 +155,29 @@ class _Places:
         return self._weighted / self._weights if self._backlog_seconds >= SHORTEST_BACKLOG else 0.0
 
 
+class _Span(NamedTuple):
+    """When a job would run if every job had one thread, in seconds from now."""
+
+    start: float
+    end: float
+    borrows_cores: bool
+
+
+def _seconds_saved(spans: Iterable[_Span], cores: int) -> float:
+    """Return by how much idle cores shorten a schedule. They shorten the times in which all running jobs borrow."""
+    changes = sorted(
+        (time, step, span.borrows_cores) for span in spans for time, step in ((span.start, 1), (span.end, -1))
+    )
+    saved = before = 0.0
+    running = {True: 0, False: 0}  # the number of jobs, by whether they borrow cores
+    for time, step, borrows_cores in changes:
+        if running[True] > 0 and not running[False]:
+            saved += (time - before) * (1 - 1 / speedup(cores / running[True]))
+        running[borrows_cores] += step
+        before = time
+    return saved
+
+
 class Forecast:
     """The jobs of a workflow by number, and what their progress says about the time that is left."""
 
@@ -157,6 +187,8 @@ class Forecast:
         self._speeds = _Speeds()
         self._places = _Places()
         self._first_report: float | None = None
+        self._running: set[int] = set()
+        self._gained_until = 0.0
         self._starts: list[float] = []  # the seconds that training jobs took to start
         self._used: list[float] = []  # the share of its budget that each finished search used
         self._slowness_of_rules: defaultdict[str, list[float]] = defaultdict(list)  # of jobs that train nothing
@@ -168,8 +200,10 @@ class Forecast:
 
     def start(self, number: int, now: float) -> None:
         """Record that a job was started or submitted, perhaps for another attempt."""
+        self._add_gains(now)
+        self._running.add(number)
         job = self.jobs[number]
-        job.since = now
+        job.since, job.gained = now, 0.0
         job.is_queued = job.has_reported = job.has_ended = job.has_failed = False
         if job.work:
             self._places.begin(number, now)
@@ -186,7 +220,8 @@ class Forecast:
         new = {kind: more for kind, part in done.items() if (more := part - job.done.get(kind, 0)) > 0}
         if not new or job.since is None or now <= job.since:
             return
-        seconds = now - job.since
+        self._add_gains(now)
+        seconds = now - job.since + job.gained
         if job.has_reported:  # each job has a speed of its own too, since the nodes of a cluster differ
             self._speeds.add({(*kind, job.name): part for kind, part in new.items()}, seconds, has_start=False)
         else:
@@ -198,10 +233,13 @@ class Forecast:
                 self._speeds.add(new, seconds, has_start=True)
         self._first_report = now if self._first_report is None else self._first_report
         job.done, job.since, job.has_reported = done, now, True
+        job.gained = 0.0
 
     def end(self, number: int, now: float, *, has_failed: bool) -> None:
         """Record that a job has finished or failed."""
         job = self.jobs[number]
+        self._add_gains(now)
+        self._running.discard(number)
         self._places.end(number, now)
         if not has_failed and job.may_end_early and job.done:
             self._used.append(sum(job.done.values()) / sum(job.work.values()))
@@ -209,8 +247,17 @@ class Forecast:
             self._slowness_of_rules[job.rule].append((now - job.since) / job.seconds)
         job.since, job.has_ended, job.has_failed = None, True, has_failed
 
+    def _add_gains(self, now: float) -> None:
+        """Credit the running jobs with the time that idle cores have saved them since the last call."""
+        borrowers = [job for number in self._running if (job := self.jobs[number]).borrows_cores]
+        idle = self._cores - len(self._running)
+        for job in borrowers:
+            job.gained += (now - self._gained_until) * (speedup(1 + idle / len(borrowers)) - 1)
+        self._gained_until = now
+
     def seconds_left(self, now: float) -> float:
         """Return the time until all jobs have ended. Call it regularly, since it also watches how many jobs train."""
+        self._add_gains(now)
         left = [job for job in self.jobs.values() if not job.has_ended]
         names = {job.name for job in left}
         failed = {job.name for job in self.jobs.values() if job.has_failed}
@@ -227,6 +274,7 @@ class Forecast:
         running = [job for job in left if job.is_running]
         durations = self._training_seconds([job for job in left if job.work], now)
         ends = {job.name: durations[job.name] if job.work else self._rest_of_other(job, now) for job in running}
+        spans = [_Span(0, ends[job.name], job.borrows_cores) for job in running if job.work]
         busy_until = sorted(ends[job.name] for job in running if job.work)
         places = self._places.mean() or max(self._cores, len(busy_until))
         lanes = max(round(places), 1)
@@ -243,9 +291,10 @@ class Forecast:
             if job.work:
                 while len(busy_until) >= lanes:
                     ends[name] = max(ends[name], heapq.heappop(busy_until))
-                ends[name] += durations[name] * lanes / places
+                spans.append(_Span(ends[name], ends[name] + durations[name] * lanes / places, job.borrows_cores))
+                ends[name] = spans[-1].end
                 heapq.heappush(busy_until, ends[name])
-        return max(ends.values(), default=0.0)
+        return max(ends.values(), default=0.0) - _seconds_saved(spans, self._cores)
 
     def _training_seconds(self, jobs: list[Job], now: float) -> dict[str, float]:
         """Return the time that each training job still has to run, by name."""
@@ -258,7 +307,7 @@ class Forecast:
                 rests = {kind: _rest_of_search(job.work[kind], rest, used) for kind, rest in rests.items()}
             rest = sum(part * self._speeds.slowness((*kind, job.name)) for kind, part in rests.items())
             rest += 0 if job.has_reported else start
-            silent = now - job.since if job.since is not None else 0.0
+            silent = now - job.since + job.gained if job.since is not None else 0.0
             seconds[job.name] = max(rest - silent, rest / 10, silent - rest)  # a late job is likely to stay late
         return seconds
 

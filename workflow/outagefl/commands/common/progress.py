@@ -136,7 +136,9 @@ class Progress:
         if (runs or is_search) and event.name not in parts and sum(parts.values()):
             self._kinds[event.job] = {path: _kind_of(path, event.name) for path in parts}
             work = self._by_kind(event.job, parts)
-            self._forecast.jobs[event.job] = Job(event.name, work, needs=needs, may_end_early=is_search)
+            self._forecast.jobs[event.job] = Job(
+                event.name, work, needs=needs, may_end_early=is_search, borrows_cores=event.borrows_cores
+            )
         else:
             self._forecast.jobs[event.job] = Job(event.name, seconds=sum(parts.values()), needs=needs)
 

@@ -31,6 +31,7 @@ JOB_SECONDS = 60 * RUNTIME_MINUTES / 2
 TRAINING_PRIORITY = 1
 RESUMING_PRIORITY = 2  # the jobs of runs that train first lie between these two
 DOWNLOAD_PRIORITY = 3
+MOST_THREADS = 8  # that a job requests from a cluster; more would gain little and wait longer in the queue
 
 
 class MissingEntries(dict[str, dict[str, Any]]):
@@ -53,6 +54,8 @@ class CacheJob:
         needs: The manifests and downloads that must exist before the job starts.
         missing: The entries that the job has to make, each with the fields of its ``Run`` or ``Step``.
         priority: Its priority for Snakemake's scheduler.
+        can_use_threads: Whether it has runs to train that are faster with several threads on a CPU.
+        threads: The cores that it reserves if it trains on a CPU.
     """
 
     name: str
@@ -60,6 +63,8 @@ class CacheJob:
     needs: list[str]
     missing: dict[str, dict[str, Any]]
     priority: float = 0
+    can_use_threads: bool = False
+    threads: int = 1
 
     def missing_in(self, folder: str) -> MissingEntries:
         """Return the missing entries in a cache folder, such as ``results/inputs/partition/``."""
@@ -93,6 +98,18 @@ class Jobs:
     def lacks(self, file: str) -> bool:
         """Return whether a cached file, a key of ``maker``, still has to be made."""
         return file in map(_entry_file, self.by_name[self.maker[file]].missing)
+
+    def with_threads(self, places: int, most: int) -> "Jobs":
+        """Return these jobs for a cluster, where the training jobs share out the places that they would leave unused.
+
+        Args:
+            places: The number of jobs that the workflow may have in the queue. It never asks for more cores than that.
+            most: The most cores of one job.
+        """
+        training = sum(bool(job.missing) for name, job in self.by_name.items() if name.startswith("train/"))
+        threads = max(min(places // max(training, 1), most, MOST_THREADS), 1)
+        jobs = {name: replace(job, threads=threads) for name, job in self.by_name.items() if job.can_use_threads}
+        return replace(self, by_name=self.by_name | jobs)
 
 
 def missing_parameters(params: Any) -> dict[str, MissingEntries]:
@@ -258,7 +275,15 @@ def _cache_job(
             read.update(plan.inputs[path].needs.values())
     before = sorted({owner[path] for path in read} - {name})
     lacking = {path: missing[path] for path in entries if path in missing}
-    return CacheJob(name, sorted(entries), [*map(manifest, before), *downloads], lacking)
+    trained = [plan.runs[path] for path in lacking if path in plan.runs]
+    trained += [plan.searches[path].first[0] for path in lacking if path in plan.searches]
+    needs = [*map(manifest, before), *downloads]
+    return CacheJob(name, sorted(entries), needs, lacking, can_use_threads=any(map(can_use_threads, trained)))
+
+
+def can_use_threads(run: Run) -> bool:
+    """Return whether a run trains several clients at once on a CPU. The asynchronous engine trains one at a time."""
+    return bool(run.spec["engine"] != "events")
 
 
 def batching_key(spec: Spec) -> str:

@@ -11,6 +11,7 @@ from typing import Any
 from snakemake_interface_logger_plugins.common import LogEvent
 
 from outagefl.execution.cache.jobs import missing_parameters
+from outagefl.execution.orchestration.idle_cores import borrows_cores
 
 VARIABLE = "OUTAGEFL_EVENTS"  # a command sets this environment variable to receive events
 PREFIX = "outagefl-event "
@@ -34,6 +35,7 @@ class Event:
         reason: Snakemake's reason for running the job, as text to show.
         is_forced: Whether the job is forced, by the user or by a function of ``patches``.
         params_changed: Whether the job's tracked parameters differ from those of its last execution.
+        borrows_cores: Whether the job trains on the idle cores of the machine too.
     """
 
     kind: str
@@ -45,6 +47,7 @@ class Event:
     reason: str = ""
     is_forced: bool = False
     params_changed: bool = False
+    borrows_cores: bool = False
 
     def line(self) -> str:
         """Return the event as a line of output that ``parse`` reads."""
@@ -128,4 +131,5 @@ class _EventHandler(logging.Handler):
             reason=str(reason)[:300],
             is_forced=bool(reason.forced),
             params_changed=bool(reason.params_changed),
+            borrows_cores=borrows_cores(job),
         )

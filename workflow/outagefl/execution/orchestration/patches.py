@@ -143,8 +143,9 @@ def fork_scripts(folder: Path) -> None:
     """Run the scripts in ``folder`` in forks of one process, which has imported their libraries (``fork_server``).
 
     Snakemake starts a new interpreter for every job, and has no setting for another way. Without this patch, short jobs
-    spend most of their time on imports. A job that needs more than a plain interpreter with one thread, such as a Conda
-    environment or a shell prefix, starts as usual. So do the scripts of a user's own rules.
+    spend most of their time on imports. A job that needs more than a plain interpreter, such as a Conda environment or
+    a shell prefix, starts as usual. So do the scripts of a user's own rules. Libraries get one thread even in a job
+    that has several, because training starts its threads itself.
     """
     if not fork_server.is_available():
         return
@@ -170,10 +171,10 @@ def fork_scripts(folder: Path) -> None:
 
 
 def _is_plain(script: Any) -> bool:
-    """Return whether Snakemake would start this script with its own interpreter, one thread and nothing around it."""
+    """Return whether Snakemake would start this script with its own interpreter and nothing around it."""
     software = (script.conda_env, script.container_img, script.env_modules, script.shadow_dir)
     shell_settings = (shell._process_prefix, shell._process_suffix, script.resources.get("shell_exec"))
-    return script.threads == 1 and not any((*software, *shell_settings))
+    return not any((*software, *shell_settings))
 
 
 def extend_slurm(workflow: Any) -> None:

@@ -18,7 +18,7 @@ from outagefl.execution.cache.fingerprint import SCRIPTS
 from outagefl.execution.cache.jobs import manifest
 from outagefl.execution.gpu.devices import commit_to_gpus
 from outagefl.execution.gpu.room import require_room
-from outagefl.execution.orchestration import events, patches
+from outagefl.execution.orchestration import events, idle_cores, patches
 from outagefl.execution.orchestration.input_summary_logger import InputSummaryLogger
 from outagefl.execution.orchestration.job_log import format_error, repeat_failures
 from outagefl.execution.orchestration.pipeline import Pipeline, remove_leftovers
@@ -117,6 +117,7 @@ def _prepare_jobs(workflow: Any, project: Project, pipeline: Pipeline) -> None:
     if workflow.local_exec:
         patches.lift_rate_limit(workflow)
         patches.fork_scripts(SCRIPTS)
+        idle_cores.lend(workflow)
         if gpu_slots := commit_to_gpus(project.resolved.device, project.resolved.jobs_per_gpu):
             require_room(pipeline.plan, RESULTS, project.resolved.jobs_per_gpu)
             # Otherwise jobs that wait for a GPU would occupy cores that other jobs could use.

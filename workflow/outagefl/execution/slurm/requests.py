@@ -1,4 +1,4 @@
-"""What a job requests from Slurm: a partition, time and memory within that partition's limits, and a GPU model."""
+"""What a job requests from Slurm: a partition, cores, time and memory within its limits, and a GPU model."""
 
 from collections.abc import Mapping, Sequence
 from types import SimpleNamespace
@@ -22,12 +22,15 @@ def fit_to_partition(job: Any, partitions: Sequence[Any], actual: Mapping[str, L
         actual: The limits that Slurm reports, by partition. The lower of the declared and the reported limit applies.
     """
     declared = {each.name: Limits(each.limits.max_runtime, each.limits.max_mem_mb) for each in partitions}
+    cores = {each.name: min(each.limits.max_threads, each.limits.max_cpus_per_task) for each in partitions}
     wanted = dict(job.resources.items())
 
     def within(names: str) -> dict[str, Any]:
         limits = [known[name] for name in names.split(",") for known in (declared, actual) if name in known]
         amounts = [key for key in ("runtime", "mem_mb") if isinstance(wanted.get(key), int)]
-        return wanted | {key: int(min([wanted[key], *(getattr(each, key) for each in limits)])) for key in amounts}
+        capped = {key: int(min([wanted[key], *(getattr(each, key) for each in limits)])) for key in amounts}
+        threads = int(min([job.threads, *(cores[name] for name in names.split(",") if name in cores)]))
+        return wanted | capped | ({"_cores": threads} if threads < job.threads else {})
 
     if named := wanted.get("slurm_partition"):
         return within(str(named))
@@ -54,4 +57,4 @@ def gpu_options(job: Any) -> str:
 
 def _job_with_resources(job: Any, resources: Mapping[str, Any]) -> Any:
     """Return a stand-in for a job with other resources. It has only the attributes that the plug-in reads."""
-    return SimpleNamespace(threads=job.threads, resources=ResourceList(fromdict=resources))
+    return SimpleNamespace(threads=resources.get("_cores", job.threads), resources=ResourceList(fromdict=resources))
