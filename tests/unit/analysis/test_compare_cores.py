@@ -170,7 +170,9 @@ def test_a_users_module_is_sent_as_it_is_in_memory(tmp_path, monkeypatch):
     module.BASE = 2
     sending.save(module.rule, tmp_path / "saved")
     del sys.modules["my_rules"]
-    assert pickle.loads((tmp_path / "saved").read_bytes())() == 2
+    rule = pickle.loads((tmp_path / "saved").read_bytes())
+    assert rule() == 2
+    assert rule.__code__.co_filename == str(tmp_path / "my_rules.py")
 
 
 def test_the_data_are_not_sent(tmp_path):

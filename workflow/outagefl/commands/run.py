@@ -1,4 +1,4 @@
-"""Train a single run from its specification, without Snakemake. On a CPU it uses all cores."""
+"""Train a single run from its specification, without Snakemake."""
 
 import argparse
 import json
@@ -90,7 +90,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def execute(arguments: argparse.Namespace) -> int:
-    """Train the run and say where it is."""
+    """Train the run, on a CPU with all cores, and say where it is."""
     import joblib  # noqa: PLC0415 (other commands need not import it)
 
     if arguments.output.exists():

@@ -17,7 +17,15 @@ from typing import NamedTuple, Self
 
 import psutil
 
-from outagefl.analysis.interactive.worker import SHARES_FILE, Setup, Worker, WorkerError, save_setup, train_run
+from outagefl.analysis.interactive.worker import (
+    SHARES_FILE,
+    Setup,
+    Worker,
+    WorkerError,
+    WorkerWarning,
+    save_setup,
+    train_run,
+)
 from outagefl.errors import TrainingError
 from outagefl.execution.cache.keys import Run
 from outagefl.execution.orchestration.job_log import format_error
@@ -63,6 +71,7 @@ class Pool:
         self._is_closed = False
         self._may_start_workers = True
         self._note = ""  # a warning that the calling thread has yet to issue
+        self._warned: set[WorkerWarning] = set()
         self._free_bytes = _free_memory()
         self._bytes_before = psutil.Process().memory_info().rss
         self._unsendable = ""
@@ -163,7 +172,7 @@ class Pool:
             )
             return
         try:
-            worker = Worker(str(len(self._workers)), self._root)
+            worker = Worker(str(len(self._workers)), self._root, self._warn_once)
         except OSError as error:
             self._give_up(f"a worker process cannot be started ({error}), so fewer runs train at a time")
             return
@@ -194,6 +203,12 @@ class Pool:
                     self._changed.notify_all()
         finally:
             worker.close()
+
+    def _warn_once(self, warning: WorkerWarning) -> None:
+        with self._changed:
+            if warning not in self._warned:
+                warnings.warn_explicit(*warning)
+                self._warned.add(warning)
 
     def _give_up(self, note: str) -> None:
         """Start no more workers, and tell the user the first reason."""

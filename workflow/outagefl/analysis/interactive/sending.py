@@ -1,13 +1,24 @@
 """Save the user's functions, classes and objects so that another process gets them as they are now."""
 
+import marshal
 import sys
 import sysconfig
 from pathlib import Path
-from types import ModuleType
+from types import CodeType, ModuleType
+from typing import Any
 
 import cloudpickle
 
 INSTALLATION_FOLDERS = frozenset({"site-packages", "dist-packages"})
+
+
+class _Pickler(cloudpickle.Pickler):  # type: ignore[misc]
+    """Keeps the file names of functions, which cloudpickle drops. Errors and warnings name the user's file by them."""
+
+    def reducer_override(self, value: object) -> Any:
+        if isinstance(value, CodeType):
+            return marshal.loads, (marshal.dumps(value),)
+        return super().reducer_override(value)
 
 
 def save(content: object, file: Path) -> None:
@@ -22,7 +33,7 @@ def save(content: object, file: Path) -> None:
         cloudpickle.register_pickle_by_value(module)
     try:
         with open(file, "wb") as stream:
-            cloudpickle.dump(content, stream)
+            _Pickler(stream).dump(content)
     finally:
         for module in own:
             cloudpickle.unregister_pickle_by_value(module)

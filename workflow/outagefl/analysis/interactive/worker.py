@@ -42,8 +42,6 @@ Setup = Callable[[], AbstractContextManager[object]]
 SETUP_FILE = "setup.pickle"
 SHARES_FILE = "threads.json"
 
-_shown_warnings: dict[Any, Any] = {}  # the registry by which ``warnings`` shows a warning of all workers only once
-
 
 class WorkerError(Exception):
     """A worker cannot start or continue. Its run has not failed, and another process may train it."""
@@ -53,6 +51,15 @@ class _Reply(NamedTuple):
     """The end of a worker's start or of a run. ``cause`` says why the run has failed, and is empty if it has not."""
 
     cause: str = ""
+
+
+class WorkerWarning(NamedTuple):
+    """A warning that a worker has issued, as the arguments of ``warnings.warn_explicit``."""
+
+    text: str
+    category: type[Warning]
+    file: str
+    line: int
 
 
 def train_run(path: str, run: Run, root: Path) -> str:
@@ -73,9 +80,16 @@ class Worker:
         name: The name under which the worker looks up its number of threads.
     """
 
-    def __init__(self, name: str, root: Path) -> None:
-        """Start the process, without waiting for it. ``root`` is the folder with the inputs and the saved setup."""
+    def __init__(self, name: str, root: Path, warn: Callable[[WorkerWarning], None]) -> None:
+        """Start the process, without waiting for it.
+
+        Args:
+            name: See the attribute.
+            root: The folder with the inputs and the saved setup.
+            warn: Called with each warning of the worker.
+        """
         self.name = name
+        self._warn = warn
         self._connection, theirs = Pipe()
         command = [sys.executable, "-P", "-c", f"from {__name__} import serve; serve()"]
         environment = {**os.environ, **ONE_THREAD, "PYTHONPATH": os.pathsep.join(map(os.path.abspath, sys.path))}
@@ -120,7 +134,10 @@ class Worker:
         while not isinstance(message := self._receive(), _Reply):
             if isinstance(message, WorkerError):
                 raise message
-            message()
+            if isinstance(message, WorkerWarning):
+                self._warn(message)
+            else:
+                message()
         return message.cause
 
     def _receive(self) -> Any:
@@ -171,10 +188,10 @@ def _end_with_caller() -> None:
 
 
 def _forward_output(send: Callable[[object], None]) -> None:
-    """Send all text, log records and warnings to the calling process, each as a call that shows it there."""
+    """Send all warnings to the calling process, and all text and log records as calls that show them there."""
 
     def forward_warning(message: Warning | str, category: type[Warning], file: str, line: int, *_: object) -> None:
-        send(partial(_warn, str(message), category, file, line))
+        send(WorkerWarning(str(message), category, file, line))
 
     sys.stdout = _ForwardedText("stdout", send)
     sys.stderr = _ForwardedText("stderr", send)
@@ -207,10 +224,6 @@ class _ForwardedText(io.TextIOBase):
 
 def _print(stream: str, text: str) -> None:
     print(text, end="", file=getattr(sys, stream))
-
-
-def _warn(text: str, category: type[Warning], file: str, line: int) -> None:
-    warnings.warn_explicit(text, category, file, line, registry=_shown_warnings)
 
 
 def _log(record: logging.LogRecord) -> None:
