@@ -39,6 +39,7 @@ from outagefl.execution.cache.plan import Plan, make_input, with_needs
 from outagefl.execution.costs import ImageFacts
 from outagefl.execution.gpu.devices import one_gpu
 from outagefl.execution.gpu.sharing import Card
+from outagefl.execution.training import train_job
 from outagefl.execution.training.train_job import train_missing
 from outagefl.simulation.training.initialisation import initial_model
 from outagefl.study.settings import Settings
@@ -158,6 +159,7 @@ def print_table(arguments: argparse.Namespace) -> None:
     )
     torch.set_num_threads(1)
     torch.use_deterministic_algorithms(True)  # as every job does; here its imports take their seconds only once
+    setattr(train_job, "needs_check", lambda *_: False)  # noqa: B010 (this GPU computes nothing to compare)
     print_row(*COLUMNS)
     print_row(*["---"] * len(COLUMNS))
     for job in largest_jobs(whole, size_of_jobs(as_model(Settings, settings)), arguments.network):

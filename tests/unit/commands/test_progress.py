@@ -13,6 +13,7 @@ from select import select
 
 import pytest
 
+from outagefl import live
 from outagefl.commands.common import progress
 from outagefl.commands.common.progress import Progress
 from outagefl.execution.cache.fingerprint import PACKAGE
@@ -109,6 +110,22 @@ def test_a_job_that_fails_is_not_waited_for_unless_it_is_tried_again(clock: Cloc
     assert minutes_left(shown) == pytest.approx(130 / 60, rel=0.1)
     shown.update(Event(STARTED, 7))
     assert minutes_left(shown) == pytest.approx(250 / 60, rel=0.1)
+
+
+def test_a_warning_in_the_logs_of_running_jobs_is_shown_once(tmp_path, monkeypatch, capsys) -> None:
+    monkeypatch.chdir(tmp_path)
+    shown, view, warning = planned(), live.View(), "outagefl: warning: the model cnn trains with plain PyTorch"
+    Path("results/logs/train").mkdir(parents=True)
+    for job, name in enumerate(("sfg", "more"), 7):
+        shown.update(Event(STARTED, job))
+        log = Path(f"results/logs/train/{name}.log")
+        log.write_text(f"08:00:00 {warning}\n08:00:01 trains\n")
+        os.utime(log, (2e9, 2e9))
+    list(shown.lines())
+    shown.show_warnings(view)
+    assert capsys.readouterr().err == f"{warning}\n"
+    assert shown.read(warning, view)  # the workflow repeats it at its end
+    assert not capsys.readouterr().err
 
 
 FOLLOW = """

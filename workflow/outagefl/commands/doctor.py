@@ -8,7 +8,7 @@ check fails.
 
 import argparse
 import shutil
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import ExitStack
 
 from outagefl.commands import costs
@@ -17,13 +17,14 @@ from outagefl.commands.common.launch import Launch, add_launch, prepare
 from outagefl.commands.doctor_checks import dispatch
 from outagefl.commands.doctor_checks.agreement import check_training
 from outagefl.commands.doctor_checks.capacity import capacity, check_downloads
-from outagefl.commands.doctor_checks.protocol import NETWORKS, REPORT, Finding, Report
+from outagefl.commands.doctor_checks.protocol import NETWORKS, REPORT, TO_CHECK, Finding, Report
 from outagefl.errors import ConfigError
-from outagefl.execution.cache.jobs import size_of_jobs
+from outagefl.execution.cache.jobs import batching_key, size_of_jobs
 from outagefl.execution.cache.plan import Plan, is_finished
-from outagefl.execution.costs import COSTS, Costs, read_costs
+from outagefl.execution.costs import COSTS, Costs, ImageFacts, published_images, read_costs
 from outagefl.execution.orchestration.results_lock import check_folders
 from outagefl.files import locked, write_json
+from outagefl.study.typed_run import Spec
 
 FOLDER = RESULTS / ".doctor"  # on the file system of the results, which may be a link
 add_arguments = add_launch
@@ -57,6 +58,7 @@ def _findings(launch: Launch, plan: Plan) -> Iterator[Finding]:
     data_sets = {run.spec["dataset"]["kind"] for run in plan.runs.values()}
     unknown = sorted(name for name in data_sets if "images" not in plan.sources[name].entry)
     write_json(FOLDER / NETWORKS, costs.networks_of(plan, runs_per_job, without=unknown))
+    write_json(FOLDER / TO_CHECK, _fast_paths(plan, without=unknown))
     tiny = dispatch.tiny_project(launch.project, plan)
     status = dispatch.run_workflow(launch, tiny, FOLDER)
     file = FOLDER / REPORT
@@ -86,6 +88,12 @@ def _findings(launch: Launch, plan: Plan) -> Iterator[Finding]:
         jobs = (report.is_remote and getattr(launch.parsed, "jobs", None)) or launch.cores
         at_once = jobs * (runs_per_job if report.gpu_memory else 1)
         yield from capacity(plan, report, Costs(report.device if timed else "cpu"), at_once)
+
+
+def _fast_paths(plan: Plan, without: Collection[str]) -> list[tuple[Spec, ImageFacts]]:
+    """Return a spec and its images for each group of runs that train alike, ``without`` those on some data sets."""
+    runs = {batching_key(run.spec): run for run in costs.runs_and_trials(plan).values()}.values()
+    return [(run.spec, published_images(plan, run.spec)) for run in runs if run.spec["dataset"]["kind"] not in without]
 
 
 def format_findings(findings: Sequence[Finding]) -> str:

@@ -15,6 +15,7 @@ value    float64
 
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
+from functools import partial
 from importlib import import_module
 from pathlib import Path
 from typing import Any
@@ -30,6 +31,7 @@ from outagefl.data import image_data
 from outagefl.errors import InputError, NetworkError, OutageflError, RuleError, SelectionError
 from outagefl.simulation.engines.common import NONE, Checkpoint
 from outagefl.simulation.scenario.inputs import load_array, load_partition
+from outagefl.simulation.training.determinism import deterministically
 from outagefl.simulation.training.devices import keep_freed_memory, resolve
 from outagefl.simulation.training.precision import set_tf32
 from outagefl.simulation.training.stacked import make_trainer
@@ -57,8 +59,8 @@ def execute(
 
     The settings of torch make the results the same on every machine of a kind. One thread computes: the order of float
     additions, and so every bit of the result, is then independent of the machine's load and number of cores. On a GPU
-    torch uses deterministic algorithms and warns of an operation that has none, and TF32 is off unless
-    ``training.precision`` asks for it.
+    torch uses deterministic algorithms (see ``training.determinism``), and TF32 is off unless ``training.precision``
+    asks for it.
 
     Args:
         spec: The run's settings, with any tuned hyperparameters filled in.
@@ -73,10 +75,18 @@ def execute(
     set_tf32(False)
     torch.set_num_threads(1)
     threadpool_limits(1, "blas")  # NumPy's and SciPy's
-    deterministic = resolve(device).type != "cpu"
-    if torch.are_deterministic_algorithms_enabled() != deterministic:  # the call imports torch's compiler: two seconds
-        torch.use_deterministic_algorithms(deterministic, warn_only=True)
-    torch.utils.deterministic.fill_uninitialized_memory = False  # type: ignore[attr-defined]
+    return deterministically(resolve(device), partial(_execute, spec, files, device, report, read, checkpoint, backend))
+
+
+def _execute(
+    spec: AnyRun,
+    files: Mapping[str, Path],
+    device: str,
+    report: Callable[[int, float], None],
+    read: Callable[[str, Path], Any],
+    checkpoint: Checkpoint,
+    backend: str,
+) -> pd.DataFrame:
     run, _ = components.load("engine", {"kind": spec.engine})
     loaded = {what: read(what, path) for what, path in files.items()}
     if "probability" in loaded and not np.isfinite(loaded["probability"]).all():  # stored by an earlier release

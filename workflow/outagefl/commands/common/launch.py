@@ -121,6 +121,7 @@ class Launch:
 
         def lines() -> list[str]:
             shown = list(progress.lines())
+            progress.show_warnings(view)
             return [heading, *shown[1:]] if heading and shown else shown
 
         command = self.command(*first)

@@ -23,7 +23,7 @@ from outagefl.execution.cache.unfinished import saved_round, share_left
 from outagefl.execution.costs import UNKNOWN_WORK, CostModel, ImageFacts, trains_on_gpu
 from outagefl.execution.orchestration import events
 from outagefl.execution.orchestration.events import Event
-from outagefl.execution.orchestration.job_log import last_lines, training_progress
+from outagefl.execution.orchestration.job_log import WARNING, last_lines, training_progress, warnings_in
 from outagefl.execution.training import search_job
 from outagefl.live import View
 from outagefl.study.settings import Settings
@@ -65,6 +65,7 @@ class Progress:
         self._is_error = False
         self._is_repeat = False  # whether the current error was shown before, and the workflow repeats it at its end
         self._shown: set[str] = set()  # the first lines of the notes and errors that were shown
+        self._warnings: dict[str, bool] = {}  # a warning of the jobs → whether it was shown
         self.share = 0.0  # between 0 and 1
 
     def read(self, line: str, view: View) -> bool:
@@ -76,7 +77,12 @@ class Progress:
         if event := events.parse(line):
             self.update(event)
             return True
-        is_note = line.startswith(("outagefl: note: ", "outagefl: warning: "))
+        if line.startswith(WARNING):
+            self._is_error = False
+            self._warnings.setdefault(line, False)
+            self.show_warnings(view)
+            return True
+        is_note = line.startswith("outagefl: note: ")
         error_continues = self._is_error and not line.startswith("===")  # "===" ends the log of a failed job
         self._is_error = not is_note and (error_continues or line.startswith("outagefl: "))
         if line.startswith("outagefl: "):
@@ -88,6 +94,13 @@ class Progress:
         if is_note or self._is_error:
             view.say(line)
         return is_note or self._is_error
+
+    def show_warnings(self, view: View) -> None:
+        """Show the warnings that have appeared in the jobs' logs. Each is shown once, however many jobs repeat it."""
+        for warning, is_shown in self._warnings.items():
+            if not is_shown:
+                view.say(warning)
+                self._warnings[warning] = True
 
     def update(self, event: Event) -> None:
         """Record that a job was planned, has started or has ended."""
@@ -166,8 +179,10 @@ class Progress:
             self._forecast.report(job, time(), self._done(job), is_last=True)
 
     def _read_log(self, job: int) -> list[str]:
-        """Return the last lines of a job's log, and note the progress of the runs that they report."""
+        """Return the last lines of a job's log, and note the warnings and the progress that they report."""
         log = last_lines(self._logs[job], self._began[job])
+        for warning in warnings_in("\n".join(log)):
+            self._warnings.setdefault(warning, False)
         for name, done, rounds, _ in training_progress("\n".join(log)):
             self._trained.setdefault(job, {})[name] = self._share_trained(name, done, rounds)
         return log

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import replace
 from datetime import UTC, datetime
+from functools import partial
 from math import ceil
 from statistics import median
 from typing import Any
@@ -25,9 +26,10 @@ from outagefl.execution.costs import DeviceCosts, ImageFacts, Network, NetworkCo
 from outagefl.execution.provenance.records import processor
 from outagefl.execution.training.train_job import peak_memory_mb
 from outagefl.simulation.scenario.partitions import Partition
+from outagefl.simulation.training.determinism import deterministically
 from outagefl.simulation.training.devices import keep_freed_memory
 from outagefl.simulation.training.initialisation import initial_model
-from outagefl.simulation.training.stacked import trainer_class
+from outagefl.simulation.training.stacked import trainer_for
 from outagefl.study.spec import Training
 from outagefl.study.typed_run import AnyRun, typed_run
 
@@ -123,11 +125,14 @@ def time_network(
     keep_freed_memory()
     torch.set_num_threads(1)
     threadpool_limits(1, "blas")
-    if device.type == "cuda":
-        torch.use_deterministic_algorithms(True, warn_only=True)
-        torch.utils.deterministic.fill_uninitialized_memory = False  # type: ignore[attr-defined]
+    return deterministically(device, partial(_time_network, spec, images, runs, device, backend, data))
+
+
+def _time_network(
+    spec: AnyRun, images: ImageFacts, runs: int, device: torch.device, backend: str, data: ImageData | None
+) -> NetworkCost:
     module = initial_model(spec.model, (data or random_images(images, 1)).sample_shape, images["classes"], 0)
-    trainer_type = trainer_class(device, module)
+    trainer_type = trainer_for(device, module, backend)
     max_clients = spec.clients * runs if trainer_type.stacks else 10
     steps = _steps(spec.training, module)
     options = {**dict(spec.training), "unit": "batches", "steps": steps}

@@ -1,4 +1,7 @@
-"""Check that the doctor's training jobs agree with plain PyTorch on a CPU."""
+"""Check that the doctor's training jobs agree with plain PyTorch on a CPU.
+
+These are whole runs, so they cover what a GPU's fast and plain paths share: loading, aggregation and the GPU itself.
+"""
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
@@ -7,7 +10,7 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from outagefl.commands.doctor_checks.protocol import Finding, losses
+from outagefl.commands.doctor_checks.protocol import Finding, losses, other_way
 from outagefl.execution.cache.plan import Plan, is_finished
 
 TOLERANCE = {"float32": 0.005, "tf32": 0.02, "bf16": 0.05}  # the allowed relative error of the test loss
@@ -49,7 +52,7 @@ def compare_losses(
     text = f"{trainer}: the loss differs from the CPU reference by {gap:.3%}"
     if gap <= TOLERANCE[precision]:
         return Finding(check, "ok", text)
-    remedy = "try --config backend=autograd, or --device cpu"
+    remedy = other_way(is_plain=trainer.startswith("autograd"))
     if precision != "float32":
         remedy = "set the study's training.precision to float32 in overrides"
     return Finding(check, "failed", f"{text}; expected at most {TOLERANCE[precision]:.1%}", remedy)

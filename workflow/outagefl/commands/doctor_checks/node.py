@@ -17,9 +17,11 @@ import torch
 
 from outagefl.commands.common import timing
 from outagefl.commands.common.arguments import RESULTS, format_bytes
-from outagefl.commands.doctor_checks.protocol import NETWORKS, REPORT, Finding, Report, losses
+from outagefl.commands.doctor_checks import fast_paths
+from outagefl.commands.doctor_checks.protocol import NETWORKS, REPORT, TO_CHECK, Finding, Report, losses, other_way
 from outagefl.execution.cache.keys import Run
 from outagefl.execution.gpu.devices import one_gpu, visible_devices
+from outagefl.execution.gpu.fast_path import needs_check
 from outagefl.execution.gpu.sharing import JobsPerGpu
 from outagefl.execution.orchestration.job_log import format_error
 from outagefl.execution.project import Project
@@ -68,27 +70,36 @@ def examine(device: str, jobs_per_gpu: JobsPerGpu, backend: str, granted: Mappin
     has_gpu = device != "cpu" and bool(visible_devices())
     with one_gpu(device, jobs_per_gpu) as acquired:
         report.device = resolve(acquired).type
+        make_inputs(plan, OWN, acquired, {})
+        # The checks come first, because an exclusive GPU admits their processes only until this one uses it.
+        backends = {path: fast_paths.backend_of_run(run, OWN, acquired, backend) for path, run in plan.runs.items()}
+        if needs_check(acquired, backend):
+            wait_for_file(TO_CHECK)
+            for finding in fast_paths.check_all(json.loads(TO_CHECK.read_text(encoding="utf-8"))):
+                save(finding)
         if report.device == "cuda":
             total = torch.cuda.get_device_properties().total_memory
             report.gpu_memory = int(total * torch.cuda.get_per_process_memory_fraction())
         save(_device(report, device, has_gpu))
-        make_inputs(plan, OWN, acquired, {})
         log.info("trains the tiny runs with plain PyTorch on the CPU")
         report.reference = {path: reference_losses(run) for path, run in plan.runs.items()}
-        for run in {run.settings.engine: run for run in plan.runs.values()}.values():
-            save(check_resuming(run, acquired, backend))
+        for path in {run.settings.engine: path for path, run in plan.runs.items()}.values():
+            save(check_resuming(plan.runs[path], acquired, backends[path]))
         wait_for_file(NETWORKS)
         report.costs = section = timing.new_section(resolve(acquired))
         for spec, images, runs in timing.smallest_first(json.loads(NETWORKS.read_text(encoding="utf-8"))):
             name = f"{spec['model']['kind']} on {spec['dataset']['kind']} (study {spec['study']})"
             log.info("times %s", name)
+            used = backend
             try:
-                section["networks"].append(
-                    timing.time_network(typed_run(spec), images, runs, resolve(acquired), backend)
-                )
+                if needs_check(acquired, backend):
+                    used = fast_paths.on_random_images(spec, images).outcome().backend
+                section["networks"].append(timing.time_network(typed_run(spec), images, runs, resolve(acquired), used))
             except Exception as error:  # the network may be a faulty plug-in, and the other timings are still useful
                 log.exception("%s failed", name)
-                remedy = "try --config backend=autograd, or change the study's model or training in overrides"
+                remedy = "change the study's model or training in overrides"
+                if used != "autograd":
+                    remedy = f"try --config backend=autograd, or {remedy}"
                 report.findings.append(Finding("networks", "failed", f"{name}: {format_error(error)}", remedy))
             gc.collect()
             save()
@@ -194,6 +205,6 @@ def check_resuming(run: Run, device: str, backend: str) -> Finding:
     if not second.resumed_from:
         return Finding(check, "failed", "could not be written or read back", f"make space, or {OTHER_DISK}")
     if not resumed.equals(uninterrupted):
-        remedy = "try --config backend=autograd, or --device cpu"
+        remedy = other_way(is_plain=backend == "autograd")
         return Finding(check, "failed", "a resumed run differs from an uninterrupted one", remedy)
     return Finding(check, "ok", "a resumed run equals an uninterrupted one")

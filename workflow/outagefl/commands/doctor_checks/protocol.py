@@ -13,6 +13,7 @@ from pydantic import BaseModel
 from outagefl.execution.costs import DeviceCosts
 
 NETWORKS = Path("networks.json")  # the networks to time, see ``costs.networks_of``
+TO_CHECK = Path("fast_paths.json")  # a spec and its images for each network and set of training options
 REPORT = Path("report.json")  # not a declared output, so that Snakemake keeps it if the job fails
 EXAMINED = "results/examined/{job}.done"
 LOG = "results/logs/examine/{job}.log"
@@ -48,6 +49,13 @@ class Report(BaseModel):
     reference: dict[str, list[float]] = {}  # tiny run → its ``losses`` with plain PyTorch on the CPU
     costs: DeviceCosts | None = None  # measured by the job
     is_complete: bool = False
+
+
+def other_way(*, is_plain: bool) -> str:
+    """Return the remedy for wrong results of training, given whether plain PyTorch has computed them."""
+    if is_plain:
+        return "plain PyTorch gave these results, so try another device or another version of PyTorch"
+    return "try --config backend=autograd, or --device cpu"
 
 
 def losses(metrics: pd.DataFrame) -> list[float]:

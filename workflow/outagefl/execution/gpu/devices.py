@@ -12,7 +12,7 @@ import socket
 import subprocess
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from functools import cache
 from itertools import product, takewhile
@@ -20,7 +20,7 @@ from pathlib import Path
 
 from outagefl.errors import ConfigError, TrainingError
 from outagefl.execution.gpu.memory import is_out_of_memory
-from outagefl.execution.gpu.sharing import JobsPerGpu, jobs_per_device, limit_memory, nvidia_smi
+from outagefl.execution.gpu.sharing import JobsPerGpu, cards_of, jobs_per_device, limit_memory, nvidia_smi
 
 log = logging.getLogger(__name__)
 
@@ -106,7 +106,9 @@ def one_gpu(device: str, jobs: JobsPerGpu = 1) -> Iterator[str]:
     chosen, lock = _take_free_slot(visible, slots)
     with lock:
         os.environ.update(CUDA_VISIBLE_DEVICES=chosen, CUDA_DEVICE_ORDER="PCI_BUS_ID")
-        if not (fault := _fault_once_free(chosen)):
+        # An exclusive GPU admits one process, so this one must stay off it until the fast path has been checked.
+        probe = _fault_in_child if cards_of(visible)[chosen].is_exclusive else gpu_fault
+        if not (fault := _fault_once_free(chosen, probe)):
             limit_memory(slots[chosen])
             log.info("uses the GPU %s, with jobs_per_gpu %d", chosen, slots[chosen])
             yield device
@@ -127,14 +129,19 @@ def fault_in_new_process() -> str:
 
     A GPU that is merely busy counts as having no fault.
     """
+    fault = _fault_in_child()
+    return "" if fault == BUSY else fault
+
+
+def _fault_in_child() -> str:
     command = [
         sys.executable,
         "-Wignore",
         "-c",
         "from outagefl.execution.gpu.devices import gpu_fault; print(gpu_fault())",
     ]
-    fault = subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
-    return "" if fault == BUSY else fault
+    environment = os.environ | {"PYTHONPATH": os.pathsep.join(map(os.path.abspath, sys.path))}
+    return subprocess.run(command, check=True, env=environment, stdout=subprocess.PIPE, text=True).stdout.strip()
 
 
 def gpu_fault() -> str:
@@ -174,10 +181,10 @@ def _slurm_gave_none() -> bool:
     return "SLURM_JOB_ID" in os.environ and "CUDA_VISIBLE_DEVICES" not in os.environ
 
 
-def _fault_once_free(name: str) -> str:
-    """Wait until the GPU is not busy, and return ``gpu_fault``. Raises TrainingError if it stays busy."""
+def _fault_once_free(name: str, probe: Callable[[], str]) -> str:
+    """Wait until the GPU is not busy, and return what ``probe`` finds. Raises TrainingError if it stays busy."""
     deadline = time.monotonic() + PATIENCE
-    if (fault := gpu_fault()) == BUSY:
+    if (fault := probe()) == BUSY:
         log.info("waits for the GPU %s, since %s", name, BUSY)
     while fault == BUSY:
         if time.monotonic() >= deadline:
@@ -186,7 +193,7 @@ def _fault_once_free(name: str) -> str:
                 "when it is free, name other GPUs in CUDA_VISIBLE_DEVICES, or set jobs_per_gpu to 1"
             )
         time.sleep(POLL)
-        fault = gpu_fault()
+        fault = probe()
     return fault
 
 

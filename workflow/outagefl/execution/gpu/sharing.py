@@ -14,6 +14,7 @@ MIB = 1 << 20
 JOB_MB = 7680
 RESERVE_MB = 768  # for a job's CUDA context and kernels, which torch's allocator does not count
 MOST_JOBS = 6  # enough to keep a GPU busy, by the estimate of benchmarks/gpu_hours.py
+SHARED_BY = "OUTAGEFL_GPU_SHARED_BY"  # tells a child process how many jobs share the GPU
 QUERIED = re.compile(r"^(GPU-\S+), (?:(\d+)|[^,]*), (.+)$", re.MULTILINE)  # the memory may be "[N/A]"
 SLICE = re.compile(r"MIG \S*?(\d+)gb.*UUID: (MIG-[^)]+)")  # "MIG 3g.40gb  Device 0: (UUID: MIG-…)"
 
@@ -89,8 +90,14 @@ def limit_memory(jobs: int) -> None:
     """Limit this process to its share of a GPU that ``jobs`` jobs use. A lower limit that the user has set is kept."""
     import torch  # noqa: PLC0415 (slow, and Snakemake's process does not need it)
 
+    os.environ[SHARED_BY] = str(jobs)
     if jobs == 1:
         return
     total = torch.cuda.get_device_properties().total_memory
     share = bytes_of_share(total, jobs)
     torch.cuda.set_per_process_memory_fraction(min(share / total, torch.cuda.get_per_process_memory_fraction()))
+
+
+def inherit_memory_limit() -> None:
+    """Limit this process to the share of the job that has started it."""
+    limit_memory(int(os.environ.get(SHARED_BY, "1")))

@@ -28,6 +28,7 @@ ROUND = f"{_PROGRESS}, ETA %.0f s"  # the log line that reports the progress of 
 _PROGRESS_PATTERN = re.compile(
     re.escape(_PROGRESS).replace("%s", r"(\S+)").replace("%d", r"(\d+)").replace(re.escape("%.3f"), r"([\d.]+)")
 )
+WARNING = "outagefl: warning: "  # begins a line of a log that is also shown in the terminal
 MORE_MEMORY = "start fewer jobs at a time (--cores 1), or on a cluster raise mem_mb in your profile"
 
 # Signals that by default end a job without a message. For some of them, training saves a checkpoint (``interrupts``).
@@ -107,6 +108,20 @@ def training_progress(text: str) -> Iterator[tuple[str, int, int, float]]:
     """Yield the run's name, the round, the number of rounds and the accuracy from each ``ROUND`` line of a log."""
     for name, done, total, accuracy in _PROGRESS_PATTERN.findall(text):
         yield name, int(done), int(total), float(accuracy)
+
+
+def warnings_in(text: str) -> list[str]:
+    """Return the lines of a log that are meant for the terminal, without their timestamps."""
+    return re.findall(rf"^(?:\d\d:\d\d:\d\d )?({WARNING}.*)", text, flags=re.MULTILINE)
+
+
+def repeat_warnings(root: Path) -> None:
+    """Print each distinct warning of the training jobs that have run since the workflow started."""
+    started = (root / ".workflow.lock").stat().st_mtime
+    files = [file for file in sorted((root / "logs" / "train").rglob("*.log")) if file.stat().st_mtime >= started]
+    texts = (file.read_text(encoding="utf-8", errors="replace") for file in files)
+    for warning in dict.fromkeys(warning for text in texts for warning in warnings_in(text)):
+        print(warning, file=sys.stderr)
 
 
 def format_error(error: BaseException) -> str:

@@ -20,7 +20,7 @@ from outagefl.execution.gpu.devices import commit_to_gpus
 from outagefl.execution.gpu.room import require_room
 from outagefl.execution.orchestration import events, idle_cores, patches
 from outagefl.execution.orchestration.input_summary_logger import InputSummaryLogger
-from outagefl.execution.orchestration.job_log import format_error, repeat_failures
+from outagefl.execution.orchestration.job_log import format_error, repeat_failures, repeat_warnings
 from outagefl.execution.orchestration.pipeline import Pipeline, remove_leftovers
 from outagefl.execution.orchestration.results_lock import lock_results
 from outagefl.execution.project import RESULTS, SNAPSHOTS, Project
@@ -137,6 +137,7 @@ def _prepare_jobs(workflow: Any, project: Project, pipeline: Pipeline) -> None:
     # The paths are absolute, because Snakemake leaves --directory before the process exits.
     atexit.register(remove_leftovers, pipeline.plan.runs, RESULTS.absolute())
     atexit.register(_print_failures, workflow, RESULTS.absolute())
+    atexit.register(repeat_warnings, RESULTS.absolute())
 
 
 def _print_failures(workflow: Any, root: Path) -> None:

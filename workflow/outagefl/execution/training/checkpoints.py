@@ -34,6 +34,7 @@ log = logging.getLogger(__name__)
 FORMAT = 2  # Increase this when the layout of the file or of an engine's state changes. Cache keys are not affected.
 SHARE = 20  # a run trains for at least this many times as long as its last checkpoint took
 DIGEST = 64  # hex digits of SHA-256
+ANY = "*"  # in the ``made_with`` of a reader, it matches every value
 EARLIER_ARRAY = "outagefl.execution.checkpoints._array"  # the name under which earlier releases pickled ``_array``
 
 
@@ -51,7 +52,9 @@ class RunCheckpoint(Checkpoint):
         backend: The name of the training back end, once it is known.
     """
 
-    def __init__(self, file: Path, device: str, rounds: int, minutes: float, packed: int = 1) -> None:
+    def __init__(
+        self, file: Path, device: str, rounds: int, minutes: float, packed: int = 1, *, any_backend: bool = False
+    ) -> None:
         """Start the run's clocks. The file is not read until ``resume`` is called.
 
         Args:
@@ -60,7 +63,10 @@ class RunCheckpoint(Checkpoint):
             rounds: The total number of rounds of the run.
             minutes: The time between checkpoints. With 0, one is written only when a signal stops the process.
             packed: The number of batched runs, all of which wait while this checkpoint is written.
+            any_backend: Whether to resume from the state of another back end. A run that changes between a GPU's fast
+                and plain paths then keeps its work.
         """
+        self._any_backend = any_backend
         self._file, self._rounds = file, rounds
         self._made_with = {"format": FORMAT, "device": device, "torch": torch.__version__, "numpy": np.__version__}
         self._interval_seconds, self._interval_factor = 60 * minutes or math.inf, SHARE * packed
@@ -98,17 +104,18 @@ class RunCheckpoint(Checkpoint):
         """
         state = None
         try:
-            header, state = read(self._file, self._made_with, classes)
+            header, state = read(self._file, self._made_with | ({"backend": ANY} if self._any_backend else {}), classes)
         except FileNotFoundError:
             pass
         except (UnusableCheckpointError, OSError) as error:
             log.warning("%s: %s; the checkpoint is ignored and training starts again", self._file, error)
         else:
+            if self._saved_round is None:  # otherwise the run starts again in this process, whose clocks have gone on
+                self.seconds_before = header["seconds"]
+                self._cpu_before = header.get("cpu_seconds")
             self.began = self._saved_round = header["round"]
             self.resumed_from = [*header["resumed_from"], self.began]
             self._record_devices(header)
-            self.seconds_before = header["seconds"]
-            self._cpu_before = header.get("cpu_seconds")
             log.info("%s goes on from round %d/%d", self._file.stem, self.began, self._rounds)
         self._raise_if_interrupted()
         return state
@@ -242,7 +249,7 @@ def _is_compatible(key: str, old: object, made_with: Mapping[str, Any]) -> bool:
     """Return whether an entry of a file's ``made_with`` allows this process to resume from the file."""
     new = made_with.get(key)
     are_gpus = key == "device" and "cpu" not in (old, new)
-    return are_gpus or old == new
+    return are_gpus or new in (old, ANY)
 
 
 def _digest(stream: IO[bytes]) -> str:

@@ -40,13 +40,13 @@ def received_signal() -> str:
 @contextmanager
 def deferred() -> Iterator[None]:
     """Only record signals within this context. Raise Interrupted on entry or exit if one has been received."""
-    _raise_if_interrupted()
+    raise_if_interrupted()
     _process.deferred = True
     try:
         yield
     finally:
         _process.deferred = False
-    _raise_if_interrupted()
+    raise_if_interrupted()
 
 
 def _handle_signal(number: int, _: object) -> None:
@@ -54,9 +54,10 @@ def _handle_signal(number: int, _: object) -> None:
         signal.signal(signal.SIGINT, signal.SIG_DFL)
     _process.asked = signal.Signals(number).name
     if not _process.deferred:
-        _raise_if_interrupted()
+        raise_if_interrupted()
 
 
-def _raise_if_interrupted() -> None:
+def raise_if_interrupted() -> None:
+    """Raise Interrupted if this process has received a stop signal."""
     if _process.asked:
         raise Interrupted(f"interrupted by {_process.asked}; start the same command again to continue")

@@ -9,6 +9,7 @@ import sys
 import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import ExitStack
+from dataclasses import asdict
 from functools import cache, partial
 from pathlib import Path
 from traceback import format_exception
@@ -25,6 +26,7 @@ from outagefl.execution.cache.jobs import batching_key
 from outagefl.execution.cache.keys import Run, run_code, run_path, run_revision
 from outagefl.execution.cache.plan import Plan, checkpoint_file, is_finished, make_input
 from outagefl.execution.cache.unfinished import total_rounds
+from outagefl.execution.gpu.fast_path import FastPath, GpuLostError, needs_check
 from outagefl.execution.gpu.memory import is_out_of_memory
 from outagefl.execution.orchestration.job_log import ROUND, format_error
 from outagefl.execution.provenance.input_summaries import summarise_prepared
@@ -37,6 +39,7 @@ from outagefl.simulation.engines.common import Checkpoint
 from outagefl.simulation.run import execute, read_input
 from outagefl.simulation.scores import read_choice, write_choice
 from outagefl.simulation.training.backends.stacked import Stacked
+from outagefl.simulation.training.determinism import current_mode
 from outagefl.simulation.training.devices import resolve
 from outagefl.simulation.training.pack import Pack, Stopped
 from outagefl.simulation.training.precision import in_effect
@@ -83,7 +86,8 @@ def train_missing(
     """Train the missing runs of a job. It is safe to kill the process, or to start another on the same runs.
 
     A CPU trains runs one after another, so that each is bit-identical to the run trained alone. A GPU trains compatible
-    runs as one batch. A batch that does not fit the GPU is halved, and its runs resume from their checkpoints.
+    runs as one batch, unless they take the plain path (see ``gpu.fast_path``). A batch that does not fit the GPU is
+    halved, and its runs resume from their checkpoints.
 
     A failed run does not stop the others. A run that was training when its job was killed comes last, because it may
     need more memory than there is. Errors that would affect every other run too are raised immediately.
@@ -99,6 +103,7 @@ def train_missing(
         TrainingError: Some runs failed. It is raised after all runs have ended, and names the runs and the causes.
         DataError: The code no longer gives the planned cache keys. Results of new code must not be stored under old
             keys.
+        GpuLostError: A CUDA error has left this process without a GPU.
         Interrupted: A signal stopped the process, and every run in training has written a checkpoint.
         OSError: The machine refused something, such as disk space.
     """
@@ -108,8 +113,15 @@ def train_missing(
         groups.setdefault(path if on_cpu else batching_key(_tuned_spec(runs[path], root)), []).append(path)
     failures: dict[str, str] = {}
     waiting = list(groups.values())
+    takes_plain_path = partial(_takes_plain_path, runs, root, device, backend)
+    for paths in waiting:  # Check all networks first: once this process trains, an exclusive GPU admits no other.
+        takes_plain_path(paths)
     while waiting:
-        batch = {path: runs[path] for path in waiting.pop(0)}
+        paths = waiting.pop(0)
+        if len(paths) > 1 and takes_plain_path(paths):
+            waiting.insert(0, paths[1:])
+            paths = paths[:1]
+        batch = {path: runs[path] for path in paths}
         errors = train_together(batch, root, device, checkpoint_minutes, backend)
         if len(batch) > 1:
             waiting = _retry_batches(errors) + waiting
@@ -173,10 +185,14 @@ def train(
     choice = read_choice(inputs.pop("choice")) if "choice" in inputs else None
     spec = typed_run(_tuned_spec(run, root))
     rounds = total_rounds(spec)
-    checkpoint = RunCheckpoint(file, device_name(device), rounds, checkpoint_minutes, packed)
-    metrics = execute(
-        spec, inputs, device, _progress_logger(folder.name, rounds, checkpoint), read, checkpoint, backend
-    )
+    is_checked = needs_check(device, backend)
+    checkpoint = RunCheckpoint(file, device_name(device), rounds, checkpoint_minutes, packed, any_backend=is_checked)
+    report = _progress_logger(folder.name, rounds, checkpoint)
+    attempt = partial(execute, spec, inputs, device, report, read, checkpoint)
+    if is_checked:
+        metrics, outcome = FastPath(spec, read("dataset", inputs["dataset"])).train(attempt, is_alone=packed == 1)
+    else:
+        metrics, outcome = attempt(backend), None
     data = image_data.load(inputs["dataset"])
     table = pa.Table.from_pandas(metrics, preserve_index=False)
     with replacing(folder) as new:
@@ -194,6 +210,8 @@ def train(
             "device": device_name(device),
             "processor": f"{processor()} ({torch.backends.cpu.get_cpu_capability()})",
             "backend": checkpoint.backend,
+            "fast_path": asdict(outcome) if outcome else None,
+            "determinism": current_mode(),
             "precision": in_effect(spec.training.precision, resolve(device), checkpoint.backend),
             # The number of runs that shared the device. Other back ends train batched runs one after another.
             "packed_runs": packed if checkpoint.backend == Stacked.name else 1,
@@ -207,6 +225,23 @@ def train(
         }
         write_json(new / "run.json", with_checksum(record))
     discard(file)
+
+
+def _takes_plain_path(runs: Mapping[str, Run], root: Path, device: str, backend: str, paths: Sequence[str]) -> bool:
+    """Return whether the compatible runs at ``paths`` train with plain PyTorch. This may run the fast path's check."""
+    if not needs_check(device, backend):
+        return backend == "autograd"
+    missing = [runs[path] for path in paths if not is_finished(root / path)]
+    if not missing:
+        return False
+    try:
+        data = image_data.load(root / missing[0].inputs["dataset"])
+        fast_path = FastPath(typed_run(_tuned_spec(missing[0], root)), data)
+    except Interrupted:
+        raise
+    except Exception:  # the runs themselves report a missing input or a faulty plug-in
+        return False
+    return fast_path.outcome().backend == "autograd"
 
 
 def _tuned_spec(run: Run, root: Path) -> Spec:
@@ -332,7 +367,7 @@ def _failures(errors: Mapping[str, BaseException | None]) -> dict[str, BaseExcep
     if interrupted:
         raise Interrupted("; ".join(interrupted))
     for error in failures.values():
-        if isinstance(error, OSError) and not isinstance(error, FileNotFoundError):
+        if isinstance(error, GpuLostError | OSError) and not isinstance(error, FileNotFoundError):
             raise error
     return failures
 

@@ -1,5 +1,8 @@
 """The trainer of a run, and whether it stacks its clients."""
 
+from collections.abc import Callable
+from functools import partial
+
 import torch
 from torch import nn
 
@@ -26,16 +29,27 @@ def trainer_class(device: torch.device, module: nn.Module) -> type[LocalTrainer]
     return StackedTrainer if device.type != "cpu" and knows(module) else LocalTrainer
 
 
+def trainer_for(device: torch.device, module: nn.Module, backend: str) -> type[LocalTrainer]:
+    """Return the trainer of a network under the setting ``backend``. The plain path never gathers clients."""
+    return LocalTrainer if backend == "autograd" else trainer_class(device, module)
+
+
+def network_builder(spec: AnyRun, data: ImageData) -> Callable[[], nn.Module]:
+    """Return a function that builds a run's network with its initial weights, on the CPU. It can be pickled."""
+    head, scheme = (getattr(spec, option, "kaiming") for option in ("head_init", "init"))  # only a server has the first
+    return partial(initial_model, spec.model, data.sample_shape, len(data.classes), spec.seed, head, scheme)
+
+
 @accepts_mappings(spec=typed_run)
 def make_trainer(
     spec: AnyRun, data: ImageData, partition: Partition, device: str, backend: str = "auto"
 ) -> LocalTrainer:
     """The trainer of a run with its initial model; ``device``: cpu, cuda or auto. InputError for an unfit partition."""
     check_partition(partition, data, spec.clients, own_tests=isinstance(spec, GossipRun))
-    head, scheme = (getattr(spec, option, "kaiming") for option in ("head_init", "init"))  # only a server has the first
-    module = initial_model(spec.model, data.sample_shape, len(data.classes), spec.seed, head, scheme)
+    module = network_builder(spec, data)()
     on = resolve(device)
-    return trainer_class(on, module)(module, data, partition, spec.seed, on, backend=backend, **dict(spec.training))
+    trainer_type = trainer_for(on, module, backend)
+    return trainer_type(module, data, partition, spec.seed, on, backend=backend, **dict(spec.training))
 
 
 class StackedTrainer(LocalTrainer):
