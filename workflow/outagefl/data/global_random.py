@@ -3,9 +3,13 @@
 import random
 from collections.abc import Iterator
 from contextlib import contextmanager
+from contextvars import ContextVar
 
 import numpy as np
 import torch
+
+# True while other threads work too. Seeding the generators, which all threads share, would then disturb them.
+are_shared = ContextVar("are_shared", default=False)
 
 
 @contextmanager
@@ -16,6 +20,9 @@ def seeded(seed: int, device: torch.device) -> Iterator[None]:
         seed: A whole number of up to 64 bits.
         device: PyTorch's generator of this device is seeded as well as that of the CPU.
     """
+    if are_shared.get():
+        yield
+        return
     generators = [torch.default_generator]
     if device.type == "cuda":
         generators.append(torch.cuda.default_generators[torch.cuda.current_device()])
@@ -33,3 +40,9 @@ def seeded(seed: int, device: torch.device) -> Iterator[None]:
             generator.set_state(state)
         random.setstate(python_state)
         np.random.set_state(numpy_state)  # noqa: NPY002
+
+
+def current_state() -> tuple[object, ...]:
+    """Return a value that changes whenever something draws from a global generator of the CPU."""
+    _, keys, *position = np.random.get_state()  # noqa: NPY002
+    return torch.get_rng_state().numpy().tobytes(), random.getstate(), np.asarray(keys).tobytes(), *position

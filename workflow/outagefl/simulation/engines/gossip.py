@@ -38,6 +38,7 @@ from outagefl.simulation.engines import common
 from outagefl.simulation.rules.gossip_view import GossipView, normalise
 from outagefl.simulation.training.devices import moved
 from outagefl.simulation.training.local_trainer import LocalTrainer
+from outagefl.simulation.training.threads import for_each, thread_count
 from outagefl.study.spec import GossipRun
 
 # The metrics that are recorded for every client. docs/contributing/architecture.md says how to add one.
@@ -239,11 +240,14 @@ def mix(models: Tensor, weights: NDArray[np.float64], mixes: NDArray[np.bool_]) 
     dense = np.count_nonzero(among) >= DENSE_FROM * among.size
     product = (_dense if dense else _sparse)(among, receivers)
     at_once = models.shape[1] if models.numel() <= SMALL else COLUMNS[models.device.type]
-    for columns in models.split(at_once, dim=1):
+
+    def mix_columns(columns: Tensor) -> None:
         if len(receivers) == len(models):
             columns.copy_(product(columns))  # the same as below, and twice as fast
         else:
             columns.index_copy_(0, receivers, product(columns))
+
+    for_each(models.split(at_once, dim=1), [mix_columns] * (thread_count() if models.is_cpu else 1))
 
 
 def _dense(weights: NDArray[np.float32], receivers: Tensor) -> Callable[[Tensor], Tensor]:

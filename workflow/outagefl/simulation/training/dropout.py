@@ -23,15 +23,15 @@ class Dropout:
         """Find the layers and the shapes of their inputs by passing ``image``, a batch of samples."""
         met = [(layer, shape) for layer, shape, _ in layers_met(module, image) if type(layer) is nn.Dropout]
         self.layers, self._shapes = [layer for layer, _ in met], [shape for _, shape in met]
-        self._seed, self._generator = seed, torch.Generator(image.device)
+        self._seed, self._device = seed, image.device
 
     def draws(self, client: int, round_number: int, images: int) -> list[Tensor]:
         """Draw the uniform numbers behind a client's masks in a round: (images, …) for each layer, in their order."""
         if not self.layers:
             return []
-        self._generator.manual_seed(torch_seed(self._seed, "dropout", client, round_number))
-        device = self._generator.device
-        return [torch.rand(images, *shape, generator=self._generator, device=device) for shape in self._shapes]
+        generator = torch.Generator(self._device)  # a new one, since several threads may draw at once
+        generator.manual_seed(torch_seed(self._seed, "dropout", client, round_number))
+        return [torch.rand(images, *shape, generator=generator, device=self._device) for shape in self._shapes]
 
     def masks(self, draws: Iterable[Sequence[Tensor]]) -> list[Tensor]:
         """Turn the draws of several clients into one mask for each layer. This overwrites the draws."""

@@ -15,6 +15,7 @@ from outagefl.errors import ConfigError, InputError, TrainingError
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.backends.autograd import Autograd
 from outagefl.simulation.training.backends.interface import Backend, Ids, Pixels, Setup, Term, Work
+from outagefl.simulation.training.backends.threaded import Divisible, Threaded
 from outagefl.simulation.training.batches import Feed, ImageLoader
 from outagefl.simulation.training.devices import torch_seed
 from outagefl.simulation.training.dropout import Dropout
@@ -84,6 +85,9 @@ class LocalTrainer:
         self._autograd = Autograd(setup)
         self.backend = self._autograd if backend == "autograd" else self._fastest(setup)
         self.stacks = self.stacks or self.backend.stacks
+        self._worker = self.backend
+        if device.type == "cpu" and isinstance(self.backend, Divisible):
+            self._worker = Threaded(self.backend, setup)
 
     def _fastest(self, setup: Setup) -> Backend:
         from outagefl.simulation.training.backends import compiled  # noqa: PLC0415 (analysis imports engines, and needs no LLVM)
@@ -138,7 +142,7 @@ class LocalTrainer:
             seed = partial(torch_seed, self.seed, "forward", client, number)
             work.append(Work(row, state, portion, step_size(self.options, number), steps_before, draws, term, seed))
         busy = [place for place, one in enumerate(work) if len(one.portion.batches)]
-        sums = self.backend.train([work[place] for place in busy])
+        sums = self._worker.train([work[place] for place in busy])
         self._require_finite(sums, clients[busy], "the model is not finite after training in", round_numbers[busy])
         return np.array([len(one.portion.batches) * one.step_size for one in work], dtype=np.float64)
 
@@ -158,7 +162,7 @@ class LocalTrainer:
             return np.empty((2, 0))
         rows = [models[client] for client in clients.tolist()]
         own = [self.partition.test[client] for client in clients.tolist()]
-        results = self.backend.measure_each(rows, self.data.x_test, self.data.y_test, own)
+        results = self._worker.measure_each(rows, self.data.x_test, self.data.y_test, own)
         round_numbers = np.full(len(clients), round_number)
         self._require_finite(
             results[:, 1].tolist(), clients, "the loss is not finite at the evaluation after", round_numbers
@@ -176,7 +180,7 @@ class LocalTrainer:
         not an error here.
         """
         chosen = np.arange(len(y)) if chosen is None else chosen
-        return self.backend.measure(rows, x, y, chosen)
+        return self._worker.measure(rows, x, y, chosen)
 
     def measure_samples(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids | None = None) -> NDArray[np.float64]:
         """Return for each of n samples whether a model is right (0 or 1) and its loss, (2, n); see ``measure``."""

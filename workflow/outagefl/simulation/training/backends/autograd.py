@@ -15,7 +15,7 @@ from torch.nn.functional import cross_entropy
 from torch.nn.modules.batchnorm import _BatchNorm
 from torch.nn.utils import get_total_norm
 
-from outagefl.data.global_random import seeded
+from outagefl.data.global_random import are_shared, seeded
 from outagefl.simulation.training.backends.interface import Backend, Ids, Pixels, Setup, Term, Work
 from outagefl.simulation.training.network import flattened, logits_of, parts
 from outagefl.simulation.training.precision import forward, products, recurrent_in_float32
@@ -48,6 +48,17 @@ class Autograd(Backend):
         """See ``Backend``."""
         return self._within_memory(partial(self._means, rows, x, y, chosen), len(chosen))
 
+    @property
+    def part_size(self) -> int:
+        """See ``threaded.Divisible``."""
+        return self._at_once
+
+    def measure_part(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids, start: int) -> Tensor:
+        """See ``threaded.Divisible``."""
+        with torch.no_grad(), products(self._setup.options.precision):
+            _, scores = next(self._scores([row], x, y, chosen, start))
+        return scores.sum(dim=1, dtype=torch.float64)
+
     def measure_samples(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids) -> Tensor:
         """Return for each of the n ``chosen`` samples whether a model classifies it rightly, and its loss, (2, n)."""
         return self._within_memory(partial(self._each_sample, row, x, y, chosen), len(chosen))
@@ -76,11 +87,13 @@ class Autograd(Backend):
     def _each_sample(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids) -> Tensor:
         return torch.cat([scores for _, scores in self._scores([row], x, y, chosen)], dim=1)
 
-    def _scores(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids) -> Iterator[tuple[int, Tensor]]:
+    def _scores(
+        self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids, first: int = 0
+    ) -> Iterator[tuple[int, Tensor]]:
         """For each batch and model, yield the model's place among the ``rows``, and its hits and losses, (2, b)."""
         setup = self._setup
         setup.network.module.eval()
-        for start in range(0, len(chosen), self._at_once):
+        for start in range(first, len(chosen), self._at_once):
             batch = chosen[start : start + self._at_once]
             images = setup.load.plain(x, batch)  # once for all models
             labels = setup.load.labels(y, batch)
@@ -117,7 +130,7 @@ class Autograd(Backend):
         for parameter in setup.network.parameters:
             parameter.grad = None
         single = _running_statistics_where_needed(module) if len(x) == 1 else nullcontext()
-        with single, setup.dropout.using(masks, replay=True):
+        with single, setup.dropout.using(masks, replay=not are_shared.get()):
             with forward(setup.numbers, setup.load.device):
                 logits = _logits(module, x)
             _loss(logits, y, "mean").backward()

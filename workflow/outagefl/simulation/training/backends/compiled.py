@@ -81,6 +81,7 @@ class Compiled(Backend):
     """Trains one client after the other, with a network that it ``knows``."""
 
     name = "compiled"
+    part_size = 1024
 
     def __init__(self, setup: Setup) -> None:
         self._setup = setup
@@ -119,6 +120,12 @@ class Compiled(Backend):
         totals = [self._dense.measure(row.contiguous(), split, np.asarray(own)) for row, own in pairs]
         counts = torch.tensor([len(own) for own in chosen])
         return torch.tensor(totals, dtype=torch.float64).view(len(rows), 2) / counts[:, None]
+
+    def measure_part(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids, start: int) -> Tensor:
+        """See ``threaded.Divisible``."""
+        part = np.asarray(chosen[start : start + self.part_size])
+        totals = self._dense.measure(row.contiguous(), self._dense.split(x, y), part)
+        return torch.tensor(totals, dtype=torch.float64)
 
     def _take_steps(self, portion: Portion, masks: Sequence[Tensor], term: Tensor | Proximal | None) -> None:
         """Take a step on each batch of a portion, in one call."""
