@@ -13,6 +13,7 @@ from outagefl.data.image_data import ImageData
 from outagefl.errors import TrainingError
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training import stacked_network
+from outagefl.simulation.training.backends import stacked as backend
 from outagefl.simulation.training.initialisation import initial_model
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.stacked import StackedTrainer, trainer_class
@@ -78,7 +79,7 @@ def test_a_stack_is_measured_as_its_models_are_alone(
     data: ImageData, model: dict[str, Any], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """On images of all, of some, and of each client's own, of which there are unequally many; more than one batch."""
-    monkeypatch.setattr(stacked_network, "MEASURED", 6 * 16)
+    monkeypatch.setattr(backend, "MEASURED", 6 * 16)
     work, single = make(StackedTrainer, data, model), make(LocalTrainer, data, model)
     rows, _ = play(work, [[0, 1, 2, 3, 4, 5]])
     some = np.arange(3, 90)
@@ -112,6 +113,58 @@ def test_a_stack_that_does_not_fit_into_memory_is_halved(
     rows, _ = play(make(StackedTrainer, data, CNN, **alike), [[0, 1, 2, 3, 4, 5], [0, 1]])
     torch.testing.assert_close(rows, expected, rtol=1e-4, atol=1e-5)
     assert tried == {5: [6, 3, 3, 2], 2: [6, 3, 2, 2, 2, 2], 1: [6, 3, 2, 1, 1, 1, 1, 1, 1, 1, 1]}[asked]
+
+
+def evaluated_within(
+    work: LocalTrainer, most_models: int, most_images: int, monkeypatch: pytest.MonkeyPatch
+) -> list[tuple[int, int]]:
+    """Measure six models on eight images with limited memory; returns the models and images of each attempt."""
+    tried: list[tuple[int, int]] = []
+    measure = StackedNetwork.measure
+
+    def short_of_memory(self: StackedNetwork, rows: Tensor, x: Tensor, y: Tensor) -> tuple[Tensor, Tensor]:
+        tried.append((len(rows), len(y)))
+        if len(rows) > most_models or len(rows) * len(y) > most_images:
+            raise torch.OutOfMemoryError("CUDA out of memory")
+        return measure(self, rows, x, y)
+
+    rows, _ = play(work, [[0, 1, 2, 3, 4, 5]])
+    arguments = list(rows), work.data.x_test, work.data.y_test, np.arange(8)
+    expected = work.measure_many(*arguments)
+    monkeypatch.setattr(StackedNetwork, "measure", short_of_memory)
+    torch.testing.assert_close(work.measure_many(*arguments), expected, rtol=1e-5, atol=1e-6)
+    return tried
+
+
+def test_wide_networks_are_evaluated_on_fewer_images_at_once(data: ImageData, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The windows of the convolution are the widest: 8 × 8 of them, each of 3 × 3 pixels with 2 channels."""
+    monkeypatch.setattr(backend, "MEASURED_NUMBERS", 30 * (8 * 8 * 3 * 3 * 2))
+    assert evaluated_within(make(StackedTrainer, data, CNN), 6, 48, monkeypatch) == [(6, 5), (6, 3)]
+
+
+@pytest.mark.parametrize(
+    ("model", "most_models", "most_images", "expected"),
+    [
+        (CNN, 6, 24, [(6, 8), (6, 4), (6, 4)]),
+        (CNN, 6, 3, [(6, 8), (6, 4), (6, 2), (6, 1), (3, 2), *[(3, 1)] * 16]),
+        ({"kind": "mlp", "hidden": [64]}, 3, 48, [(6, 8), (3, 8), (3, 8)]),
+    ],
+    ids=["images", "images and then models", "models that are larger than their images"],
+)
+def test_an_evaluation_that_does_not_fit_halves_what_takes_the_memory(
+    data: ImageData,
+    model: dict[str, Any],
+    most_models: int,
+    most_images: int,
+    expected: list[tuple[int, int]],
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    assert evaluated_within(make(StackedTrainer, data, model), most_models, most_images, monkeypatch) == expected
+
+
+def test_an_evaluation_fails_if_one_image_does_not_fit(data: ImageData, monkeypatch: pytest.MonkeyPatch) -> None:
+    with pytest.raises(torch.OutOfMemoryError):
+        evaluated_within(make(StackedTrainer, data, CNN), 6, 0, monkeypatch)
 
 
 def test_a_model_too_large_for_the_memory_is_an_error(data: ImageData, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -20,10 +20,11 @@ from torch.overrides import TorchFunctionMode
 from outagefl.simulation.training.batches import ImageLoader
 from outagefl.simulation.training.devices import moved
 from outagefl.simulation.training.dropout import Dropout
-from outagefl.simulation.training.network import FlatNetwork, is_unmodified
+from outagefl.simulation.training.network import FlatNetwork, is_unmodified, layers_met
 from outagefl.simulation.training.precision import forward
 
-MEASURED = 4096  # images that are measured at once, over all models
+MEASURED = 4096  # the most images that are measured at once, over all models
+MEASURED_NUMBERS = 1 << 28  # the most numbers that these images may become in one layer: 1 GiB
 # Layers that have no state, draw nothing but the masks of ``Dropout``, and work under vmap.
 LAYERS = (
     *(nn.Sequential, nn.Identity, nn.Flatten, nn.Dropout, nn.Linear, nn.LayerNorm, nn.Conv2d, nn.MaxPool2d),
@@ -46,6 +47,16 @@ def knows(module: nn.Module) -> bool:
 def _can_unfold(layer: nn.Conv2d) -> bool:
     is_padded_with_zeros = layer.padding_mode == "zeros" and not isinstance(layer.padding, str)
     return is_padded_with_zeros and layer.dilation == (1, 1) and layer.groups == 1
+
+
+def widest_layer(module: nn.Module, images: Tensor) -> int:
+    """Return the most numbers that an image becomes in a stack: a layer's output, or the windows of a convolution."""
+    widths = [images[0].numel()]
+    for layer, _, outputs in layers_met(module, images):
+        widths.append(outputs)
+        if isinstance(layer, nn.Conv2d):
+            widths.append(outputs // layer.out_channels * layer.weight[0].numel())
+    return max(widths)
 
 
 class StackedNetwork:
@@ -102,10 +113,12 @@ def measure_stack(
     y: NDArray[np.int64],
     chosen: Sequence[NDArray[np.int64]],
     rows: Sequence[Tensor],
+    batch: int | None = None,
 ) -> Tensor:
     """Accuracy and mean cross-entropy, float64 (k, 2), of the models ``rows``, k tensors (d,), in evaluation mode.
 
     ``chosen``: indices of the images of x, with labels y, to measure on: for each model, or a single array for all.
+    ``batch``: how many images each model takes at once; by default they take ``MEASURED`` together.
     """
     sizes = np.array([len(indices) for indices in chosen])
     places = np.zeros((len(chosen), sizes.max()), dtype=np.int64)  # shorter ones end with image 0, not counted
@@ -113,7 +126,7 @@ def measure_stack(
         row[: len(indices)] = indices
     counts = np.arange(sizes.max()) < sizes[:, None]
     totals = torch.zeros(len(rows), 2, dtype=torch.float64, device=load.device)
-    batch = max(1, MEASURED // len(rows))
+    batch = batch or max(1, MEASURED // len(rows))
     with torch.inference_mode():
         stack = torch.stack(list(rows))
         for start in range(0, sizes.max(), batch):

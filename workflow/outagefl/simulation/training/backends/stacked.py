@@ -17,7 +17,13 @@ from outagefl.simulation.training.backends.interface import Backend, Ids, Pixels
 from outagefl.simulation.training.devices import moved
 from outagefl.simulation.training.pack import TRAINING, together
 from outagefl.simulation.training.precision import products
-from outagefl.simulation.training.stacked_network import StackedNetwork, measure_stack
+from outagefl.simulation.training.stacked_network import (
+    MEASURED,
+    MEASURED_NUMBERS,
+    StackedNetwork,
+    measure_stack,
+    widest_layer,
+)
 
 log = logging.getLogger(__name__)
 
@@ -41,10 +47,13 @@ class Stacked(Backend):
         self._setup = setup
         self._most_models = sys.maxsize  # in a stack; fewer once they did not fit in memory
         self._stack = StackedNetwork(setup.network, setup.dropout)
+        image = setup.load.plain(setup.data.x_train, np.zeros(1, dtype=np.int64))
+        self._widest = widest_layer(setup.network.module, image)
+        self._most_images = min(MEASURED_NUMBERS // self._widest, MEASURED)  # to measure at once, over all models
 
     def measure(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids) -> Tensor:
         """See ``Backend``."""
-        measure = partial(measure_stack, self._stack, self._setup.load, x, y, [chosen])
+        measure = partial(self._measure_stack, x, y, [chosen])
         return together((id(x), id(y), chosen.tobytes()), rows, partial(self._in_stacks, measure))
 
     def measure_each(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Sequence[Ids]) -> Tensor:
@@ -120,7 +129,23 @@ class Stacked(Backend):
 
     def _measure_own(self, x: Pixels, y: Ids, models: Sequence[tuple[Tensor, NDArray[np.int64]]]) -> Tensor:
         rows, chosen = zip(*models, strict=True)
-        return measure_stack(self._stack, self._setup.load, x, y, chosen, rows)
+        return self._measure_stack(x, y, chosen, rows)
+
+    def _measure_stack(self, x: Pixels, y: Ids, chosen: Sequence[Ids], rows: Sequence[Tensor]) -> Tensor:
+        """Call ``measure_stack``, with half as many images at once whenever memory runs out.
+
+        Where the models take more memory than their images, the error is left to ``_in_stacks``, which halves those.
+        """
+        while True:
+            batch = max(1, min(self._most_images // len(rows), max(map(len, chosen))))
+            try:
+                return measure_stack(self._stack, self._setup.load, x, y, chosen, rows, batch)
+            except torch.OutOfMemoryError:
+                if batch == 1 or (len(rows) > 1 and batch * self._widest < len(rows[0])):
+                    raise
+            tried, self._most_images = batch * len(rows), -(-batch // 2) * len(rows)
+            log.info("not enough memory to evaluate %d samples at once; continuing with %d", tried, self._most_images)
+            torch.cuda.empty_cache()
 
 
 def stretches(work: Sequence[Work]) -> dict[float, list[tuple[slice, int]]]:
