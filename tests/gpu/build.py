@@ -1,5 +1,6 @@
 """Builds the fake GPU, for the tests and for benchmarks/gpu_memory.py."""
 
+import ctypes
 import os
 import platform
 import re
@@ -11,6 +12,16 @@ from pathlib import Path
 HERE = Path(__file__).parent
 PACKAGES = Path(sysconfig.get_path("purelib"))
 TORCH_CUDA = PACKAGES / "torch/lib/libtorch_cuda.so"
+
+
+def is_fake() -> bool:
+    """Whether this process has the fake GPU."""
+    return hasattr(ctypes.CDLL(None), "fake_gpu")
+
+
+def files_on_gpu() -> list[Path]:
+    """The tests that need a GPU, real or fake. The first file begins with tests that fork before CUDA has started."""
+    return [HERE / "on_gpu.py", *sorted(HERE.glob("*_on_gpu.py"))]
 
 
 def obstacle() -> str:
@@ -27,11 +38,13 @@ def build(folder: Path) -> dict[str, str]:
     for name in ("torch_cuda", "torch_python", "c10_cuda", "caffe2_nvrtc"):
         listed = subprocess.check_output(["nm", "-D", "-u", TORCH_CUDA.with_name(f"lib{name}.so")], text=True)
         wanted |= set(re.findall(r" U ((?:__cuda|cuda|cublas|cudnn|cu[A-Z])\w+)", listed))
-    others, library = folder / "others.c", folder / "libcuda.so.1"  # weak: those of fake_gpu.c come first
+    others, library = folder / "others.c", folder / "libcuda.so.1"  # weak: our own come first
     others.write_text("".join(f"__attribute__((weak)) int {name}() {{ return 0; }}\n" for name in sorted(wanted)))
-    headers = [f"-I{PACKAGES / place / 'include'}" for place in ("nvidia/cu13", "triton/backends/nvidia")]
+    headers = [
+        f"-I{PACKAGES / place / 'include'}" for place in ("nvidia/cu13", "nvidia/cudnn", "triton/backends/nvidia")
+    ]
     options = ["-O1", "-w", "-shared", "-fPIC", "-Wl,-soname,libcuda.so.1", *headers]
-    subprocess.run(["gcc", *options, HERE / "fake_gpu.c", others, "-o", library], check=True)
+    subprocess.run(["gcc", *options, HERE / "fake_gpu.c", HERE / "fake_rnn.c", others, "-o", library], check=True)
     # The newer interface of cuDNN has no functions that could be replaced.
     return {
         **os.environ,

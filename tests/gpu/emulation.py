@@ -9,7 +9,12 @@ import torch
 from torch import Tensor
 from torch.utils._python_dispatch import TorchDispatchMode
 
+from tests.gpu import recurrent
+from tests.gpu.build import is_fake
+
 CPU = torch.device("cpu")
+IS_FAKE = is_fake()
+RUN_THREAD = threading.Thread.run  # as it is without an emulation
 SEVERAL = (tuple, list)
 aten = torch.ops.aten
 
@@ -26,6 +31,9 @@ def _normalise_backward(x: Tensor, gradient: Tensor, weight: Tensor, *others: An
 INSTEAD = {  # where a CPU has no such operation
     aten.cudnn_batch_norm.default: _normalise,
     aten.cudnn_batch_norm_backward.default: _normalise_backward,
+    aten._cudnn_rnn.default: recurrent.forward,
+    aten._cudnn_rnn_backward.default: recurrent.backward,
+    aten._cudnn_rnn_flatten_weight.default: lambda *_: None,  # it only copies memory, which the fake GPU does
 }
 
 
@@ -52,11 +60,13 @@ def _writes_no_number(func: Any) -> bool:
 class Emulation(TorchDispatchMode):
     """Runs every operation twice: as it is, so that torch's code for CUDA checks it, and on CPU tensors that share the
     memory of those on the GPU. Random numbers are those of a CPU with the same seed. Holds for new threads as well.
+
+    Without the fake GPU this context does nothing, so that the same tests run on a real one.
     """
 
     def __init__(self) -> None:
         super().__init__()
-        self._draws, self._run = torch.Generator(), threading.Thread.run
+        self._draws = torch.Generator()
 
     @classmethod
     def _should_skip_dynamo(cls) -> bool:
@@ -64,12 +74,19 @@ class Emulation(TorchDispatchMode):
         return False
 
     def __enter__(self) -> Any:
+        if not IS_FAKE:
+            return self
+
         def run(thread: threading.Thread) -> None:
             with self:
-                self._run(thread)
+                RUN_THREAD(thread)
 
         threading.Thread.run = run  # type: ignore[method-assign]
         return super().__enter__()
+
+    def __exit__(self, *error: Any) -> None:
+        if IS_FAKE:
+            super().__exit__(*error)
 
     def __torch_dispatch__(self, func: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
         kwargs = kwargs or {}
@@ -88,6 +105,8 @@ class Emulation(TorchDispatchMode):
 
     def _filled(self, result: Any, expected: Any) -> Any:
         """What an operation gave, with the numbers that are expected; these decide how large some results are."""
+        if result is None or expected is None:
+            return result
         if isinstance(result, SEVERAL):
             return type(result)(map(self._filled, result, expected))
         if not _is_on_gpu(result):

@@ -5,6 +5,9 @@
 // FAKE_GPU_DRIVER: the CUDA version of its driver, 13000. FAKE_GPU_CHIP: its compute capability, 80. FAKE_GPU_MB: its memory.
 // FAKE_GPU_BUSY: how many requests for memory it refuses at first, as if another process had it in exclusive mode.
 // FAKE_GPU_HOLLOW: its memory is counted but never written, so it may be larger than the machine's. All of it reads as zero.
+//
+// Some kernels of cuDNN and cuBLASLt read 16 bytes at a time, and neither torch nor the library checks their arguments. Here every
+// such call with a misaligned argument is a fault. As on a real GPU, the call succeeds, and all later work of the process fails.
 #include <cuda_runtime_api.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,6 +17,9 @@
 #define PAGE 4096
 #define MEMORY ((char *)(1L << 44)) // addresses from here on are the GPU's
 
+const int fake_gpu = 1; // by which a process knows that it has this GPU
+
+static cudaError_t fault; // of a kernel; it stays
 static char *unused = MEMORY;
 static size_t used;
 static _Thread_local cudaError_t last;
@@ -22,6 +28,12 @@ static _Thread_local dim3 grid, block;
 static long setting(const char *name, long otherwise) { return getenv(name) ? atol(getenv(name)) : otherwise; }
 static size_t size(void) { return setting("FAKE_GPU_MB", 4096) << 20; }
 static cudaError_t fail(cudaError_t error) { return last = error; }
+
+static int require_aligned(const void **addresses, size_t count) {
+  while (count--) if ((size_t)addresses[count] % 16) fault = cudaErrorMisalignedAddress;
+  return 0;
+}
+#define ALIGNED(...) require_aligned((const void *[]){__VA_ARGS__}, sizeof((const void *[]){__VA_ARGS__}) / sizeof(void *))
 
 // --- the device
 cudaError_t cudaDriverGetVersion(int *version) { *version = setting("FAKE_GPU_DRIVER", 13000); return cudaSuccess; }
@@ -46,9 +58,12 @@ cudaError_t cudaDeviceGetAttribute(int *value, enum cudaDeviceAttr what, int dev
   *value = what == cudaDevAttrComputeCapabilityMajor ? chip / 10 : what == cudaDevAttrComputeCapabilityMinor ? chip % 10 : 1024;
   return cudaSuccess;
 }
-cudaError_t cudaGetLastError(void) { cudaError_t error = last; last = cudaSuccess; return error; }
-cudaError_t cudaPeekAtLastError(void) { return last; }
+cudaError_t cudaGetLastError(void) { cudaError_t error = cudaPeekAtLastError(); last = cudaSuccess; return error; }
+cudaError_t cudaPeekAtLastError(void) { return fault ? fault : last; }
+cudaError_t cudaDeviceSynchronize(void) { return fault; }
+cudaError_t cudaStreamSynchronize(cudaStream_t stream) { return fault; }
 const char *cudaGetErrorString(cudaError_t error) {
+  if (error == cudaErrorMisalignedAddress) return "misaligned address";
   if (error == cudaErrorDevicesUnavailable) return "CUDA-capable device(s) is/are busy or unavailable";
   return error == cudaErrorNoKernelImageForDevice ? "no kernel image is available for execution on the device" : "an error";
 }
@@ -84,7 +99,7 @@ cudaError_t cudaPointerGetAttributes(struct cudaPointerAttributes *found, const 
 static int is_hollow(const char *at) { return at >= MEMORY && at < unused && setting("FAKE_GPU_HOLLOW", 0); }
 cudaError_t cudaMemcpy(void *to, const void *from, size_t bytes, enum cudaMemcpyKind kind) {
   if (!is_hollow(to)) memmove(to, from, bytes);
-  return cudaSuccess;
+  return fault;
 }
 cudaError_t cudaMemset(void *at, int value, size_t bytes) {
   if (!is_hollow(at)) memset(at, value, bytes);
@@ -123,6 +138,23 @@ int cublasLtMatmulAlgoGetHeuristic(void *h, void *a, void *b, void *c, void *d, 
   memset(result, 0, 96); // status: success
   *count = 1;
   return 0;
+}
+
+#define BIAS_POINTER 8
+int cublasLtMatmulDescSetAttribute(void *product, int what, const void **value, size_t bytes) { return what == BIAS_POINTER ? ALIGNED(*value) : 0; }
+
+// --- cuDNN: batch normalisation
+int cudnnBatchNormalizationForwardTrainingEx(void *h, int mode, int operations, void *alpha, void *beta, void *x_is, void *x, void *z_is, void *z,
+    void *y_is, void *y, void *weight_is, void *weight, void *bias, double momentum, void *mean, void *variance) {
+  return ALIGNED(x, y, weight, bias, mean, variance);
+}
+int cudnnBatchNormalizationForwardInference(void *h, int mode, void *alpha, void *beta, void *x_is, void *x, void *y_is, void *y,
+    void *weight_is, void *weight, void *bias, void *mean, void *variance) {
+  return ALIGNED(x, y, weight, bias, mean, variance);
+}
+int cudnnBatchNormalizationBackwardEx(void *h, int mode, int operations, void *a, void *b, void *c, void *d, void *x_is, void *x, void *y_is, void *y,
+    void *dy_is, void *dy, void *dz_is, void *dz, void *dx_is, void *dx, void *weight_is, void *weight) {
+  return ALIGNED(x, dy, dx, weight);
 }
 
 // --- cuDNN: an algorithm and the size of its working memory

@@ -1,4 +1,4 @@
-"""What jobs do on a GPU; test_fake_gpu.py runs this file where torch has the fake one."""
+"""What jobs do on a GPU. test_fake_gpu.py runs this file on the fake one, and `make test-gpu` on a real one."""
 
 import json
 import logging
@@ -29,12 +29,14 @@ from outagefl.execution.training.train_job import train_missing
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.initialisation import initial_model
 from outagefl.simulation.training.stacked import trainer_class
-from tests.gpu.emulation import Emulation
+from tests.gpu.emulation import IS_FAKE, Emulation
 from tests.recorded import RECORDED, RUNS, by_metric
 from tests.unit.execution.training.test_train_job import planned
 
 # Every engine, optimiser and kind of network, and a pack of two: mifa and fedau.
 NAMES = ["gossip_train_then_mix", "server_mifa", "server_fedau", "events_adam", "events_nesterov"]
+
+only_fake = pytest.mark.skipif(not IS_FAKE, reason="needs the fake GPU")
 
 
 @pytest.fixture(autouse=True, scope="module")
@@ -55,6 +57,39 @@ def job(device: str, environment: dict[str, str]) -> str:
         return str(error)
 
 
+def errors_with_view(call: str, shifted: str) -> list[str]:
+    """The errors of a call with one argument 8 bytes past a multiple of 16, and of the process's next work."""
+    given = {name: torch.ones(10, device="cuda") for name in ("mean", "variance", "weight", "bias")}
+    mean, variance, weight, bias = (row[2:] if name == shifted else row[:8] for name, row in given.items())
+    x = torch.ones(8, 8, 2, 2, device="cuda").contiguous(memory_format=torch.channels_last)
+    matrix = torch.ones(8, 8, device="cuda")
+
+    def calling() -> torch.Tensor:
+        if call == "linear":
+            return torch.nn.functional.linear(matrix, matrix, bias)
+        return torch.nn.functional.batch_norm(x, mean, variance, weight, bias, training=call == "training")
+
+    errors = []
+    for work in (calling, lambda: matrix + 1):
+        try:
+            work().cpu()
+        except RuntimeError as error:
+            errors.append(str(error).splitlines()[0])
+    return errors
+
+
+@only_fake
+@pytest.mark.parametrize(
+    ("call", "shifted"),
+    [("training", "mean"), ("training", "bias"), ("evaluation", "variance"), ("linear", "bias"), ("training", "")],
+)
+def test_a_misaligned_view_ends_all_work_of_its_process(call: str, shifted: str) -> None:
+    with get_context("fork").Pool(1) as pool:
+        errors = pool.apply(errors_with_view, (call, shifted))
+    assert errors == (["CUDA error: misaligned address"] * 2 if shifted else [])
+
+
+@only_fake
 @pytest.mark.parametrize(
     ("environment", "fault"),
     [
@@ -91,6 +126,7 @@ def has_room(jobs: int) -> bool:
     return False
 
 
+@only_fake
 def test_jobs_that_share_a_gpu_have_equal_parts_of_its_memory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "0000:01:00.0").mkdir()
     monkeypatch.setattr(devices, "DRIVER", tmp_path)
@@ -113,12 +149,14 @@ def _train_on(megabytes: int, jobs: int, runs: dict[str, Run], root: Path) -> No
 LARGE = {"clients": 20, "rounds": 1, "model": {"kind": "mlp", "hidden": [1000, 1000]}}  # 82 MB of models
 
 
+@only_fake
 def test_batched_runs_that_do_not_fit_train_in_halves(tmp_path: Path) -> None:
     runs = planned(tmp_path, *({**LARGE, "seed": seed} for seed in range(4)))
     train_on(320, 1, runs, tmp_path)
     assert [json.loads((tmp_path / path / "run.json").read_text())["packed_runs"] for path in runs] == [2] * 4
 
 
+@only_fake
 @pytest.mark.parametrize(
     ("megabytes", "jobs", "advice"),
     [
@@ -145,6 +183,7 @@ def trained(device: str, model: dict[str, Any], precision: str = "float32", clie
     return rows.cpu()
 
 
+@only_fake
 def test_clients_that_do_not_fit_train_in_smaller_stacks(
     caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:

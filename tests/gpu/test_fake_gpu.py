@@ -1,4 +1,4 @@
-"""Training on a GPU, tested on a machine without one: builds the fake GPU and runs on_gpu.py on it."""
+"""Training on a GPU, tested on a machine without one: builds the fake GPU and runs the files *on_gpu.py on it."""
 
 import json
 import os
@@ -11,7 +11,7 @@ import pytest
 import yaml
 
 from outagefl.analysis.interactive.compare import SHORT
-from tests.gpu.build import build, obstacle
+from tests.gpu.build import build, files_on_gpu, obstacle
 from tests.workflow import warm
 from tests.workflow.conftest import Project
 
@@ -27,7 +27,7 @@ def fake_gpu(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
 
 
 def test_training_on_the_fake_gpu(fake_gpu: dict[str, str]) -> None:
-    command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", HERE / "on_gpu.py"]
+    command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *files_on_gpu()]
     done = subprocess.run(command, check=False, env=fake_gpu, capture_output=True, text=True, cwd=HERE.parents[1])
     assert done.returncode == 0, done.stdout + done.stderr
 
