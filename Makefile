@@ -44,7 +44,7 @@ $(error $(firstword $(filter-out $(KNOWN),$(GIVEN))): unknown variable; expected
 endif
 
 .DEFAULT_GOAL := help
-.PHONY: help setup doctor estimate costs init reproduce report watch describe claims dry-run why verify archive orphans test test-slow lint options evidence declare site lock clean-results
+.PHONY: help setup doctor estimate costs init reproduce report watch describe claims dry-run why verify archive orphans test test-slow test-gpu lint options evidence declare site lock clean-results
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 18
@@ -113,6 +113,9 @@ test: tests $(VENV)/.ready ## run the quick tests: every layer, and one tiny run
 # These often wait for other processes, so a third worker keeps two cores busy.
 test-slow: tests $(VENV)/.ready $(VENV)/flwr/.ready ## run all other tests: workflows, Slurm, the emulated GPU, the manual's examples
 	$(RUN) pytest -n 3 --dist worksteal -m slow $(ARGS)
+
+test-gpu: tests $(VENV)/.ready ## run the GPU tests and benchmark on this machine's GPU, and write gpu-report.txt
+	@PYTHONPATH=workflow $(RUN) tests.gpu.report $(ARGS)
 
 # Tests compare our server rules with flwr's, whose requirements conflict with our lock.
 $(VENV)/flwr/.ready: envs/requirements-flwr.lock $(VENV)/bin/python
