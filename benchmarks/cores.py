@@ -81,11 +81,11 @@ def single_run(name: str, rounds: int, images: int, folder: Path) -> tuple[str, 
         prepare(spec, None, folder / name)
     spec, files = finished_run(folder / name)
 
-    def work(cores: int, rounds: int = rounds) -> pd.DataFrame:
+    def work(cores: int) -> pd.DataFrame:
         with using_threads(cores):
-            return execute(typed_run(spec | {"rounds": rounds}), files, "cpu", lambda *_: None)
+            return execute(typed_run(spec), files, "cpu", lambda *_: None)
 
-    work(1, 1)  # compiles
+    work(2)  # compiles
     return f"{name}, {rounds} rounds", work
 
 

@@ -12,6 +12,7 @@ import yaml
 
 from outagefl.analysis.interactive.compare import SHORT
 from tests.gpu.build import build, files_on_gpu, obstacle
+from tests.gpu.faults import emulate_checks
 from tests.workflow import warm
 from tests.workflow.conftest import Project
 
@@ -61,7 +62,9 @@ def test_quick_gives_the_answers_of_a_cpu(
             "    runs = {path: Run", "    from tests.gpu.emulation import Emulation\n\n    runs = {path: Run"
         )
     )
-    for name, value in {**fake_gpu, "PYTHONPATH": str(HERE.parents[1])}.items():
+    emulate_checks(project.root)
+    variables = {"PYTHONPATH": str(HERE.parents[1]), "XDG_CACHE_HOME": str(tmp_path / "cache")}
+    for name, value in (fake_gpu | variables).items():
         monkeypatch.setenv(name, value)
     python = warm.start(fake_gpu, "torch._inductor.config")  # which deterministic algorithms import
     monkeypatch.setattr(warm, "python", lambda: python)

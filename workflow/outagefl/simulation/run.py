@@ -57,10 +57,10 @@ def execute(
 ) -> pd.DataFrame:
     """Train and evaluate one run, and return its metrics.
 
-    The settings of torch make the results the same on every machine of a kind. One thread computes: the order of float
-    additions, and so every bit of the result, is then independent of the machine's load and number of cores. On a GPU
-    torch uses deterministic algorithms (see ``training.determinism``), and TF32 is off unless ``training.precision``
-    asks for it.
+    The settings of torch make the results the same on every machine of a kind. Each operation is computed by one
+    thread, and further threads take whole clients (see ``training.threads``). So the order of float additions, and
+    every bit of the result, is independent of the machine's load and number of cores. On a GPU torch uses deterministic
+    algorithms (see ``training.determinism``), and TF32 is off unless ``training.precision`` asks for it.
 
     Args:
         spec: The run's settings, with any tuned hyperparameters filled in.
