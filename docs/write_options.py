@@ -31,6 +31,7 @@ FAMILIES = {
     },
     **{"probability": "Probabilities", "base": "Base", "links": "Links", "speeds": "Speeds", "channel": "Channel"},
     **{"cohort": "Cohort", "devices": "Devices", "device_table": "DeviceTable", "clock": "Clock"},
+    "objective": "Objective",
     **{"model": "Model", "gossip rule": "Rule", "server rule": "Rule", "events rule": "Rule"},
 }
 HEAD = """# All options

@@ -47,6 +47,8 @@ if TYPE_CHECKING:
     from outagefl.errors import OutageflError as OutageflError
     from outagefl.randomness import generator as generator
     from outagefl.simulation.fleet.cohort_view import CohortView as CohortView
+    from outagefl.simulation.objective import Metric as Metric
+    from outagefl.simulation.objective import Objective as Objective
     from outagefl.simulation.rules.gossip_view import Floats as Floats
     from outagefl.simulation.rules.gossip_view import GossipView as GossipView
     from outagefl.simulation.rules.inbox_view import InboxView as InboxView

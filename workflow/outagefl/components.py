@@ -41,6 +41,7 @@ FAMILIES: dict[str, tuple[str, str | None, int]] = {
     "cohort": ("simulation/cohorts", "select", 1),
     "clock": ("simulation/clocks", "play", 1),
     "model": ("simulation/models", "build", 2),
+    "objective": ("simulation/objectives", "objective", 0),
     "engine": ("simulation/engines", "run", 7),
     "gossip rule": ("simulation/rules/gossip", "scores", 1),
     "server rule": ("simulation/rules/server", "step", 2),

@@ -31,6 +31,7 @@ COMPONENT_FOLDERS = (
     "simulation/clocks",
     "simulation/cohorts",
     "simulation/models",
+    "simulation/objectives",
     "simulation/rules/*",
     "simulation/scenario/*",
     "analysis/figures",

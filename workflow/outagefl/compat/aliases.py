@@ -457,6 +457,7 @@ REPLACED = {
     # fff6f82: errors have kinds, so no pattern of their wording is needed
     **dict.fromkeys(("study.mistakes.RUN", "study.mistakes.ABSENT"), "errors.Mistake"),
     # fff6f82: convolutions joined the compiled round
+    "simulation.training.network.prepare": "compat.networks.prepare",
     "simulation.training.backends.image_layers": "simulation.training.backends.convolutions",
     "simulation.training.backends.pooled_convolution": "simulation.training.backends.convolutions",
     # a1b42fe: the rule for verdicts was corrected

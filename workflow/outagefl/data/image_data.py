@@ -30,6 +30,7 @@ from numpy.typing import NDArray
 from outagefl import components, files
 from outagefl.data.images.resize import downsample, resizing_notes
 from outagefl.data.notes import JoinedNotes, Note, NoteKind, notes_from_record, notes_to_json, typed_notes
+from outagefl.data.targets import Targets
 from outagefl.errors import DataError, faults_named
 
 Split = tuple[NDArray[Any], NDArray[np.int64]]  # images (n, height, width, channels), labels (n,)
@@ -46,16 +47,21 @@ class SampleShape(tuple[int, ...]):
     Attributes:
         vocabulary: For sequences of tokens, the number of different tokens, which count from 0. Otherwise 0.
         is_as_passed: Whether a network gets its samples in this shape. 8-bit images get their channels moved first.
+        targets: What the network predicts: ``classes``, ``numbers``, or ``tokens`` at every position.
     """
 
     vocabulary: int
     is_as_passed: bool
+    targets: Targets
 
-    def __new__(cls, shape: Iterable[int], vocabulary: int = 0, is_as_passed: bool = False) -> Self:
+    def __new__(
+        cls, shape: Iterable[int], vocabulary: int = 0, is_as_passed: bool = False, targets: Targets = "classes"
+    ) -> Self:
         """Create the tuple and set its attributes."""
         sample = super().__new__(cls, shape)
         sample.vocabulary = vocabulary
         sample.is_as_passed = is_as_passed
+        sample.targets = targets
         return sample
 
 
@@ -103,9 +109,9 @@ class ImageData:
     """A prepared data set. Its arrays are read-only and memory-mapped; the module's docstring describes them."""
 
     x_train: NDArray[Any]
-    y_train: NDArray[np.int64]
+    y_train: NDArray[Any]
     x_test: NDArray[Any]
-    y_test: NDArray[np.int64]
+    y_test: NDArray[Any]
     classes: tuple[str, ...]
     mean: tuple[float, ...]
     std: tuple[float, ...]
@@ -114,9 +120,16 @@ class ImageData:
     vocabulary: int = 0
 
     @property
+    def targets(self) -> Targets:
+        """The kind of targets. ``classes`` names the network's outputs: the classes, the numbers or the tokens."""
+        if self.y_train.dtype.kind == "f" and self.y_train.ndim == 2:
+            return "numbers"
+        return "tokens" if self.y_train.ndim == 2 else "classes"
+
+    @property
     def sample_shape(self) -> SampleShape:
         """The shape of one sample."""
-        return SampleShape(self.x_train.shape[1:], self.vocabulary, self.x_train.dtype != np.uint8)
+        return SampleShape(self.x_train.shape[1:], self.vocabulary, self.x_train.dtype != np.uint8, self.targets)
 
     @property
     def has_images(self) -> bool:

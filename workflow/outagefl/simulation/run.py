@@ -66,7 +66,7 @@ def execute(
         spec: The run's settings, with any tuned hyperparameters filled in.
         files: The run's input files by name. The engine gets each one as an argument of that name.
         device: ``cpu``, ``cuda`` or ``auto``.
-        report: Called at every evaluation with the round and the mean accuracy.
+        report: Called at every evaluation with the round and the mean score.
         read: Loads an input, given its name and path.
         checkpoint: Saves the state after a round, and restores it when the run is resumed.
         backend: ``auto`` or ``autograd``, see ``LocalTrainer``.

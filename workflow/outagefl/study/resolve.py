@@ -15,6 +15,7 @@ from outagefl import components
 from outagefl.errors import ConfigError, Mistake, MistakeKind, bad_value, mistakes_located, require_known
 from outagefl.study import slots, trace_defaults
 from outagefl.study.formats.study import COMPONENT
+from outagefl.study.objectives import with_objective
 from outagefl.study.spec import DEFAULTS, RUNS
 from outagefl.study.validation import limits, sizes
 from outagefl.study.validation.checks import check, check_run
@@ -22,10 +23,11 @@ from outagefl.study.validation.coercion import coerce, coerce_options
 
 # The fields of a spec that are components. Each family is named like its field, except that each engine has its own
 # family of rules.
-FLEET = ("cohort", "devices", "clock")  # these are optional
+FLEET = ("cohort", "devices", "clock")
+OPTIONAL = (*FLEET, "objective")
 COMPONENTS = (
     *("dataset", "partition", "topology", "links", "speeds", "channel", "availability", "model", "rule"),
-    *FLEET,
+    *OPTIONAL,
 )
 # Options of components that are components themselves → their family. In some kinds such an option is a number.
 NESTED = {
@@ -94,9 +96,8 @@ def assemble(
     changed = {field: value for field, value in spec.items() if field in touched}
     spec |= expand_components(changed, engine, named, where)
     # A part of the fleet that is null gives the same run, with the same cache key, as one that is left out.
-    return slots.with_slots(
-        {key: value for key, value in spec.items() if value is not None or key not in FLEET}
-    ), unused
+    spec = {key: value for key, value in spec.items() if value is not None or key not in FLEET}
+    return slots.with_slots(with_objective(spec)), unused
 
 
 def check_spec(spec: Any, where: str) -> None:
@@ -163,7 +164,7 @@ def expand_components(setting: Mapping[str, Any], engine: str, named: Named, whe
     """
     full = {}
     for field, value in setting.items():
-        if field in COMPONENTS and (value is not None or field not in FLEET):
+        if field in COMPONENTS and (value is not None or field not in OPTIONAL):
             family = f"{engine} rule" if field == "rule" else field
             with mistakes_located(field):
                 full[field] = component(value, family, named, f"{where}: {field}")
@@ -246,14 +247,14 @@ def walk_components(family: str, settings: Mapping[str, Any]) -> Iterator[tuple[
 def _assign(spec: dict[str, Any], key: str, value: Any) -> bool:
     """Set a key and return whether it was set. A dotted key is set only if the spec has that option.
 
-    A part of the fleet has all options of its kind, including those that are left at their defaults.
+    An optional component has all options of its kind, including those that are left at their defaults.
     """
     *parents, last = key.split(".")
     for part in parents:
         spec = spec.get(part, {}) if isinstance(spec, dict) else {}
     family = ".".join(parents)
     common: Iterable[str] = components.COMMON_OPTIONS.get(family, ())
-    if family in FLEET and isinstance(spec, dict):
+    if family in OPTIONAL and isinstance(spec, dict):
         common = (
             components.options_of(family, spec["kind"]) if spec.get("kind") in [*components.signatures(family)] else ()
         )

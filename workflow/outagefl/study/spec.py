@@ -479,6 +479,11 @@ class Model(_Component, total=False):
 
 
 @options
+class Objective(_Component, total=False):
+    """The loss that clients train with, the metrics, and the score that decides."""
+
+
+@options
 class Rule(_Component, total=False):
     """How models are aggregated."""
 
@@ -510,6 +515,8 @@ class Run(StrictModel):
     model: Model
     training: Training
     rule: Rule
+    objective: Objective | None = None
+    """the loss, the metrics and the score, or null for classification by accuracy"""
 
 
 class GossipRun(Run):

@@ -164,7 +164,8 @@ def run_revision(spec: Spec) -> dict[str, str]:
 
 def _run_modules(spec: Spec) -> list[str]:
     loaded = {"engine": spec["engine"], "model": spec["model"]["kind"], f"{spec['engine']} rule": spec["rule"]["kind"]}
-    loaded |= {family: spec[family]["kind"] for family in ("channel", "cohort", "clock") if spec.get(family)}
+    optional = ("channel", "cohort", "clock", "objective")
+    loaded |= {family: spec[family]["kind"] for family in optional if spec.get(family)}
     return ["outagefl.simulation.run", *(components.module_name(*component) for component in loaded.items())]
 
 

@@ -96,7 +96,9 @@ def check_in_new_process(subject: Subject) -> Outcome:
             process.kill()
             process.wait()
         outcome = _read_outcome(folder, process.returncode)
-        if outcome.check != "passed" and (text := (folder / OUTPUT).read_text("utf-8", "replace").strip()):
+        if outcome.check != "passed" and (
+            text := (folder / OUTPUT).read_text(encoding="utf-8", errors="replace").strip()
+        ):
             log.info("output of the check:\n    %s", text.replace("\n", "\n    "))
         return outcome
 

@@ -36,6 +36,7 @@ from outagefl.execution.training.interrupts import Interrupted, deferred
 from outagefl.execution.training.search_job import run_search
 from outagefl.files import locked, replacing, write_json
 from outagefl.simulation.engines.common import Checkpoint
+from outagefl.simulation.objective import objective_of
 from outagefl.simulation.run import execute, read_input
 from outagefl.simulation.scores import read_choice, write_choice
 from outagefl.simulation.training.backends.stacked import Stacked
@@ -43,6 +44,7 @@ from outagefl.simulation.training.determinism import current_mode
 from outagefl.simulation.training.devices import resolve
 from outagefl.simulation.training.pack import Pack, Stopped
 from outagefl.simulation.training.precision import in_effect
+from outagefl.simulation.training.stacked import backend_for
 from outagefl.study.resolve import with_value
 from outagefl.study.typed_run import Spec, typed_run
 
@@ -185,6 +187,7 @@ def train(
     choice = read_choice(inputs.pop("choice")) if "choice" in inputs else None
     spec = typed_run(_tuned_spec(run, root))
     rounds = total_rounds(spec)
+    backend = backend_for(spec, backend)
     is_checked = needs_check(device, backend)
     checkpoint = RunCheckpoint(file, device_name(device), rounds, checkpoint_minutes, packed, any_backend=is_checked)
     report = _progress_logger(folder.name, rounds, checkpoint)
@@ -202,6 +205,7 @@ def train(
             "spec": run.spec,
             "inputs": run.inputs,
             "choice": choice,  # the result of tuning on validation seeds, if the run has tuned values
+            "objective": objective_of(spec.objective).record(),
             "data_note": data.note,
             "data_notes": notes_to_json(data.notes),
             "allocation": allocation(),
@@ -236,7 +240,10 @@ def _takes_plain_path(runs: Mapping[str, Run], root: Path, device: str, backend:
         return False
     try:
         data = image_data.load(root / missing[0].inputs["dataset"])
-        fast_path = FastPath(typed_run(_tuned_spec(missing[0], root)), data)
+        spec = typed_run(_tuned_spec(missing[0], root))
+        if backend_for(spec, backend) == "autograd":
+            return True
+        fast_path = FastPath(spec, data)
     except Interrupted:
         raise
     except Exception:  # the runs themselves report a missing input or a faulty plug-in

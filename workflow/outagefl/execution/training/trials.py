@@ -39,7 +39,8 @@ POPULATION = 12  # of a run with a cohort, so that there are more candidates tha
 MOST_NUMBERS = 50_000_000  # in the models of all clients, when a rule that failed is tried again at its real size
 PLAIN_RULES = {"gossip": "dfedavg", "server": "fedavg_active", "events": "swift_adaptive"}
 LINEAR_NETWORK = {"kind": "mlp", "hidden": []}
-NETWORK_FIELDS = ("engine", "dataset", "model", "init", "head_init")
+LINEAR_TASK = {"model": LINEAR_NETWORK, "objective": None}
+NETWORK_FIELDS = ("engine", "dataset", "model", "init", "head_init", "objective")
 RULE_FIELDS = ("engine", "rule", "order", "returning", "evaluated", "channel", "fill_at", "exchange", "cohort")
 
 CLOCK_FIELDS = ("clock", "slot_minutes", "training", "model", "rule")
@@ -192,7 +193,7 @@ class Trials:
         place = f"studies.{spec['study']}.methods.{run.method}: rule {kind!r}"
         if cohort := spec.get("cohort"):
             place += f" with cohort {cohort['kind']!r}"
-        small = shrunk(spec | {"model": LINEAR_NETWORK}, POPULATION if cohort else CLIENTS)
+        small = shrunk(spec | LINEAR_TASK, POPULATION if cohort else CLIENTS)
         play_round = partial(play, small, _linear_data(), has_probability=has_probability)
         with self._noted(place):
             try:
@@ -208,7 +209,7 @@ class Trials:
         if tiny and self._is_small_and_works(run, tiny):
             spec["model"] = self._without_download(spec["model"])
         else:
-            spec["model"], tiny = LINEAR_NETWORK, _linear_data()
+            spec, tiny = spec | LINEAR_TASK, _linear_data()
         graph = self._inputs.file(plan, run.inputs["topology"]) if "topology" in spec else None
         edges = load_array(graph) if graph else None
         return partial(play, spec, tiny, has_probability="probability" in run.inputs, edges=edges)

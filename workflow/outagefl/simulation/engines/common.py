@@ -2,15 +2,19 @@
 
 import logging
 import math
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import Any, Protocol
 
 import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
+from torch import Tensor
 
-from outagefl.errors import InputError, TrainingError
+from outagefl.errors import ConfigError, InputError, TrainingError
+from outagefl.simulation.objective import LOSS, Objective
+from outagefl.simulation.objectives.classification import BY_ACCURACY
+from outagefl.simulation.training.local_trainer import LocalTrainer
 
 MEAN = -1  # stands for the mean over clients in the column ``client`` of the metrics
 
@@ -39,6 +43,47 @@ def check_edges(edges: NDArray[np.int64], clients: int) -> None:
 
 
 # Metrics
+
+
+def objective(trainer: LocalTrainer) -> Objective:
+    """Return a trainer's objective. Trainers that were written for earlier releases classify."""
+    return getattr(trainer, "objective", BY_ACCURACY)
+
+
+def metric_names(of_engine: Iterable[str], objective: Objective) -> tuple[str, ...]:
+    """Return the names of the metrics that an engine records under an objective.
+
+    The engine lists them for classification. There ``accuracy`` within a name stands for the score, and a name with
+    ``loss`` stands for one with the loss and one with each other metric.
+
+    Raises:
+        ConfigError: One of the objective's metrics has a name that the engine uses for something else.
+    """
+    names: dict[str, str] = {}  # each with the metric that it comes from
+    for name in of_engine:
+        if name.endswith("accuracy"):
+            found = {name.removesuffix("accuracy") + objective.score: objective.score}
+        elif name.endswith(LOSS):
+            found = {name.removesuffix(LOSS) + metric: metric for metric in objective.names}
+        else:
+            found = {name: ""}
+        for each, metric in found.items():
+            if names.setdefault(each, metric) != metric:
+                raise ConfigError(
+                    f"objective: the engine records {each!r} itself; expected another name for the metric"
+                )
+    return tuple(names)
+
+
+def named(objective: Objective, values: Iterable[Any], prefix: str = "") -> dict[str, Any]:
+    """Return the values of an evaluation by the names under which they are recorded."""
+    return {prefix + name: value for name, value in zip(objective.names, values, strict=True)}
+
+
+def mean_score(scores: NDArray[np.float64]) -> float:
+    """Return the mean over the clients that have a score, or NaN if none has."""
+    known = scores[~np.isnan(scores)]
+    return float(known.mean()) if len(known) else math.nan
 
 
 def due(round_number: int, rounds: int, *, every: int, last: int = 0, last_every: int = 1) -> bool:
@@ -126,6 +171,11 @@ def guessing(classes: int) -> tuple[float, float]:
     return 1 / classes, math.log(classes)
 
 
+def guessed(trainer: LocalTrainer) -> list[float]:
+    """Return the values of an evaluation after training has diverged: those of a model that has learned nothing."""
+    return getattr(trainer, "guessed", None) or list(guessing(len(trainer.data.classes)))
+
+
 class Checkpoint:
     """Where a run may leave its state, to go on from there after an interruption.
 
@@ -152,6 +202,15 @@ class Checkpoint:
         """Called after every round with all that is needed to go on with the next; may keep it, or end the run.
 
         ``round_number``: the last round done, as ``report`` counts them.
+        """
+
+    def conclude(self, trainer: LocalTrainer, models: Sequence[Tensor], *, per_client: bool) -> None:
+        """Called at the end of a run that has not diverged, with the rows (d,) of the models that it was judged by.
+
+        Args:
+            trainer: The run's trainer.
+            models: The one global model, or the model of each client.
+            per_client: Whether the models are those of the clients.
         """
 
 

@@ -52,9 +52,9 @@ def run(
 ) -> pd.DataFrame:
     """Train and measure one run; returns its metrics as ``common.tidy`` lays them out, a round being an evaluation.
 
-    Metrics of every node: accuracy (fraction of the common test images), loss (cross-entropy, nats) and age (mean
+    Metrics of every node: those of the objective and its loss, on the common test samples, and age (mean
     seconds since the messages in its inbox were generated). Metric of all nodes together: consensus_distance, (1/n) Σ
-    ‖w_i − w̄‖². Once training has diverged, evaluations have diverged (1), and the accuracy and loss of guessing.
+    ‖w_i − w̄‖². Once training has diverged, evaluations have diverged (1), and the values of guessing.
 
     Args:
         spec: The run's settings.
@@ -62,7 +62,7 @@ def run(
         topology: The directed edges as rows [source, target], (E, 2).
         links: The loss rate of each edge, (E,).
         speeds: The seconds between each node's activations, (n,).
-        report: Called at every evaluation with its number and the mean accuracy over all nodes.
+        report: Called at every evaluation with its number and the mean score over all nodes.
         checkpoint: Saves the state after an event, and restores it when the run is resumed.
 
     Raises:
@@ -72,6 +72,7 @@ def run(
     common.check_edges(topology, nodes)
     common.check_array("links", links, np.float64, len(topology))
     common.check_array("speeds", speeds, np.float64, nodes)
+    common.metric_names(METRICS, common.objective(trainer))  # refuses a name that is taken
     weights, options = components.load("events rule", spec.rule)
     memory = getattr(import_module(weights.__module__), "memory", nothing)(nodes, **options)
     row = trainer.network.state
@@ -89,6 +90,8 @@ def run(
     for time in play(state, network, partial(weights, **options), trainer, speeds, horizon):
         checkpoint.offer(len(state.times), state)
         evaluator.before(time, state)
+    if not state.diverged:
+        checkpoint.conclude(trainer, state.models.unbind(), per_client=True)
     metrics = {name: np.stack([measured[name] for measured in state.metrics]) for name in state.metrics[0]}
     return common.tidy(metrics, np.array(state.times))
 
@@ -283,8 +286,7 @@ class Evaluator:
         state.previous = time
 
     def _evaluate(self, time: float, state: EventState) -> None:
-        data = self._trainer.data
-        results = np.tile(common.guessing(len(data.classes)), (len(state.models), 1))
+        results = np.tile(common.guessed(self._trainer), (len(state.models), 1))
         if not state.diverged:
             with common.divergence_noted(state):
                 results = self._measure(state)
@@ -292,24 +294,23 @@ class Evaluator:
         state.times.append(time)
         state.metrics.append(
             {
-                "accuracy": results[:, 0],
-                "loss": results[:, 1],
+                **common.named(common.objective(self._trainer), results.T),
                 "age": ages(state, time),
                 # Models that are no longer trained grow alike by averaging, which is no consensus on anything.
                 "consensus_distance": np.array(np.inf if state.diverged else distance),
                 "diverged": np.array(1.0 if state.diverged else np.nan),
             }
         )
-        self._report(len(state.times), float(results[:, 0].mean()))
+        self._report(len(state.times), common.mean_score(results[:, 0]))
 
     def _measure(self, state: EventState) -> Floats:
-        """Accuracy and loss of every node, (n, 2); TrainingError where a loss is not finite."""
+        """The objective's values for every node, (n, v); TrainingError where a loss is not finite."""
         data = self._trainer.data
         results: Floats = self._trainer.measure_many(list(state.models), data.x_test, data.y_test, self._images).numpy(
             force=True
         )
-        if not np.isfinite(results).all():
-            node = int(np.isfinite(results).all(axis=1).argmin())
+        if not np.isfinite(results[:, 1]).all():
+            node = int(np.isfinite(results[:, 1]).argmin())
             raise TrainingError(f"the loss of node {node} is not finite at evaluation {len(state.times) + 1}")
         return results
 

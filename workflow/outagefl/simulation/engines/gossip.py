@@ -35,6 +35,8 @@ from outagefl import components
 from outagefl.conversion import accepts_mappings
 from outagefl.errors import InputError
 from outagefl.simulation.engines import common
+from outagefl.simulation.objective import Objective
+from outagefl.simulation.objectives.classification import BY_ACCURACY
 from outagefl.simulation.rules.gossip_view import GossipView, normalise
 from outagefl.simulation.training.devices import moved
 from outagefl.simulation.training.local_trainer import LocalTrainer
@@ -63,19 +65,17 @@ def run(
 ) -> pd.DataFrame:
     """Train and measure one run; returns its metrics as ``common.tidy`` lays them out, with time = round.
 
-    Metrics in every ``evaluation.every``-th round and the last: accuracy (fraction of the client's own test images) and
-    loss (cross-entropy, nats). Metrics in every round: online (0 or 1), lag (after the round), age (rounds without
-    training before it) and, for online clients, self_weight and neighbours (the number it mixes with). Once training
-    has diverged, evaluations have diverged (1), and the accuracy and loss of guessing.
-
-    The same spec gives bit-identical metrics on one machine as long as torch's number of threads is the same.
+    Metrics in every ``evaluation.every``-th round and the last: those of the objective and its loss, on the client's
+    own test samples. Metrics in every round: online (0 or 1), lag (after the round), age (rounds without training
+    before it) and, for online clients, self_weight and neighbours (the number it mixes with). Once training has
+    diverged, evaluations have diverged (1), and the values of guessing.
 
     Args:
         spec: The run's settings.
         trainer: Trains and evaluates the clients.
         topology: The undirected edges, (E, 2).
         availability: Who is online in each round, bool (T, N).
-        report: Called at every evaluation with the round and the mean accuracy over all clients.
+        report: Called at every evaluation with the round and the mean score over all clients.
         probability: The probabilities that availability was drawn from, if any. No gossip rule uses them.
         checkpoint: Saves the state after a round, and restores it when the run is resumed.
 
@@ -92,15 +92,17 @@ def run(
         )
     scores, options = components.load("gossip rule", spec.rule)
     neighbours = adjacency(topology, clients)
-    state = checkpoint.resume(GossipState) or start(trainer.network.state, clients, rounds)
+    state = checkpoint.resume(GossipState) or start(trainer.network.state, clients, rounds, common.objective(trainer))
     rule = partial(scores, **options)
     while state.round < rounds:
         online = availability[state.round]
         advance(state, rule, trainer, neighbours, online, spec.order, spec.returning)
         if common.due(state.round, rounds, every=spec.evaluation.every):
             evaluate(state, trainer)
-            report(state.round, float(state.results[0].mean()))
+            report(state.round, common.mean_score(state.results[0]))
         checkpoint.offer(state.round, state)
+    if not state.diverged:
+        checkpoint.conclude(trainer, state.models.unbind(), per_client=True)
     return common.tidy(state.metrics, np.arange(1.0, rounds + 1))
 
 
@@ -110,7 +112,7 @@ class GossipState:
 
     models: float32 (N, d). lag, age: float64 (N,), in rounds. online: bool (N,), who was online in the last round.
     gap_sum: float64 (N,), rounds, and gap_count: int64 (N,), the gaps in lag of the candidates each client has met, one
-    of the freshest of each round left out. results: float64 (2, N), accuracy and loss of each client at its last
+    of the freshest of each round left out. results: float64 (v, N), the objective's values for each client at its last
     evaluation, out of date where ``changed``, bool (N,). rounds_trained: int64 (N,), how many rounds each client has
     trained in. metrics: name → float64 (T, N), NaN where not measured. round: the last round done. diverged: whether
     training has; models are then left as they are, while lags and ages go on.
@@ -142,7 +144,7 @@ def adjacency(edges: NDArray[np.int64], clients: int) -> NDArray[np.bool_]:
     return matrix | matrix.T
 
 
-def start(row: Tensor, clients: int, rounds: int) -> GossipState:
+def start(row: Tensor, clients: int, rounds: int, objective: Objective = BY_ACCURACY) -> GossipState:
     """The state before round 1: every client holds the same model ``row`` (d,), with lag and age 0, and is online."""
     return GossipState(
         models=row.repeat(clients, 1),
@@ -151,10 +153,10 @@ def start(row: Tensor, clients: int, rounds: int) -> GossipState:
         online=np.ones(clients, dtype=bool),
         gap_sum=np.zeros(clients),
         gap_count=np.zeros(clients, dtype=np.int64),
-        results=np.full((2, clients), np.nan),
+        results=np.full((len(objective.names), clients), np.nan),
         changed=np.ones(clients, dtype=bool),
         rounds_trained=np.zeros(clients, dtype=np.int64),
-        metrics={name: np.full((rounds, clients), np.nan) for name in METRICS},
+        metrics={name: np.full((rounds, clients), np.nan) for name in common.metric_names(METRICS, objective)},
     )
 
 
@@ -265,7 +267,7 @@ def _sparse(weights: NDArray[np.float32], receivers: Tensor) -> Callable[[Tensor
 
 
 def evaluate(state: GossipState, trainer: LocalTrainer) -> None:
-    """Measure every client's accuracy and loss; a model unchanged since its last evaluation keeps its results.
+    """Measure every client's model; a model unchanged since its last evaluation keeps its results.
 
     Once training has diverged, all clients have those of guessing.
     """
@@ -275,6 +277,6 @@ def evaluate(state: GossipState, trainer: LocalTrainer) -> None:
             state.results[:, clients] = trainer.evaluate(state.models, clients, state.round)
         state.changed[:] = False
     if state.diverged:
-        state.results[:] = np.reshape(common.guessing(len(trainer.data.classes)), (2, 1))
+        state.results[:] = np.reshape(common.guessed(trainer), (-1, 1))
         state.record(diverged=np.ones(len(state.models)))
-    state.record(accuracy=state.results[0], loss=state.results[1])
+    state.record(**common.named(common.objective(trainer), state.results))

@@ -38,6 +38,8 @@ from outagefl.simulation.fleet.progress import FleetProgress
 from outagefl.simulation.fleet.scheduler import Scheduler
 from outagefl.simulation.fleet.selection import History
 from outagefl.simulation.fleet.updates import Updates
+from outagefl.simulation.objective import Objective
+from outagefl.simulation.objectives.classification import BY_ACCURACY
 from outagefl.simulation.rules.checks import require_memory
 from outagefl.simulation.rules.server_round import (
     CLIENT_MODELS,
@@ -52,8 +54,8 @@ from outagefl.simulation.rules.server_round import (
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.study.spec import ServerRun
 
-# The metrics that runs may record. docs/reference/outputs.md describes them, and
-# docs/contributing/architecture.md says how to add one.
+# The metrics that runs may record, with the names of classification (see ``common.metric_names``).
+# docs/reference/outputs.md describes them, and docs/contributing/architecture.md says how to add one.
 METRICS = (
     "accuracy",
     "loss",
@@ -100,13 +102,13 @@ def run(
     describes the metrics.
 
     A run whose training diverges is a result, not an error: from that round on it is recorded as ``diverged`` (0 or 1,
-    in evaluated rounds) and has the accuracy and loss of guessing.
+    in evaluated rounds) and has the values of guessing.
 
     Args:
         spec: The run's settings.
         trainer: Trains the clients and evaluates models.
         availability: Who is online in each round, bool (T, m). With devices its rows are slots of time.
-        report: Called at every evaluation with the round and the accuracy.
+        report: Called at every evaluation with the round and the score.
         probability: Each client's probability of being online, in the same shape, where it is known.
         checkpoint: Saves the state after a round, and restores it when the run is resumed.
         devices: The clients' speeds, (m, 3), if the spec has devices.
@@ -115,6 +117,7 @@ def run(
         InputError: An input does not fit the spec, or no update could ever arrive.
     """
     rounds, clients, dataset = spec.rounds, spec.clients, trainer.data
+    objective = common.objective(trainer)
     _check_inputs(spec, availability, probability, devices)
     step, options = components.load("server rule", spec.rule)
     rule = import_module(step.__module__)
@@ -125,7 +128,7 @@ def run(
     state = checkpoint.resume(ServerState, FleetProgress, FleetState, History, Task, Updates)
     if state is None:
         memory = getattr(rule, "memory", nothing)(clients, model, **options)
-        state = start(model, memory, clients, rounds, buffers if len(buffers) else None)
+        state = start(model, memory, clients, rounds, buffers if len(buffers) else None, objective)
     evaluation = spec.evaluation
     schedule = {"every": evaluation.every, "last": evaluation.last, "last_every": evaluation.last_every}
     train_images = common.some_images(
@@ -138,7 +141,7 @@ def run(
         scheduler = Scheduler(spec, availability, devices, sizes, len(trainer.network.state), losses)
         state.fleet = state.fleet or FleetProgress(FleetState(History.empty(clients)))
     if spec.evaluates_clients:
-        by_client = ClientAccuracy(dataset, trainer.partition, availability)
+        by_client = ClientAccuracy(dataset, trainer.partition, availability, objective)
     with common.divergence_noted(state):  # divergence ends the run
         while state.round < rounds:
             if scheduler is None:
@@ -148,27 +151,31 @@ def run(
                 _advance_fleet(state, step, trainer, scheduler, probability, spec.server_learning_rate, term, sizes)
             if (before := state.memory.pop(UNAMPLIFIED, None)) is not None:
                 measured = trainer.measure(state.with_buffers(before), dataset.x_test, dataset.y_test)
-                state.record(unamplified_accuracy=float(measured[0]))
+                state.record(**{f"unamplified_{objective.score}": float(measured[0])})
             if common.due(state.round, rounds, **schedule):
                 evaluate(state, trainer, spec.evaluated, train_images)
                 if by_client:
-                    state.record(**by_client.summary(_client_accuracies(state, trainer, spec.evaluated, by_client)))
-                report(state.round, state.metrics["accuracy"][state.round - 1])
+                    state.record(**by_client.summary(_client_scores(state, trainer, spec.evaluated, by_client)))
+                report(state.round, state.metrics[objective.score][state.round - 1])
             checkpoint.offer(state.round, state)
     if state.diverged:
         evaluated = [number for number in range(1, rounds + 1) if common.due(number, rounds, **schedule)]
-        _record_guessing(state, evaluated, len(dataset.classes), by_client)
+        _record_guessing(state, evaluated, trainer, by_client)
+    else:
+        checkpoint.conclude(trainer, [state.with_buffers(evaluated_model(state, spec.evaluated))], per_client=False)
     return _finish(state, spec, trainer, by_client)
 
 
-def _record_guessing(state: "ServerState", rounds: list[int], classes: int, by_client: ClientAccuracy | None) -> None:
+def _record_guessing(
+    state: "ServerState", rounds: list[int], trainer: LocalTrainer, by_client: ClientAccuracy | None
+) -> None:
     """Fill in the evaluations of these rounds that a diverged run has not reached."""
-    accuracy, loss = common.guessing(classes)
-    of_clients = by_client.summary(np.full(len(state.trained), accuracy)) if by_client else {}
+    objective, guessed = common.objective(trainer), common.guessed(trainer)
+    values = common.named(objective, guessed) | common.named(objective, guessed, "train_")
+    values |= by_client.summary(np.full(len(state.trained), guessed[0])) if by_client else {}
     for state.round in rounds:
-        if np.isnan(state.metrics["accuracy"][state.round - 1]):
-            state.record(accuracy=accuracy, loss=loss, train_accuracy=accuracy, train_loss=loss, diverged=1)
-            state.record(consensus_error=np.inf, **of_clients)
+        if np.isnan(state.metrics["loss"][state.round - 1]):
+            state.record(diverged=1, consensus_error=np.inf, **values)
 
 
 def _finish(
@@ -182,7 +189,7 @@ def _finish(
     if by_client is None:
         return table
     final = {
-        "client_accuracy": _client_accuracies(state, trainer, spec.evaluated, by_client),
+        f"client_{common.objective(trainer).score}": _client_scores(state, trainer, spec.evaluated, by_client),
         "online_share": by_client.online_share,
         "participations": (state.fleet.participations(state.trained) if state.fleet else state.trained).astype(float),
     }
@@ -234,10 +241,17 @@ class ServerState:
             self.metrics[name][self.round - 1] = value
 
 
-def start(model: Tensor, memory: Memory, clients: int, rounds: int, buffers: Tensor | None = None) -> ServerState:
+def start(
+    model: Tensor,
+    memory: Memory,
+    clients: int,
+    rounds: int,
+    buffers: Tensor | None = None,
+    objective: Objective = BY_ACCURACY,
+) -> ServerState:
     """The state before the first round."""
     require_memory(memory, Tensor)
-    metrics = {name: np.full(rounds, np.nan) for name in METRICS}
+    metrics = {name: np.full(rounds, np.nan) for name in common.metric_names(METRICS, objective)}
     return ServerState(model, memory, np.zeros(clients, dtype=np.int64), metrics, buffers=buffers)
 
 
@@ -351,15 +365,13 @@ def _current_losses(state: ServerState, trainer: LocalTrainer, clients: NDArray[
     return client_losses(trainer, state.with_buffers(state.model), clients)[:, 0]
 
 
-def _client_accuracies(
+def _client_scores(
     state: ServerState, trainer: LocalTrainer, which: str, by_client: ClientAccuracy
 ) -> NDArray[np.float64]:
-    """Return each client's accuracy, which after divergence is that of guessing."""
-    data = trainer.data
+    """Return each client's score, which after divergence is that of guessing."""
     if state.diverged:
-        return np.full(len(state.trained), common.guessing(len(data.classes))[0])
-    is_right, _ = trainer.measure_samples(state.with_buffers(evaluated_model(state, which)), data.x_test, data.y_test)
-    return by_client.of_clients(is_right)
+        return np.full(len(state.trained), common.guessed(trainer)[0])
+    return by_client.measure(trainer, state.with_buffers(evaluated_model(state, which)))
 
 
 def evaluate(state: ServerState, trainer: LocalTrainer, which: str, train_images: NDArray[np.int64]) -> None:
@@ -368,11 +380,12 @@ def evaluate(state: ServerState, trainer: LocalTrainer, which: str, train_images
     ``which``: the model to measure, see ``evaluated_model``. Raises TrainingError when its loss is not finite.
     """
     model, data = state.with_buffers(evaluated_model(state, which)), trainer.data
-    accuracy, loss = trainer.measure(model, data.x_test, data.y_test).tolist()
-    train_accuracy, train_loss = trainer.measure(model, data.x_train, data.y_train, train_images).tolist()
-    if not np.isfinite([loss, train_loss]).all():
+    test = trainer.measure(model, data.x_test, data.y_test).tolist()
+    train = trainer.measure(model, data.x_train, data.y_train, train_images).tolist()
+    if not np.isfinite([test[1], train[1]]).all():
         raise TrainingError(f"the loss of the global model is not finite after round {state.round}")
-    state.record(accuracy=accuracy, loss=loss, train_accuracy=train_accuracy, train_loss=train_loss, diverged=0)
+    objective = common.objective(trainer)
+    state.record(diverged=0, **common.named(objective, test), **common.named(objective, train, "train_"))
     if CLIENT_MODELS in state.memory:
         state.record(consensus_error=consensus_error(state.memory[CLIENT_MODELS]))
 

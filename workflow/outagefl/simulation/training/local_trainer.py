@@ -12,14 +12,23 @@ from torch import Tensor, nn
 
 from outagefl.data.image_data import ImageData
 from outagefl.errors import ConfigError, InputError, TrainingError
+from outagefl.simulation.objective import Objective
+from outagefl.simulation.objectives.classification import BY_ACCURACY
 from outagefl.simulation.scenario.partitions import Partition
+from outagefl.simulation.training import objective_check, scoring
 from outagefl.simulation.training.backends.autograd import Autograd
 from outagefl.simulation.training.backends.interface import Backend, Ids, Pixels, Setup, Term, Work
 from outagefl.simulation.training.backends.threaded import Divisible, Threaded
 from outagefl.simulation.training.batches import Feed, ImageLoader
 from outagefl.simulation.training.devices import torch_seed
 from outagefl.simulation.training.dropout import Dropout
-from outagefl.simulation.training.network import FlatNetwork, layers_met, prepare, takes_channels_last
+from outagefl.simulation.training.network import (
+    FlatNetwork,
+    describe_batch,
+    first_outputs,
+    layers_met,
+    takes_channels_last,
+)
 from outagefl.simulation.training.optimisers import make_optimiser, step_size
 from outagefl.simulation.training.precision import trained_in
 from outagefl.study.spec import Training
@@ -42,6 +51,10 @@ class LocalTrainer:
 
     The result depends on the client's row, its optimiser's state, the seed, the round and, in a persistent order, on
     how many rounds the client has trained in. Other clients change nothing.
+
+    Attributes:
+        objective: The loss and the metrics. An evaluation gives the v values that it names, score and loss first.
+        guessed: These values for a model that has learned nothing.
     """
 
     stacks = False  # whether clients that train together take less time than one by one
@@ -55,17 +68,20 @@ class LocalTrainer:
         device: torch.device,
         *,
         backend: str = "auto",
+        objective: Objective = BY_ACCURACY,
         **training: Any,
     ) -> None:
         if backend not in BACKENDS:
             raise ConfigError(f"backend: found {backend!r}, expected {' or '.join(BACKENDS)}")
         self.data, self.partition, self.seed, self.device = data, partition, seed, device
+        self.objective = objective
         self.options = Training(**training)
         self._optimiser = make_optimiser(self.options)
         _check_samples(data, self.options)
         load = ImageLoader(data, device, takes_channels_last(module))
-        samples = load.plain(data.x_train, np.linspace(0, len(data.y_train) - 1, TRIAL_SAMPLES).astype(np.int64))
-        prepare(module.to(device), samples.clone(), len(data.classes), torch_seed(seed, "init", 1))
+        chosen = np.linspace(0, len(data.y_train) - 1, TRIAL_SAMPLES).astype(np.int64)
+        samples, targets = load.plain(data.x_train, chosen), load.labels(data.y_train, chosen)
+        self.guessed = self._checked(module.to(device), samples, targets)
         self.network = FlatNetwork(module, samples)
         self._no_state = torch.empty(0, len(self.network.trained), device=device)
         self._feed = Feed(data, partition, seed, self.options, load)
@@ -81,13 +97,27 @@ class LocalTrainer:
             numbers=trained_in(self.options.precision, device),
             at_once=images_at_once(module, samples),
             evaluation_seed=torch_seed(seed, "evaluation") // 2,  # leaves room for a batch's offset
+            objective=objective,
         )
         self._autograd = Autograd(setup)
-        self.backend = self._autograd if backend == "autograd" else self._fastest(setup)
+        is_plain = backend == "autograd" or not scoring.has_fast_loss(objective)
+        self.backend = self._autograd if is_plain else self._fastest(setup)
         self.stacks = self.stacks or self.backend.stacks
-        self._worker = self.backend
-        if device.type == "cpu" and isinstance(self.backend, Divisible):
-            self._worker = Threaded(self.backend, setup)
+        self._worker = self._evaluator = _on_threads(self.backend, setup)
+        if objective != BY_ACCURACY and not is_plain:
+            self._evaluator = _on_threads(self._autograd, setup)
+
+    def _checked(self, module: nn.Module, samples: Tensor, targets: Tensor) -> list[float]:
+        """Prepare the network and try it with the objective. Return the values of a model that has learned nothing."""
+        objective, data = self.objective, self.data
+        objective_check.check_targets(objective, data)
+        found = first_outputs(module, samples.clone(), torch_seed(self.seed, "init", 1))
+        given = describe_batch(samples)
+        outputs = objective_check.checked_outputs(objective.targets, len(data.classes), found, targets, given)
+        if objective == BY_ACCURACY:
+            return [1 / len(data.classes), math.log(len(data.classes))]
+        objective_check.check_functions(objective, data, outputs, targets)
+        return objective_check.guessed_values(objective, data, outputs.shape[1:])
 
     def _fastest(self, setup: Setup) -> Backend:
         from outagefl.simulation.training.backends import compiled  # noqa: PLC0415 (analysis imports engines, and needs no LLVM)
@@ -154,38 +184,47 @@ class LocalTrainer:
         return self.optimiser_states(clients).unbind() if self._optimiser.state_size else [self._no_state] * clients
 
     def evaluate(self, models: Tensor, clients: NDArray[np.int64], round_number: int) -> NDArray[np.float64]:
-        """Accuracy (fraction) and mean cross-entropy (nats) of the clients (k,) on their own test images, as (2, k).
+        """Measure the models of the clients (k,) on their own test samples, and return the values as (v, k).
 
         Raises TrainingError when a client's loss is not finite.
         """
         if not len(clients):
-            return np.empty((2, 0))
+            return np.empty((len(self.objective.names), 0))
         rows = [models[client] for client in clients.tolist()]
         own = [self.partition.test[client] for client in clients.tolist()]
-        results = self._worker.measure_each(rows, self.data.x_test, self.data.y_test, own)
+        results = self.measure_each(rows, own)
         round_numbers = np.full(len(clients), round_number)
         self._require_finite(
             results[:, 1].tolist(), clients, "the loss is not finite at the evaluation after", round_numbers
         )
         return results.T.cpu().numpy()
 
+    def measure_each(self, rows: Sequence[Tensor], chosen: Sequence[Ids]) -> Tensor:
+        """Measure each of k models (d,) on test samples of its own, and return float64 (k, v)."""
+        return self._evaluator.measure_each(rows, self.data.x_test, self.data.y_test, chosen)
+
     def measure(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids | None = None) -> Tensor:
-        """``measure_many`` of one model ``row`` (d,): its accuracy and mean cross-entropy, float64 (2,)."""
+        """``measure_many`` of one model ``row`` (d,), as float64 (v,)."""
         return self.measure_many([row], x, y, chosen)[0]
 
     def measure_many(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids | None = None) -> Tensor:
-        """Accuracy and mean cross-entropy, float64 (k, 2), of the models ``rows``, k tensors (d,), on the same images.
+        """Measure the models ``rows``, k tensors (d,), on the same samples, and return float64 (k, v).
 
         ``chosen``: indices of the images of x with labels y to measure on, all by default. A loss that is not finite is
         not an error here.
         """
         chosen = np.arange(len(y)) if chosen is None else chosen
-        return self._worker.measure(rows, x, y, chosen)
+        return self._evaluator.measure(rows, x, y, chosen)
 
     def measure_samples(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids | None = None) -> NDArray[np.float64]:
-        """Return for each of n samples whether a model is right (0 or 1) and its loss, (2, n); see ``measure``."""
+        """Return a model's score and loss on each of n samples, (2, n). A score that is no plain mean is NaN."""
         chosen = np.arange(len(y)) if chosen is None else chosen
         return self._autograd.measure_samples(row, x, y, chosen).double().cpu().numpy()
+
+    def predict(self, row: Tensor, chosen: Ids) -> Tensor:
+        """Return a model's outputs for some test samples, or for sequences the most likely token at each position."""
+        reduce = partial(torch.argmax, dim=-1) if self.objective.targets == "tokens" else torch.detach
+        return self._autograd.predict(row, self.data.x_test, self.data.y_test, chosen, reduce)
 
     def _require_finite(
         self, values: Sequence[float], clients: NDArray[np.int64], what: str, round_numbers: NDArray[np.int64]
@@ -197,6 +236,10 @@ class LocalTrainer:
                     f"client {clients[place]}: {what} round {round_numbers[place]} "
                     f"(learning_rate {self.options.learning_rate}; a smaller one may help)"
                 )
+
+
+def _on_threads(backend: Backend, setup: Setup) -> Backend:
+    return Threaded(backend, setup) if setup.load.device.type == "cpu" and isinstance(backend, Divisible) else backend
 
 
 def _check_samples(data: ImageData, options: Training) -> None:

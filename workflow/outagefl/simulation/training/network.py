@@ -44,17 +44,16 @@ def is_unmodified(layer: nn.Module) -> bool:
     return not any(hooks) and not any(on_gradients) and "forward" not in vars(layer)
 
 
-def prepare(module: nn.Module, samples: Tensor, classes: int, seed: int) -> None:
-    """Convert a network to float32, create the weights of its lazy layers, and check what it returns.
+def first_outputs(module: nn.Module, samples: Tensor, seed: int) -> Any:
+    """Convert a network to float32, create the weights of its lazy layers, and return its outputs for a batch.
 
     Args:
         module: The network, on the device of the samples.
         samples: A batch of training samples.
-        classes: The number of classes.
         seed: Seeds the weights of lazy layers.
 
     Raises:
-        NetworkError: The network cannot take the samples, or does not return a logit for each class.
+        NetworkError: The network cannot take the samples, or has nothing to train.
     """
     if any(each.is_complex() and each.requires_grad for each in module.parameters()):
         raise NetworkError("has complex parameters; expected real ones, which torch.view_as_complex can convert")
@@ -62,23 +61,23 @@ def prepare(module: nn.Module, samples: Tensor, classes: int, seed: int) -> None
     if others:
         log.warning("the network has parameters of type %s; it is trained in float32", min(map(str, others)))
         module.float()
-    given = f"a batch of {str(samples.dtype).removeprefix('torch.')} samples of shape {tuple(samples.shape)}"
     try:
         with seeded(seed, samples.device), torch.no_grad():
-            logits = logits_of(module.eval()(samples))
+            outputs = logits_of(module.eval()(samples))
     except torch.OutOfMemoryError:
         raise
     except (RuntimeError, IndexError, TypeError, ValueError, AssertionError) as error:
-        raise NetworkError(f"cannot take {given}: {type(error).__name__}: {' '.join(str(error).split())}") from error
+        reason = f"{type(error).__name__}: {' '.join(str(error).split())}"
+        raise NetworkError(f"cannot take {describe_batch(samples)}: {reason}") from error
     module.train()
-    shape = tuple(logits.shape) if isinstance(logits, Tensor) else None
-    if shape is None or len(shape) != 2 or shape[0] != len(samples) or shape[1] < classes:
-        found = type(logits).__name__ if shape is None else f"shape {shape}"
-        raise NetworkError(f"returns {found} for {given}; expected logits of shape {(len(samples), classes)}")
-    if shape[1] > classes:
-        log.warning("the network has %d outputs, but the data have only %d classes", shape[1], classes)
     if not any(each.requires_grad and not is_lazy(each) for each in module.parameters()):
         raise NetworkError("has no parameter to train; expected at least one with requires_grad")
+    return outputs
+
+
+def describe_batch(samples: Tensor) -> str:
+    """Return what messages call a batch."""
+    return f"a batch of {str(samples.dtype).removeprefix('torch.')} samples of shape {tuple(samples.shape)}"
 
 
 def layers_met(module: nn.Module, image: Tensor) -> list[tuple[nn.Module, torch.Size, int]]:

@@ -8,6 +8,7 @@ from torch import nn
 
 from outagefl.conversion import accepts_mappings
 from outagefl.data.image_data import ImageData
+from outagefl.simulation.objective import objective_of
 from outagefl.simulation.scenario.partitions import Partition, check_partition
 from outagefl.simulation.training.backends.autograd import Autograd
 from outagefl.simulation.training.backends.interface import Backend, Setup
@@ -15,6 +16,7 @@ from outagefl.simulation.training.backends.stacked import Stacked
 from outagefl.simulation.training.devices import resolve
 from outagefl.simulation.training.initialisation import initial_model
 from outagefl.simulation.training.local_trainer import LocalTrainer
+from outagefl.simulation.training.scoring import has_fast_loss
 from outagefl.simulation.training.stacked_network import knows
 from outagefl.study.spec import GossipRun
 from outagefl.study.typed_run import AnyRun, typed_run
@@ -34,6 +36,11 @@ def trainer_for(device: torch.device, module: nn.Module, backend: str) -> type[L
     return LocalTrainer if backend == "autograd" else trainer_class(device, module)
 
 
+def backend_for(spec: AnyRun, backend: str) -> str:
+    """Return the setting ``backend`` that a run trains with: ``autograd`` if only plain PyTorch can train it."""
+    return backend if backend != "auto" or has_fast_loss(objective_of(spec.objective)) else "autograd"
+
+
 def network_builder(spec: AnyRun, data: ImageData) -> Callable[[], nn.Module]:
     """Return a function that builds a run's network with its initial weights, on the CPU. It can be pickled."""
     head, scheme = (getattr(spec, option, "kaiming") for option in ("head_init", "init"))  # only a server has the first
@@ -48,8 +55,9 @@ def make_trainer(
     check_partition(partition, data, spec.clients, own_tests=isinstance(spec, GossipRun))
     module = network_builder(spec, data)()
     on = resolve(device)
-    trainer_type = trainer_for(on, module, backend)
-    return trainer_type(module, data, partition, spec.seed, on, backend=backend, **dict(spec.training))
+    backend = backend_for(spec, backend)
+    options = {"backend": backend, "objective": objective_of(spec.objective), **dict(spec.training)}
+    return trainer_for(on, module, backend)(module, data, partition, spec.seed, on, **options)
 
 
 class StackedTrainer(LocalTrainer):

@@ -5,17 +5,20 @@ checked against this one, so it should use PyTorch only in ways that many other 
 """
 
 import logging
+import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, nullcontext
 from functools import partial
 
 import torch
 from torch import Tensor, nn
-from torch.nn.functional import cross_entropy
 from torch.nn.modules.batchnorm import _BatchNorm
 from torch.nn.utils import get_total_norm
 
 from outagefl.data.global_random import are_shared, seeded
+from outagefl.simulation.objective import LOSS
+from outagefl.simulation.objectives.classification import BY_ACCURACY
+from outagefl.simulation.training import scoring
 from outagefl.simulation.training.backends.interface import Backend, Ids, Pixels, Setup, Term, Work
 from outagefl.simulation.training.network import flattened, logits_of, parts
 from outagefl.simulation.training.precision import forward, products, recurrent_in_float32
@@ -46,12 +49,13 @@ class Autograd(Backend):
 
     def measure(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids) -> Tensor:
         """See ``Backend``."""
-        return self._within_memory(partial(self._means, rows, x, y, chosen), len(chosen))
+        measure = self._means if self._setup.objective == BY_ACCURACY else self._metrics
+        return self._within_memory(partial(measure, rows, x, y, chosen), len(chosen))
 
     @property
     def part_size(self) -> int:
-        """See ``threaded.Divisible``."""
-        return self._at_once
+        """See ``threaded.Divisible``. Other objectives may have metrics that are no sums over parts."""
+        return self._at_once if self._setup.objective == BY_ACCURACY else sys.maxsize
 
     def measure_part(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids, start: int) -> Tensor:
         """See ``threaded.Divisible``."""
@@ -60,8 +64,16 @@ class Autograd(Backend):
         return scores.sum(dim=1, dtype=torch.float64)
 
     def measure_samples(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids) -> Tensor:
-        """Return for each of the n ``chosen`` samples whether a model classifies it rightly, and its loss, (2, n)."""
+        """Return a model's score and loss on each of the n ``chosen`` samples, (2, n)."""
         return self._within_memory(partial(self._each_sample, row, x, y, chosen), len(chosen))
+
+    def predict(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids, reduce: Callable[[Tensor], Tensor]) -> Tensor:
+        """Return a model's outputs for the ``chosen`` samples on the CPU, after ``reduce`` of each batch."""
+
+        def joined() -> Tensor:
+            return torch.cat([reduce(outputs).cpu() for _, outputs, _ in self._outputs([row], x, y, chosen)])
+
+        return self._within_memory(joined, len(chosen))
 
     def _within_memory(self, measure: Callable[[], Tensor], images: int) -> Tensor:
         """Measure on so many images, and start again with half as many at once whenever the GPU's memory runs out."""
@@ -84,25 +96,41 @@ class Autograd(Backend):
             totals[place] += scores.sum(dim=1, dtype=torch.float64)
         return totals / len(chosen)
 
+    def _metrics(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids) -> Tensor:
+        values = []
+        for row in rows:
+            batches = ((outputs, targets) for _, outputs, targets in self._outputs([row], x, y, chosen))
+            values.append(scoring.measured(self._setup.objective, batches))
+        return torch.tensor(values, dtype=torch.float64)
+
     def _each_sample(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids) -> Tensor:
         return torch.cat([scores for _, scores in self._scores([row], x, y, chosen)], dim=1)
 
     def _scores(
         self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids, first: int = 0
     ) -> Iterator[tuple[int, Tensor]]:
-        """For each batch and model, yield the model's place among the ``rows``, and its hits and losses, (2, b)."""
+        """For each batch and model, yield the model's place among the ``rows``, and its scores and losses, (2, b)."""
+        objective = self._setup.objective
+        metrics = objective.metric(objective.score), objective.metric(LOSS)
+        for place, outputs, targets in self._outputs(rows, x, y, chosen, first):
+            yield place, torch.stack([scoring.of_each_sample(metric, outputs, targets) for metric in metrics])
+
+    def _outputs(
+        self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids, first: int = 0
+    ) -> Iterator[tuple[int, Tensor, Tensor]]:
+        """For each batch and model, yield the model's place among the ``rows``, its outputs, and the targets."""
         setup = self._setup
         setup.network.module.eval()
         for start in range(first, len(chosen), self._at_once):
             batch = chosen[start : start + self._at_once]
             images = setup.load.plain(x, batch)  # once for all models
-            labels = setup.load.labels(y, batch)
+            targets = setup.load.labels(y, batch)
             for place, row in enumerate(rows):
                 setup.network.load(row)
                 # A network may draw in evaluation, too, and may change its input in place.
                 with seeded(setup.evaluation_seed + start, setup.load.device):
-                    logits = _logits(setup.network.module, images.clone())
-                yield place, torch.stack([logits.argmax(dim=1) == labels, _loss(logits, labels, "none")])
+                    outputs = logits_of(setup.network.module(images.clone()))
+                yield place, scoring.shaped(outputs, targets), targets
 
     def _train_client(self, one: Work) -> None:
         setup = self._setup
@@ -132,8 +160,8 @@ class Autograd(Backend):
         single = _running_statistics_where_needed(module) if len(x) == 1 else nullcontext()
         with single, setup.dropout.using(masks, replay=not are_shared.get()):
             with forward(setup.numbers, setup.load.device):
-                logits = _logits(module, x)
-            _loss(logits, y, "mean").backward()
+                outputs = logits_of(module(x))
+            scoring.batch_loss(setup.objective, scoring.shaped(outputs, y), y).backward()
 
     @torch.no_grad()
     def _step(self, one: Work, state: list[list[Tensor]], done: int) -> None:
@@ -153,17 +181,6 @@ class Autograd(Backend):
         if one.term is not None:
             gradients = _with_term(gradients, parameters, one.term)
         self._setup.optimiser.step_network(parameters, gradients, state, one.step_size, done)
-
-
-def _logits(module: nn.Module, x: Tensor) -> Tensor:
-    """Return logits (batch, classes). A network that calls ``squeeze()`` drops the first axis of a batch of one."""
-    logits: Tensor = logits_of(module(x))
-    return logits[None] if logits.ndim == 1 else logits
-
-
-def _loss(logits: Tensor, labels: Tensor, reduction: str) -> Tensor:
-    """The loss of training and of evaluation: its ``mean`` over a batch, or with ``none`` that of each sample."""
-    return cross_entropy(logits.float(), labels, reduction=reduction)
 
 
 def _laid_out_like(parameter: Tensor, values: Tensor) -> Tensor:

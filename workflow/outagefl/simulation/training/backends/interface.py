@@ -10,6 +10,8 @@ from numpy.typing import NDArray
 from torch import Tensor
 
 from outagefl.data.image_data import ImageData
+from outagefl.simulation.objective import Objective
+from outagefl.simulation.objectives.classification import BY_ACCURACY
 from outagefl.simulation.training.batches import Feed, ImageLoader, Portion
 from outagefl.simulation.training.dropout import Dropout
 from outagefl.simulation.training.network import FlatNetwork
@@ -26,7 +28,8 @@ class Setup:
     """What all clients of a run share.
 
     numbers: the type that layers compute with in training. at_once: how many images torch measures at once.
-    evaluation_seed: seeds whatever a network draws while it is evaluated.
+    evaluation_seed: seeds whatever a network draws while it is evaluated. objective: only the autograd back end reads
+    it; the others train with the cross-entropy, and measure it and the accuracy.
     """
 
     network: FlatNetwork
@@ -39,6 +42,7 @@ class Setup:
     numbers: torch.dtype
     at_once: int
     evaluation_seed: int = 0
+    objective: Objective = BY_ACCURACY
 
 
 @dataclass(frozen=True)
@@ -76,7 +80,7 @@ class Backend(Protocol):
         """
 
     def measure(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids) -> Tensor:
-        """Accuracy and mean cross-entropy, float64 (k, 2), of k models (d,) on the ``chosen`` images."""
+        """The values that the objective names, float64 (k, v), of k models (d,) on the ``chosen`` samples."""
 
     def measure_each(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Sequence[Ids]) -> Tensor:
         """The same for at least one model, each on images of its own."""

@@ -1,0 +1,1 @@
+"""Objectives. Each module defines ``objective(**options)``, which returns an ``Objective``."""

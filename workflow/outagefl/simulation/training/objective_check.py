@@ -1,0 +1,134 @@
+"""Check before training that a run's data, network and objective fit together."""
+
+import logging
+import math
+import warnings
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+from typing import Any
+
+import torch
+from torch import Tensor
+
+from outagefl.data.image_data import ImageData
+from outagefl.data.targets import Targets
+from outagefl.errors import ConfigError, NetworkError, OutageflError
+from outagefl.simulation.objective import LOSS, Objective
+from outagefl.simulation.training import scoring
+
+log = logging.getLogger(__name__)
+
+SUITED = {"classes": "classification", "numbers": "regression", "tokens": "next_token"}  # objectives by their targets
+
+
+def check_targets(objective: Objective, data: ImageData) -> None:
+    """Raise ConfigError if the data hold another kind of targets than the objective takes."""
+    if objective.targets not in (None, data.targets):
+        raise ConfigError(
+            f"objective: it needs {objective.targets} as targets, but the data set holds {data.targets}; expected "
+            f"objective: {SUITED[data.targets]}, or a data set with {objective.targets}"
+        )
+
+
+def checked_outputs(kind: Targets | None, classes: int, found: Any, targets: Tensor, given: str) -> Tensor:
+    """Return a network's outputs for a batch as the objective gets them, or raise NetworkError for a wrong shape.
+
+    Args:
+        kind: The kind of targets that the objective declares.
+        classes: The number of classes or tokens.
+        found: What the network has returned.
+        targets: The batch's targets.
+        given: Describes the batch.
+    """
+    noun, expected = "a tensor", f"({len(targets)}, …)"
+    shape = tuple(targets.shape)
+    has_logits = kind in ("classes", "tokens")
+    if kind:
+        shape = (*shape, classes) if has_logits else shape
+        noun, expected = "logits" if has_logits else "predictions", str(shape)
+    if not isinstance(found, Tensor):
+        raise NetworkError(f"returns {type(found).__name__} for {given}; expected {noun} of shape {expected}")
+    outputs = scoring.shaped(found, targets)
+    if has_logits:
+        fits = outputs.shape[:-1] == shape[:-1] and outputs.shape[-1] >= shape[-1]
+    else:
+        fits = outputs.shape == shape if kind else outputs.shape[:1] == shape[:1]
+    if not fits:
+        raise NetworkError(f"returns shape {tuple(found.shape)} for {given}; expected {noun} of shape {expected}")
+    if kind == "classes" and outputs.shape[1] > shape[1]:
+        log.warning("the network has %d outputs, but the data have only %d classes", outputs.shape[1], shape[1])
+    return outputs
+
+
+def check_functions(objective: Objective, data: ImageData, outputs: Tensor, targets: Tensor) -> None:
+    """Try the loss and the metrics on the outputs of the untrained network; ConfigError names the one that fails."""
+    if not outputs.isfinite().all():
+        raise NetworkError("returns numbers that are not finite before any training; expected finite outputs")
+    outputs = outputs.detach().clone().requires_grad_()
+    with _blamed(LOSS, outputs, targets), torch.enable_grad():
+        values = objective.loss(outputs, targets)
+        if not isinstance(values, Tensor) or not values.requires_grad:
+            raise ConfigError("objective: the loss has no gradient; expected a tensor that PyTorch can differentiate")
+        _check_values(LOSS, values, targets)
+        loss = scoring.batch_loss(objective, outputs, targets)
+        (gradient,) = torch.autograd.grad(loss, outputs)
+    if not (loss.isfinite() and gradient.isfinite().all()):
+        what = "the gradient of the loss is not finite" if loss.isfinite() else f"the loss is {loss.item()}"
+        raise ConfigError(
+            f"objective: {what} before any training, for outputs {_span(outputs)} and targets {_span(targets)}; "
+            "expected finite numbers. Look for a logarithm, root or division that these values do not allow"
+        )
+    for name, metric in objective.metrics.items():
+        batch = scoring.guesses(data, outputs.shape[1:]) if metric.needs_all else (outputs.detach(), targets)
+        with _blamed(name, *batch):
+            if not metric.needs_all:
+                _check_values(name, torch.as_tensor(metric.function(*batch)), targets)
+            scoring.measured(replace(objective, metrics={name: metric}, score=name), [batch], strict=True)
+
+
+def guessed_values(objective: Objective, data: ImageData, shape: torch.Size) -> list[float]:
+    """Return the values of a model that has learned nothing, which a run has after it has diverged.
+
+    Raises:
+        ConfigError: The score or the loss of such a model is not finite, so a diverged run could not be ranked.
+    """
+    batch = scoring.guesses(data, shape)
+    with _blamed(LOSS, *batch):
+        values = scoring.measured(objective, [batch])
+    for name, value in zip(objective.names[:2], values, strict=False):
+        if not math.isfinite(value):
+            raise ConfigError(
+                f"objective: {name} is {value} for constant outputs {_span(batch[0])}; expected a finite number, "
+                "because a run that diverges is scored like a model with these outputs"
+            )
+    return values
+
+
+def _check_values(name: str, values: Tensor, targets: Tensor) -> None:
+    if values.ndim and len(values) != len(targets):
+        raise ConfigError(
+            f"objective: {name} returns shape {tuple(values.shape)} for {len(targets)} samples; expected values for "
+            f"each sample, ({len(targets)}, …), or their mean"
+        )
+
+
+@contextmanager
+def _blamed(name: str, outputs: Tensor, targets: Tensor) -> Iterator[None]:
+    """Turn an error of a loss or metric, or PyTorch's warning that it broadcasts the targets, into a ConfigError."""
+    try:
+        with warnings.catch_warnings():
+            warnings.filterwarnings("error", "Using a target size")
+            yield
+    except (OutageflError, torch.OutOfMemoryError):
+        raise
+    except Exception as error:
+        raise ConfigError(
+            f"objective: {name} cannot take outputs of shape {tuple(outputs.shape)} and "
+            f"{str(targets.dtype).removeprefix('torch.')} targets of shape {tuple(targets.shape)}: "
+            f"{type(error).__name__}: {' '.join(str(error).split())}"
+        ) from error
+
+
+def _span(values: Tensor) -> str:
+    return f"from {values.min().item():.3g} to {values.max().item():.3g}"

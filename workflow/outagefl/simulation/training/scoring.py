@@ -1,0 +1,133 @@
+"""Apply an objective to a network's outputs: the loss of a batch, and the metrics of many batches."""
+
+import math
+from collections.abc import Iterable
+from contextlib import suppress
+from typing import Any
+
+import numpy as np
+import torch
+from torch import Tensor
+from torch.nn.functional import cross_entropy
+
+from outagefl.data.image_data import ImageData
+from outagefl.data.targets import NO_TARGET
+from outagefl.simulation.objective import Metric, Objective
+from outagefl.simulation.objectives import classification
+
+
+def has_fast_loss(objective: Objective) -> bool:
+    """Return whether the compiled and the stacked back end can train with an objective's loss."""
+    return objective.loss is classification.losses
+
+
+def shaped(outputs: Tensor, targets: Tensor) -> Tensor:
+    """Return a batch's outputs in float32, with the axes of length 1 that a network's ``squeeze()`` has dropped.
+
+    Without them, outputs (n,) and targets (n, 1) would silently broadcast to (n, n).
+    """
+    outputs = outputs.float()
+    if targets.is_floating_point() and outputs.squeeze().shape == targets.squeeze().shape:
+        return outputs.reshape(targets.shape)
+    lacks_batch = len(targets) == 1 and outputs.shape[:1] != (1,)
+    return outputs[None] if lacks_batch else outputs
+
+
+def batch_loss(objective: Objective, outputs: Tensor, targets: Tensor) -> Tensor:
+    """Return the mean loss of a batch, which is 0 if no position has a target."""
+    if has_fast_loss(objective):
+        return cross_entropy(outputs, targets)
+    values = objective.loss(outputs, targets)
+    if not values.ndim:
+        return values  # type: ignore[no-any-return]
+    totals, counts = _totals(values, targets)
+    return totals.sum() / counts.sum().clamp(min=1)
+
+
+def measured(objective: Objective, batches: Iterable[tuple[Tensor, Tensor]], *, strict: bool = False) -> list[float]:
+    """Return the values that ``objective.names`` lists, over all batches of outputs and targets.
+
+    Args:
+        objective: The objective.
+        batches: The outputs and targets of each batch.
+        strict: Whether to raise the ValueError of a metric that needs all samples. Otherwise its value is NaN.
+    """
+    metrics = {name: objective.metric(name) for name in objective.names}
+    averaged = {name: metric for name, metric in metrics.items() if not metric.needs_all}
+    sums = {name: np.zeros(2) for name in averaged}
+    kept = []
+    for outputs, targets in batches:
+        for name, metric in averaged.items():
+            totals, counts = _totals(_as_tensor(metric.function(outputs, targets), targets), targets)
+            sums[name] += float(totals.sum()), float(counts.sum())
+        if len(averaged) < len(metrics):
+            kept.append((outputs.cpu(), targets.cpu()))
+    everything = [torch.cat(parts) for parts in zip(*kept, strict=True)]
+    values = dict.fromkeys(metrics, math.nan)
+    for name, metric in metrics.items():
+        if metric.needs_all:
+            with suppress(*(() if strict else (ValueError,))):
+                values[name] = _finished(metric, float(metric.function(*everything)))
+        else:
+            total, count = sums[name].tolist()
+            values[name] = _finished(metric, total / max(count, 1))
+    return [values[name] for name in objective.names]
+
+
+def of_each_sample(metric: Metric, outputs: Tensor, targets: Tensor) -> Tensor:
+    """Return the mean of a metric's values for each sample, (n,). It is NaN for a metric that is no plain mean."""
+    if not is_plain_mean(metric):
+        return torch.full((len(targets),), math.nan, dtype=torch.float64, device=targets.device)
+    values = _as_tensor(metric.function(outputs, targets), targets)
+    if not values.ndim:
+        pairs = zip(outputs.split(1), targets.split(1), strict=True)
+        return torch.stack([_as_tensor(metric.function(*pair), targets) for pair in pairs])
+    totals, counts = _totals(values, targets)
+    return totals / counts.clamp(min=1)
+
+
+def is_plain_mean(metric: Metric) -> bool:
+    """Return whether a metric is the mean of its values for single samples."""
+    return not metric.needs_all and metric.then is None
+
+
+def guesses(data: ImageData, shape: torch.Size) -> tuple[Tensor, Tensor]:
+    """Return the outputs of a model that has learned nothing, and targets to measure them on.
+
+    It predicts the mean of numbers, and otherwise returns zeros, which make all classes or tokens equally likely.
+
+    Args:
+        data: The data set.
+        shape: The shape of the network's output for one sample.
+    """
+    if data.targets == "classes":  # each class once, so that exactly one guess is right
+        targets = torch.arange(len(data.classes))
+    elif data.targets == "tokens":  # the logits of all sequences would not fit in memory
+        targets = torch.tensor(data.y_test[[np.argmax((data.y_test != NO_TARGET).sum(axis=1))]])
+    else:
+        targets = torch.tensor(data.y_test)
+    outputs = torch.zeros(len(targets), *shape)
+    if data.targets == "numbers" and outputs.shape == targets.shape:
+        outputs += torch.from_numpy(np.asarray(data.y_train).mean(axis=0, dtype=np.float64)).float()
+    return outputs, targets
+
+
+def _as_tensor(values: Any, targets: Tensor) -> Tensor:
+    return torch.as_tensor(values, dtype=torch.float64, device=targets.device)
+
+
+def _totals(values: Tensor, targets: Tensor) -> tuple[Tensor, Tensor]:
+    """Return the sum of each sample's values and how many there are, (n,) each. One value is the batch's mean."""
+    is_sequence = targets.ndim == 2 and not targets.is_floating_point()
+    if not values.ndim:
+        counts = (targets != NO_TARGET).sum(dim=1) if is_sequence else targets.new_ones(len(targets), dtype=torch.int64)
+        return torch.where(counts > 0, values * counts, 0), counts
+    if is_sequence and values.shape == targets.shape:
+        counts = targets != NO_TARGET
+        return torch.where(counts, values, 0).sum(dim=1), counts.sum(dim=1)
+    rows = values.reshape(len(targets), -1)
+    return rows.sum(dim=1), torch.full((len(rows),), rows.shape[1], device=rows.device)
+
+
+def _finished(metric: Metric, value: float) -> float:
+    return value if metric.then is None or math.isnan(value) else float(metric.then(value))
