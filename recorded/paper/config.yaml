@@ -1,4 +1,6 @@
-runs_per_job: 12
+runs_per_job:
+  cpu: 1
+  gpu: 12
 jobs_per_gpu: auto
 checkpoint_minutes: 10
 describe: []
@@ -6,6 +8,10 @@ device: auto
 local:
   emnist: sha256:6683e29ae1c8565060c3024af8b20857d8e4857f090635493417ac585447fea1
 offline: true
+only:
+- dflaa/table_6
+- dflaa/table_3:emnist
+- dflaa/soft_dsgd
 overrides: {}
 plugins: []
 scale: paper
@@ -968,8 +974,6 @@ study_settings:
         theory: reception_rate
         note: The estimate does not depend on the models, so the link is simulated
           without training.
-only:
-- papers
 local_names:
   emnist: emnist_bymerge_test.npz
 left_out:
@@ -977,7 +981,6 @@ left_out:
 - dflaa/protocols
 - dflaa/ablation
 - dflaa/ablation_unequal
-- dflaa/soft_dsgd
 - dflaa/epochs
 - dflaa/topology
 - dflaa/tau
