@@ -55,6 +55,7 @@ class LocalTrainer:
     Attributes:
         objective: The loss and the metrics. An evaluation gives the v values that it names, score and loss first.
         guessed: These values for a model that has learned nothing.
+        setup: What all clients of the run share.
     """
 
     stacks = False  # whether clients that train together take less time than one by one
@@ -86,7 +87,7 @@ class LocalTrainer:
         self._no_state = torch.empty(0, len(self.network.trained), device=device)
         self._feed = Feed(data, partition, seed, self.options, load)
         self._dropout = Dropout(module, samples, seed)
-        setup = Setup(
+        self.setup = setup = Setup(
             network=self.network,
             data=data,
             options=self.options,

@@ -157,7 +157,7 @@ class Autograd(Backend):
         module.train()
         for parameter in setup.network.parameters:
             parameter.grad = None
-        single = _running_statistics_where_needed(module) if len(x) == 1 else nullcontext()
+        single = running_statistics_where_needed(module) if len(x) == 1 else nullcontext()
         with single, setup.dropout.using(masks, replay=not are_shared.get()):
             with forward(setup.numbers, setup.load.device):
                 outputs = logits_of(module(x))
@@ -202,7 +202,7 @@ def _with_term(gradients: list[Tensor], parameters: list[Tensor], term: Term) ->
 
 
 @contextmanager
-def _running_statistics_where_needed(module: nn.Module) -> Iterator[None]:
+def running_statistics_where_needed(module: nn.Module) -> Iterator[None]:
     """Let a BatchNorm layer that gets one value per channel use its running statistics, where PyTorch would fail.
 
     A skewed partition often leaves a client with a single sample, or an epoch with a last batch of one.
