@@ -18,8 +18,8 @@ if TYPE_CHECKING:
     from outagefl.analysis import layout as layout
     from outagefl.analysis import runs as runs
     from outagefl.analysis import styles as styles
-    from outagefl.analysis.interactive.compare import CompareResult as CompareResult
     from outagefl.analysis.interactive.compare import compare as compare
+    from outagefl.analysis.interactive.result import CompareResult as CompareResult
     from outagefl.analysis.measures import InsufficientDataError as InsufficientDataError
     from outagefl.analysis.stats import effects as effects
     from outagefl.analysis.stats.effects import Contrast as Contrast

@@ -41,6 +41,7 @@ NESTED = {
 # Keys of a spec that no engine sees, see ``formats.tune.TuningKeys``.
 TUNING = "tuning"
 HOLDOUT = "holdout"
+KEEP = "keep"  # the field that only says which files a run saves; tuning trials save none
 CHOOSE = "choose"  # the key of a method that is no field of its runs, see ``unpublished``
 SETTING = "setting"  # within ``tuning``, see ``shared_setting``
 
@@ -97,7 +98,22 @@ def assemble(
     spec |= expand_components(changed, engine, named, where)
     # A part of the fleet that is null gives the same run, with the same cache key, as one that is left out.
     spec = {key: value for key, value in spec.items() if value is not None or key not in FLEET}
-    return slots.with_slots(with_objective(spec)), unused
+    return slots.with_slots(with_objective(_with_ordered_keep(spec))), unused
+
+
+def _with_ordered_keep(spec: dict[str, Any]) -> dict[str, Any]:
+    """Return a spec whose cache key does not depend on how its ``keep`` was written. One name stands for a list."""
+    keep = spec.get(KEEP)
+    if keep is None or keep == []:
+        return without_keep(spec)
+    names = [keep] if isinstance(keep, str) else keep
+    is_names = isinstance(names, list | tuple) and all(isinstance(name, str) for name in names)
+    return spec | {KEEP: sorted(set(names))} if is_names else spec
+
+
+def without_keep(spec: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the spec of the same training that saves only its metrics."""
+    return {key: value for key, value in spec.items() if key != KEEP}
 
 
 def check_spec(spec: Any, where: str) -> None:
@@ -326,5 +342,5 @@ def validation_specs(spec: dict[str, Any]) -> list[dict[str, Any]]:
     """Return the specs of the validation runs of a tuned run, ordered by candidate and then by seed."""
     choice = choice_of(spec)
     data = {HOLDOUT: choice[HOLDOUT]} if HOLDOUT in choice else {}
-    candidates = candidate_specs(tuned_in(spec))
+    candidates = candidate_specs(without_keep(tuned_in(spec)))
     return [{**candidate, **data, "seed": seed} for candidate in candidates for seed in choice["seeds"]]

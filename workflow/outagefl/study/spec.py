@@ -517,6 +517,8 @@ class Run(StrictModel):
     rule: Rule
     objective: Objective | None = None
     """the loss, the metrics and the score, or null for classification by accuracy"""
+    keep: list[Literal["model", "predictions"]] = []
+    """what is saved beside the metrics: the final model or models, and their predictions on the test set"""
 
 
 class GossipRun(Run):

@@ -6,11 +6,10 @@ from dataclasses import replace
 from numbers import Integral
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any, NamedTuple
+from typing import Any
 
 import joblib
 import pandas as pd
-from matplotlib.figure import Figure
 
 from outagefl import components, plugins
 from outagefl.analysis import runs
@@ -18,6 +17,7 @@ from outagefl.analysis.distinct_styles import distinct_looks
 from outagefl.analysis.drawing import theme
 from outagefl.analysis.interactive.objects import GivenObjects
 from outagefl.analysis.interactive.parallel import train_plan
+from outagefl.analysis.interactive.result import CompareResult, with_kept_files
 from outagefl.analysis.interactive.table import comparison_summary
 from outagefl.analysis.stats import judge
 from outagefl.analysis.styles import describe_runs
@@ -67,22 +67,6 @@ SHORT: dict[str, dict[str, Any]] = {
 }
 
 
-class CompareResult(NamedTuple):
-    """The results of ``compare``.
-
-    Attributes:
-        metrics: Everything that was measured, with one row per value. The columns are round, time, client (−1 for the
-            mean over clients), metric, value, method, seed and hyperparameters (``untuned`` or ``tuned``).
-        table: The final accuracy of each method with its 95 % interval, its gain over the first method, and the verdict
-            on that gain or the reason why there is none. Only tuned methods get a verdict and stars.
-        figures: The study's figures by name, such as ``paired_differences``.
-    """
-
-    metrics: pd.DataFrame
-    table: pd.DataFrame
-    figures: dict[str, Figure]
-
-
 def compare(
     *rules: Callable[..., Any],
     methods: Sequence[str] | None = None,
@@ -93,6 +77,7 @@ def compare(
     tune: Mapping[str, Any] | bool | None = None,
     model: Any = None,
     dataset: Any = None,
+    objective: Any = None,
     cores: int | None = None,
     **setting: Any,
 ) -> CompareResult:
@@ -121,9 +106,13 @@ def compare(
         dataset: The data, in place of the study's. Besides a name or mapping as in a study, it may be a PyTorch
             ``Dataset``, arrays or tensors ``(x, y)`` or ``(x, y, users)``, a pair ``(train, test)`` of either, or
             ``Images``. Without a test part, a fifth of each user or class is held out.
+        objective: The loss and the score, in place of classification by accuracy. Besides a name or mapping as in a
+            study, it may be an ``Objective``, a function without arguments that returns one, or a loss
+            ``loss(outputs, targets)``, which is then the score too.
         cores: The most cores to use. The default is all that this process may use. With 1, every run trains in this
             process, where a debugger can stop in your rule.
-        **setting: Fields of a run that replace the study's, such as ``rounds=50``.
+        **setting: Fields of a run that replace the study's, such as ``rounds=50``. With
+            ``keep=["model", "predictions"]`` the result has the final models and their predictions.
 
     Raises:
         ConfigError: For an invalid name or value, before anything is trained.
@@ -157,14 +146,15 @@ def compare(
         raise ConfigError(f"tune: {tune!r} (expected: True, or a mapping with the key space)")
     overrides = {"setting": setting, "methods": own_methods, "experiments": {TRIAL: experiment}}
     _, settings = _load_study(study, {name: _with_defaults(overrides, SHORT.get(name, {}))})
-    given = GivenObjects.of(model, dataset, setting.get("training")).with_rules(f"{settings.engine} rule", rules)
+    given = GivenObjects.of(model, dataset, setting.get("training"), objective)
+    given = given.with_rules(f"{settings.engine} rule", rules)
     content = _with_last_preset(settings.content, given.fields)
     with given.registered(), TemporaryDirectory() as folder:
         plan = Plan(sources(CONFIG / "sources.yaml", local_sources))
         analysis = as_model(ExperimentAnalysis, expand.analysis_of(name, content, TRIAL))
         index = _train(list(expand.experiment_runs(name, content, TRIAL)), plan, Path(folder), trace, given, cores)
         with use_styles(styles_of([settings.content])):
-            return _results(index, Path(folder), analysis)
+            return with_kept_files(_results(index, Path(folder), analysis), index, Path(folder))
 
 
 def _usable_cores(limit: object) -> int:

@@ -15,9 +15,11 @@ from torch import Tensor, nn
 from torch.utils.data import Dataset
 
 from outagefl import components
+from outagefl.analysis.interactive.own_objective import as_objective
 from outagefl.data.image_data import Images, SampleShape
 from outagefl.data.samples.torch_dataset import from_torch
 from outagefl.errors import ConfigError, DataError
+from outagefl.simulation.objective import Objective
 
 Build = Callable[[SampleShape, int], nn.Module]
 
@@ -47,15 +49,23 @@ class GivenObjects:
     rules: dict[str, Sequence[Callable[..., Any]]] = field(default_factory=dict)
 
     @classmethod
-    def of(cls, model: Any, dataset: Any, training: Any) -> Self:
+    def of(cls, model: Any, dataset: Any, training: Any, objective: Any = None) -> Self:
         """Check and convert the arguments of ``compare``. None stands for an argument that was not given.
 
         Raises:
             ConfigError: An argument is not one of the accepted objects.
             DataError: The content of the data set cannot be used.
         """
-        fields = {key: value for key, value in {"model": model, "dataset": dataset}.items() if value is not None}
+        given = {"model": model, "dataset": dataset, "objective": objective}
+        fields = {key: value for key, value in given.items() if value is not None}
         functions: dict[str, Callable[..., Any]] = {}
+        if not isinstance(objective, str | Mapping | None):
+            own = as_objective(objective)
+
+            def given_objective() -> Objective:
+                return own
+
+            functions["objective"] = given_objective
         if not isinstance(model, str | Mapping | None):
             functions["model"] = _builder(model)
         if not isinstance(dataset, str | Mapping | None):

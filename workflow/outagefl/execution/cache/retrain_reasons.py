@@ -14,6 +14,7 @@ from outagefl.execution.cache.revisions import CORRECTION, corrections, own_code
 from outagefl.execution.provenance.records import RunRecord
 from outagefl.execution.provenance.steps import differing_keys, listed
 from outagefl.study.expand import canonical_json
+from outagefl.study.resolve import KEEP, without_keep
 
 
 def notes(plan: Plan, root: Path) -> list[str]:
@@ -25,11 +26,14 @@ def notes(plan: Plan, root: Path) -> list[str]:
         if folder.name.rpartition("-")[0] in slugs and is_finished(folder):
             with suppress(OSError, ValueError, KeyError, TypeError):  # `verify` names damaged records
                 record = json.loads((folder / "run.json").read_text(encoding="utf-8"))
-                stored[canonical_json(record["spec"])].append(record)
+                stored[canonical_json(without_keep(record["spec"]))].append(record)
     counts: Counter[str] = Counter()
     for run in missing.values() if stored else ():
-        if records := stored.get(canonical_json(run.spec)):
-            reasons = [[*code_changes(record, run), *_input_changes(record, run, plan)] for record in records]
+        if records := stored.get(canonical_json(without_keep(run.spec))):
+            reasons = [
+                [*_kept_changes(record, run), *code_changes(record, run), *_input_changes(record, run, plan)]
+                for record in records
+            ]
             nearest = min(reasons, key=len)
             counts["; ".join(dict.fromkeys(nearest))] += 1
     return [
@@ -56,6 +60,12 @@ def misreading(planned: Input, plan: Plan) -> str:
     if source and was_misread(source, planned.what, planned.spec[planned.what]):
         return f"earlier releases misread {source.local}"
     return ""
+
+
+def _kept_changes(record: RunRecord, run: Run) -> Iterator[str]:
+    then, now = (", ".join(spec.get(KEEP, ())) for spec in (record["spec"], run.spec))
+    if then != now:
+        yield f"keep was [{then}] and is now [{now}]"
 
 
 def _input_changes(record: RunRecord, run: Run, plan: Plan) -> Iterator[str]:

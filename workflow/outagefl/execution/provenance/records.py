@@ -252,17 +252,18 @@ def require_readable(results: Path) -> None:
                     check_format(json.loads(path.read_bytes()), path)
 
 
-def environment(started: float) -> dict[str, Any]:
+def environment(started: float, libraries: Mapping[str, str] | None = None) -> dict[str, Any]:
     """Describe work that ends now for its record: the format, versions, machine, start time and duration.
 
     Args:
         started: When the work began, in seconds since the epoch.
+        libraries: The versions of further libraries that it has used, by name.
     """
     return {
         "format": FORMAT,
         "version": __version__,
         "commit": _commit(),
-        "packages": _packages(),
+        "packages": {**_packages(), **(libraries or {})},
         "python": platform.python_version(),
         "machine": platform.platform(),
         "started": datetime.fromtimestamp(started, UTC).isoformat(timespec="seconds"),

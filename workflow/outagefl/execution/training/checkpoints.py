@@ -25,9 +25,11 @@ from torch.serialization import safe_globals
 
 from outagefl.execution.gpu.memory import is_out_of_memory
 from outagefl.execution.training import interrupts
+from outagefl.execution.training.final_models import FinalModels
 from outagefl.execution.training.interrupts import Interrupted
 from outagefl.files import replacing
 from outagefl.simulation.engines.common import Checkpoint
+from outagefl.simulation.training.local_trainer import LocalTrainer
 
 log = logging.getLogger(__name__)
 
@@ -50,6 +52,7 @@ class RunCheckpoint(Checkpoint):
         seconds_before: The training time up to the last of these rounds, excluding work that was lost.
         devices_before: The device that had trained up to each of these rounds.
         backend: The name of the training back end, once it is known.
+        final: Receives the models with which the run ends.
     """
 
     def __init__(
@@ -80,6 +83,7 @@ class RunCheckpoint(Checkpoint):
         self.devices_before: list[str] = []
         self.seconds_before = 0.0
         self.backend: str | None = None
+        self.final = FinalModels(())
 
     def trained_by(self, backend: str) -> None:
         """Record the back end, so that a state saved by a different back end is not used."""
@@ -143,6 +147,10 @@ class RunCheckpoint(Checkpoint):
             log.info("%s: checkpoint, %.1f MB in %.2f s", self._file.stem, size / 1e6, took)
         self._due = time.monotonic() + max(self._interval_seconds, self._interval_factor * (time.monotonic() - begun))
         self._raise_if_interrupted()
+
+    def conclude(self, trainer: LocalTrainer, models: Sequence[Tensor], *, per_client: bool) -> None:
+        """Pass the run's final models on to ``final``."""
+        self.final.collect(trainer, models, per_client)
 
     def _record_devices(self, header: Mapping[str, Any]) -> None:
         device = self._made_with["device"]

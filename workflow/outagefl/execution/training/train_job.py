@@ -30,8 +30,10 @@ from outagefl.execution.gpu.fast_path import FastPath, GpuLostError, needs_check
 from outagefl.execution.gpu.memory import is_out_of_memory
 from outagefl.execution.orchestration.job_log import ROUND, format_error
 from outagefl.execution.provenance.input_summaries import summarise_prepared
+from outagefl.execution.provenance.libraries import imported_libraries
 from outagefl.execution.provenance.records import allocation, checksum, environment, processor, with_checksum
 from outagefl.execution.training.checkpoints import RunCheckpoint, discard
+from outagefl.execution.training.final_models import FinalModels
 from outagefl.execution.training.interrupts import Interrupted, deferred
 from outagefl.execution.training.search_job import run_search
 from outagefl.files import locked, replacing, write_json
@@ -190,6 +192,7 @@ def train(
     backend = backend_for(spec, backend)
     is_checked = needs_check(device, backend)
     checkpoint = RunCheckpoint(file, device_name(device), rounds, checkpoint_minutes, packed, any_backend=is_checked)
+    checkpoint.final = FinalModels(spec.keep)
     report = _progress_logger(folder.name, rounds, checkpoint)
     attempt = partial(execute, spec, inputs, device, report, read, checkpoint)
     if is_checked:
@@ -201,6 +204,9 @@ def train(
     with replacing(folder) as new:
         new.mkdir()
         pq.write_table(table, new / "metrics.parquet", compression="zstd")
+        kept = checkpoint.final.write(new)
+        if spec.keep and not kept:
+            log.warning("%s has diverged, so it keeps no %s", folder.name, " or ".join(spec.keep))
         record = {
             "spec": run.spec,
             "inputs": run.inputs,
@@ -219,7 +225,8 @@ def train(
             "precision": in_effect(spec.training.precision, resolve(device), checkpoint.backend),
             # The number of runs that shared the device. Other back ends train batched runs one after another.
             "packed_runs": packed if checkpoint.backend == Stacked.name else 1,
-            **environment(started),
+            **environment(started, imported_libraries(run_code(run.spec))),
+            "kept": kept,
             "resumed_from": checkpoint.resumed_from,
             "devices_before": checkpoint.devices_before,
             "seconds_before": checkpoint.seconds_before,

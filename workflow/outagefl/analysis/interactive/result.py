@@ -1,0 +1,48 @@
+"""What ``outagefl.compare`` returns."""
+
+from collections.abc import Mapping
+from pathlib import Path
+from types import MappingProxyType
+from typing import NamedTuple
+
+import pandas as pd
+from matplotlib.figure import Figure
+
+from outagefl.execution.training.final_models import Predictions, StateDict, read_models, read_predictions
+from outagefl.study import tuning
+
+
+class _Fields(NamedTuple):
+    metrics: pd.DataFrame
+    table: pd.DataFrame
+    figures: dict[str, Figure]
+
+
+class CompareResult(_Fields):
+    """The results of ``compare``. It unpacks into its first three attributes.
+
+    Attributes:
+        metrics: Everything that was measured, with one row per value. The columns are round, time, client (−1 for the
+            mean over clients), metric, value, method, seed and hyperparameters (``untuned`` or ``tuned``).
+        table: The final score of each method with its 95 % interval, its gain over the first method, and the verdict
+            on that gain or the reason why there is none. Only tuned methods get a verdict and stars.
+        figures: The study's figures by name, such as ``paired_differences``.
+        models: With ``keep``, the final ``state_dict`` by method and seed, or a list with that of each client.
+        predictions: With ``keep``, the arrays ``client``, ``sample``, ``target`` and ``output`` by method and seed.
+    """
+
+    models: Mapping[tuple[str, int], StateDict | list[StateDict]] = MappingProxyType({})
+    predictions: Mapping[tuple[str, int], Predictions] = MappingProxyType({})
+
+
+def with_kept_files(result: CompareResult, index: pd.DataFrame, root: Path) -> CompareResult:
+    """Add to a result what the runs of an index have kept. After tuning, these are the tuned runs."""
+    if tuning.FACTOR in index:
+        index = index[index[tuning.FACTOR] == tuning.TUNED]
+    folders = {
+        (method, int(seed)): root / run
+        for method, seed, run in index[["method", "seed", "run"]].itertuples(index=False)
+    }
+    result.models = {key: found for key, folder in folders.items() if (found := read_models(folder)) is not None}
+    result.predictions = {key: arrays for key, folder in folders.items() if (arrays := read_predictions(folder))}
+    return result
