@@ -49,6 +49,18 @@ def test_a_network_has_tensors_of_its_own_and_trains_as_on_a_cpu(options: dict[s
     assert all(each.is_cuda and each.data_ptr() % 256 == 0 for each in tensors)
 
 
+@pytest.mark.parametrize("augmentation", ["none", "image"])
+@pytest.mark.parametrize(("backend", "is_default"), [("autograd", True), ("auto", False)])
+def test_only_the_fast_path_uses_channels_last(backend: str, is_default: bool, augmentation: str) -> None:
+    options = {"steps": 2, "batch_size": 4, "learning_rate": 0.01, "augmentation": augmentation}
+    trainer = LocalTrainer(odd_network(), samples("images"), PARTITION, 0, GPU, backend=backend, **options)
+    layouts = []
+    for layer in (trainer.network.module.get_submodule(name) for name in "01"):
+        layer.register_forward_pre_hook(lambda _, inputs: layouts.append(inputs[0].is_contiguous()))
+    trainer.measure(trained_row(trainer), trainer.data.x_test, trainer.data.y_test)
+    assert layouts == [is_default] * 6
+
+
 @contextmanager
 def room_for(megabytes: int) -> Iterator[None]:
     """Let PyTorch's allocator take only so much more of the GPU's memory."""

@@ -79,7 +79,9 @@ class LocalTrainer:
         self.options = Training(**training)
         self._optimiser = make_optimiser(self.options)
         _check_samples(data, self.options)
-        load = ImageLoader(data, device, takes_channels_last(module))
+        is_plain = backend == "autograd" or not scoring.has_fast_loss(objective)
+        # A GPU's plain path has PyTorch's default layout, so that it avoids the fast path's kernels.
+        load = ImageLoader(data, device, takes_channels_last(module) and (device.type == "cpu" or not is_plain))
         chosen = np.linspace(0, len(data.y_train) - 1, TRIAL_SAMPLES).astype(np.int64)
         samples, targets = load.plain(data.x_train, chosen), load.labels(data.y_train, chosen)
         self.guessed = self._checked(module.to(device), samples, targets)
@@ -101,7 +103,6 @@ class LocalTrainer:
             objective=objective,
         )
         self._autograd = Autograd(setup)
-        is_plain = backend == "autograd" or not scoring.has_fast_loss(objective)
         self.backend = self._autograd if is_plain else self._fastest(setup)
         self.stacks = self.stacks or self.backend.stacks
         self._worker = self._evaluator = _on_threads(self.backend, setup)
