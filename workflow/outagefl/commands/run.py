@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from outagefl.data.catalog import Source, sources
-from outagefl.errors import ConfigError
+from outagefl.errors import ConfigError, MistakesError
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.gpu.devices import one_gpu
 from outagefl.execution.provenance.records import check_format
@@ -32,7 +32,10 @@ def read_spec(path: Path) -> dict[str, Any]:
         raise ConfigError(f"{path}: not readable as JSON ({error})") from None
     check_format(content, path)
     spec: dict[str, Any] = content.get("spec", content) if isinstance(content, dict) else content
-    check_spec(spec, str(path))
+    try:
+        check_spec(spec, str(path))
+    except MistakesError as error:  # its own text lists only the first, and `outagefl check` takes no spec
+        raise ConfigError("\n".join(map(str, error.args))) from None
     if (option := chosen_option(spec)) and spec["seed"] in (seeds := spec["rule"][option]["seeds"]):
         raise ConfigError(
             f"{path}: rule.{option}.seeds: {seeds} include the seed of the run itself; expected different seeds"

@@ -138,7 +138,7 @@ class Stored:
         )
         for key in PUBLISHED:
             if analysis.get(key):
-                analysis[key] = self._copy_published(analysis[key], project)
+                analysis[key] = self._copy_published(analysis[key], study, project)
         for key, family in expand.SHOWN.items():
             known = components.signatures(family)
             kinds = dict.fromkeys(analysis[key])
@@ -147,17 +147,18 @@ class Stored:
                 self.notes.append(f"The {family} {kind} is left out: it comes from a plug-in or from another release.")
         return analysis
 
-    def _copy_published(self, path: str, project: Path) -> str | None:
+    def _copy_published(self, path: str, study: str, project: Path) -> str | None:
         """Copy a file of published values into the new project, preferring this release's version.
 
         Returns its path in the new project, or None, with a note, if the file is not available.
         """
-        is_inside = not Path(path).is_absolute() and ".." not in Path(path).parts and path.endswith(".csv")
-        for file in (ROOT / path, self.project / path):
+        packed = f"plugins/{study}/published/{Path(path).name}"  # its place in an archive, for a user's study
+        for file, place in ((ROOT / path, path), (self.project / path, path), (self.project / packed, packed)):
+            is_inside = not Path(place).is_absolute() and ".." not in Path(place).parts and place.endswith(".csv")
             if is_inside and file.is_file():
-                (project / path).parent.mkdir(parents=True, exist_ok=True)
-                shutil.copyfile(file, project / path)
-                return path
+                (project / place).parent.mkdir(parents=True, exist_ok=True)
+                shutil.copyfile(file, project / place)
+                return place
         self.notes.append(
             f"The published values of {Path(path).name} are left out: the file was not stored with the results."
         )

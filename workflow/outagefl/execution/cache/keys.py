@@ -13,6 +13,7 @@ from typing import Any
 
 from outagefl import components
 from outagefl.execution.cache.fingerprint import closure
+from outagefl.execution.cache.named_files import named_files
 from outagefl.execution.cache.own_networks import key_of_network
 from outagefl.execution.cache.revisions import revision
 from outagefl.study.expand import canonical_json
@@ -23,6 +24,7 @@ FORMAT = 1  # part of every key, so it never changes; records have a format numb
 LONGEST_SLUG = 200  # bytes: options may be any text, and a file's name has at most 255
 CHOICE_MODULES = ["outagefl.simulation.scores"]  # the modules that choose the best point of a grid
 SEARCH_MODULES = [*CHOICE_MODULES, "outagefl.simulation.range_search"]  # those that carry out a range search
+OPTIONAL_CODE = ("channel", "cohort", "clock", "objective")  # components that run during training, if a run has them
 HOLDOUT_MODULE = "outagefl.data.holdout"  # makes the data set of tuning trials from a prepared one
 
 
@@ -74,6 +76,11 @@ class Input:
     needs: dict[str, str]
     source: str | None
 
+    @property
+    def made_from(self) -> Spec:
+        """Its settings together with the paths of the inputs that it needs."""
+        return {**self.spec, "needs": self.needs}
+
 
 @dataclass(frozen=True)
 class Run:
@@ -115,6 +122,8 @@ def input_path(planned: Input, source_identity: str = "") -> str:
     """
     spec, settings = planned.spec, planned.spec[planned.what]
     code = revision(input_modules(planned), spec)
+    for family, part in _input_components(planned):
+        code = code | named_files(family, family, part)
     key = short_hash({"format": FORMAT, "spec": spec, "needs": planned.needs, "code": code, "source": source_identity})
     options = [value for name, value in settings.items() if name != "kind"]
     if HOLDOUT in spec:
@@ -158,14 +167,17 @@ def run_code(spec: Spec) -> dict[str, str]:
 
 
 def run_revision(spec: Spec) -> dict[str, str]:
-    """Return the part of a run's key that represents its code."""
-    return revision(_run_modules(spec), spec) | key_of_network(spec)
+    """Return the part of a run's key that represents its code, and the files that its components' options name."""
+    entries = revision(_run_modules(spec), spec) | key_of_network(spec)
+    entries |= named_files("rule", f"{spec['engine']} rule", spec["rule"])
+    for family in OPTIONAL_CODE:
+        entries |= named_files(family, family, spec[family]) if spec.get(family) else {}
+    return entries
 
 
 def _run_modules(spec: Spec) -> list[str]:
     loaded = {"engine": spec["engine"], "model": spec["model"]["kind"], f"{spec['engine']} rule": spec["rule"]["kind"]}
-    optional = ("channel", "cohort", "clock", "objective")
-    loaded |= {family: spec[family]["kind"] for family in optional if spec.get(family)}
+    loaded |= {family: spec[family]["kind"] for family in OPTIONAL_CODE if spec.get(family)}
     return ["outagefl.simulation.run", *(components.module_name(*component) for component in loaded.items())]
 
 
@@ -173,7 +185,11 @@ def input_modules(planned: Input) -> list[str]:
     """Return the modules that make an input: that of its kind, and those of its components that are no inputs."""
     if HOLDOUT in planned.spec:
         return [HOLDOUT_MODULE]
+    loaded = (components.module_name(family, part["kind"]) for family, part in _input_components(planned))
+    return [INPUTS[planned.what].module, *loaded]
+
+
+def _input_components(planned: Input) -> list[tuple[str, Mapping[str, Any]]]:
+    """Return the family and settings of an input's component, and of those nested in it that are no inputs."""
     settings = planned.spec[planned.what]
-    others = [(family, part["kind"]) for family, part in nested_components(settings).values() if family not in INPUTS]
-    loaded = [(planned.what, settings["kind"]), *others]
-    return [INPUTS[planned.what].module, *(components.module_name(family, kind) for family, kind in loaded)]
+    return [(planned.what, settings), *(each for each in nested_components(settings).values() if each[0] not in INPUTS)]

@@ -1,6 +1,6 @@
 """What a user's own network adds to the cache key of its runs, beyond the digest of its code.
 
-1. The checksum of each file that one of its options names, such as pretrained weights.
+1. The checksums of the files and folders that its options name, such as pretrained weights (see ``named_files``).
 2. A correction, if earlier releases may have trained it wrongly: they replaced its weights, left its random layers
    unseeded, decayed its frozen parameters, or let server rules extrapolate its buffers. Planning imports neither
    PyTorch nor the user's code, so this is decided from the source. When in doubt the run is trained again. A network of
@@ -15,13 +15,12 @@ from pathlib import Path
 
 from outagefl import components
 from outagefl.execution.cache.fingerprint import source_of
+from outagefl.execution.cache.named_files import named_files
 from outagefl.execution.cache.revisions import CORRECTION, own_code
-from outagefl.files import checksum
 from outagefl.plugins import PACKAGE, folders, parse_module
 from outagefl.study.typed_run import Spec
 
 NAME = "own-networks"  # of the correction in releases/corrections.yaml
-FILE = "file:"  # the prefix of an option whose file is part of a key
 
 # Code from any other package may do anything to a network.
 HARMLESS_IMPORTS = re.compile(r"(torch|numpy)(\.|$)|outagefl\.(?!simulation\.models\.(resnet18|residual_cnn))")
@@ -36,23 +35,10 @@ AFFECTED_NAMES = re.compile(
 def key_of_network(spec: Spec) -> dict[str, str]:
     """Return the entries that a run's network adds to the code in its key."""
     model = spec["model"]
-    files = {option: Path(value).expanduser() for option, value in model.items() if _names_file(option, value)}
-    entries = {f"{FILE}model.{option}": _checksum(file, file.stat().st_mtime_ns) for option, file in files.items()}
+    entries = named_files("model", "model", model)
     if _may_have_been_wrong(components.module_name("model", model["kind"]), tuple(folders())):
         entries[CORRECTION + NAME] = ""
     return entries
-
-
-def _names_file(option: str, value: object) -> bool:
-    try:
-        return option != "kind" and isinstance(value, str) and Path(value).expanduser().is_file()
-    except (OSError, RuntimeError):  # the text cannot be a path
-        return False
-
-
-@cache
-def _checksum(file: Path, _modified: int) -> str:
-    return checksum(file)
 
 
 @cache

@@ -9,6 +9,7 @@ from typing import Any
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.data.catalog import Source
 from outagefl.errors import ConfigError, unknown
+from outagefl.execution.cache.collisions import require_same
 from outagefl.execution.cache.keys import HOLDOUT_MODULE, INPUTS, Input, Run, choice_path, input_path, run_path
 from outagefl.execution.cache.legacy_keys import probability_mark, source_path
 from outagefl.study import expand, sequential
@@ -162,7 +163,7 @@ class Plan:
         """Plan a run and everything that it needs, and return the run's path."""
         run = self._with_inputs(spec, method)
         path = run_path(run)
-        self.runs.setdefault(path, run)
+        require_same(path, self.runs.setdefault(path, run).spec, spec)
         return path
 
     def _with_inputs(self, spec: Spec, method: str = "") -> Run:
@@ -222,7 +223,7 @@ class Plan:
             path = source_path(planned, self.sources[source], self.inputs, RESULTS)
         else:
             path = input_path(planned, probability_mark(spec) if what == "probability" else "")
-        self.inputs[path] = planned
+        require_same(path, self.inputs.setdefault(path, planned).made_from, planned.made_from)
         return path
 
     def _add_holdout(self, spec: Spec) -> str:
@@ -246,7 +247,7 @@ class Plan:
         else:
             self.choices[path] = Choice(settings, runs)
             for name, run in zip(runs, known, strict=True):
-                self.runs.setdefault(name, run)
+                require_same(name, self.runs.setdefault(name, run).spec, run.spec)
         self._choice_of[of_all_seeds] = path
         return path
 

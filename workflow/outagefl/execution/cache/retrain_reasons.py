@@ -8,7 +8,7 @@ from pathlib import Path
 
 from outagefl.execution.cache.keys import Input, Run, input_modules, run_revision
 from outagefl.execution.cache.legacy_keys import was_misread
-from outagefl.execution.cache.own_networks import FILE
+from outagefl.execution.cache.named_files import FILE
 from outagefl.execution.cache.plan import Plan, is_finished, with_needs
 from outagefl.execution.cache.revisions import CORRECTION, corrections, own_code, revision
 from outagefl.execution.provenance.records import RunRecord

@@ -14,6 +14,7 @@ from snakemake.settings.enums import RerunTrigger
 
 from outagefl.errors import ConfigError, OutageflError, unknown
 from outagefl.execution.cache import retrain_reasons
+from outagefl.execution.cache.collisions import require_stored_as
 from outagefl.execution.cache.fingerprint import SCRIPTS
 from outagefl.execution.cache.jobs import manifest
 from outagefl.execution.gpu.devices import commit_to_gpus
@@ -83,6 +84,8 @@ def _before_dag(workflow: Any, project: Project, pipeline: Pipeline) -> None:
     with exit_on_user_error():
         _check_targets(workflow, project, pipeline)
         _refuse_arrays(workflow)
+        for path, run in pipeline.plan.runs.items():
+            require_stored_as(path, run.spec, RESULTS)
     if RerunTrigger.PARAMS not in workflow.rerun_triggers:
         _note("rerun-triggers lacks params, so edits of settings and library code make no table or figure again")
     if workflow.executor_plugin and not workflow.dryrun:

@@ -22,6 +22,7 @@ import torch
 from outagefl.data import image_data
 from outagefl.data.notes import notes_to_json
 from outagefl.errors import DataError, OutageflError, TrainingError
+from outagefl.execution.cache.collisions import require_stored_as
 from outagefl.execution.cache.jobs import batching_key
 from outagefl.execution.cache.keys import Run, run_code, run_path, run_revision
 from outagefl.execution.cache.plan import Plan, checkpoint_file, is_finished, make_input
@@ -354,8 +355,12 @@ def _error_of(call: Callable[[], None]) -> BaseException | None:
 def _is_missing(path: str, run: Run, root: Path) -> bool:
     """Return whether a run must be trained. If its folder lacks some files, remove the folder."""
     if run_path(run) != path:
-        raise DataError(f"{path}: the code has changed since this job was planned; start Snakemake again")
+        raise DataError(
+            f"{path}: the code has changed since this job was planned, or a file that an option names; start Snakemake "
+            "again. If a plug-in writes to such a file or folder, list the option in its UNTRACKED"
+        )
     if is_finished(root / path):
+        require_stored_as(path, run.spec, root)
         log.info("%s exists", path)
         discard(checkpoint_file(root, path))  # remains if a job was killed just after saving the run
         return False

@@ -11,6 +11,18 @@ the pacer raises when the utility has stopped changing. The differences from tha
 - The number of explored clients is rounded at random, so that selections of a single client also exploit.
 - Places that untried clients cannot fill go to the most useful clients, not to random ones.
 - The pacer never lowers the preferred duration, and no client is excluded for having been selected too often.
+
+The authors have published two sets of defaults, and ours equal neither. State the options to match one of them:
+
+================= ==== ============================= ==========================================
+option            ours Oort, training/argParser.py   FedScale, fedscale/cloud/config_parser.py
+================= ==== ============================= ==========================================
+exploration_decay 0.98 0.95                          0.98
+duration_quantile 0.3  0.1                           0.3
+clip_quantile     0.95 0.98                          0.9
+cutoff            0.7  0.7                           0.05
+min_exploration   0.2  0.2                           0.3
+================= ==== ============================= ==========================================
 """
 
 import math

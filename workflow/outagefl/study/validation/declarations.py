@@ -4,6 +4,7 @@
 - ``NEEDS`` maps a reason to dotted fields of a run, and each field to the values that the component works with.
 - ``DIRECTED`` says whether a graph is directed. Without it, a graph is directed if its name begins with ``directed_``.
 - ``HALVES_IMAGES`` says that a network halves the size of its images once for each entry of its ``channels``.
+- ``UNTRACKED`` lists options whose files and folders are not part of cache keys.
 - ``METRICS`` lists what the runs of an engine record.
 
 ``OPTION_SCHEMA = other.OPTION_SCHEMA`` reuses the declaration of another kind of the same family. An entry may also be
@@ -30,6 +31,7 @@ FORMS: dict[str, tuple[Any, str]] = {  # constant → its type and an example
     "NEEDS": (dict[str, dict[str, list[Any]]], '{"divides by probabilities": {"availability.kind": ["independent"]}}'),
     "DIRECTED": (bool, "True"),
     "HALVES_IMAGES": (bool, "True"),
+    "UNTRACKED": (tuple[str, ...], '("cache_dir",)'),
     "METRICS": (tuple[str, ...], '("accuracy", "loss")'),
 }
 

@@ -2,9 +2,10 @@
 
 A step moves each parameter by roughly ``server_learning_rate``, so that must be far below 1, such as 0.01.
 
-It follows Algorithm 2 of the paper, which has no bias correction. The strategy ``FedAdam`` of the package flwr has one,
-and agrees otherwise. The second moment starts at zero, as in flwr and in the experiments of the paper
-(google-research/federated, optimization/README.md).
+The paper's Algorithm 2 has no bias correction, and neither has this rule. The authors' experiments do have one
+(google-research/federated, utils/optimizers), which shortens their early steps by up to half. So their learning rates
+do not carry over exactly. The second moment starts at zero, as in those experiments and in the package flwr.
+flwr's strategy ``FedAdam`` corrects the bias too, and agrees otherwise.
 """
 
 from torch import Tensor

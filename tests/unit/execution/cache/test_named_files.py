@@ -1,0 +1,111 @@
+"""Cache keys cover the files and folders that options name, and two runs never share a key unnoticed."""
+
+import json
+import os
+from pathlib import Path
+
+import pytest
+
+from outagefl import plugins
+from outagefl.commands.run import read_spec
+from outagefl.data.catalog import sources
+from outagefl.errors import ConfigError
+from outagefl.execution.cache import keys
+from outagefl.execution.cache.plan import Plan
+from outagefl.execution.training import train_job
+from outagefl.packaged import CONFIG
+from tests.unit.execution.training.test_train_job import SPEC, planned, rule
+from tests.unit.test_plugins import write
+
+pytestmark = pytest.mark.usefixtures("no_plugins")
+
+PLUGINS = {
+    "model": ("simulation/models", "build(shape, classes"),
+    "rule": ("simulation/rules/gossip", "scores(view"),
+    "objective": ("simulation/objectives", "objective(*"),
+    "partition": ("simulation/scenario/partition", "split(data, clients, rng"),
+    "topology": ("simulation/scenario/topology", "edges(clients, rng"),
+}
+
+
+@pytest.fixture(autouse=True)
+def project(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    write(tmp_path, {"weights/shards/a.bin": "first", "weights/config.json": "{}", "results/runs/x": ""})
+
+
+def path_with(field, value, declarations=""):
+    """The path of a run in which the plug-in for a field has this value as an option."""
+    folder, signature = PLUGINS[field]
+    if not plugins.folders():
+        source = f"{declarations}\ndef {signature}, option=None): ..."
+        plugins.use([str(write(Path.cwd() / "mine", {f"{folder}/own.py": source}))])
+    plan = Plan(sources(CONFIG / "sources.yaml", {}))
+    return plan.add_run(SPEC | {field: {"kind": "own", "option": value}})
+
+
+@pytest.mark.parametrize("field", PLUGINS)
+@pytest.mark.parametrize("value", ["weights", "weights/shards/a.bin", ["x", {"path": "weights"}]])
+def test_other_content_gives_another_key_even_with_the_same_size_and_time(tmp_path, field, value):
+    file = tmp_path / "weights/shards/a.bin"
+    os.utime(file, ns=(1, 1))
+    before = path_with(field, value)
+    file.write_text("other")
+    os.utime(file, ns=(1, 1))
+    assert path_with(field, value) != before
+    file.write_text("first")
+    assert path_with(field, value) == before
+
+
+def test_names_and_links_count_but_hidden_files_do_not(tmp_path):
+    found = [path_with("model", "weights")]
+    write(tmp_path, {"weights/.cache/lock": "", "weights/__pycache__/a.pyc": "", "blob": "first"})
+    (tmp_path / "weights/shards/loop").symlink_to(tmp_path / "weights")
+    assert path_with("model", "weights") == found[0]
+    (tmp_path / "weights/config.json").rename(tmp_path / "weights/other.json")
+    found.append(path_with("model", "weights"))
+    (tmp_path / "weights/model.safetensors").symlink_to(tmp_path / "blob")
+    found.append(path_with("model", "weights"))
+    (tmp_path / "blob").write_text("second")
+    assert len({*found, path_with("model", "weights")}) == 4
+
+
+@pytest.mark.parametrize("value", [".", "..", "/", "results", "", "a\0b", "x" * 5000])
+def test_a_text_that_is_no_path_of_data_does_not_change_the_key(tmp_path, value):
+    before = path_with("rule", value)
+    write(tmp_path, {"results/runs/new": ""})
+    assert path_with("rule", value) == before
+
+
+def test_an_untracked_option_may_name_a_folder_that_changes(tmp_path):
+    before = path_with("model", "weights", 'UNTRACKED = ("option",)')
+    write(tmp_path, {"weights/new": ""})
+    assert path_with("model", "weights") == before
+
+
+COLLISION = r"two different settings have this cache key by chance \(rule.gamma: 0.1 and 0.2\)"
+
+
+def test_two_planned_runs_with_one_key_are_refused(monkeypatch):
+    monkeypatch.setattr(keys, "short_hash", lambda _: "5c5affa8")
+    plan = Plan(sources(CONFIG / "sources.yaml", {}))
+    assert plan.add_run(SPEC | rule(0.1)) == plan.add_run(SPEC | rule(0.1))
+    with pytest.raises(ConfigError, match=COLLISION):
+        plan.add_run(SPEC | rule(0.2))
+    with pytest.raises(ConfigError, match=r"inputs/partition/.*clients: 4 and 5"):
+        plan.add_run(SPEC | {"clients": 5})
+
+
+def test_a_stored_run_is_not_taken_for_another_with_its_key(tmp_path, monkeypatch):
+    monkeypatch.setattr(keys, "short_hash", lambda _: "5c5affa8")
+    train_job.train_missing(planned(tmp_path, rule(0.1)), tmp_path, "cpu")
+    with pytest.raises(ConfigError, match=COLLISION):
+        train_job.train_missing(planned(tmp_path, rule(0.2)), tmp_path, "cpu")
+
+
+def test_an_incomplete_spec_gets_all_its_mistakes_named(tmp_path):
+    incomplete = {key: value for key, value in SPEC.items() if key not in ("rounds", "topology")}
+    (tmp_path / "spec.json").write_text(json.dumps(incomplete))
+    with pytest.raises(ConfigError, match=r"(?s)rounds.*topology") as raised:
+        read_spec(tmp_path / "spec.json")
+    assert "outagefl check" not in str(raised.value)

@@ -1,0 +1,33 @@
+"""Refuse different runs or inputs that have the same cache key. Keys have 32 bits, so this is rare but possible."""
+
+import json
+from contextlib import suppress
+from pathlib import Path
+
+from outagefl.errors import ConfigError
+from outagefl.study.expand import canonical_json
+from outagefl.study.lookup import get_dotted
+from outagefl.study.resolve import dotted_keys
+from outagefl.study.typed_run import Spec
+
+
+def require_same(path: str, first: Spec, second: Spec) -> None:
+    """Raise ConfigError if two specs, which both belong under this path, differ."""
+    if first == second or canonical_json(first) == canonical_json(second):
+        return
+    values = {key: (get_dotted(first, key), get_dotted(second, key)) for key in dotted_keys({**first, **second})}
+    differences = [
+        f"{key}: {one} and {other}"
+        for key, (one, other) in values.items()
+        if one != other and not isinstance(one, dict)
+    ]
+    raise ConfigError(
+        f"{path}: two different settings have this cache key by chance ({'; '.join(differences[:3])}); change one of "
+        "their numbers in a digit that does not matter, such as 0.1 to 0.1000001"
+    )
+
+
+def require_stored_as(path: str, spec: Spec, root: Path) -> None:
+    """Raise ConfigError if the run that is stored under this path below ``root`` has another spec."""
+    with suppress(OSError, ValueError, KeyError, TypeError):  # `verify` names damaged records
+        require_same(path, json.loads((root / path / "run.json").read_bytes())["spec"], spec)
