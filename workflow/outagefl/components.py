@@ -56,7 +56,7 @@ FAMILIES: dict[str, tuple[str, str | None, int]] = {
 FALLBACKS = {"dataset": "data/torchvision_sets"}
 # Options that every kind of a family accepts. The caller applies them, unless the component's signature has them.
 # Only a cohort's are required.
-COMMON_OPTIONS = {"dataset": ("image_size",), "cohort": ("size",)}
+COMMON_OPTIONS = {"dataset": ("image_size",), "partition": ("by", "quantiles"), "cohort": ("size",)}
 OF_CLAIMS = ("measure", "statistic")  # plug-ins add to these in analysis/*_measures.py and analysis/*_contrasts.py
 # Measures that were added when plug-ins could already have used their names. A plug-in's function takes precedence.
 NEWER_MEASURES = ("time_to_accuracy", "bytes_to_accuracy", "accuracy_at", "total_time", "total_bytes", "wasted_share")

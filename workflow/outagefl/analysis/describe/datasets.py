@@ -14,6 +14,7 @@ from outagefl.analysis import drawing
 from outagefl.data.image_data import ImageData
 from outagefl.data.samples.summary import summarise
 from outagefl.randomness import generator
+from outagefl.simulation.scenario.groups import QUANTILES, grouped, labelled
 from outagefl.simulation.scenario.partitions import Partition, label_counts
 
 SAMPLES = 10  # images of each class on the sheet
@@ -28,6 +29,13 @@ def reading(folder: Path) -> pd.DataFrame:
     summary = summarise(folder)
     kinds = {"read": (summary.summary,), "warning": summary.warnings, "note": summary.notes}
     return pd.DataFrame([{"kind": kind, "text": text} for kind, texts in kinds.items() for text in texts])
+
+
+def with_classes(data: ImageData) -> ImageData:
+    """Return a data set as it is shown: numeric targets in quantiles, and sequences of tokens in one class."""
+    if data.targets == "numbers":
+        return grouped(data, "quantile", min(QUANTILES, len(data.y_train)))
+    return labelled(data)
 
 
 def class_counts(data: ImageData) -> pd.DataFrame:

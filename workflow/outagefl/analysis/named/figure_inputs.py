@@ -18,7 +18,6 @@ from outagefl import components
 from outagefl.analysis import drawing, styles
 from outagefl.analysis.named.figure_check import sample_specs
 from outagefl.data.image_data import ImageData
-from outagefl.randomness import generator
 from outagefl.simulation.scenario import inputs
 from outagefl.simulation.scenario.partitions import Partition, label_counts
 from outagefl.study.expand import StudyContent
@@ -45,9 +44,7 @@ def partition_of(spec: Spec, class_sizes: Sequence[int]) -> Partition:
     labels = _labels(class_sizes)
     blank = np.zeros((len(labels), 1), np.uint8)
     data = ImageData(blank, labels, blank, labels, tuple(map(str, range(len(class_sizes)))), (0.0,), (1.0,), "")
-    split, options = components.load("partition", spec["partition"])
-    partition: Partition = split(data, spec["clients"], generator(spec["seed"], "partition"), **options)
-    return partition
+    return inputs.draw_partition(spec, data)
 
 
 def _labels(class_sizes: Sequence[int]) -> NDArray[np.int64]:

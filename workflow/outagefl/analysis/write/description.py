@@ -27,7 +27,7 @@ def write_description(output: Mapping[str, str], inputs: Mapping[str, str], what
             write_csv(traces.summary(trace), output["statistics"])
             figure = traces.draw(trace)
         else:
-            data = image_data.load(Path(inputs["dataset"]))
+            data = datasets.with_classes(image_data.load(Path(inputs["dataset"])))
             notes.append(data.note)
             if what == "dataset":
                 if "reading" in output:  # callers written for earlier releases do not ask for this file

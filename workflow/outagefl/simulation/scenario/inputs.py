@@ -30,6 +30,7 @@ from outagefl import components
 from outagefl.data import image_data, storage
 from outagefl.errors import InputError
 from outagefl.randomness import generator
+from outagefl.simulation.scenario.groups import grouped
 from outagefl.simulation.scenario.partitions import Partition
 
 Spec = Mapping[str, Any]
@@ -83,7 +84,17 @@ def _drawn(what: str, spec: Spec, *arguments: Any) -> Any:
 
 def create_partition(spec: Spec, needs: Files, target: Path) -> None:
     """Divide the images of the ``dataset`` between the clients."""
-    save_partition(target, _drawn("partition", spec, image_data.load(needs["dataset"]), spec["clients"]))
+    save_partition(target, draw_partition(spec, image_data.load(needs["dataset"])))
+
+
+def draw_partition(spec: Spec, data: image_data.ImageData) -> Partition:
+    """Divide a data set between the clients. The options ``by`` and ``quantiles`` apply to every kind of partition."""
+    split, options = components.load("partition", spec["partition"])
+    own = components.signatures("partition")[spec["partition"]["kind"]]
+    by, quantiles = (None if name in own else options.pop(name, None) for name in ("by", "quantiles"))
+    rng = generator(spec["seed"], "partition")
+    partition: Partition = split(grouped(data, by, quantiles), spec["clients"], rng, **options)
+    return partition
 
 
 def create_topology(spec: Spec, needs: Files, target: Path) -> None:

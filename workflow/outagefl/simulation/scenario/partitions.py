@@ -8,6 +8,7 @@ from numpy.typing import NDArray
 
 from outagefl.data.image_data import ImageData
 from outagefl.errors import InputError
+from outagefl.simulation.scenario.groups import labelled
 
 Indices = NDArray[np.int64]
 Floats = NDArray[np.float64]
@@ -59,11 +60,11 @@ def check_partition(partition: Partition, data: ImageData, clients: int, *, own_
 
 def _require_tests_of_users(partition: Partition, data: ImageData) -> None:
     """Raise InputError, with the user's name, if the clients are users and one of them has no test samples."""
-    # Only partitions by user have no label mix.
+    # Of the partitions of classes, only those by user have no label mix.
     if data.writers is None or partition.mix is not None:
         return
     for train, test in zip(partition.train, partition.test, strict=False):
-        if len(train) and not len(test):
+        if len(train) and not len(test) and np.ptp(data.writers.train[train]) == 0:
             raise InputError(
                 f"partition: user {data.writers.names[data.writers.train[train[0]]]} has no test samples; expected at "
                 "least one, since the gossip engine tests each client on its own (give the user some, or raise "
@@ -88,6 +89,8 @@ def without_tests(data: ImageData, images: Sequence[Indices], mix: Floats | None
             f"clients: {len(train)} is more than the {len(data.y_train)} training images there are to split"
         )
     nothing = (np.zeros(0, dtype=np.int64),) * len(train)
+    if np.ndim(data.y_train) > 1:  # numbers and tokens have no label mix
+        return Partition(train, nothing)
     partition = Partition(train, nothing, mix, label_counts(train, data.y_train, len(data.classes)))
     return replace(partition, mix=partition.realised_mix() if mix is None else partition.drawn_mix())
 
@@ -96,7 +99,8 @@ def with_tests(data: ImageData, partition: Partition, test_images: int | None, r
     """The partition with test images for each client, whose label mix is that of its training images.
 
     A client has ``test_images`` of them, or all there are of its classes if fewer (our choice). Clients may share test
-    images, which only serve evaluation. With None the partition stays as it is.
+    images, which only serve evaluation. With None the partition stays as it is. Without classes, they are drawn from
+    all test samples.
 
     Raises InputError for a client none of whose classes has a test image.
     """
@@ -106,6 +110,7 @@ def with_tests(data: ImageData, partition: Partition, test_images: int | None, r
         raise InputError(
             "partition: the data set has no test images from which to draw a test set with each client's labels"
         )
+    data = labelled(data)
     held = label_counts(partition.train, data.y_train, len(data.classes))
     images = [np.flatnonzero(data.y_test == label) for label in range(len(data.classes))]
     supply = np.array([len(of_class) for of_class in images])

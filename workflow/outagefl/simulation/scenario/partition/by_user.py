@@ -39,7 +39,8 @@ def with_at_least(users: Writers, samples: int) -> Indices:
 def of_users(data: ImageData, users: Writers, drawn: Indices) -> Partition:
     """Return the partition in which client i has the samples of the user with the index ``drawn[i]``."""
     train, test = (_samples_of(owners, drawn) for owners in (users.train, users.test))
-    return Partition(train, test, held=label_counts(train, data.y_train, len(data.classes)))
+    held = label_counts(train, data.y_train, len(data.classes)) if data.targets == "classes" else None
+    return Partition(train, test, held=held)
 
 
 def _samples_of(owners: Indices, drawn: Indices) -> tuple[Indices, ...]:

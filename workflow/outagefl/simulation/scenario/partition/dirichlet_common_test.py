@@ -5,6 +5,7 @@ import numpy as np
 from outagefl.data import checks
 from outagefl.data.image_data import ImageData
 from outagefl.errors import InputError
+from outagefl.simulation.scenario.groups import require_classes
 from outagefl.simulation.scenario.partitions import Partition, divide, feed_empty, in_order, without_tests
 
 
@@ -21,6 +22,7 @@ def split(data: ImageData, clients: int, rng: np.random.Generator, *, alpha: flo
 
     Raises InputError for more groups than classes or clients, and where a group has more clients than images.
     """
+    require_classes(data)
     labels, classes = data.y_train, len(data.classes)
     checks.whole("partition.class_groups", class_groups, 1, min(classes, clients))
     group_of_class, group_of_client = in_order(classes, class_groups), in_order(clients, class_groups)

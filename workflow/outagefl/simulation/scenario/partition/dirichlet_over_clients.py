@@ -3,6 +3,7 @@
 import numpy as np
 
 from outagefl.data.image_data import ImageData
+from outagefl.simulation.scenario.groups import require_classes
 from outagefl.simulation.scenario.partitions import Partition, divide, feed_empty, without_tests
 
 
@@ -12,6 +13,7 @@ def split(data: ImageData, clients: int, rng: np.random.Generator, *, alpha: flo
     No client has test images of its own. A client left without an image takes one from the client that then holds most
     (the released code gives it a random one). Raises InputError for more clients than images.
     """
+    require_classes(data)
     shares = rng.dirichlet(np.full(clients, alpha), size=len(data.classes)).T
     shares[:, ~shares.any(axis=0)] = 1 / clients  # all are 0 for a huge α, whose limit is equal shares
     parts = divide(data.y_train, shares, rng)

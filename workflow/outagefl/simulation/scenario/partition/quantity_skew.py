@@ -17,6 +17,6 @@ def split(
     ``test_images``: as in ``with_tests``. Raises InputError for more clients than images.
     """
     shares = rng.dirichlet(np.full(clients, alpha)) + np.finfo(float).tiny  # all are 0 for a huge α: equal shares
-    parts = divide(np.zeros_like(data.y_train), shares[:, None], rng)
+    parts = divide(np.zeros(len(data.y_train), dtype=np.int64), shares[:, None], rng)
     feed_empty(parts, np.arange(clients))
     return with_tests(data, without_tests(data, parts), test_images, rng)

@@ -4,6 +4,7 @@ import numpy as np
 
 from outagefl.data.image_data import ImageData
 from outagefl.errors import InputError
+from outagefl.simulation.scenario.groups import require_classes
 from outagefl.simulation.scenario.partitions import Partition, with_tests, without_tests
 
 
@@ -16,6 +17,7 @@ def split(
 
     ``test_images``: as in ``with_tests``. Raises InputError for more shards than images.
     """
+    require_classes(data)
     images = rng.permutation(len(data.y_train))
     if clients * shards > len(images):
         raise InputError(
