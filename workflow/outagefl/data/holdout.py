@@ -20,6 +20,7 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
     """Write a copy of a prepared data set whose test part is a validation split of its training part.
 
     The split takes the same share of every writer's images if the writers are known, and otherwise of every class.
+    Without either, it is drawn from all samples.
 
     Args:
         spec: The input's spec, with the ``dataset`` and the share ``holdout``.
@@ -28,7 +29,7 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
     """
     data = image_data.load(needs["dataset"])
     name = spec["dataset"]["kind"]
-    held = held_out(data.writers.train if data.writers else data.y_train, spec["holdout"])
+    held = held_out(data.writers.train if data.writers else strata(data.y_train), spec["holdout"])
     if not held.any():
         raise DataError(f"{name}: no {data.noun} can be held out for tuning; expected two or more of a class or user")
     writers = None
@@ -37,6 +38,11 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
     train = (data.x_train[~held], data.y_train[~held])
     validation = (data.x_train[held], data.y_train[held])
     image_data.save(target, Images(name, data.classes, train, validation, data.note, writers, data.vocabulary))
+
+
+def strata(targets: NDArray[Any]) -> NDArray[np.int64]:
+    """Return the class of each sample, or one group for all if the targets are numbers or tokens."""
+    return targets if targets.ndim == 1 else np.zeros(len(targets), dtype=np.int64)
 
 
 def held_out(groups: NDArray[np.int64], share: float, purpose: str = "validation split") -> NDArray[np.bool_]:

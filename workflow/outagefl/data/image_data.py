@@ -4,7 +4,8 @@ A folder holds these files:
 
 - ``x_train.npy`` and ``x_test.npy``: the samples in C order. They are images, uint8 (n, height, width, channels); or
   float32 (n, …), which networks get as they are; or sequences of tokens, int32 (n, steps).
-- ``y_train.npy`` and ``y_test.npy``: the labels, int64 (n,).
+- ``y_train.npy`` and ``y_test.npy``: the labels, int64 (n,); or k numbers for each sample, float32 (n, k); or the
+  token after each position, int64 (n, steps). ``classes`` then names the numbers or the tokens.
 - ``info.json``: ``name``, ``classes``, ``mean``, ``std``, ``note`` and ``notes``, and for tokens ``vocabulary``.
 - ``w_train.npy`` and ``w_test.npy``, if the writer of every image is known: int64 (n,), indices into the names under
   ``writers`` in ``info.json``.
@@ -30,10 +31,10 @@ from numpy.typing import NDArray
 from outagefl import components, files
 from outagefl.data.images.resize import downsample, resizing_notes
 from outagefl.data.notes import JoinedNotes, Note, NoteKind, notes_from_record, notes_to_json, typed_notes
-from outagefl.data.targets import Targets
+from outagefl.data.targets import NO_TARGET, Targets
 from outagefl.errors import DataError, faults_named
 
-Split = tuple[NDArray[Any], NDArray[np.int64]]  # images (n, height, width, channels), labels (n,)
+Split = tuple[NDArray[Any], NDArray[Any]]  # samples and their targets
 
 ARRAYS = ("x_train", "y_train", "x_test", "y_test")
 WRITERS = ("w_train", "w_test")
@@ -80,7 +81,7 @@ class Images:
 
     Attributes:
         name: The name of the data set, for messages.
-        classes: The class names, in the order of their labels.
+        classes: The class names, in the order of their labels. Without classes, the names of the numbers or tokens.
         train: The training images and their labels.
         test: The test images and their labels.
         note: What readers of the results should know about the data. Pass ``notes.joined([Note(kind, text), ...])`` to
@@ -189,11 +190,14 @@ def _check(images: Images, where: object) -> None:
         is_images = x.dtype == np.uint8 and x.ndim == 4
         is_floats = x.dtype == np.float32 and x.ndim > 1
         is_tokens = x.dtype == np.int32 and x.ndim == 2 and images.vocabulary > 0
-        if not (is_images or is_floats or is_tokens) or y.dtype != np.int64 or y.shape != x.shape[:1]:
+        has_labels = y.dtype == np.int64 and (y.shape == x.shape[:1] or (is_tokens and y.shape == x.shape))
+        has_numbers = y.dtype == np.float32 and y.shape == (*x.shape[:1], len(images.classes))
+        if not (is_images or is_floats or is_tokens) or not (has_labels or has_numbers):
             raise DataError(
                 f"{where}: {part} images {x.dtype} {x.shape} with labels {y.dtype} {y.shape}; "
                 "expected uint8 (n, height, width, channels), float32 (n, …) or int32 tokens (n, steps) with a "
-                "vocabulary, and labels int64 (n,)"
+                "vocabulary, and labels int64 (n,), a float32 number for each of the names in classes (n, k), or int64 "
+                "next tokens (n, steps)"
             )
         noun = "images" if is_images else "samples"
         if not len(x):
@@ -202,13 +206,25 @@ def _check(images: Images, where: object) -> None:
             raise DataError(f"{where}: test {noun} of type {x.dtype}, expected {images.train[0].dtype}")
         if x.shape[1:] != images.train[0].shape[1:]:
             raise DataError(f"{where}: test {noun} of shape {x.shape[1:]}, expected {images.train[0].shape[1:]}")
-        if not 0 <= y.min() <= y.max() < len(images.classes):
-            last = len(images.classes) - 1
-            raise DataError(f"{where}: {part} labels from {y.min()} to {y.max()}, expected 0 to {last}")
+        if (y.dtype, y.ndim) != (images.train[1].dtype, images.train[1].ndim):
+            raise DataError(f"{where}: test targets {y.dtype} {y.shape}, expected the kind of the training targets")
+        _check_targets(y, len(images.classes), f"{where}: {part}")
         if not is_images:
             _check_values(x, images.vocabulary if is_tokens else 0, f"{where}: {part} sample")
     if images.writers:
         _check_writers(images, images.writers, where)
+
+
+def _check_targets(y: NDArray[Any], classes: int, where: str) -> None:
+    """Raise DataError for a number that is not finite, or a label or token that no output stands for."""
+    if y.dtype == np.float32:
+        _check_values(y, 0, f"{where} target")
+        return
+    labels = y if y.ndim == 1 else y[y != NO_TARGET]
+    if not labels.size:
+        raise DataError(f"{where} targets are all {NO_TARGET}, which marks padding; expected some tokens to predict")
+    if not 0 <= labels.min() <= labels.max() < classes:
+        raise DataError(f"{where} labels from {labels.min()} to {labels.max()}, expected 0 to {classes - 1}")
 
 
 def _check_values(samples: NDArray[Any], vocabulary: int, where: str) -> None:
@@ -223,7 +239,7 @@ def _check_values(samples: NDArray[Any], vocabulary: int, where: str) -> None:
 def _check_writers(images: Images, writers: Writers, where: object) -> None:
     """Raise DataError unless every sample has one of the named writers."""
     for part, indices, labels in (("training", writers.train, images.train[1]), ("test", writers.test, images.test[1])):
-        if indices.shape != labels.shape or not 0 <= indices.min() <= indices.max() < len(writers.names):
+        if indices.shape != labels.shape[:1] or not 0 <= indices.min() <= indices.max() < len(writers.names):
             raise DataError(
                 f"{where}: the user indices of the {part} part do not match its samples; expected {len(labels):,} "
                 f"indices from 0 to {len(writers.names) - 1}"

@@ -158,8 +158,10 @@ class EventsEvaluation(StrictModel):
 
 @options
 class Dataset(_Component, total=False):
-    """Samples and their classes."""
+    """Samples and their targets."""
 
+    targets: Literal["classes", "numbers", "tokens"]
+    """what is predicted; the packaged objectives set it, so only an objective of your own needs it (`classes`)"""
     test_share: Annotated[float, Field(gt=0, lt=1)]
     """share of each writer or user held out for tests, or else of each class; 0.2 for your own data"""
     image_size: Count
@@ -176,8 +178,8 @@ class Dataset(_Component, total=False):
     """value that becomes black in images of more than 8 bits (0); needs `pixel_max`"""
     pixel_max: Annotated[float, Field(allow_inf_nan=False)]
     """value that becomes white in images of more than 8 bits; higher ones are clipped"""
-    label_column: str
-    """column of a table that holds the classes (`label`)"""
+    label_column: str | Annotated[list[str], Field(min_length=1)]
+    """column of a table that holds the classes, or one or more columns of numbers to predict (`label`)"""
     user_column: str
     """column that says whose sample a row is, for the partition `by_user` (`user`, if there is one)"""
     split_column: str
@@ -198,6 +200,8 @@ class Dataset(_Component, total=False):
     """whether an array of integers holds sequences of tokens or numeric features"""
     vocabulary: Annotated[int, Field(ge=1, le=10_000_000)]
     """number of different tokens in arrays, which count from 0 (the largest token plus 1)"""
+    padding: Annotated[int, Field(ge=0)]
+    """token that pads sequences, and is neither read nor predicted if the targets are tokens"""
     decimal: Literal[".", ","]
     """decimal mark of a table, if its numbers do not tell"""
     encoding: str
@@ -212,6 +216,10 @@ class Partition(_Component, total=False):
 
     alpha: Positive
     """concentration of the Dirichlet distribution; the smaller, the more clients differ"""
+    by: Literal["user", "quantile"]
+    """what takes the place of the classes: the values of `dataset.user_column`, or quantiles of a numeric target"""
+    quantiles: Annotated[int, Field(ge=2)]
+    """groups of equal size into which `by: quantile` sorts the samples (10)"""
     test_images: Count
     """test images of every client, with the label mix of its training images"""
     class_groups: Count

@@ -146,7 +146,7 @@ def compare(
         raise ConfigError(f"tune: {tune!r} (expected: True, or a mapping with the key space)")
     overrides = {"setting": setting, "methods": own_methods, "experiments": {TRIAL: experiment}}
     _, settings = _load_study(study, {name: _with_defaults(overrides, SHORT.get(name, {}))})
-    given = GivenObjects.of(model, dataset, setting.get("training"), objective)
+    given = GivenObjects.of(model, dataset, setting.get("training"), objective, settings.content)
     given = given.with_rules(f"{settings.engine} rule", rules)
     content = _with_last_preset(settings.content, given.fields)
     with given.registered(), TemporaryDirectory() as folder:

@@ -1,6 +1,7 @@
 """Turn the Python objects that ``compare`` takes, such as rules, a model and a data set, into components of a run."""
 
 import inspect
+import warnings
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from copy import deepcopy
@@ -12,14 +13,17 @@ from typing import Any, Self
 import numpy as np
 import pandas as pd
 from torch import Tensor, nn
-from torch.utils.data import Dataset
+from torch.utils.data import Dataset, IterableDataset
 
 from outagefl import components
 from outagefl.analysis.interactive.own_objective import as_objective
 from outagefl.data.image_data import Images, SampleShape
+from outagefl.data.notes import NoteKind
+from outagefl.data.samples.target_summary import doubts_about_classes
 from outagefl.data.samples.torch_dataset import from_torch
+from outagefl.data.targets import Targets
 from outagefl.errors import ConfigError, DataError
-from outagefl.simulation.objective import Objective
+from outagefl.simulation.objective import Objective, objective_of
 
 Build = Callable[[SampleShape, int], nn.Module]
 
@@ -49,8 +53,12 @@ class GivenObjects:
     rules: dict[str, Sequence[Callable[..., Any]]] = field(default_factory=dict)
 
     @classmethod
-    def of(cls, model: Any, dataset: Any, training: Any, objective: Any = None) -> Self:
+    def of(
+        cls, model: Any, dataset: Any, training: Any, objective: Any = None, study: Mapping[str, Any] | None = None
+    ) -> Self:
         """Check and convert the arguments of ``compare``. None stands for an argument that was not given.
+
+        The labels of a data set are read as the objective needs them, which may also be that of the ``study``.
 
         Raises:
             ConfigError: An argument is not one of the accepted objects.
@@ -69,10 +77,13 @@ class GivenObjects:
         if not isinstance(model, str | Mapping | None):
             functions["model"] = _builder(model)
         if not isinstance(dataset, str | Mapping | None):
-            images = _as_images(dataset)
+            declared = own.targets if "objective" in functions else _targets_of(objective, study or {})
+            expected = declared or _evident_targets(dataset)
+            images = _as_images(dataset, expected)
+            _warn_of_doubts(images)
 
-            def given_data(_source: None) -> Images:
-                return images
+            def given_data(_source: None, *, targets: Targets = expected) -> Images:
+                return images if targets == expected else _as_images(dataset, targets)
 
             functions["dataset"] = given_data
             asks_for_augmentation = isinstance(training, Mapping) and "augmentation" in training
@@ -168,33 +179,74 @@ def _copy(network: nn.Module) -> nn.Module:
         ) from error
 
 
-def _as_images(dataset: Any) -> Images:
+def _targets_of(objective: Any, study: Mapping[str, Any]) -> Targets | None:
+    """Return the targets of the objective with this name or these settings, or else of the study's objective."""
+    objective = objective or study.get("setting", {}).get("objective")
+    if isinstance(objective, str):
+        objective = study.get("named", {}).get("objective", {}).get(objective, {"kind": objective})
+    if objective:
+        components.check("objective", objective, "objective")
+    return objective_of(objective).targets
+
+
+def _evident_targets(dataset: Any) -> Targets:
+    """Tell the targets by the type of the first label, as PyTorch's losses do, if the objective leaves them open."""
+    if isinstance(dataset, np.ndarray | Tensor):
+        return "tokens"
+    is_pair = isinstance(dataset, tuple | list) and len(dataset) == 2 and not _is_part(dataset, "tokens")
+    part = dataset[0] if is_pair else dataset
+    if not _is_part(part, "tokens") or isinstance(part, IterableDataset):  # a stream can be read only once
+        return "classes"
+    match next(iter(_items(part)), None):
+        case (_, None, *_) | Tensor() | np.ndarray():
+            return "tokens"
+        case (_, label, *_):
+            value = label.numpy(force=True) if isinstance(label, Tensor) else np.asarray(label)
+            return "numbers" if value.dtype.kind == "f" else "tokens" if value.size > 1 else "classes"
+    return "classes"
+
+
+def _warn_of_doubts(images: Images) -> None:
+    doubts = [note.text for note in images.notes if note.kind is NoteKind.DATA_LOSS]
+    labels = [images.train[1], images.test[1]]
+    if all(y.ndim == 1 and y.dtype == np.int64 and y.min(initial=0) >= 0 for y in labels):
+        doubts += doubts_about_classes(images.classes, np.concatenate(labels), images.vocabulary)
+    for doubt in doubts:
+        warnings.warn(f"dataset: {doubt}", stacklevel=4)
+
+
+def _as_images(dataset: Any, targets: Targets) -> Images:
     if isinstance(dataset, Images):
         return dataset
-    if _is_part(dataset):
-        return from_torch(_items(dataset))
+    if targets == "tokens" and isinstance(dataset, np.ndarray | Tensor):
+        dataset = (dataset, None)
+    if _is_part(dataset, targets):
+        return from_torch(_items(dataset), targets=targets)
     is_sequence = isinstance(dataset, tuple | list)
-    if is_sequence and len(dataset) == 2 and all(map(_is_part, dataset)):
-        return from_torch(*map(_items, dataset))
+    if is_sequence and len(dataset) == 2 and all(_is_part(each, targets) for each in dataset):
+        return from_torch(*map(_items, dataset), targets=targets)
     found = f"an object of type {type(dataset).__name__}"
     if is_sequence and len(dataset) <= 4:
         found = f"({', '.join(type(each).__name__ for each in dataset)})"
     raise ConfigError(f"dataset: {found} (expected: {DATASETS})")
 
 
-def _is_part(value: Any) -> bool:
-    """Return whether a value is a Dataset, or a tuple of samples, labels and possibly users."""
+def _is_part(value: Any, targets: Targets) -> bool:
+    """Return whether a value is a Dataset, or a tuple of samples, labels and possibly users. Tokens need no labels."""
     if isinstance(value, Dataset):
         return True
     if not isinstance(value, tuple | list) or len(value) not in (2, 3) or not isinstance(value[0], ARRAYS):
         return False
-    return all(isinstance(each, list) or (isinstance(each, ARRAYS) and each.ndim) for each in value)
+    given = [value[0], *value[2:]] if targets == "tokens" and value[1] is None else value
+    return all(isinstance(each, list) or (isinstance(each, ARRAYS) and each.ndim) for each in given)
 
 
 def _items(part: Any) -> Any:
     if isinstance(part, Dataset):
         return part
     samples, *others = part
+    if others[0] is None:
+        others[0] = [None] * len(samples)
     columns = [
         _features(samples) if isinstance(samples, pd.DataFrame) else samples,
         *(each.to_numpy() if isinstance(each, pd.DataFrame) else each for each in others),

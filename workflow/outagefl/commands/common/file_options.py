@@ -68,7 +68,7 @@ def parse_options(arguments: argparse.Namespace, flag: str, schema_name: str) ->
         kind = schema.get("type", undeclared)
         if kind == "array" and schema.get("items", {}).get("type") == "integer":
             options.setdefault(key, []).extend(parse(f"[{value.strip('[]')}]", f"--{flag}-option: {key}"))
-        elif kind == "array":
+        elif kind == "array" or (key == "label_column" and value.startswith("[")):
             options.setdefault(key, []).extend(each.strip() for each in value.strip("[]").split(","))
         else:
             options[key] = value if kind == "string" else parse(value, f"--{flag}-option: {key}")

@@ -9,12 +9,14 @@ from outagefl.data.samples.formats import read_samples
 from outagefl.data.samples.options import Options
 from outagefl.data.samples.preparation import prepare
 from outagefl.data.samples.samples import ADVICE
+from outagefl.data.targets import Targets
 
 
 def read(
     source: Path,
     *,
-    label_column: str | None = None,
+    targets: Targets | None = None,
+    label_column: str | Sequence[str] | None = None,
     user_column: str | None = None,
     split_column: str | None = None,
     text_column: str | None = None,
@@ -26,6 +28,7 @@ def read(
     length: int | None = None,
     integers: str | None = None,
     vocabulary: int | None = None,
+    padding: int | None = None,
     decimal: str | None = None,
     encoding: str | None = None,
     sheet: str | int | None = None,
@@ -41,6 +44,7 @@ def read(
     value, or the option that settles an ambiguity.
     """
     options = Options(
+        targets=targets or "classes",
         label_column=label_column,
         user_column=user_column,
         split_column=split_column,
@@ -53,6 +57,7 @@ def read(
         length=length,
         integers=integers,
         vocabulary=vocabulary,
+        padding=padding,
         decimal=decimal,
         encoding=encoding,
         sheet=sheet,

@@ -137,6 +137,17 @@ def unlabelled_keys(keys: Sequence[str]) -> list[str]:
     ]
 
 
+def find_sequences(source: Path, keys: Sequence[str]) -> list[str]:
+    """Return the names of the samples of the training part and of any test part, or nothing if there are labels."""
+    if any(_matching_keys(keys, "y", role) for role in ("train", "")):
+        return []
+    train = _matching_keys(keys, "x", "train") or _matching_keys(keys, "x", "")
+    test = _matching_keys(keys, "x", "test") or _matching_keys(keys, "x", "val")
+    if len(train) != 1 or len(test) > 1:
+        raise DataError(f"{source}: holds the arrays {format_names(keys)}; expected x, or x_train and x_test")
+    return train + test
+
+
 def find_parts(
     source: Path, keys: Sequence[str], unlabelled: Collection[str], what: str = "images"
 ) -> tuple[list[tuple[str, str]], list[Note]]:

@@ -36,7 +36,7 @@ class Duplicates:
         repeated = len(first) - sum(
             int(np.count_nonzero(np.bincount(part))) for part in (first_in_train, first_in_test)
         )
-        conflicting = len(np.unique(first[labels != labels[first]]))
+        conflicting = len(np.unique(first[(labels != labels[first]).reshape(len(first), -1).any(axis=1)]))
         return cls(
             f"{leaked:,} of {len(first_in_test):,} test {noun}s also among the training {noun}s" if leaked else "",
             f"{format_count(repeated, noun)} repeated within a part" if repeated else "",

@@ -13,6 +13,7 @@ from outagefl.data.images.duplicates import Duplicates
 from outagefl.data.images.folder_layout import normalise_name
 from outagefl.data.input_summary import InputSummary
 from outagefl.data.notes import NoteKind, format_names
+from outagefl.data.samples import target_summary
 
 FEW = 5  # a class with fewer training images gets a warning
 FAINT = 0.25 / 255  # a channel with a smaller standard deviation is nearly constant
@@ -45,6 +46,8 @@ def _summary(data: image_data.ImageData) -> str:
 
 def describe_counts(data: image_data.ImageData) -> str:
     """Return a phrase with the classes and the numbers of training and test samples."""
+    if data.targets != "classes":
+        return target_summary.describe(data)
     counts = np.bincount(data.y_train, minlength=len(data.classes))
     each = f"{counts.min():,}" if counts.min() == counts.max() else f"{counts.min():,} to {counts.max():,}"
     return (
@@ -54,7 +57,12 @@ def describe_counts(data: image_data.ImageData) -> str:
 
 
 def class_warnings(data: image_data.ImageData) -> Iterator[str]:
-    """Yield warnings about classes that are rare, missing from a part, or spelled in several ways."""
+    """Yield warnings about the targets, such as classes that are rare, missing from a part, or spelled in two ways."""
+    if data.targets != "classes":
+        yield from target_summary.number_warnings(data)
+        return
+    labels = np.concatenate([data.y_train, data.y_test])
+    yield from target_summary.doubts_about_classes(data.classes, labels, data.vocabulary)
     train = np.bincount(data.y_train, minlength=len(data.classes))
     test = np.bincount(data.y_test, minlength=len(data.classes))
     faults = {

@@ -11,21 +11,32 @@ from numpy.typing import NDArray
 
 from outagefl.data import storage
 from outagefl.data.images import limits
-from outagefl.data.images.arrays import CLASS_NAMES, channels_last, find_parts, keys_of, read_limited, unlabelled_keys
+from outagefl.data.images.arrays import (
+    CLASS_NAMES,
+    channels_last,
+    find_parts,
+    find_sequences,
+    keys_of,
+    read_limited,
+    unlabelled_keys,
+)
 from outagefl.data.images.labels import as_text, encode_labels
 from outagefl.data.images.resize import downsample, resizing_notes
-from outagefl.data.notes import Note, NoteKind, not_read
+from outagefl.data.notes import Note, NoteKind, not_read, notes_added_to_errors
 from outagefl.data.samples.options import OF_FEATURES, OF_IMAGES, OF_TEXTS, Options
 from outagefl.data.samples.samples import (
     ADVICE,
+    FOR_NUMBERS,
     MOST_CLASSES,
     TEST,
     TRAIN,
     Place,
     Samples,
     encode_classes,
+    encode_numbers,
     require_finite,
 )
+from outagefl.data.targets import NO_TARGET
 from outagefl.errors import DataError
 
 Arrays = Mapping[str, NDArray[Any]]  # the array of the training part and of any test part, by name
@@ -43,22 +54,35 @@ def read(source: Path, names: Collection[str], options: Options) -> Samples:
         options: The options of the data set.
     """
     keys = keys_of(names)
-    unlabelled = unlabelled_keys(keys)
-    pairs, notes = find_parts(source, keys, unlabelled, "samples")
-    x_keys, y_keys = ([pair[side] for pair in pairs] for side in (0, 1))
-    user_keys = _user_keys(source, keys, len(pairs))
-    class_keys = [key for key in CLASS_NAMES if key in keys][:1]
+    unlabelled: list[str] = []
+    y_keys: list[str] = []
+    notes: list[Note] = []
+    if options.targets != "tokens" or not (x_keys := find_sequences(source, keys)):
+        unlabelled = unlabelled_keys(keys)
+        pairs, notes = find_parts(source, keys, unlabelled, "samples")
+        x_keys, y_keys = ([pair[side] for pair in pairs] for side in (0, 1))
+    user_keys = _user_keys(source, keys, len(x_keys))
+    class_keys = [key for key in CLASS_NAMES if key in keys and options.targets != "tokens"][:1]
     used = [*x_keys, *y_keys, *user_keys, *class_keys]
     _check_headers(source, used)
     arrays = dict(zip(used, read_limited(source, *used), strict=True))
-    for x_key, *others in zip(x_keys, y_keys, *([user_keys] if user_keys else []), strict=True):
+    for x_key, *others in zip(*filter(None, (x_keys, y_keys, user_keys)), strict=True):
         _check_lengths(source, arrays, x_key, others)
     x, y, users = ({key: arrays[key] for key in group} for group in (x_keys, y_keys, user_keys))
     values, vocabulary = _values(source, x, options, notes)
-    labels, classes = _labels(source, y, arrays[class_keys[0]] if class_keys else None)
+    labels: NDArray[Any] | None = None
+    classes: Sequence[str] = ()
+    if options.targets != "tokens":
+        encode = _numbers if options.targets == "numbers" else _labels
+        labels, classes = encode(source, y, arrays[class_keys[0]] if class_keys else None)
+    elif y and vocabulary:
+        labels = _next_tokens(source, y, values.shape, options)
+        vocabulary = max(vocabulary, int(labels.max()) + 1)
+    elif y and values.dtype == object:
+        notes += not_read(y, "array", "of labels for texts whose next characters are predicted", NoteKind.INFO)
     notes += not_read(unlabelled, "array", "without labels", NoteKind.DATA_LOSS)
     notes += not_read(set(keys).difference(used, unlabelled), "array", "beside the parts", NoteKind.INFO)
-    parts = np.repeat([TRAIN, TEST], list(map(len, x.values()))) if len(pairs) > 1 else None
+    parts = np.repeat([TRAIN, TEST], list(map(len, x.values()))) if len(x) > 1 else None
     return Samples(values, labels, classes, _users(source, users), parts, notes, vocabulary=vocabulary)
 
 
@@ -127,9 +151,11 @@ def _values(source: Path, arrays: Arrays, options: Options, notes: list[Note]) -
             raise DataError(f"{where}: texts of shape {values.shape}; expected numbers, or one text for each sample")
         return values.astype(object), 0
     if kind == "integers" and options.integers != "features":
-        if options.integers == "tokens" or options.vocabulary:
-            options.allow_only(source, "arrays of tokens", "integers", "vocabulary")
-            return _tokens(values, options.vocabulary, where, place)
+        if "tokens" in (options.integers, options.targets) or options.vocabulary:
+            padding = ["padding"] if options.targets == "tokens" else []
+            content = f"arrays of tokens with {options.targets} as targets"
+            options.allow_only(source, content, "integers", "vocabulary", *padding)
+            return _tokens(values, options, where, place)
         if values.ndim == 2:
             raise DataError(
                 f"{where}: integers of shape {values.shape} could be sequences of tokens or numeric features; "
@@ -145,17 +171,42 @@ def _values(source: Path, arrays: Arrays, options: Options, notes: list[Note]) -
     return values[:, np.newaxis] if values.ndim == 1 else values, 0
 
 
-def _tokens(values: NDArray[Any], vocabulary: int | None, where: str, place: Place) -> tuple[NDArray[np.int32], int]:
+def _tokens(values: NDArray[Any], options: Options, where: str, place: Place) -> tuple[NDArray[np.int32], int]:
+    vocabulary = options.vocabulary
     if values.ndim != 2:
         raise DataError(f"{where}: tokens of shape {values.shape}; expected (samples, steps)")
     size = min(vocabulary or MOST_TOKENS, MOST_TOKENS)
-    if values.min() < 0 or int(values.max()) >= size:
-        row, step = np.argwhere((values < 0) | (values >= size))[0].tolist()
+    if options.padding is not None:
+        values = np.where(values == options.padding, NO_TARGET, values.astype(np.int64))
+    is_outside = (values < 0) | (values >= size)
+    if options.targets == "tokens":
+        is_outside &= values != NO_TARGET
+    if is_outside.any():
+        row, step = np.argwhere(is_outside)[0].tolist()
         raise DataError(
             f"{place(row)}: the token {values[row, step]} at step {step} is outside the vocabulary; "
             f"expected 0 to {size - 1:,} ({'dataset.vocabulary' if vocabulary else 'the limit'})"
         )
-    return values.astype(np.int32), vocabulary or int(values.max()) + 1
+    return values.astype(np.int32), vocabulary or max(int(values.max()), 0) + 1
+
+
+def _next_tokens(source: Path, arrays: Arrays, shape: tuple[int, ...], options: Options) -> NDArray[np.int32]:
+    """Return the given targets of sequences of this shape: one for each position, or one for each sequence."""
+    where = f"{source}: {', '.join(arrays)}"
+    targets, place = _joined(source, arrays)
+    if targets.dtype.kind not in "iu" or targets.shape not in (shape, shape[:1]):
+        raise DataError(
+            f"{where}: {targets.dtype} {targets.shape}; expected integer tokens of shape {shape} or {shape[:1]}, or no "
+            "such array to predict the next token at every position"
+        )
+    return _tokens(targets.reshape(len(targets), -1), options, where, place)[0].reshape(targets.shape)
+
+
+def _numbers(source: Path, arrays: Arrays, names: NDArray[Any] | None) -> tuple[NDArray[Any], Sequence[str]]:
+    """Return the numeric targets and their names. ``names`` is the source's array of names, if it has one."""
+    targets, place = _joined(source, arrays)
+    numbers, numbered = encode_numbers(targets, f"{source}: {', '.join(arrays)}", place)
+    return numbers, as_text(names).ravel().tolist() if names is not None and names.size == len(numbered) else numbered
 
 
 def _images(values: NDArray[np.uint8], options: Options, where: str, notes: list[Note]) -> NDArray[np.uint8]:
@@ -178,7 +229,8 @@ def _labels(source: Path, arrays: Arrays, names: NDArray[Any] | None) -> tuple[N
     if labels.ndim > 1:  # one-hot rows
         if labels.shape[1] > MOST_CLASSES:
             raise DataError(f"{where}: one-hot rows of {labels.shape[1]:,} entries (limit: {MOST_CLASSES:,} classes)")
-        labels = encode_labels(source, {", ".join(arrays): labels}, list(map(str, range(labels.shape[1]))))[0][0]
+        with notes_added_to_errors([FOR_NUMBERS, "to predict tokens, set objective: {kind: next_token}"]):
+            labels = encode_labels(source, {", ".join(arrays): labels}, list(map(str, range(labels.shape[1]))))[0][0]
     indices, classes = encode_classes(labels, where, place)
     if names is None:
         return indices, classes

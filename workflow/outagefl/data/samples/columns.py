@@ -13,13 +13,12 @@ from outagefl.data.images.folder_layout import ROLES
 from outagefl.data.notes import Note, NoteKind, format_names
 from outagefl.data.samples.header import first_row_is_values
 from outagefl.data.samples.options import Options
-from outagefl.data.samples.samples import PARTS, encode_classes
-from outagefl.data.tables.cells import Cells, plain
+from outagefl.data.samples.samples import FOR_NUMBERS, PARTS, encode_classes, require_finite
+from outagefl.data.tables.cells import Cells, numbers, plain
 from outagefl.data.tables.table import read_table
 from outagefl.errors import DataError, unknown
 
-COLUMN_ROLES = ("label", "user", "split", "text", "image")  # each has an option <role>_column
-GUESSED = ("label", "user")  # a column of exactly this name has the role, unless an option says otherwise
+COLUMN_ROLES = ("user", "split", "text", "image")  # each has an option <role>_column, as the label has
 # Narrower than the missing numbers of ``Cells.missing``, because "none" and "-" are plausible names of classes.
 NO_NAME = ("", "NA", "N/A", "n/a", "NaN", "nan", "NULL", "null", "<NA>", "\\N")
 MOST_COLUMNS = 100_000
@@ -33,6 +32,7 @@ class Columns:
     Attributes:
         table: The table.
         roles: The index of the column for each of the ``COLUMN_ROLES`` that the table has.
+        label_columns: The indices of the columns with the targets. Only numbers may have several, and tokens have none.
         others: The indices of the columns that have no role and are not ignored.
         notes: What was assumed or skipped so far.
     """
@@ -45,9 +45,14 @@ class Columns:
             options: The options of the data set.
             content: The unpacked content of the file, if it has been read already.
         """
+        self._options = options
         given = {role: plain(name) for role in COLUMN_ROLES if (name := getattr(options, f"{role}_column"))}
+        targets = list(map(plain, options.label_columns))
+        if len(targets) > (most := {"classes": 1, "tokens": 0}.get(options.targets, len(targets))):
+            expected = f"one column of classes; {FOR_NUMBERS}" if most else "none, since the next tokens are predicted"
+            raise DataError(f"{source}: dataset.label_column: {format_names(targets)}; expected {expected}")
         ignored = list(map(plain, options.ignore_columns or ()))
-        wanted = {"label", *given.values()}
+        wanted = {"label", *targets, *given.values()}
         self.table = read_table(
             source,
             lambda row: len(wanted.intersection(row)),
@@ -60,27 +65,37 @@ class Columns:
         self.notes += [Note(NoteKind.DATA_LOSS, text) for text in self.table.warnings]
         self._check_header()
         names = self.table.names
-        taken = self._check_options(given, ignored)
-        given = {role: role for role in GUESSED if role in names and role not in taken} | given
-        if "label" not in given:
+        # A column called label or user has this role, unless an option says otherwise.
+        free = set(names) - self._check_options(targets, given, ignored)
+        if "user" in free:
+            given.setdefault("user", "user")
+        if "label" in free and options.targets != "tokens":
+            targets = targets or ["label"]
+        if not targets and options.targets != "tokens":
             raise DataError(
-                f"{source}: has no column 'label'; set dataset.label_column to the one with the classes "
+                f"{source}: has no column 'label'; set dataset.label_column to the one with the {options.targets} "
                 f"(columns: {format_names([name for name in names if name], 20)})"
             )
         self.roles = {role: names.index(name) for role, name in given.items()}
-        unavailable = {*given.values(), *ignored, ""}
+        self.label_columns = list(map(names.index, targets))
+        unavailable = {*targets, *given.values(), *ignored, ""}
         self.others = [column for column, name in enumerate(names) if name not in unavailable]
         self._skip_unnamed()
         if "user" in self.roles and not options.user_column:
             self._require_repeated_users()
 
-    def labels(self) -> tuple[NDArray[np.int64], list[str]]:
-        """Return each row's class index, and the class names."""
-        cells = self._names("label")
+    def labels(self) -> tuple[NDArray[Any] | None, list[str]]:
+        """Return each row's targets and their names, as ``Samples`` holds them."""
+        if self._options.targets == "tokens":
+            return None, []
+        if self._options.targets == "numbers":
+            values = np.stack([self._numbers(column) for column in self.label_columns], axis=1)
+            return values.astype(np.float32), [self.table.names[column] for column in self.label_columns]
+        cells = self._names("label", self.label_columns[0])
         labels = cells.text.to_numpy(object)
         if cells.match(NUMBER).all():  # 1 and 1.0 are one class, and 10 comes after 9
             labels = cells.text.str.replace(",", ".").to_numpy(np.float64)
-        where = f"{self.table.source}: {self.table.label(self.roles['label'])}"
+        where = f"{self.table.source}: {self.table.label(self.label_columns[0])}"
         if labels.dtype == np.float64 and (others := self._other_one_hot_columns(labels)):
             text = (
                 f"the label and the columns {format_names(others)} mark one class in each row, but only the label's is "
@@ -88,6 +103,15 @@ class Columns:
             )
             self.notes.append(Note(NoteKind.DATA_LOSS, text))
         return encode_classes(labels, where, cells.place)
+
+    def _numbers(self, column: int) -> NDArray[np.float64]:
+        cells = self.table.cells(column)
+        cells.refuse(cells.missing(), "is a missing value; expected a number to predict in every row")
+        conversions: list[str] = []
+        values = numbers(cells, self._options.decimal, self.table.decimal, conversions, section="dataset")
+        require_finite(values, cells.place)
+        self.notes += [Note(NoteKind.INFO, text) for text in conversions[:1]]
+        return values
 
     def _other_one_hot_columns(self, labels: NDArray[np.float64]) -> list[str]:
         """Return the names of the other columns, if together with the label they are a one-hot code of 3 or more."""
@@ -106,7 +130,7 @@ class Columns:
 
     def users(self) -> NDArray[Any] | None:
         """Return the name of each row's user, or None if the table has no user column."""
-        return self._names("user").text.to_numpy(object) if "user" in self.roles else None
+        return self._names("user", self.roles["user"]).text.to_numpy(object) if "user" in self.roles else None
 
     def parts(self) -> NDArray[np.int64] | None:
         """Return each row's index into ``samples.PARTS``, or None if the table has no split column."""
@@ -123,8 +147,8 @@ class Columns:
             names = format_names([self.table.names[column] for column in self.others], 5)
             self.notes.append(Note(NoteKind.INFO, f"columns not read {reason}: {names}"))
 
-    def _names(self, role: str) -> Cells:
-        cells = self.table.cells(self.roles[role])
+    def _names(self, role: str, column: int) -> Cells:
+        cells = self.table.cells(column)
         cells.refuse(cells.text.isin(NO_NAME), f"is a missing value; expected a {role} in every row")
         return cells
 
@@ -159,10 +183,11 @@ class Columns:
                 raise DataError(f"{table.source}: {count} columns are called {name!r}; expected different names")
         table.require_width(max(column for column, name in enumerate(table.names) if name))
 
-    def _check_options(self, given: dict[str, str], ignored: Sequence[str]) -> set[str]:
+    def _check_options(self, targets: Sequence[str], given: dict[str, str], ignored: Sequence[str]) -> set[str]:
         """Check that the options name existing columns, each only once, and return these names."""
         names = set(filter(None, self.table.names))
-        named = [(f"{role}_column", name) for role, name in given.items()]
+        named = [("label_column", name) for name in targets]
+        named += [(f"{role}_column", name) for role, name in given.items()]
         named += [("ignore_columns", name) for name in ignored]
         option_of: dict[str, str] = {}
         for option, name in named:
@@ -176,7 +201,7 @@ class Columns:
     def _skip_unnamed(self) -> None:
         """Skip the index that pandas and R write, which would give away the labels of a table sorted by class."""
         names = self.table.names
-        if names[0] in ("", "Unnamed: 0") and 0 not in self.roles.values():
+        if names[0] in ("", "Unnamed: 0") and 0 not in (*self.roles.values(), *self.label_columns):
             self.others = [column for column in self.others if column]
             self.notes.append(Note(NoteKind.INFO, "the first column has no name and is skipped as an index"))
         for column in range(1, len(names)):

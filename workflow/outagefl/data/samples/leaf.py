@@ -21,7 +21,7 @@ from outagefl.data.images import limits
 from outagefl.data.images.folder_layout import ROLES, is_picture
 from outagefl.data.notes import NoteKind, not_read
 from outagefl.data.samples.options import OF_FEATURES, OF_TEXTS, Options
-from outagefl.data.samples.samples import ADVICE, PARTS, Samples, encode_classes, require_finite
+from outagefl.data.samples.samples import ADVICE, PARTS, Samples, encode_classes, encode_numbers, require_finite
 from outagefl.errors import DataError
 
 FILE_NAME = re.compile(r"\.json(\.(gz|bz2|xz|zst|lz4))?$", re.IGNORECASE)
@@ -81,15 +81,16 @@ def read(source: Path, files: Iterable[tuple[str, bytes]], options: Options) -> 
         return f"{users[index].where}: y[{sample - starts[index]}]"
 
     found = [label for user in users for label in user.y]
-    has_names = isinstance(found[0], str)
+    has_names = isinstance(found[0], str) and options.targets != "numbers"
     for sample, label in enumerate(found):
         if not isinstance(label, str if has_names else int | float):
-            expected = "a class name" if has_names else "a whole number"
+            expected = "a class name" if has_names else "a number" if options.targets == "numbers" else "a whole number"
             raise DataError(f"{place(sample)}: {json.dumps(label):.80}; expected {expected} as the label")
-    labels, classes = encode_classes(np.array(found, object if has_names else np.float64), f"{source}: y", place)
+    encode = encode_numbers if options.targets == "numbers" else encode_classes
+    labels, classes = encode(np.array(found, object if has_names else np.float64), f"{source}: y", place)
     return Samples(
         np.concatenate([user.x for user in users]),
-        labels,
+        None if options.targets == "tokens" else labels,
         classes,
         users=np.repeat(np.array([user.name for user in users], object), counts),
         parts=None if users[0].part is None else np.repeat(np.array([user.part for user in users]), counts),

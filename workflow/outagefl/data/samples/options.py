@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from outagefl.data.targets import Targets
 from outagefl.errors import DataError
 
 # The options that apply to some sources only. The last three groups depend on the samples, not on the file format.
@@ -16,9 +17,10 @@ OF_FEATURES = ("standardise",)
 
 @dataclass(frozen=True, kw_only=True)
 class Options:
-    """The options that the user has set. All others are None."""
+    """The options that the user has set. All others but ``targets`` are None."""
 
-    label_column: str | None = None
+    targets: Targets = "classes"
+    label_column: str | Sequence[str] | None = None
     user_column: str | None = None
     split_column: str | None = None
     text_column: str | None = None
@@ -30,6 +32,7 @@ class Options:
     length: int | None = None
     integers: str | None = None
     vocabulary: int | None = None
+    padding: int | None = None
     decimal: str | None = None
     encoding: str | None = None
     sheet: str | int | None = None
@@ -39,14 +42,21 @@ class Options:
     pixel_min: float | None = None
     pixel_max: float | None = None
 
-    def allow_only(self, source: Path, content: str, *applicable: str) -> None:
+    def allow_only(self, source: Path | str, content: str, *applicable: str) -> None:
         """Raise DataError if an option is set that would have no effect on this source.
 
         Args:
             source: The source, for the message.
             content: What the source holds, such as ``arrays of tokens``.
-            applicable: The names of the options that apply to it, besides ``test_share``.
+            applicable: The names of the options that apply to it, besides ``test_share`` and ``targets``.
         """
         for name, value in vars(self).items():
-            if value and name not in (*applicable, "test_share"):
+            is_set = value is not None if name == "padding" else value
+            if is_set and name not in (*applicable, "test_share", "targets"):
                 raise DataError(f"{source}: dataset.{name}: {value!r} does not apply to {content}; remove the option")
+
+    @property
+    def label_columns(self) -> list[str]:
+        """The names in ``label_column``, which may be one name or a list."""
+        given = self.label_column or []
+        return [given] if isinstance(given, str) else list(given)

@@ -7,12 +7,14 @@ import numpy as np
 from numpy.typing import NDArray
 
 from outagefl.data.holdout import held_out
-from outagefl.data.image_data import Images, Writers
+from outagefl.data.image_data import Images, Split, Writers
 from outagefl.data.images.duplicates import first_equal
 from outagefl.data.notes import Note, NoteKind, format_count, joined
-from outagefl.data.samples.characters import tokenise
+from outagefl.data.samples.characters import PADDING, tokenise
 from outagefl.data.samples.options import Options
 from outagefl.data.samples.samples import TEST, TRAIN, VALIDATION, Samples, numbered
+from outagefl.data.samples.sequences import token_names, with_next_tokens
+from outagefl.data.targets import NO_TARGET
 from outagefl.errors import DataError
 
 Mask = NDArray[np.bool_]
@@ -21,37 +23,60 @@ NAME = "data of one's own"
 TEST_SHARE = 0.2
 
 
-def prepare(source: Path, samples: Samples, options: Options) -> Images:
+def prepare(source: Path | str, samples: Samples, options: Options) -> Images:
     """Convert samples to the prepared format. Raises DataError if they cannot be split into two useful parts."""
     notes = list(samples.notes)
     users, user_names = (None, []) if samples.users is None else numbered(samples.users)
-    in_train, in_test = _split(source, samples, users, options.test_share, notes)
-    y_train = samples.labels[in_train]
-    if y_train.min() == y_train.max():
-        label = samples.classes[y_train[0]]
+    labels = samples.labels if options.targets == "classes" else None
+    masks = _split(source, samples, users, labels, options.test_share, notes)
+    if labels is not None and np.ptp(labels[masks[0]]) == 0:
+        label = samples.classes[labels[masks[0]][0]]
         raise DataError(
             f"{source}: the label of the training samples is always {label!r}; expected two or more classes"
         )
-    x_train, x_test = samples.values[in_train], samples.values[in_test]
-    vocabulary = samples.vocabulary
+    x_train, x_test = (samples.values[mask] for mask in masks)
+    vocabulary, padding = samples.vocabulary, options.padding
     if x_train.dtype == object:
         x_train, x_test, vocabulary, on_texts = tokenise(x_train.tolist(), x_test.tolist(), options.length, source)
         notes += on_texts
+        padding = PADDING
     elif x_train.dtype.kind == "f":
         if samples.standardise if options.standardise is None else options.standardise:
             x_train, x_test = _standardised(x_train, x_test)
             notes.append(Note(NoteKind.INFO, "features standardised by the training part (dataset.standardise)"))
         x_train, x_test = (np.ascontiguousarray(x, dtype=np.float32) for x in (x_train, x_test))
-    writers = None if users is None else Writers(tuple(user_names), users[in_train], users[in_test])
-    train, test = (x_train, y_train), (x_test, samples.labels[in_test])
-    return Images(NAME, tuple(samples.classes), train, test, joined(notes), writers, vocabulary)
+    if options.targets == "tokens" and not vocabulary:
+        raise DataError(
+            f"{source}: the samples are {'images' if x_train.dtype == np.uint8 else 'numeric features'}, but the "
+            "objective predicts tokens; expected sequences of integer tokens, or texts (dataset.text_column)"
+        )
+    parts: list[Split] = []
+    for x, mask in zip((x_train, x_test), masks, strict=True):
+        given = None if samples.labels is None else samples.labels[mask]
+        if options.targets == "tokens" or given is None:
+            inputs, y = with_next_tokens(x, given, padding, source, notes)
+            is_kept = (y != NO_TARGET).any(axis=1)
+            if skipped := int((~is_kept).sum()):
+                notes.append(Note(NoteKind.INFO, f"{format_count(skipped, 'sequence')} without a target left out"))
+            mask[mask.copy()] = is_kept
+            parts.append((inputs[is_kept], y[is_kept]))
+        else:
+            parts.append((x, given))
+    classes = token_names(vocabulary, source) if options.targets == "tokens" else tuple(samples.classes)
+    writers = None if users is None else Writers(tuple(user_names), users[masks[0]], users[masks[1]])
+    return Images(NAME, classes, parts[0], parts[1], joined(dict.fromkeys(notes)), writers, vocabulary)
 
 
 def _split(
-    source: Path, samples: Samples, users: NDArray[np.int64] | None, share: float | None, notes: list[Note]
+    source: Path | str,
+    samples: Samples,
+    users: NDArray[np.int64] | None,
+    labels: NDArray[np.int64] | None,
+    share: float | None,
+    notes: list[Note],
 ) -> tuple[Mask, Mask]:
     """Return the masks of the training and the test samples, and append to ``notes`` how they were chosen."""
-    parts = np.full(len(samples.labels), TRAIN) if samples.parts is None else samples.parts
+    parts = np.full(len(samples.values), TRAIN) if samples.parts is None else samples.parts
     in_train, in_test, in_validation = (parts == part for part in (TRAIN, TEST, VALIDATION))
     if not in_train.any():
         raise DataError(f"{source}: has only test or validation samples; expected some in the part train")
@@ -66,7 +91,9 @@ def _split(
             notes.append(Note(NoteKind.INFO, "dataset.test_share has no effect, since there is a test part"))
         return in_train, in_test
     share = share or TEST_SHARE
-    group, groups = ("class", samples.labels) if users is None else ("user", users)
+    group, groups = ("class", labels) if users is None else ("user", users)
+    drawn_from = "the samples" if groups is None else f"each {group}"
+    groups = np.zeros(len(parts), dtype=np.int64) if groups is None else groups
     if samples.values.dtype == np.uint8:  # copies of an image go to the same part, as in own_images
         distinct, original = np.unique(first_equal(samples.values), return_inverse=True)
         in_test = held_out(groups[distinct], share, "test split")[original]
@@ -74,7 +101,7 @@ def _split(
         in_test = held_out(groups, share, "test split")
     if not in_test.any():
         raise DataError(f"{source}: no test part can be drawn; expected two or more different samples of a {group}")
-    notes.append(Note(NoteKind.INFO, f"{100 * share:g} % of each {group} drawn as the test part (dataset.test_share)"))
+    notes.append(Note(NoteKind.INFO, f"{100 * share:g} % of {drawn_from} drawn as the test part (dataset.test_share)"))
     return ~in_test, in_test
 
 

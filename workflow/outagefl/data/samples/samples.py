@@ -18,6 +18,7 @@ TRAIN, TEST, VALIDATION = range(len(PARTS))
 MOST_CLASSES = 10_000
 MANY_CLASSES = 50  # more classes than this need two samples each on average, or else the labels are not classes
 LARGEST_FLOAT = float(np.finfo(np.float32).max)
+FOR_NUMBERS = "to predict numbers, set objective: {kind: regression}"
 ADVICE = "use fewer or smaller samples"
 
 
@@ -28,8 +29,9 @@ class Samples:
     Attributes:
         values: Floats (n, …), int32 tokens (n, steps), uint8 images (n, height, width, channels), or texts as Python
             strings in an array (n,) of objects.
-        labels: The index of each sample's class, (n,).
-        classes: The class names.
+        labels: The index of each sample's class, (n,), or its numbers, float32 (n, k). If the targets are tokens, what
+            ``sequences.with_next_tokens`` takes as given.
+        classes: The names of the classes or of the k numbers.
         users: The name or number of each sample's user, (n,), if the source has users.
         parts: ``TRAIN``, ``TEST`` or ``VALIDATION`` for each sample, (n,), if the source is already split.
         notes: What was converted, assumed or skipped.
@@ -38,7 +40,7 @@ class Samples:
     """
 
     values: NDArray[Any]
-    labels: NDArray[np.int64]
+    labels: NDArray[Any] | None
     classes: Sequence[str]
     users: NDArray[Any] | None = None
     parts: NDArray[np.int64] | None = None
@@ -73,21 +75,34 @@ def encode_classes(labels: NDArray[Any], where: str, place: Place) -> tuple[NDAr
             raise DataError(f"{place(row)}: the label is {labels[row]}; {expected}")
         for row in np.flatnonzero((labels != np.rint(labels)) | (np.abs(labels) > 2.0**53))[:1].tolist():
             raise DataError(
-                f"{place(row)}: the label {labels[row]:g} is a continuous number; {expected}, since outagefl does not "
-                "support regression"
+                f"{place(row)}: the label {labels[row]:g} is a continuous number; {expected}; {FOR_NUMBERS}"
             )
         labels = labels.astype(np.int64)
     indices, classes = numbered(labels)
+    cure = f"; {FOR_NUMBERS}" if labels.dtype.kind in "iu" else ""
     if len(classes) > MOST_CLASSES:
-        raise DataError(f"{where}: {len(classes):,} different labels (limit: {MOST_CLASSES:,} classes)")
+        raise DataError(f"{where}: {len(classes):,} different labels (limit: {MOST_CLASSES:,} classes){cure}")
     if len(classes) > max(MANY_CLASSES, len(labels) / 2):
         raise DataError(
             f"{where}: {len(classes):,} different labels in {len(labels):,} samples look like a continuous number or "
-            "an identifier; expected classes with several samples each"
+            f"an identifier; expected classes with several samples each{cure}"
         )
     if len(classes) < 2:
         raise DataError(f"{where}: the label is always {classes[0]!r}; expected two or more classes")
     return indices, classes
+
+
+def encode_numbers(targets: NDArray[Any], where: str, place: Place) -> tuple[NDArray[np.float32], list[str]]:
+    """Return targets (n,) or (n, k) as float32 (n, k), and a name for each of the k. They are not rescaled.
+
+    Raises:
+        DataError: If the targets have more axes, or are not finite numbers.
+    """
+    if targets.dtype.kind not in "biuf" or targets.ndim > 2 or not targets.size:
+        raise DataError(f"{where}: targets {targets.dtype} {targets.shape}; expected numbers of shape (n,) or (n, k)")
+    require_finite(targets, place)
+    numbers = targets.reshape(len(targets), -1).astype(np.float32)
+    return numbers, ["y"] if numbers.shape[1] == 1 else [f"y{index}" for index in range(numbers.shape[1])]
 
 
 def require_finite(values: NDArray[Any], place: Place) -> None:

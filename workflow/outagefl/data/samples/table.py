@@ -31,6 +31,8 @@ def read(source: Path, options: Options, content: bytes | None = None) -> Sample
     """
     if options.image_column:
         raise DataError(f"{source}: dataset.image_column is set, but the source has no images; {WHOLE_FOLDER}")
+    if options.targets == "tokens" and not options.text_column:
+        raise DataError(f"{source}: the objective predicts tokens; name the column of texts as dataset.text_column")
     if options.text_column:
         options.allow_only(source, "a table of texts", *OF_TABLES, *OF_TEXTS, "text_column")
     else:

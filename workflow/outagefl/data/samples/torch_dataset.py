@@ -5,10 +5,10 @@ Every item is read once, so a random transform is applied once and not in every 
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import count
 from math import prod
-from typing import Any
+from typing import Any, get_args
 
 import numpy as np
 import torch
@@ -23,8 +23,12 @@ from outagefl.data.images import limits
 from outagefl.data.images.resize import downsample, resizing_notes
 from outagefl.data.notes import Note, NoteKind, format_count, joined
 from outagefl.data.samples.arrays import MOST_TOKENS
-from outagefl.data.samples.samples import ADVICE
-from outagefl.errors import DataError, OutageflError
+from outagefl.data.samples.options import Options
+from outagefl.data.samples.preparation import prepare
+from outagefl.data.samples.samples import ADVICE, FOR_NUMBERS, TEST, TRAIN, Samples, encode_numbers
+from outagefl.data.samples.sequences import padded
+from outagefl.data.targets import NO_TARGET, Targets
+from outagefl.errors import DataError, OutageflError, unknown
 
 TEST_SHARE = 0.2
 MOST_CLASSES = 100_000  # a larger label is an identifier or a measurement, and would give a huge last layer
@@ -45,6 +49,8 @@ def from_torch(
     vocabulary: int | None = None,
     test_share: float = TEST_SHARE,
     image_size: int | None = None,
+    targets: Targets = "classes",
+    padding: int | None = None,
 ) -> Images:
     """Read PyTorch data sets whose items are ``(sample, label)`` or ``(sample, label, user)``.
 
@@ -61,6 +67,10 @@ def from_torch(
         vocabulary: The number of different tokens. The default is the largest token plus one.
         test_share: The share to hold out if there is no test part.
         image_size: The side of the square that 8-bit images are resized to. Images of different sizes need it.
+        targets: What the labels are. With ``numbers``, a label is one or more numbers, which ``classes`` may name. With
+            ``tokens``, sequences may differ in length, and a label is the target of each position or of the last. It
+            may be None, or an item may be only the sequence, to predict each token from those before it.
+        padding: A token that is neither read nor predicted if the targets are tokens. -100 always marks padding.
 
     Raises:
         DataError: An item cannot be used. The message names its part and index.
@@ -71,13 +81,20 @@ def from_torch(
         raise DataError(f"{name}: vocabulary: {vocabulary:,} (limit: {MOST_TOKENS:,} tokens)")
     if image_size:
         limits.check_image_size(name, image_size, image_size)
-    items = _Items(name, image_size)
+    if targets not in get_args(Targets):
+        raise DataError(f"{name}: targets: {unknown('value', targets, get_args(Targets))}")
+    if padding is not None and targets != "tokens":
+        raise DataError(f"{name}: padding: {padding} has no effect; expected targets='tokens' beside it")
+    items = _Items(name, image_size, targets)
     with limits.within_memory(name, ADVICE, "samples"):
         with seeded(0, torch.device("cpu")):  # random transforms then give the same samples every time
             training_count = items.read(train, "training")
             if test is not None:
                 items.read(test, "test")
         x, notes = items.stacked()
+    if targets != "classes":
+        options = Options(targets=targets, padding=padding, test_share=test_share if test is None else None)
+        return replace(prepare(name, _samples(items, x, notes, classes, vocabulary), options), name=name)
     names, y = _numbered_labels(items, classes or _declared_classes(train))
     user_names, users = np.unique(items.users, return_inverse=True)
     if test is None:
@@ -101,8 +118,9 @@ class _Items:
 
     name: str
     image_size: int | None
+    targets: Targets = "classes"
     samples: list[NDArray[Any]] = field(default_factory=list)
-    labels: list[int | str] = field(default_factory=list)
+    labels: list[Any] = field(default_factory=list)
     users: list[str] = field(default_factory=list)
     sizes: Counter[tuple[int, int]] = field(default_factory=Counter)  # of the images before they were resized
     training_count: int | None = None
@@ -154,20 +172,35 @@ class _Items:
             )
 
     def _append(self, item: Any) -> None:
+        if self.targets == "tokens":
+            item = _with_label(item)
         if not isinstance(item, tuple | list) or len(item) not in (2, 3):
             found = f"{len(item)} values" if isinstance(item, tuple | list) else type(item).__name__
             raise DataError(f"{found}; expected (sample, label) or (sample, label, user)")
         if self.samples and (len(item) == 3) != bool(self.users):
             raise DataError(f"{len(item)} values; expected {3 if self.users else 2}, like the first training item")
-        sample = self._resized(_as_sample(item[0]))
-        label = _as_label(item[1])
+        label: Any
+        if self.targets == "tokens":
+            sample, label = _as_sequence(item[0], item[1])
+        else:
+            sample = self._resized(_as_sample(item[0]))
+            label = _as_label(item[1]) if self.targets == "classes" else _as_numbers(item[1])
         if self.samples:
-            _require_alike(sample, self.samples[0])
-            if type(label) is not type(self.labels[0]):
-                raise DataError(f"label {label!r}; expected one like that of the first item, {self.labels[0]!r}")
+            self._require_like_first(sample, label)
         self.users += [_as_user(user) for user in item[2:]]
         self.labels.append(label)
         self.samples.append(sample)
+
+    def _require_like_first(self, sample: NDArray[Any], label: Any) -> None:
+        first = self.labels[0]
+        if self.targets != "tokens":
+            _require_alike(sample, self.samples[0])
+        is_alike = type(label) is type(first)
+        if is_alike and isinstance(label, np.ndarray):
+            is_alike = label.ndim == first.ndim and (self.targets == "tokens" or label.shape == first.shape)
+        if not is_alike:
+            found, expected = (" ".join(repr(each).split()) for each in (label, first))
+            raise DataError(f"label {found:.80}; expected one like that of the first item, {expected:.80}")
 
     def _resized(self, sample: NDArray[Any]) -> NDArray[Any]:
         if self.image_size is None:
@@ -180,6 +213,8 @@ class _Items:
 
     def stacked(self) -> tuple[NDArray[Any], list[Note]]:
         """Return all samples as one array, and notes on their conversion. The single samples are released."""
+        if self.targets == "tokens":
+            return padded(self.samples, self.name), []
         notes = resizing_notes(self.sizes, self.image_size, self.name) if self.image_size else []
         shape = max(sample.shape for sample in self.samples)  # only the channels of grey and colour images differ
         if grey := sum(sample.shape != shape for sample in self.samples):
@@ -278,11 +313,49 @@ def _as_label(value: Any) -> int | str:
         return str(value)
     array = _as_array(value)
     if array.size != 1:
-        raise DataError(f"a label of shape {array.shape}; expected one class number or name, not a one-hot vector")
+        raise DataError(
+            f"a label of shape {array.shape}; expected one class number or name, not a one-hot vector; {FOR_NUMBERS}"
+        )
     label = array.item()
     if not isinstance(label, int | float) or not 0 <= label < MOST_CLASSES or label != int(label):
-        raise DataError(f"label {label!r}; expected a class name, or a whole number from 0 to {MOST_CLASSES - 1}")
+        cure = f"; {FOR_NUMBERS}" if isinstance(label, int | float) and np.isfinite(label) else ""
+        raise DataError(f"label {label!r}; expected a class name, or a whole number from 0 to {MOST_CLASSES - 1}{cure}")
     return int(label)
+
+
+def _as_numbers(value: Any) -> NDArray[Any]:
+    array = _as_array(value)
+    if array.dtype.kind not in "biuf" or not array.size or array.squeeze().ndim > 1:
+        raise DataError(f"target {' '.join(repr(value).split()):.60}; expected a number, or one row of numbers")
+    return array.flatten()
+
+
+def _with_label(item: Any) -> Any:
+    """Give an item that is only a sequence of tokens the label None."""
+    if isinstance(item, torch.Tensor | np.ndarray) or (isinstance(item, list) and not any(map(np.ndim, item[:1]))):
+        return item, None
+    return (*item, None) if isinstance(item, tuple | list) and len(item) == 1 else item
+
+
+def _as_sequence(value: Any, label: Any) -> tuple[NDArray[np.int32], NDArray[np.int32] | None]:
+    """Return a sequence of tokens and its given targets, in both of which ``NO_TARGET`` marks padding."""
+    tokens, targets = _as_tokens(value), None if label is None else _as_tokens(label)
+    if tokens.ndim != 1:
+        raise DataError(f"tokens of shape {tokens.shape}; expected one sequence")
+    if targets is not None and targets.shape not in (tokens.shape, ()):
+        raise DataError(
+            f"targets of shape {targets.shape}; expected one for each of {len(tokens)} tokens, one, or None"
+        )
+    return tokens, targets
+
+
+def _as_tokens(value: Any) -> NDArray[np.int32]:
+    array = _as_array(value)
+    if array.size and array.dtype.kind not in "iu":
+        raise DataError(f"values of type {array.dtype}; expected integer tokens, since the objective predicts tokens")
+    for token in array[((array < 0) & (array != NO_TARGET)) | (array > LARGEST_TOKEN)][:1]:
+        raise DataError(f"token {token}; expected integers from 0 to {LARGEST_TOKEN}, or {NO_TARGET} for padding")
+    return array.astype(np.int32)
 
 
 def _as_user(value: Any) -> str:
@@ -317,10 +390,28 @@ def _numbered_labels(items: _Items, classes: Sequence[str] | None) -> tuple[tupl
     return tuple(classes), np.array([numbers[label] for label in items.labels], dtype=np.int64)
 
 
+def _samples(
+    items: _Items, x: NDArray[Any], notes: list[Note], names: Sequence[str] | None, vocabulary: int | None
+) -> Samples:
+    """Return the items of a data set whose targets are numbers or tokens."""
+    y, tokens = None, x
+    if items.targets == "numbers":
+        y, numbered = encode_numbers(np.stack(items.labels), items.name, items.where)
+        if names and len(names) != len(numbered):
+            raise DataError(f"{items.name}: classes: {len(names)} names; expected {len(numbered)}, one for each target")
+        names = names or numbered
+    elif items.labels[0] is not None:
+        y = padded(items.labels, items.name) if items.labels[0].ndim else np.stack(items.labels)
+        tokens = np.column_stack([x, y])
+    users = np.array(items.users) if items.users else None
+    parts = np.where(np.arange(len(x)) < (items.training_count or 0), TRAIN, TEST)
+    return Samples(x, y, names or (), users, parts, notes, vocabulary=_vocabulary(items, tokens, vocabulary))
+
+
 def _vocabulary(items: _Items, x: NDArray[Any], given: int | None) -> int:
     if x.dtype != np.int32:
         return 0
-    largest = int(x.max())
+    largest = int(x.max(initial=0))
     if given is not None and largest >= given:
         position = int(x.max(axis=1).argmax())
         raise DataError(f"{items.where(position)}: token {largest}; expected less than the vocabulary, {given}")

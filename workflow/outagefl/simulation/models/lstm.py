@@ -12,20 +12,23 @@ OPTION_SCHEMA = {"embedding": {"type": "integer", "minimum": 1, "description": "
 
 
 class Recurrent(nn.Module):
-    """Embeds a sequence, passes it through LSTM layers, and classifies the output of the last step."""
+    """Embeds a sequence, passes it through LSTM layers, and predicts from the last step or from every step."""
 
-    def __init__(self, embed: nn.Module, widths: list[int], classes: int, dropout: float) -> None:
+    def __init__(
+        self, embed: nn.Module, widths: list[int], classes: int, dropout: float, at_every_step: bool = False
+    ) -> None:
         super().__init__()
+        self.at_every_step = at_every_step
         self.embed = embed
         self.layers = nn.ModuleList(nn.LSTM(inputs, outputs, batch_first=True) for inputs, outputs in pairwise(widths))
         self.head = nn.Sequential(nn.Dropout(dropout), nn.Linear(widths[-1], classes))
 
     def forward(self, sequences: Tensor) -> Tensor:
-        """Map tokens (B, T) or features (B, T, F) to logits (B, classes)."""
+        """Map tokens (B, T) or features (B, T, F) to outputs (B, classes), or (B, T, classes) at every step."""
         steps = self.embed(sequences)
         for layer in self.layers:
             steps, _ = layer(steps)
-        logits: Tensor = self.head(steps[:, -1])
+        logits: Tensor = self.head(steps if self.at_every_step else steps[:, -1])
         return logits
 
 
@@ -37,7 +40,9 @@ def build(
         raise ConfigError("model.hidden: [] (expected: the width of at least one LSTM layer)")
     if sample_shape.vocabulary and len(sample_shape) == 1:
         require_weights(sample_shape.vocabulary, embedding, "embedding")
-        return Recurrent(nn.Embedding(sample_shape.vocabulary, embedding), [embedding, *hidden], classes, dropout)
+        require_weights(hidden[-1], classes, "hidden")
+        embed = nn.Embedding(sample_shape.vocabulary, embedding)
+        return Recurrent(embed, [embedding, *hidden], classes, dropout, sample_shape.targets == "tokens")
     if not sample_shape.vocabulary and len(sample_shape) == 2:
         require_weights(sample_shape[1], 4 * hidden[0], "hidden")  # an LSTM has four gates
         return Recurrent(nn.Identity(), [sample_shape[1], *hidden], classes, dropout)
