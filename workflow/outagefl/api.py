@@ -39,6 +39,7 @@ if TYPE_CHECKING:
     from outagefl.data.notes import Note as Note
     from outagefl.data.notes import NoteKind as NoteKind
     from outagefl.data.notes import joined as join_notes
+    from outagefl.data.samples.hugging_face import from_hugging_face as from_hugging_face
     from outagefl.data.samples.torch_dataset import from_torch as from_torch
     from outagefl.data.trace import Trace as Trace
     from outagefl.errors import ConfigError as ConfigError

@@ -19,6 +19,7 @@ from outagefl import components
 from outagefl.analysis.interactive.own_objective import as_objective
 from outagefl.data.image_data import Images, SampleShape
 from outagefl.data.notes import NoteKind
+from outagefl.data.samples.hugging_face import from_hugging_face, is_hugging_face
 from outagefl.data.samples.target_summary import doubts_about_classes
 from outagefl.data.samples.torch_dataset import from_torch
 from outagefl.data.targets import Targets
@@ -32,7 +33,7 @@ FOR_TOKENS = {"kind": "lstm", "hidden": [64]}  # the studies' networks cannot ta
 MODELS = "a name, a mapping with a kind, an nn.Module, or a function build(sample_shape, classes)"
 DATASETS = (
     "a name, a mapping with a kind, a torch Dataset, arrays (x, y) or (x, y, users), a pair (train, test) of these, "
-    "or Images"
+    "Hugging Face data, or Images"
 )
 
 
@@ -218,6 +219,10 @@ def _warn_of_doubts(images: Images) -> None:
 def _as_images(dataset: Any, targets: Targets) -> Images:
     if isinstance(dataset, Images):
         return dataset
+    if is_hugging_face(dataset):
+        return from_hugging_face(dataset, targets=targets)
+    if isinstance(dataset, tuple) and len(dataset) == 2 and all(map(is_hugging_face, dataset)):
+        return from_hugging_face(*dataset, targets=targets)
     if targets == "tokens" and isinstance(dataset, np.ndarray | Tensor):
         dataset = (dataset, None)
     if _is_part(dataset, targets):

@@ -9,7 +9,7 @@ from outagefl.data.images.arrays import keys_of
 from outagefl.data.images.folder_layout import SYSTEM_NAMES, is_picture
 from outagefl.data.images.packed import advice_on_archives
 from outagefl.data.notes import format_names, notes_added_to_errors
-from outagefl.data.samples import arrays, labelled_images, leaf, table
+from outagefl.data.samples import arrays, hugging_face_files, labelled_images, leaf, table
 from outagefl.data.samples.label_files import candidates_among
 from outagefl.data.samples.options import Options
 from outagefl.data.samples.samples import Samples
@@ -23,8 +23,12 @@ EXPECTED = "expected a table, arrays x and y, LEAF's JSON, or images beside a ta
 def read_samples(source: Path, options: Options) -> Samples:
     """Read a file, folder or archive in a format of docs/how_to/own_data.md. Raises DataError for any other."""
     if not source.is_dir() and not _is_archive(source):
+        if hugging_face_files.has_nested_samples(source, options):
+            return hugging_face_files.read_parquet(source, [""], options)
         return _read_file(source, unpacked(source), options)
     listing = readers.listing(source)
+    if source.is_dir() and hugging_face_files.is_saved(listing.names):
+        return hugging_face_files.read_saved(source, options)
     if not WORKBOOK_MEMBERS.isdisjoint(listing.names):
         return table.read(source, options)
     with notes_added_to_errors([*listing.notes, *advice_on_archives(listing.names)]):
@@ -53,7 +57,7 @@ def _read_collection(source: Path, names: Sequence[str], options: Options) -> Sa
         [(name, content)] = _contents(source, [_label_file(source, names, label_tables, options.label_file)])
         return labelled_images.read(source, pictures, name, content, options)
     if source.is_dir() and tables and all(name.endswith(".parquet") for name in tables):
-        return table.read(source, options)
+        return _read_parquet_folder(source, tables, options)
     if len(tables) > 1:
         raise DataError(
             f"{source}: holds the tables {format_names(sorted(tables), 3)}; expected one, so give its path, or join "
@@ -70,6 +74,14 @@ def _read_collection(source: Path, names: Sequence[str], options: Options) -> Sa
             "or class folders with the data set own_images"
         )
     raise DataError(f"{source}: holds {format_names(sorted(names), 3) or 'no files'}; {EXPECTED}")
+
+
+def _read_parquet_folder(source: Path, names: Sequence[str], options: Options) -> Samples:
+    if hugging_face_files.has_nested_samples(source / names[0], options):
+        return hugging_face_files.read_parquet(source, names, options)
+    samples = table.read(source, options)
+    samples.notes.extend(hugging_face_files.notes_on_lost_split(names, options))
+    return samples
 
 
 def _holds_leaf(source: Path, documents: Sequence[str]) -> bool:

@@ -3,9 +3,10 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
+from typing import get_args
 
 from outagefl.data.targets import Targets
-from outagefl.errors import DataError
+from outagefl.errors import DataError, unknown
 
 # The options that apply to some sources only. The last three groups depend on the samples, not on the file format.
 OF_TABLES = ("label_column", "user_column", "split_column", "ignore_columns", "encoding", "sheet")
@@ -41,6 +42,12 @@ class Options:
     alpha_channel: str | None = None
     pixel_min: float | None = None
     pixel_max: float | None = None
+
+    def __post_init__(self) -> None:
+        if self.targets not in get_args(Targets):
+            raise DataError(f"targets: {unknown('value', self.targets, get_args(Targets))}")
+        if self.test_share is not None and not 0 < self.test_share < 1:
+            raise DataError(f"test_share: {self.test_share} (expected: a number between 0 and 1)")
 
     def allow_only(self, source: Path | str, content: str, *applicable: str) -> None:
         """Raise DataError if an option is set that would have no effect on this source.

@@ -25,7 +25,7 @@ from outagefl.data.notes import Note, NoteKind, format_count, joined
 from outagefl.data.samples.arrays import MOST_TOKENS
 from outagefl.data.samples.options import Options
 from outagefl.data.samples.preparation import prepare
-from outagefl.data.samples.samples import ADVICE, FOR_NUMBERS, TEST, TRAIN, Samples, encode_numbers
+from outagefl.data.samples.samples import ADVICE, FOR_NUMBERS, TEST, TRAIN, Place, Samples, encode_numbers
 from outagefl.data.samples.sequences import padded
 from outagefl.data.targets import NO_TARGET, Targets
 from outagefl.errors import DataError, OutageflError, unknown
@@ -112,6 +112,24 @@ def from_torch(
     return Images(name, names, *parts, joined(notes), writers, _vocabulary(items, x, vocabulary))
 
 
+def stack_samples(
+    items: Iterable[tuple[Any, Any]], length: int, place: Place, name: str, options: Options
+) -> tuple[NDArray[Any], NDArray[Any] | None, int, list[Note]]:
+    """Convert ``length`` samples as ``from_torch`` does. Each comes with its given next tokens, or with None.
+
+    Returns:
+        The samples, any given next tokens, the size of the vocabulary or 0, and notes.
+    """
+    has_tokens = options.targets == "tokens"
+    found = _Items(name, options.image_size, "tokens" if has_tokens else "classes", place=place)
+    found.read(items if has_tokens else ((sample, 0) for sample, _ in items), "training", length)
+    x, notes = found.stacked()
+    y, vocabulary = (
+        _next_tokens(found, x, options.vocabulary) if has_tokens else (None, _vocabulary(found, x, options.vocabulary))
+    )
+    return x, y, vocabulary, notes
+
+
 @dataclass
 class _Items:
     """The converted items of the training part, followed by those of the test part."""
@@ -124,17 +142,20 @@ class _Items:
     users: list[str] = field(default_factory=list)
     sizes: Counter[tuple[int, int]] = field(default_factory=Counter)  # of the images before they were resized
     training_count: int | None = None
+    place: Place | None = None  # names the items, if their source has its own way
 
     def where(self, position: int) -> str:
         """Name an item by its part and its index in that part."""
+        if self.place:
+            return self.place(position)
         if self.training_count is None or position < self.training_count:
             return f"{self.name}: training item {position}"
         return f"{self.name}: test item {position - self.training_count}"
 
-    def read(self, dataset: Any, part: str) -> int:
+    def read(self, dataset: Any, part: str, length: int | None = None) -> int:
         """Append all items of a data set, and return their number."""
         start = len(self.samples)
-        length = _length(dataset)
+        length = length or _length(dataset)
         if length and length > MOST_ITEMS:
             raise DataError(f"{self.name}: the {part} part has {length:,} items (limit: {MOST_ITEMS:,}); {ADVICE}")
         for _ in self._append_each(dataset):
@@ -394,18 +415,26 @@ def _samples(
     items: _Items, x: NDArray[Any], notes: list[Note], names: Sequence[str] | None, vocabulary: int | None
 ) -> Samples:
     """Return the items of a data set whose targets are numbers or tokens."""
-    y, tokens = None, x
+    y: NDArray[Any] | None
     if items.targets == "numbers":
         y, numbered = encode_numbers(np.stack(items.labels), items.name, items.where)
         if names and len(names) != len(numbered):
             raise DataError(f"{items.name}: classes: {len(names)} names; expected {len(numbered)}, one for each target")
         names = names or numbered
-    elif items.labels[0] is not None:
-        y = padded(items.labels, items.name) if items.labels[0].ndim else np.stack(items.labels)
-        tokens = np.column_stack([x, y])
+        vocabulary = _vocabulary(items, x, vocabulary)
+    else:
+        y, vocabulary = _next_tokens(items, x, vocabulary)
     users = np.array(items.users) if items.users else None
     parts = np.where(np.arange(len(x)) < (items.training_count or 0), TRAIN, TEST)
-    return Samples(x, y, names or (), users, parts, notes, vocabulary=_vocabulary(items, tokens, vocabulary))
+    return Samples(x, y, names or (), users, parts, notes, vocabulary=vocabulary)
+
+
+def _next_tokens(items: _Items, x: NDArray[Any], vocabulary: int | None) -> tuple[NDArray[Any] | None, int]:
+    """Return the given targets of sequences, if there are any, and the size of the vocabulary."""
+    if items.labels[0] is None:
+        return None, _vocabulary(items, x, vocabulary)
+    y = padded(items.labels, items.name) if items.labels[0].ndim else np.stack(items.labels)
+    return y, _vocabulary(items, np.column_stack([x, y]), vocabulary)
 
 
 def _vocabulary(items: _Items, x: NDArray[Any], given: int | None) -> int:
