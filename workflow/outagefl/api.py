@@ -48,6 +48,7 @@ if TYPE_CHECKING:
     from outagefl.errors import OutageflError as OutageflError
     from outagefl.randomness import generator as generator
     from outagefl.simulation.fleet.cohort_view import CohortView as CohortView
+    from outagefl.simulation.local.client_view import ClientView as ClientView
     from outagefl.simulation.objective import Metric as Metric
     from outagefl.simulation.objective import Objective as Objective
     from outagefl.simulation.rules.gossip_view import Floats as Floats

@@ -57,6 +57,8 @@ FALLBACKS = {"dataset": "data/torchvision_sets"}
 # Options that every kind of a family accepts. The caller applies them, unless the component's signature has them.
 # Only a cohort's are required.
 COMMON_OPTIONS = {"dataset": ("image_size",), "partition": ("by", "quantiles"), "cohort": ("size",)}
+# A server rule may define this function beside its ``step`` or in place of it. Its options are those of both.
+LOCAL_TRAINING = "local_training"
 OF_CLAIMS = ("measure", "statistic")  # plug-ins add to these in analysis/*_measures.py and analysis/*_contrasts.py
 # Measures that were added when plug-ins could already have used their names. A plug-in's function takes precedence.
 NEWER_MEASURES = ("time_to_accuracy", "bytes_to_accuracy", "accuracy_at", "total_time", "total_bytes", "wasted_share")
@@ -151,17 +153,43 @@ def _parse_signatures(declared: tuple[str, str | None, int], roots: tuple[Path, 
         files = sorted(path for path in files if path not in replacements(roots))
     else:
         files = [PACKAGE / f"{place}.py", *sorted(set(_plugin_functions(place, roots).values()))]
-    options = {}
+    names = (function, LOCAL_TRAINING) if declared == FAMILIES["server rule"] else (function,)
+    options: dict[str, dict[str, bool]] = {}
     for path in files:
+        found: dict[str, dict[str, bool]] = {}  # by function
         for node in parse_module(path).body:
-            if isinstance(node, ast.FunctionDef) and (node.name == function if function else node.name[0] != "_"):
+            if isinstance(node, ast.FunctionDef) and (node.name in names if function else node.name[0] != "_"):
                 positional = [*node.args.posonlyargs, *node.args.args]
                 required = len(positional) - len(node.args.defaults)
                 defaults = [*[None] * required, *node.args.defaults, *node.args.kw_defaults]
                 arguments = list(zip([*positional, *node.args.kwonlyargs], defaults, strict=True))
-                kind = path.stem if function else node.name
-                options[kind] = {argument.arg: default is None for argument, default in arguments[given:]}
+                found[node.name] = {argument.arg: default is None for argument, default in arguments[given:]}
+        if not function:
+            options |= found
+        elif found:
+            every = [name for each in found.values() for name in each]
+            options[path.stem] = {name: any(each.get(name) for each in found.values()) for name in every}
     return options
+
+
+def defines(family: str, kind: str, name: str) -> bool:
+    """Return whether a component's module defines, assigns or imports a name. Nothing is imported."""
+    if kind in _defined.get(family, {}):
+        return hasattr(sys.modules[module_name(family, kind)], name)
+    file = source_file(family, kind)
+    return file is not None and name in _top_level_names(file)
+
+
+@cache
+def _top_level_names(file: Path) -> frozenset[str]:
+    names = set()
+    for node in parse_module(file).body:
+        match node:
+            case ast.FunctionDef(name) | ast.Assign([ast.Name(name)]):
+                names.add(name)
+            case ast.ImportFrom():
+                names |= {alias.asname or alias.name for alias in node.names}
+    return frozenset(names)
 
 
 @cache
@@ -254,6 +282,8 @@ def load(family: str, settings: Mapping[str, Any]) -> tuple[Callable[..., Any], 
         function = hooks.compatibility().adapt_component(family, module)
     elif is_fallback(family, kind):
         function = getattr(module, kind)
+    elif family == "server rule" and not hasattr(module, "step"):
+        function = getattr(module, LOCAL_TRAINING)
     else:
         function = getattr(module, FAMILIES[family][1] or kind)
     return function, {key: value for key, value in settings.items() if key != "kind"}

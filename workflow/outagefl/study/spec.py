@@ -559,8 +559,8 @@ class ServerRun(Run):
     """how layers with PyTorch's default weights start: with Kaiming's normal weights, or as they are"""
     head_init: Annotated[Literal["kaiming", "pytorch"], by_default("kaiming")]
     """how the last linear layer starts: as the others do, or by PyTorch's default"""
-    evaluated: Annotated[Literal["global", "client_mean"], by_default("global")]
-    """the model that is measured: the global one, or the mean of those that clients keep"""
+    evaluated: Annotated[Literal["global", "client_mean", "personal"], by_default("global")]
+    """what is measured: the global model, the mean of those that clients keep, or each client on its own samples"""
     evaluation: ServerEvaluation
     cohort: Cohort | None = None
     """which online clients are selected, or null for all"""

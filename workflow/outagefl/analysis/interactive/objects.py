@@ -118,6 +118,7 @@ def _registered_rules(family: str, rules: Sequence[Callable[..., Any]]) -> Itera
     """Register functions as rules for the duration of the context, like ``components.defined``.
 
     A function's attributes, such as ``memory``, take the place of the other definitions in a rule's module.
+    A function whose first argument is called ``module`` is the rule's local training, and not its step.
     """
     with components.defined(family, rules):
         for rule in rules:
@@ -125,7 +126,10 @@ def _registered_rules(family: str, rules: Sequence[Callable[..., Any]]) -> Itera
             module = import_module(name)
             step = partial(rule)
             step.__module__ = name  # engines find a rule's other definitions through its module
-            vars(module).update({**vars(rule), str(components.FAMILIES[family][1]): step})
+            is_local = [*inspect.signature(rule).parameters][:1] == ["module"]
+            function = str(components.FAMILIES[family][1])
+            del vars(module)[function]
+            vars(module).update({**vars(rule), components.LOCAL_TRAINING if is_local else function: step})
         yield
 
 

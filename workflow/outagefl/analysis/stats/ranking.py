@@ -1,6 +1,5 @@
 """Rank the methods of one setting by final accuracy, and find those that are not significantly behind the best."""
 
-import ast
 import math
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
@@ -9,7 +8,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from outagefl import components, plugins
+from outagefl import components
 from outagefl.analysis import runs
 from outagefl.analysis.layout import signed
 from outagefl.analysis.stats import judge
@@ -184,10 +183,9 @@ def _options(spec: Mapping[str, Any]) -> list[str]:
 
 
 def _changes_training(spec: Mapping[str, Any]) -> bool:
-    """Return whether a run's rule adds a term to the clients' gradients. False if its plug-in is no longer there."""
-    file = components.source_file(f"{spec['engine']} rule", spec["rule"]["kind"])
-    body = plugins.parse_module(file).body if file else []
-    return any(isinstance(node, ast.FunctionDef) and node.name == "gradient_term" for node in body)
+    """Return whether a run's rule changes how clients train. False if its plug-in is no longer there."""
+    family, kind = f"{spec['engine']} rule", spec["rule"]["kind"]
+    return any(components.defines(family, kind, name) for name in ("gradient_term", components.LOCAL_TRAINING))
 
 
 def _participation(folders: list[Path]) -> dict[str, float]:

@@ -5,11 +5,9 @@ samples. A run that passes may still be too large.
 """
 
 from contextlib import suppress
-from importlib import import_module
 from math import prod
 from pathlib import Path
 
-from outagefl import components
 from outagefl.data import image_data
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.keys import Run
@@ -87,9 +85,9 @@ def _server_numbers(spec: ServerRun, parameters: int) -> int:
     """Return how many numbers a server holds at least: its model, its rule's memory, and the updates of a round."""
     import torch  # noqa: PLC0415
 
-    step, options = components.load("server rule", spec.rule)
-    make_memory = getattr(import_module(step.__module__), "memory", None)
-    memory = make_memory(spec.clients, torch.empty(parameters, device="meta"), **options) if make_memory else {}
+    from outagefl.simulation.rules.server_rule import load_rule  # noqa: PLC0415
+
+    memory = load_rule(spec.rule).memory(spec.clients, torch.empty(parameters, device="meta"))
     updates = 1
     if spec.availability["kind"] in ("always", "bernoulli", "markov") and not (spec.clock or spec.devices):
         online = int(spec.clients * online_share(spec.availability))

@@ -9,6 +9,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
+from outagefl import components
 from outagefl.data.image_data import ImageData
 from outagefl.simulation.run import execute
 from outagefl.simulation.scenario.partitions import Partition
@@ -64,10 +65,15 @@ def random_images(shape: tuple[int, ...], classes: int) -> ImageData:
 def shrunk(spec: Spec, clients: int) -> Spec:
     """Return a spec with one round of one step, one evaluation, and so many clients. It must not be a tuned spec.
 
-    A run with a cohort gets several rounds, because its selection depends on the earlier ones.
+    A run with a cohort gets several rounds, because its selection depends on the earlier ones. A rule with its own
+    local training gets two, so that a client meets the state that it has kept.
     """
     training = spec["training"] | {"steps": 1, "batch_size": min(spec["training"]["batch_size"], SAMPLES)}
     duration = {"horizon" if spec["engine"] == "events" else "rounds": 1}
+    if spec["engine"] == "server" and components.defines(
+        "server rule", spec["rule"]["kind"], components.LOCAL_TRAINING
+    ):
+        duration = {"rounds": 2}
     small = {key: value for key, value in spec.items() if key not in FLEET}
     if cohort := spec.get("cohort"):  # a selection may be a plug-in; devices and clocks are checked at their real size
         small["cohort"] = cohort | {"size": min(cohort["size"], COHORT, clients)}
@@ -93,7 +99,7 @@ def play(spec: Spec, tiny: TinyData, *, has_probability: bool, edges: NDArray[np
         complete = pairs(range(clients), 2)
         inputs["topology"] = np.array([*complete], dtype=np.int64).reshape(-1, 2) if edges is None else edges
     if "availability" in spec:
-        inputs["availability"] = np.arange(1, clients + 1)[None] % OFFLINE_EVERY > 0
+        inputs["availability"] = np.tile(np.arange(1, clients + 1) % OFFLINE_EVERY > 0, (spec["rounds"], 1))
     if "cohort" in spec:
         # At first only the later half is online, so that no place among the candidates is a candidate's number.
         inputs["availability"] = np.array([np.roll(np.arange(clients) >= clients // 2, k) for k in range(SELECTIONS)])

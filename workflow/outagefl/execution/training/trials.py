@@ -2,7 +2,8 @@
 
 Networks and rules are tried separately: a network on its data under a plain averaging rule, and a rule on a linear
 network. The number of rounds is then the sum of their numbers and not the product, a large network is built only once,
-and a failure has one possible culprit.
+and a failure has one possible culprit. A rule with its own local training is tried on the run's network, since it may
+name that network's layers.
 """
 
 from collections import Counter
@@ -40,7 +41,7 @@ MOST_NUMBERS = 50_000_000  # in the models of all clients, when a rule that fail
 PLAIN_RULES = {"gossip": "dfedavg", "server": "fedavg_active", "events": "swift_adaptive"}
 LINEAR_NETWORK = {"kind": "mlp", "hidden": []}
 LINEAR_TASK = {"model": LINEAR_NETWORK, "objective": None}
-NETWORK_FIELDS = ("engine", "dataset", "model", "init", "head_init", "objective")
+NETWORK_FIELDS = ("engine", "dataset", "model", "init", "head_init", "objective", "evaluated")
 RULE_FIELDS = ("engine", "rule", "order", "returning", "evaluated", "channel", "fill_at", "exchange", "cohort")
 
 CLOCK_FIELDS = ("clock", "slot_minutes", "training", "model", "rule")
@@ -152,7 +153,9 @@ class Trials:
     def _try_network(self, run: Run, tiny: TinyData) -> None:
         spec = _with_plain_rule(shrunk(run.spec, CLIENTS))
         training = spec["training"] | {"learning_rate": None}
-        if not self._is_new("network", [spec.get(field) for field in NETWORK_FIELDS], training, tiny.smallest):
+        if not self._is_new(
+            "network", [spec.get(field) for field in NETWORK_FIELDS], training, tiny.smallest, tiny.has_tests
+        ):
             return
         self.counts["networks"] += self._is_new("model", spec["model"])
         place = f"studies.{spec['study']}: model {spec['model']['kind']!r} on {self._name_of(spec['dataset'])}"
@@ -180,25 +183,36 @@ class Trials:
                 return
             sizes = np.array([len(part) for part in load_partition(partition).train])
             numbers = len(trainer.network.state)
-            _, workload = timing_of(spec, load_array(availability), load_array(devices), sizes, numbers)
+            buffers = numbers - len(trainer.network.trained)
+            _, workload = timing_of(spec, load_array(availability), load_array(devices), sizes, numbers, buffers)
             note = f"{spec.study}: {describe_durations(workload, spec.clock.get('deadline') if spec.clock else None)}"
             self.notes += [note] if note not in self.notes else []
 
     def _try_rule(self, plan: Plan, run: Run, tiny: TinyData | None) -> None:
         spec, has_probability = run.spec, "probability" in run.inputs
-        if not self._is_new("rule", [spec.get(field) for field in RULE_FIELDS], has_probability):
-            return
         family, kind = f"{spec['engine']} rule", spec["rule"]["kind"]
+        trains_locally = components.defines(family, kind, components.LOCAL_TRAINING)
+        fields = (*RULE_FIELDS, *NETWORK_FIELDS) if trains_locally else RULE_FIELDS
+        if not self._is_new("rule", [spec.get(field) for field in fields], has_probability):
+            return
         self.counts["rules"] += self._is_new(family, spec["rule"])
         place = f"studies.{spec['study']}.methods.{run.method}: rule {kind!r}"
         if cohort := spec.get("cohort"):
             place += f" with cohort {cohort['kind']!r}"
-        small = shrunk(spec | LINEAR_TASK, POPULATION if cohort else CLIENTS)
-        play_round = partial(play, small, _linear_data(), has_probability=has_probability)
+        task: Spec = LINEAR_TASK
+        data = _linear_data()
+        if trains_locally and tiny:
+            if not self._works(run, tiny):
+                return
+            task, data = {"model": self._without_download(spec["model"])}, tiny
+        small = shrunk(spec | task, POPULATION if cohort else CLIENTS)
+        play_round = partial(play, small, data, has_probability=has_probability)
         with self._noted(place):
             try:
                 metrics = play_round()
             except Exception:  # the rule may just need more clients or parameters, as a trimmed mean does
+                if trains_locally and tiny and not self._is_small_and_works(run, tiny):
+                    raise
                 play_round = self._at_real_size(plan, run, tiny)
                 metrics = play_round()
             self._inspect(metrics, play_round, place, components.source_file(family, kind))
@@ -214,14 +228,21 @@ class Trials:
         edges = load_array(graph) if graph else None
         return partial(play, spec, tiny, has_probability="probability" in run.inputs, edges=edges)
 
-    def _is_small_and_works(self, run: Run, tiny: TinyData) -> bool:
+    def _works(self, run: Run, tiny: TinyData) -> bool:
+        """Return whether a run's network trains under a plain rule."""
         spec = _with_plain_rule(shrunk(run.spec, 1))
         try:
             spec["model"] = self._without_download(spec["model"])
             play(spec, tiny, has_probability=False)
-            module = initial_model(spec["model"], tiny.data.sample_shape, len(tiny.data.classes), spec["seed"])
         except (Exception, SystemExit):  # the network's own trial has reported this
             return False
+        return True
+
+    def _is_small_and_works(self, run: Run, tiny: TinyData) -> bool:
+        if not self._works(run, tiny):
+            return False
+        model = self._without_download(run.spec["model"])
+        module = initial_model(model, tiny.data.sample_shape, len(tiny.data.classes), run.spec["seed"])
         return bool(sum(each.numel() for each in module.parameters()) * run.spec["clients"] <= MOST_NUMBERS)
 
     def _inspect(self, metrics: pd.DataFrame, again: Callable[[], pd.DataFrame], place: str, file: Path | None) -> None:

@@ -6,19 +6,19 @@ Round t:
    starts to train and whose updates arrive.
 2. A client starts from the global model x^t, or from its own model where the rule has clients keep one. It trains on
    its own samples, with what the rule adds to every gradient, if anything. Its innovation G_i is the model it started
-   from minus the model it ends with.
+   from minus the model it ends with. A rule may replace this step by its own (``simulation.local``).
 3. The rule makes the next global model of the innovations. It is called in every round, also when none has arrived.
 4. Buffers, such as BatchNorm's running statistics, become the mean of those that have arrived. A rule never sees them:
    a step that suits weights could drive a variance below zero.
 
-The global model is measured on all test samples.
+The global model is measured on all test samples. With ``evaluated: personal`` each client is measured on its own.
 """
 
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
-from importlib import import_module
 from types import MappingProxyType
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -26,7 +26,6 @@ import torch
 from numpy.typing import NDArray
 from torch import Tensor
 
-from outagefl import components
 from outagefl.conversion import accepts_mappings
 from outagefl.errors import TrainingError
 from outagefl.randomness import generator
@@ -38,6 +37,9 @@ from outagefl.simulation.fleet.progress import FleetProgress
 from outagefl.simulation.fleet.scheduler import Scheduler
 from outagefl.simulation.fleet.selection import History
 from outagefl.simulation.fleet.updates import Updates
+from outagefl.simulation.local.own_training import OwnTraining
+from outagefl.simulation.local.personal import PERSONAL, ClientModels, measure_clients, require_own_tests
+from outagefl.simulation.local.returned import numbers_in
 from outagefl.simulation.objective import Objective
 from outagefl.simulation.objectives.classification import BY_ACCURACY
 from outagefl.simulation.rules.checks import require_memory
@@ -49,8 +51,8 @@ from outagefl.simulation.rules.server_round import (
     ServerRound,
     check_model,
     checked_term,
-    nothing,
 )
+from outagefl.simulation.rules.server_rule import ServerRule, load_rule
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.study.spec import ServerRun
 
@@ -119,16 +121,16 @@ def run(
     rounds, clients, dataset = spec.rounds, spec.clients, trainer.data
     objective = common.objective(trainer)
     _check_inputs(spec, availability, probability, devices)
-    step, options = components.load("server rule", spec.rule)
-    rule = import_module(step.__module__)
-    step = partial(step, **options)
-    term = partial(rule.gradient_term, **options) if hasattr(rule, "gradient_term") else None
+    if spec.evaluated == PERSONAL:
+        require_own_tests(trainer.partition)
+    rule = load_rule(spec.rule)
+    step, term, rate = rule.step, rule.gradient_term, spec.server_learning_rate
     model = trainer.network.trained.clone()
     buffers = trainer.network.state[len(model) :].clone()
     state = checkpoint.resume(ServerState, FleetProgress, FleetState, History, Task, Updates)
     if state is None:
-        memory = getattr(rule, "memory", nothing)(clients, model, **options)
-        state = start(model, memory, clients, rounds, buffers if len(buffers) else None, objective)
+        state = start(model, rule.memory(clients, model), clients, rounds, buffers if len(buffers) else None, objective)
+    own = _own_training(state, rule, trainer)
     evaluation = spec.evaluation
     schedule = {"every": evaluation.every, "last": evaluation.last, "last_every": evaluation.last_every}
     train_images = common.some_images(
@@ -138,32 +140,44 @@ def run(
     scheduler = by_client = None
     if spec.has_fleet:
         losses = partial(_current_losses, state, trainer)
-        scheduler = Scheduler(spec, availability, devices, sizes, len(trainer.network.state), losses)
+        scheduler = Scheduler(spec, availability, devices, sizes, len(trainer.network.state), losses, len(buffers))
         state.fleet = state.fleet or FleetProgress(FleetState(History.empty(clients)))
     if spec.evaluates_clients:
         by_client = ClientAccuracy(dataset, trainer.partition, availability, objective)
+    scores = None  # of each client at the last evaluation
     with common.divergence_noted(state):  # divergence ends the run
         while state.round < rounds:
             if scheduler is None:
                 online, p = availability[state.round], None if probability is None else probability[state.round]
-                advance(state, step, trainer, online, p, spec.server_learning_rate, term, sizes)
+                advance(state, step, trainer, online, p, rate, term, sizes, own, spec.seed)
             else:
-                _advance_fleet(state, step, trainer, scheduler, probability, spec.server_learning_rate, term, sizes)
+                _advance_fleet(state, step, trainer, scheduler, probability, rate, term, sizes, own)
             if (before := state.memory.pop(UNAMPLIFIED, None)) is not None:
                 measured = trainer.measure(state.with_buffers(before), dataset.x_test, dataset.y_test)
                 state.record(**{f"unamplified_{objective.score}": float(measured[0])})
             if common.due(state.round, rounds, **schedule):
-                evaluate(state, trainer, spec.evaluated, train_images)
-                if by_client:
-                    state.record(**by_client.summary(_client_scores(state, trainer, spec.evaluated, by_client)))
+                scores = _evaluate_all(state, trainer, spec.evaluated, train_images, by_client, own)
                 report(state.round, state.metrics[objective.score][state.round - 1])
             checkpoint.offer(state.round, state)
     if state.diverged:
         evaluated = [number for number in range(1, rounds + 1) if common.due(number, rounds, **schedule)]
         _record_guessing(state, evaluated, trainer, by_client)
+        scores = np.full(clients, common.guessed(trainer)[0])
     else:
-        checkpoint.conclude(trainer, [state.with_buffers(evaluated_model(state, spec.evaluated))], per_client=False)
-    return _finish(state, spec, trainer, by_client)
+        if scores is None and by_client:  # resumed after its last round
+            scores = _evaluate_all(state, trainer, spec.evaluated, train_images, by_client, own)
+        personal = _personal_models(state, own) if spec.evaluated == PERSONAL else None
+        judged = personal or [state.with_buffers(evaluated_model(state, spec.evaluated))]
+        checkpoint.conclude(trainer, judged, per_client=personal is not None)
+    return _finish(state, spec, objective, by_client, scores)
+
+
+def _own_training(state: "ServerState", rule: ServerRule, trainer: LocalTrainer) -> OwnTraining | None:
+    """Return the rule's own local training, if it has one, and give the run's state room for the clients' states."""
+    if rule.local_training is None:
+        return None
+    state.client_states = state.client_states or {}
+    return OwnTraining(rule, trainer, state.memory, state.client_states, state.trained)
 
 
 def _record_guessing(
@@ -179,17 +193,21 @@ def _record_guessing(
 
 
 def _finish(
-    state: "ServerState", spec: ServerRun, trainer: LocalTrainer, by_client: ClientAccuracy | None
+    state: "ServerState",
+    spec: ServerRun,
+    objective: Objective,
+    by_client: ClientAccuracy | None,
+    scores: NDArray[np.float64] | None,
 ) -> pd.DataFrame:
-    """Record what only the last round has, and return the table of all metrics."""
+    """Record what only the last round has, such as the clients' ``scores``, and return the table of all metrics."""
     state.round = rounds = spec.rounds
     state.record(**dict(zip(("server_memory", "client_memory"), memory_of(state), strict=True)))
     times = state.fleet.round_ends(rounds) if state.fleet else np.arange(1.0, rounds + 1)
     table = common.tidy(state.metrics, times)
-    if by_client is None:
+    if by_client is None or scores is None:
         return table
     final = {
-        f"client_{common.objective(trainer).score}": _client_scores(state, trainer, spec.evaluated, by_client),
+        f"client_{objective.score}": scores,
         "online_share": by_client.online_share,
         "participations": (state.fleet.participations(state.trained) if state.fleet else state.trained).astype(float),
     }
@@ -218,6 +236,7 @@ class ServerState:
     metrics: name → float64 (T,), NaN where not measured. round: the last round done. diverged: whether training has,
     which ends the run. buffers: those of the global model, float32 (b,), or None if the network has none that change.
     fleet: the clock and the updates on their way, in a run with a cohort, devices or a clock.
+    client_states: what each client keeps between its tasks, if the rule has its own local training.
     """
 
     model: Tensor
@@ -228,6 +247,7 @@ class ServerState:
     diverged: bool = False
     buffers: Tensor | None = None
     fleet: FleetProgress | None = None
+    client_states: dict[int, dict[str, Any]] | None = None
 
     def with_buffers(self, parameters: Tensor) -> Tensor:
         """Return rows (…, d + b) for the trainer: these parameters (…, d), each followed by the global buffers."""
@@ -264,12 +284,15 @@ def advance(
     learning_rate: float,
     term: Callable[..., Tensor] | None = None,
     sizes: NDArray[np.int64] | None = None,
+    own: OwnTraining | None = None,
+    seed: int = 0,
 ) -> None:
     """Play the next round; ``available`` and ``probability`` are (m,), ``learning_rate`` is the global one, η_g.
 
     ``term``: the rule's ``gradient_term``, if it has one. ``sizes``: the clients' numbers of training images.
+    ``own``: the rule's own local training, if it has one. ``seed``: the run's.
     """
-    updates = _train(state, trainer, np.flatnonzero(available), term)
+    updates = _train(state, trainer, np.flatnonzero(available), term, own)
     view = ServerRound(
         number=state.round,
         model=state.model,
@@ -283,8 +306,10 @@ def advance(
         online=available,
         selected=available,
         staleness=np.zeros(len(updates.clients), dtype=np.int64),
+        messages=updates.messages,
+        seed=seed,
     )
-    _aggregate(state, step, view, updates.buffers)
+    _aggregate(state, step, view, updates)
     state.record(online=len(updates.clients) / len(available))
 
 
@@ -297,6 +322,7 @@ def _advance_fleet(
     learning_rate: float,
     term: Callable[..., Tensor] | None,
     sizes: NDArray[np.int64],
+    own: OwnTraining | None,
 ) -> None:
     """Play the next round as the scheduler decides. Unlike in ``advance``, ``probability`` has all its rows."""
     progress = state.fleet
@@ -307,7 +333,8 @@ def _advance_fleet(
         state.metrics[name][state.round] = value
     steps = {task.client: task.steps for task in fleet.started if task.delivers}
     clients = np.array(sorted(steps), dtype=np.int64)
-    trained = _train(state, trainer, clients, term, np.array([steps[client] for client in clients], dtype=np.int64))
+    counts = np.array([steps[client] for client in clients], dtype=np.int64)
+    trained = _train(state, trainer, clients, term, own, counts)
     if scheduler.selection.reads_losses:
         trained.losses = client_losses(trainer, state.with_buffers(state.model), clients)
     updates = progress.deliver(trained, fleet)
@@ -325,8 +352,10 @@ def _advance_fleet(
         selected=fleet.clients_of(fleet.started),
         staleness=fleet.staleness(),
         selection_memory=MappingProxyType(fleet.state.history.memory),
+        messages=updates.messages,
+        seed=trainer.seed,
     )
-    _aggregate(state, step, view, updates.buffers)
+    _aggregate(state, step, view, updates)
 
 
 def _train(
@@ -334,6 +363,7 @@ def _train(
     trainer: LocalTrainer,
     clients: NDArray[np.int64],
     term: Callable[..., Tensor] | None,
+    own: OwnTraining | None,
     steps: NDArray[np.int64] | None = None,
 ) -> Updates:
     """Train the clients for a full round each, or for their numbers of ``steps``."""
@@ -341,6 +371,10 @@ def _train(
     starts = state.model.expand(len(clients), -1) if kept is None else kept[torch.from_numpy(clients)]
     # A copy in any case: all clients may start from one row in memory.
     rows = starts.clone(memory_format=torch.contiguous_format) if state.buffers is None else state.with_buffers(starts)
+    if own is not None:
+        updates = own.train(starts, rows, clients, state.round, steps)
+        state.trained[clients] += 1
+        return updates
     terms = None
     if term is not None:
         terms = [checked_term(term, *pair, state.memory) for pair in zip(starts, clients.tolist(), strict=True)]
@@ -352,10 +386,12 @@ def _train(
     return Updates(clients, starts, innovations, buffers, sums, np.full((len(clients), 2), np.nan))
 
 
-def _aggregate(state: ServerState, step: Step, view: ServerRound, buffers: Tensor) -> None:
-    """End a round with the rule's step, and with the mean of the ``buffers`` that have arrived."""
-    if state.buffers is not None and len(buffers):
-        state.buffers = buffers.mean(dim=0)
+def _aggregate(state: ServerState, step: Step, view: ServerRound, arrived: Updates) -> None:
+    """End a round with the rule's step, and take over the buffers and client states of the updates that ``arrived``."""
+    if state.buffers is not None and len(arrived.buffers):
+        state.buffers = arrived.buffers.mean(dim=0)
+    if state.client_states is not None:
+        state.client_states.update(zip(arrived.clients.tolist(), arrived.states, strict=True))
     state.model = step(view, state.memory)
     check_model(state.model, view)
     state.round += 1
@@ -365,13 +401,37 @@ def _current_losses(state: ServerState, trainer: LocalTrainer, clients: NDArray[
     return client_losses(trainer, state.with_buffers(state.model), clients)[:, 0]
 
 
-def _client_scores(
-    state: ServerState, trainer: LocalTrainer, which: str, by_client: ClientAccuracy
-) -> NDArray[np.float64]:
-    """Return each client's score, which after divergence is that of guessing."""
-    if state.diverged:
-        return np.full(len(state.trained), common.guessed(trainer)[0])
-    return by_client.measure(trainer, state.with_buffers(evaluated_model(state, which)))
+def _evaluate_all(
+    state: ServerState,
+    trainer: LocalTrainer,
+    which: str,
+    train_images: NDArray[np.int64],
+    by_client: ClientAccuracy | None,
+    own: OwnTraining | None,
+) -> NDArray[np.float64] | None:
+    """Record an evaluation, and return each client's score if it has been measured."""
+    scores = None
+    if which == PERSONAL:
+        models = _personal_models(state, own) or [state.with_buffers(state.model)] * len(state.trained)
+        values = measure_clients(trainer, models, train_images)
+        test, train = ([common.mean_score(of_clients) for of_clients in part] for part in values)
+        _record_evaluation(state, common.objective(trainer), test, train)
+        scores = values[0, 0]
+    else:
+        evaluate(state, trainer, which, train_images)
+        if by_client:
+            scores = by_client.measure(trainer, state.with_buffers(evaluated_model(state, which)))
+    if by_client and scores is not None:
+        state.record(**by_client.summary(scores))
+    return scores
+
+
+def _personal_models(state: ServerState, own: OwnTraining | None) -> ClientModels | None:
+    """Return the model of each client, or None if the rule has no personal models."""
+    if own is None or own.rule.personal_model is None:
+        return None
+    row, number = state.with_buffers(state.model), state.round
+    return ClientModels(len(state.trained), lambda client: own.personal_row(row, client, number))
 
 
 def evaluate(state: ServerState, trainer: LocalTrainer, which: str, train_images: NDArray[np.int64]) -> None:
@@ -384,7 +444,10 @@ def evaluate(state: ServerState, trainer: LocalTrainer, which: str, train_images
     train = trainer.measure(model, data.x_train, data.y_train, train_images).tolist()
     if not np.isfinite([test[1], train[1]]).all():
         raise TrainingError(f"the loss of the global model is not finite after round {state.round}")
-    objective = common.objective(trainer)
+    _record_evaluation(state, common.objective(trainer), test, train)
+
+
+def _record_evaluation(state: ServerState, objective: Objective, test: list[float], train: list[float]) -> None:
     state.record(diverged=0, **common.named(objective, test), **common.named(objective, train, "train_"))
     if CLIENT_MODELS in state.memory:
         state.record(consensus_error=consensus_error(state.memory[CLIENT_MODELS]))
@@ -396,7 +459,7 @@ def evaluated_model(state: ServerState, which: str) -> Tensor:
     Where clients keep no models it is the global one.
     """
     kept = state.memory.get(CLIENT_MODELS)
-    return state.model if kept is None or which == "global" else kept.mean(dim=0)
+    return state.model if kept is None or which != "client_mean" else kept.mean(dim=0)
 
 
 def consensus_error(models: Tensor) -> float:
@@ -409,4 +472,5 @@ def memory_of(state: ServerState) -> tuple[int, int]:
     """How many numbers the server holds, its model included, and how many each client keeps between rounds."""
     at_client = sum(tensor[0].numel() for name, tensor in state.memory.items() if name.startswith(HELD_BY_CLIENTS))
     everything = sum(tensor.numel() for tensor in state.memory.values())
-    return len(state.with_buffers(state.model)) + everything - at_client * len(state.trained), at_client
+    at_server = len(state.with_buffers(state.model)) + everything - at_client * len(state.trained)
+    return at_server, at_client + max(map(numbers_in, (state.client_states or {}).values()), default=0)

@@ -53,8 +53,11 @@ def require_feasible(clock: Mapping[str, Any], timeline: Timeline, load: Workloa
 def describe_durations(load: Workload, deadline: float | None) -> str:
     """Say how long a round takes on the devices, which shows a speed or a deadline in the wrong unit."""
     seconds = load.download + load.compute + load.upload
+    sizes = f"a message has {load.message_bytes / 1e3:,.1f} kB"
+    if load.upload_bytes and load.upload_bytes != load.message_bytes:
+        sizes = f"a download has {load.message_bytes / 1e3:,.1f} kB, an upload has {load.upload_bytes / 1e3:,.1f} kB"
     text = (
-        f"a message has {load.message_bytes / 1e3:,.1f} kB, and a client needs {seconds.min():,.4g} to "
+        f"{sizes}, and a client needs {seconds.min():,.4g} to "
         f"{seconds.max():,.4g} s for a round (median {np.median(seconds):,.4g} s)"
     )
     if deadline is None:

@@ -196,7 +196,8 @@ class Fleet:
             uploaded = _share_done(task.start + download + compute, upload, stopped)
         state, load = self.state, self.workload
         work = float(trained * load.samples[task.client] * task.steps / load.steps[task.client])
-        state.bytes_sent += (downloaded + uploaded) * load.message_bytes
+        larger_by = (load.upload_bytes or load.message_bytes) - load.message_bytes
+        state.bytes_sent += (downloaded + uploaded) * load.message_bytes + uploaded * larger_by
         state.work += work
         state.wasted_work += 0 if task.delivers else work
 

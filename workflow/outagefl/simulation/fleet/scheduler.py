@@ -1,7 +1,6 @@
 """Decide for each round of a run who trains and whose updates arrive, with the run's cohort, devices and clock."""
 
 from collections.abc import Callable
-from importlib import import_module
 
 import numpy as np
 from numpy.typing import NDArray
@@ -14,6 +13,7 @@ from outagefl.simulation.fleet.fleet import Fleet, FleetState
 from outagefl.simulation.fleet.selection import Selection
 from outagefl.simulation.fleet.timeline import Timeline
 from outagefl.simulation.fleet.workload import Floats, Workload, workload_of
+from outagefl.simulation.rules.server_rule import load_rule
 from outagefl.study.spec import ServerRun
 
 
@@ -27,6 +27,7 @@ class Scheduler:
         sizes: Each client's number of training samples, (m,).
         numbers: The number of parameters and buffers that are trained.
         current_losses: See ``CohortView``.
+        buffers: How many of the ``numbers`` are buffers.
 
     Raises:
         InputError: No update could ever arrive, see ``require_feasible``.
@@ -40,9 +41,10 @@ class Scheduler:
         sizes: NDArray[np.int64],
         numbers: int,
         current_losses: Callable[[Clients], Floats],
+        buffers: int = 0,
     ) -> None:
         self._seed = spec.seed
-        self._timeline, self._workload = timing_of(spec, availability, devices, sizes, numbers)
+        self._timeline, self._workload = timing_of(spec, availability, devices, sizes, numbers, buffers)
         self.selection = Selection(spec.cohort, spec.seed, sizes, current_losses)
         self._play: Callable[..., None]
         if spec.clock is not None:
@@ -60,11 +62,17 @@ class Scheduler:
 
 
 def timing_of(
-    spec: ServerRun, availability: NDArray[np.bool_], devices: Floats | None, sizes: NDArray[np.int64], numbers: int
+    spec: ServerRun,
+    availability: NDArray[np.bool_],
+    devices: Floats | None,
+    sizes: NDArray[np.int64],
+    numbers: int,
+    buffers: int = 0,
 ) -> tuple[Timeline, Workload]:
     """Return a run's timeline and workload. The arguments and errors are those of ``Scheduler``."""
-    rule = import_module(components.module_name("server rule", spec.rule["kind"]))
-    workload = workload_of(spec.training, sizes, numbers * getattr(rule, "MODELS_PER_MESSAGE", 1), devices)
+    rule = load_rule(spec.rule)
+    upload_bytes = rule.size_of_upload(numbers - buffers, buffers)
+    workload = workload_of(spec.training, sizes, numbers * rule.models_per_message, devices, upload_bytes)
     if devices is None:
         return Timeline(availability, 1.0), workload
     timeline = Timeline(availability, 60.0 * spec.slot_minutes)

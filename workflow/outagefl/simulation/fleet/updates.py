@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Self
+from typing import Any, Self
 
 import numpy as np
 import torch
@@ -21,6 +21,8 @@ class Updates:
         buffers: Their buffers after training, (k, b).
         step_sums: The sum of each client's step sizes, (k,).
         losses: The mean and the root mean square of each client's losses before training, (k, 2), or NaN.
+        messages: What each client sends, if the rule has its own local training.
+        states: The state that each client then keeps once its update has arrived.
     """
 
     clients: NDArray[np.int64]
@@ -29,6 +31,8 @@ class Updates:
     buffers: Tensor
     step_sums: NDArray[np.float64]
     losses: NDArray[np.float64]
+    messages: tuple[dict[str, Tensor], ...] = ()
+    states: tuple[dict[str, Any], ...] = ()
 
     def one(self, place: int) -> "Updates":
         """Return a copy of one client's update that does not keep the others in memory."""
@@ -40,7 +44,9 @@ class Updates:
 
     def _copy(self, row: slice) -> "Updates":
         starts, innovations, buffers = (each[row].clone() for each in (self.starts, self.innovations, self.buffers))
-        return Updates(self.clients[row], starts, innovations, buffers, self.step_sums[row], self.losses[row])
+        messages = tuple({name: each.clone() for name, each in message.items()} for message in self.messages[row])
+        sums, losses = self.step_sums[row], self.losses[row]
+        return Updates(self.clients[row], starts, innovations, buffers, sums, losses, messages, self.states[row])
 
     @classmethod
     def joined(cls, parts: Sequence[Self]) -> Self:
@@ -52,4 +58,6 @@ class Updates:
             buffers=torch.cat([part.buffers for part in parts]),
             step_sums=np.concatenate([part.step_sums for part in parts]),
             losses=np.concatenate([part.losses for part in parts]),
+            messages=tuple(message for part in parts for message in part.messages),
+            states=tuple(state for part in parts for state in part.states),
         )

@@ -6,10 +6,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from outagefl.errors import InputError
+from outagefl.simulation.rules.server_rule import BYTES_PER_NUMBER
 from outagefl.simulation.training.batches import batches_per_epoch
 from outagefl.study.spec import Training
 
-BYTES_PER_NUMBER = 4  # models are float32
 BYTES_PER_MEGABIT = 1e6 / 8
 
 Floats = NDArray[np.float64]
@@ -23,10 +23,11 @@ class Workload:
         units: The number of epochs or batches in a round, whichever ``training.unit`` counts.
         steps: Each client's number of batches, (m,).
         samples: The training samples that each client processes, (m,).
-        message_bytes: The size of what the server sends to a client, and of what it gets back.
+        message_bytes: The size of what the server sends to a client.
         download: The seconds that each client needs to receive the model, (m,).
         compute: Those for its local steps, (m,).
         upload: Those for sending its update, (m,).
+        upload_bytes: The size of what a client sends back, or None if it equals ``message_bytes``.
     """
 
     units: int
@@ -36,9 +37,12 @@ class Workload:
     download: Floats
     compute: Floats
     upload: Floats
+    upload_bytes: int | None = None
 
 
-def workload_of(training: Training, sizes: NDArray[np.int64], numbers: int, devices: Floats | None) -> Workload:
+def workload_of(
+    training: Training, sizes: NDArray[np.int64], numbers: int, devices: Floats | None, upload_bytes: int | None = None
+) -> Workload:
     """Compute the workload of a run.
 
     Args:
@@ -46,6 +50,7 @@ def workload_of(training: Training, sizes: NDArray[np.int64], numbers: int, devi
         sizes: Each client's number of training samples, (m,).
         numbers: How many numbers a message holds.
         devices: The clients' speeds as ``scenario.devices`` draws them, (m, 3), or None.
+        upload_bytes: The size of what a client sends, if it is not that of such a message.
 
     Raises:
         InputError: A speed is not a finite, positive number.
@@ -57,9 +62,12 @@ def workload_of(training: Training, sizes: NDArray[np.int64], numbers: int, devi
     message_bytes = numbers * BYTES_PER_NUMBER
     if devices is None:
         none = np.zeros(len(sizes))
-        return Workload(training.steps, steps, samples, message_bytes, none, none + 1, none)
+        return Workload(training.steps, steps, samples, message_bytes, none, none + 1, none, upload_bytes)
     if len(wrong := np.flatnonzero(~(np.isfinite(devices) & (devices > 0)).all(axis=1))):
         found = devices[wrong[0]].tolist()
         raise InputError(f"devices: client {wrong[0]} has the speeds {found}, expected finite numbers above 0")
-    download, upload = message_bytes / (BYTES_PER_MEGABIT * devices[:, 1:].T)
-    return Workload(training.steps, steps, samples, message_bytes, download, samples / devices[:, 0], upload)
+    download = message_bytes / (BYTES_PER_MEGABIT * devices[:, 1])
+    upload = (upload_bytes or message_bytes) / (BYTES_PER_MEGABIT * devices[:, 2])
+    return Workload(
+        training.steps, steps, samples, message_bytes, download, samples / devices[:, 0], upload, upload_bytes
+    )

@@ -8,6 +8,13 @@ A rule is a module with two functions, or three where it changes local training.
 - ``gradient_term(model, start, client, memory, *, …)`` returns what joins the gradient of the loss in every local step,
   (d,). ``model``: the client's model at this step, (d,). ``start``: the one that it started the round from.
 
+In place of ``gradient_term`` a rule may define ``local_training``, and then needs no ``step``. Each function of such a
+rule gets only the options that it names.
+
+- ``local_training(module, client, *, …)`` returns what a client sends: its update (d,), or named tensors.
+- ``upload_bytes(parameters, *, …)`` returns the size of that message.
+- ``personal_model(module, client, *, …)`` returns the module that a client is evaluated with.
+
 A rule that sends more than the model declares it for clocks and byte counts, as in ``MODELS_PER_MESSAGE = 2``.
 
 Notation of the FedSWE paper: m clients, d parameters, round t from 0, A^t the available clients, G_i = x_start − x_end
@@ -15,7 +22,7 @@ the innovation of client i's local steps, η_g the global learning rate.
 """
 
 import math
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
 from typing import Any
@@ -61,6 +68,8 @@ class ServerRound:
         selected: Whether each client was selected in this round, bool (m,).
         staleness: For each update, the number of rounds since its client started, (|A^t|,).
         selection_memory: What the selection of the cohort keeps in its ``memory``, such as weights for the updates.
+        messages: What the rule's ``local_training`` has returned for each client of A^t, as named tensors.
+        seed: The run's seed, for a rule that draws random numbers.
     """
 
     number: int
@@ -76,6 +85,8 @@ class ServerRound:
     selected: NDArray[np.bool_] | None = None
     staleness: NDArray[np.int64] | None = None
     selection_memory: Mapping[str, Any] | None = None
+    messages: Sequence[Mapping[str, Tensor]] = ()
+    seed: int = 0
 
     @property
     def clients(self) -> NDArray[np.int64]:

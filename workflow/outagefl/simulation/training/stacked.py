@@ -9,6 +9,7 @@ from torch import nn
 from outagefl.conversion import accepts_mappings
 from outagefl.data.image_data import ImageData
 from outagefl.simulation.objective import objective_of
+from outagefl.simulation.rules.server_rule import trains_locally
 from outagefl.simulation.scenario.partitions import Partition, check_partition
 from outagefl.simulation.training.backends.autograd import Autograd
 from outagefl.simulation.training.backends.interface import Backend, Setup
@@ -18,7 +19,7 @@ from outagefl.simulation.training.initialisation import initial_model
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.scoring import has_fast_loss
 from outagefl.simulation.training.stacked_network import knows
-from outagefl.study.spec import GossipRun
+from outagefl.study.spec import GossipRun, ServerRun
 from outagefl.study.typed_run import AnyRun, typed_run
 
 
@@ -38,7 +39,10 @@ def trainer_for(device: torch.device, module: nn.Module, backend: str) -> type[L
 
 def backend_for(spec: AnyRun, backend: str) -> str:
     """Return the setting ``backend`` that a run trains with: ``autograd`` if only plain PyTorch can train it."""
-    return backend if backend != "auto" or has_fast_loss(objective_of(spec.objective)) else "autograd"
+    if backend != "auto":
+        return backend
+    has_own_training = isinstance(spec, ServerRun) and trains_locally(spec.rule)
+    return backend if has_fast_loss(objective_of(spec.objective)) and not has_own_training else "autograd"
 
 
 def network_builder(spec: AnyRun, data: ImageData) -> Callable[[], nn.Module]:

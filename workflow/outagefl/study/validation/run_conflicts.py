@@ -1,6 +1,7 @@
 """Find values of a run that are each valid, but that cannot be combined."""
 
 from collections.abc import Iterator, Mapping
+from functools import partial
 from typing import Any
 
 from outagefl import components
@@ -20,6 +21,7 @@ def find_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     if training["nesterov"] and not training["momentum"]:
         yield "training.momentum", "a number above 0, with nesterov"
     yield from unmet_needs(spec)
+    yield from _local_training_conflicts(spec)
     options = components.signatures("partition")[spec["partition"]["kind"]]
     if spec["engine"] == "gossip" and "test_images" in options.keys() - spec["partition"]:
         yield "partition", "the option test_images, too, since clients of this engine are tested on images of their own"
@@ -28,6 +30,21 @@ def find_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     yield from _graph_conflicts(spec.get("topology", {}), spec["clients"])
     yield from _outage_conflicts(spec)
     yield from fleet_conflicts(spec)
+
+
+def _local_training_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    defines = partial(components.defines, f"{spec['engine']} rule", spec["rule"]["kind"])
+    if spec["engine"] != "server":
+        if defines(components.LOCAL_TRAINING):
+            yield "rule.kind", f"a rule without {components.LOCAL_TRAINING}, which only the engine server calls"
+    elif defines("personal_model"):
+        if not defines(components.LOCAL_TRAINING):
+            yield "rule.kind", f"a rule that defines {components.LOCAL_TRAINING}, since it defines personal_model"
+        elif spec.get("evaluated") != "personal":
+            yield (
+                "evaluated",
+                f"personal, in the setting of all methods, since {spec['rule']['kind']} has personal models",
+            )
 
 
 def _graph_conflicts(topology: Mapping[str, Any], clients: int) -> Iterator[tuple[str, str]]:

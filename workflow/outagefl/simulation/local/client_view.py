@@ -1,0 +1,114 @@
+"""The view that a rule's ``local_training`` and ``personal_model`` get of one client."""
+
+from collections.abc import Callable, Mapping
+from contextlib import nullcontext
+from functools import cached_property
+from types import MappingProxyType
+from typing import Any
+
+import torch
+from torch import Tensor, nn
+from torch.nn.utils import clip_grad_norm_
+
+from outagefl.simulation.local.modules import row_of
+from outagefl.simulation.training import scoring
+from outagefl.simulation.training.backends.autograd import running_statistics_where_needed
+from outagefl.simulation.training.backends.interface import Setup
+from outagefl.simulation.training.batches import Portion
+from outagefl.simulation.training.network import logits_of
+from outagefl.simulation.training.optimisers import step_size
+from outagefl.simulation.training.precision import forward, recurrent_in_float32
+
+
+class ClientView:
+    """One client in one round, for a network with d trainable parameters.
+
+    Attributes:
+        index: The client's number, counted from 0.
+        round: The round, counted from 0.
+        model: The parameters that the client has received, (d,).
+        state: What the client keeps between its tasks. It is empty at first.
+        memory: The rule's memory on the server when the round began. It must not be changed.
+        learning_rate: The clients' learning rate in this round.
+        generator: A generator on the CPU, seeded by the run's seed, the client and the round.
+    """
+
+    def __init__(
+        self,
+        setup: Setup,
+        portion: Portion,
+        index: int,
+        round_number: int,
+        model: Tensor,
+        state: dict[str, Any],
+        memory: Mapping[str, Tensor],
+        seed: int,
+    ) -> None:
+        self.index = index
+        self.round = round_number
+        self.model = model
+        self.state = state
+        self.memory = MappingProxyType(memory)
+        self.learning_rate = step_size(setup.options, round_number + 1)
+        self.generator = torch.Generator().manual_seed(seed)
+        self._setup, self._portion = setup, portion
+        self._losses: list[Tensor] = []
+
+    @cached_property
+    def batches(self) -> list[tuple[Tensor, Tensor]]:
+        """The samples and targets of each local step, on the run's device. All methods of a seed get the same."""
+        portion = self._portion
+        if not len(portion.batches):
+            return []
+        x, y = (whole.split(portion.sizes) for whole in self._setup.feed.loaded(portion.batches, portion.moves))
+        # Copies, because a rule may call view() on a batch, or change it in place.
+        return [(a.clone(memory_format=torch.contiguous_format), b.clone()) for a, b in zip(x, y, strict=True)]
+
+    def loss(self, module: nn.Module, x: Tensor, y: Tensor) -> Tensor:
+        """Pass a batch through a module, and return the mean loss under the run's objective."""
+        setup, device = self._setup, self._setup.load.device
+        modes = [(layer, layer.training) for layer in module.modules()] if len(x) == 1 else []
+        single = running_statistics_where_needed(module) if len(x) == 1 else nullcontext()
+        with single, recurrent_in_float32(module, setup.numbers, device), forward(setup.numbers, device):
+            outputs = logits_of(module(x.clone()))
+        for layer, mode in modes:
+            layer.training = mode
+        loss = scoring.batch_loss(setup.objective, scoring.shaped(outputs, y), y)
+        self._losses.append(loss.detach())
+        return loss
+
+    def fit(self, module: nn.Module, loss: Callable[[nn.Module, Tensor, Tensor], Tensor] | None = None) -> None:
+        """Train a module in place on the batches, with the run's clipping and a fresh optimiser of the run's kind.
+
+        Args:
+            module: Any module. Only its parameters that require a gradient change.
+            loss: A function like the method ``loss``, which is the default.
+        """
+        optimiser, clip_norm = self._setup.optimiser, self._setup.options.clip_norm
+        trainable = [each for each in module.parameters() if each.requires_grad]
+        moments = [{each: torch.zeros_like(each) for each in trainable} for _ in range(optimiser.state_size)]
+        module.train()
+        for done, (x, y) in enumerate(self.batches):
+            module.zero_grad()
+            (loss or self.loss)(module, x, y).backward()  # type: ignore[no-untyped-call]
+            reached = {each: each.grad.to_dense() for each in trainable if each.grad is not None}
+            if not reached:
+                continue
+            for parameter, gradient in reached.items():
+                parameter.grad = gradient
+            with torch.no_grad():
+                if clip_norm is not None:
+                    clip_grad_norm_([*reached], clip_norm)
+                state = [[moment[each] for each in reached] for moment in moments]
+                optimiser.step_network([*reached], [*reached.values()], state, self.learning_rate, done)
+
+    def update(self, module: nn.Module) -> Tensor:
+        """Return the received parameters minus those of a module, (d,). This is what a client of FedAvg sends."""
+        return self.model - row_of(module, self._setup.network)[: len(self.model)]
+
+
+def has_diverged(client: ClientView, module: nn.Module) -> bool:
+    """Return whether a client's training has overflowed, judged by its losses, parameters and last gradients."""
+    trainable = [each for each in module.parameters() if each.requires_grad]
+    tensors = [*client._losses, *trainable, *(each.grad.to_dense() for each in trainable if each.grad is not None)]
+    return not all(each.detach().square().sum().isfinite() for each in tensors)

@@ -1,0 +1,56 @@
+"""Turn a row into an ordinary module that a rule may change freely, and such a module back into a row."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from copy import deepcopy
+
+from torch import Tensor, nn
+
+from outagefl.errors import NetworkError, RuleError
+from outagefl.simulation.training.network import FlatNetwork, flattened
+
+
+@contextmanager
+def module_with(row: Tensor, network: FlatNetwork) -> Iterator[nn.Module]:
+    """Yield a new copy of the network that holds a row, in training mode and without gradients.
+
+    Hooks, flags and attributes that a rule sets on a copy cannot reach the next client. Only the values of frozen
+    parameters are shared, because they may be large.
+
+    Raises:
+        NetworkError: The network cannot be copied.
+        RuleError: The block has unfrozen a shared parameter.
+    """
+    network.load(row)
+    frozen = {name: each for name, each in network.module.named_parameters() if not each.requires_grad}
+    shared = {name: nn.Parameter(each.data, False) for name, each in frozen.items() if type(each) is nn.Parameter}
+    try:
+        module = deepcopy(network.module, {id(frozen[name]): each for name, each in shared.items()})
+    except (RuntimeError, TypeError) as error:
+        if "out of memory" in str(error):
+            raise
+        reason = " ".join(str(error).split())
+        raise NetworkError(
+            f"cannot be copied ({reason:.120}); a rule with local_training needs a module that copy.deepcopy accepts"
+        ) from error
+    for layer in module.modules():
+        if isinstance(layer, nn.RNNBase):
+            layer.flatten_parameters()  # as cuDNN wants them
+    yield module.train()
+    for name, parameter in shared.items():
+        if parameter.requires_grad or parameter.grad is not None:
+            raise RuleError(
+                f"the parameter {name} was unfrozen, but all clients share the parameters that the network freezes; "
+                "expected it to stay frozen, or a network that is built with it trainable"
+            )
+
+
+def row_of(module: nn.Module, network: FlatNetwork) -> Tensor:
+    """Return the row of a module that has the network's layers. Raise RuleError if it lacks a tensor."""
+    tensors = dict(module.named_parameters(remove_duplicate=False)) | dict(module.named_buffers(remove_duplicate=False))
+    expected = network.views(network.state)
+    for name, like in expected.items():
+        if name not in tensors or tensors[name].shape != like.shape:
+            found = f"shape {tuple(tensors[name].shape)}" if name in tensors else "none"
+            raise RuleError(f"module: expected the network's tensor {name} of shape {tuple(like.shape)}, found {found}")
+    return flattened(tensors[name] for name in expected)
