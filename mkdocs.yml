@@ -20,6 +20,7 @@ nav:
       - docs/how_to/own_images.md
       - docs/how_to/own_networks.md
       - docs/how_to/own_task.md
+      - docs/how_to/own_local_training.md
       - docs/how_to/own_traces.md
       - docs/how_to/doctor.md
       - docs/how_to/gpu.md

@@ -126,6 +126,12 @@ def test_the_table_of_the_fleet_has_all_that_is_not_for_the_engine() -> None:
     assert documented_members("Fleet") == (attributes | methods) - {"clients_of", "staleness", "metrics"}
 
 
+def test_the_table_of_a_client_has_exactly_its_attributes_and_methods() -> None:
+    attributes = set(re.findall(r"self\.([a-z]\w*) =", inspect.getsource(api.ClientView.__init__)))
+    methods = {member for member in vars(api.ClientView) if not member.startswith("_")}
+    assert documented_members("ClientView") == attributes | methods
+
+
 def test_every_declaration_is_listed() -> None:
     assert set(re.findall(r"^\| `([A-Z_]+)\b", PAGE, re.MULTILINE)) >= FORMS.keys() - {"METRICS"}  # only for engines
 

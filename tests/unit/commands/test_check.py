@@ -1,5 +1,6 @@
 """``outagefl check`` tries each network, rule and data set, so that "No mistakes" means that training starts."""
 
+import shutil
 import sys
 from pathlib import Path
 
@@ -80,6 +81,53 @@ def test_an_exception_of_a_rule_is_one_mistake_with_its_line(check, line, cause)
     assert (status, count) == (1, "1 mistake.")
     assert all(words in mistake for words in ("studies.mine.methods.one", cause, f"{RULE}, line 4"))
     assert check("--no-trial")[0] == 0
+
+
+@pytest.mark.parametrize(
+    ("line", "cause"),
+    [
+        ("module[0].unknown", "'Own' object has no attribute 'unknown'"),
+        ("client.state and 1 / 0", f"{RULE}, line 2"),
+        ("return client.model[1:]", "local_training of client 0: update: expected Tensor of shape (650,)"),
+        ("assert module[1].in_features == 64 * size / size", ""),
+    ],
+)
+def test_local_training_is_tried_on_the_runs_network_and_with_its_state(check, line, cause):
+    study(OWN_RULE, model="own")
+    network("pass")
+    end = "client.state['seen'] = True\n    return client.update(module)"
+    write(RULE, f"def local_training(module, client, *, size):\n    {line}\n    {end}\n")
+    status, said = check()
+    assert (status, cause in said) == (bool(cause), True), said
+
+
+@pytest.mark.parametrize(
+    ("setting", "cause"),
+    [({}, "evaluated: 'global' (expected: personal"), ({"evaluated": "personal"}, "no client has test samples")],
+)
+def test_personal_models_need_a_personal_evaluation(check, setting, cause):
+    study({"one": {"rule": "own"}}, **setting)
+    functions = "def local_training(module, client): return client.update(module)\n"
+    write(RULE, f"{functions}def personal_model(module, client): return module\n")
+    status, said = check()
+    assert (status, cause in said) == (1, True), said
+
+
+def test_the_example_of_local_training_has_no_mistakes(check):
+    shutil.copytree(CONFIG.parent / "examples/local_training", "mine")
+    status, said = check()
+    assert status == 0, said
+    assert "a download has 19.5 kB, an upload has 0.8 kB" in said
+    assert "warning" not in said
+
+
+def test_a_gossip_rule_with_local_training_is_refused(check):
+    setting = SETTING | {"topology": "ring", "partition": {"kind": "iid", "test_images": 5}}
+    content = {"title": "Mine", "engine": "gossip", "setting": setting, "methods": {"one": {"rule": "own"}}}
+    write("study.yaml", yaml.safe_dump(content | {"experiments": {"main": {"title": "Main", "methods": ["one"]}}}))
+    write("simulation/rules/gossip/own.py", "def scores(view): ...\ndef local_training(module, client): ...\n")
+    status, said = check()
+    assert (status, "without local_training, which only the engine server calls" in said) == (1, True), said
 
 
 def test_a_network_and_a_rule_that_both_fail_are_both_named(check):

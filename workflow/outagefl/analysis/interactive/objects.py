@@ -95,7 +95,17 @@ class GivenObjects:
         return cls(fields | {family: {"kind": each.__name__} for family, each in functions.items()}, functions)
 
     def with_rules(self, family: str, rules: Sequence[Callable[..., Any]]) -> Self:
-        """Return these objects together with the rules of a family, such as ``gossip rule``."""
+        """Return these objects together with the rules of a family, such as ``gossip rule``.
+
+        Raises:
+            ConfigError: A rule of another engine than the server has its own local training.
+        """
+        for rule in rules if family != "server rule" else ():
+            if _is_local_training(rule) or hasattr(rule, components.LOCAL_TRAINING):
+                raise ConfigError(
+                    f"{family} {rule.__name__!r} has its own local training, which only the engine server calls; "
+                    "expected a study of that engine, such as study='fedswe'"
+                )
         return replace(self, rules={**self.rules, family: rules})
 
     def without_data(self) -> Self:
@@ -118,7 +128,6 @@ def _registered_rules(family: str, rules: Sequence[Callable[..., Any]]) -> Itera
     """Register functions as rules for the duration of the context, like ``components.defined``.
 
     A function's attributes, such as ``memory``, take the place of the other definitions in a rule's module.
-    A function whose first argument is called ``module`` is the rule's local training, and not its step.
     """
     with components.defined(family, rules):
         for rule in rules:
@@ -126,11 +135,17 @@ def _registered_rules(family: str, rules: Sequence[Callable[..., Any]]) -> Itera
             module = import_module(name)
             step = partial(rule)
             step.__module__ = name  # engines find a rule's other definitions through its module
-            is_local = [*inspect.signature(rule).parameters][:1] == ["module"]
             function = str(components.FAMILIES[family][1])
             del vars(module)[function]
-            vars(module).update({**vars(rule), components.LOCAL_TRAINING if is_local else function: step})
+            vars(module).update(
+                {**vars(rule), components.LOCAL_TRAINING if _is_local_training(rule) else function: step}
+            )
         yield
+
+
+def _is_local_training(rule: Callable[..., Any]) -> bool:
+    """Return whether a function is a rule's local training and not its step. The first argument's name tells."""
+    return [*inspect.signature(rule).parameters][:1] == ["module"]
 
 
 def _builder(model: Any) -> Build:

@@ -90,7 +90,7 @@ class ClientView:
         module.train()
         for done, (x, y) in enumerate(self.batches):
             module.zero_grad()
-            (loss or self.loss)(module, x, y).backward()  # type: ignore[no-untyped-call]
+            (loss or self.loss)(module, x, y).backward()
             reached = {each: each.grad.to_dense() for each in trainable if each.grad is not None}
             if not reached:
                 continue

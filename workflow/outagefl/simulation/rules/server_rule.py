@@ -41,7 +41,7 @@ class ServerRule:
         if self.upload_bytes is None:
             return BYTES_PER_NUMBER * (parameters + buffers) * self.models_per_message
         size = self.upload_bytes(parameters)
-        if not isinstance(size, Integral) or isinstance(size, bool) or int(size) < 1:
+        if isinstance(size, bool) or not isinstance(size, Integral) or int(size) < 1:
             raise RuleError(f"upload_bytes: expected a whole number above 0, found {size!r}")
         return int(size) + BYTES_PER_NUMBER * buffers
 

@@ -1,0 +1,76 @@
+"""The guide to one's own local training runs as printed, and ``compare`` takes such rules."""
+
+import re
+
+import pytest
+import torch
+from torch.nn.functional import cross_entropy
+from torch.nn.utils import vector_to_parameters
+
+import outagefl
+from outagefl.errors import ConfigError
+from tests.paths import REPOSITORY
+from tests.support.local_rules import DATA, ONLINE, PARTITION, Kept, example, play, trainer_of
+from tests.unit.papers.test_local_training_examples import RATE, WHOLE, inputs, vector
+
+PAGE = (REPOSITORY / "docs/how_to/own_local_training.md").read_text(encoding="utf-8")
+SIGNS, FOCUS = re.findall(r"```python\n(.*?)```", PAGE, re.DOTALL)
+
+
+def executed(code):
+    exec(code, names := {})
+    return names
+
+
+@pytest.mark.slow
+def test_the_first_example_learns():
+    metrics = executed(SIGNS)["trial"].metrics.query("method == 'signs' and metric == 'loss'")
+    losses = metrics.groupby("round")["value"].mean()
+    assert losses.iloc[-1] < losses.iloc[0]
+
+
+def test_focus_equals_a_plain_loop():
+    module = trainer_of().network.module
+    model = vector(module)
+    total, last = torch.zeros_like(model), torch.zeros(len(PARTITION.train), len(model))
+    for online in ONLINE:
+        for client in online.nonzero()[0]:
+            own, local, before = PARTITION.train[client], model.clone(), last[client].clone()
+            for _ in range(3):
+                vector_to_parameters(local, module.parameters())
+                module.zero_grad()
+                cross_entropy(module(inputs(DATA.x_train[own])), torch.from_numpy(DATA.y_train[own])).backward()
+                last[client] = torch.cat([each.grad.flatten() for each in module.parameters()])
+                local = local - RATE * (last[client] - before)  # the tracker's sum telescopes
+            total += last[client] - before
+        model = model - 0.05 * total
+    focus = executed(FOCUS)["focus"]
+    play({"local_training": focus, **vars(focus)}, kept := Kept(), server_learning_rate=0.05, **WHOLE)
+    torch.testing.assert_close(kept.models, [model])
+
+
+@pytest.mark.slow
+def test_compare_judges_and_returns_personal_models():
+    rule = example("ditto")
+
+    def ditto(module, client):
+        return rule["local_training"](module, client, pull=0.1)
+
+    ditto.personal_model = rule["personal_model"]
+    setting = {"rounds": 2, "clients": 4, "partition": {"kind": "dirichlet", "alpha": 0.1, "test_images": 10}}
+    arguments = {"study": "fedswe", "methods": ["fedavg_active"], "seeds": 2, "cores": 1, **setting}
+    with pytest.raises(ConfigError, match=r"evaluated: '\w+' \(expected: personal"):
+        outagefl.compare(ditto, **arguments)
+    trial = outagefl.compare(ditto, **arguments, evaluated="personal", keep=["model", "predictions"])
+    assert len(trial.models["ditto", 100]) == 4
+    predictions = trial.predictions["ditto", 100]
+    [recorded] = trial.metrics.query("method == 'ditto' and seed == 100 and metric == 'accuracy'")["value"]
+    assert recorded == pytest.approx((predictions["output"].argmax(axis=1) == predictions["target"]).mean())
+
+
+@pytest.mark.parametrize("study", ["sfg", "dflaa"])
+def test_other_engines_refuse_local_training(study):
+    def own(module, client): ...
+
+    with pytest.raises(ConfigError, match="'own' has its own local training, which only the engine server calls"):
+        outagefl.compare(own, study=study)
