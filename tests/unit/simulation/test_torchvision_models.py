@@ -68,3 +68,13 @@ def test_unusable_names_and_files_are_refused(tmp_path):
     torch.save(torch.nn.Linear(2, 2).state_dict(), file)
     with pytest.raises(ConfigError, match=rf"weights\.pt: has no conv1\.0\.weight .*{SMALL}"):
         build(weights=str(file))
+
+
+def test_the_weights_in_a_training_checkpoint_are_found(tmp_path, pretrained):
+    file = tmp_path / "checkpoint.pt"
+    wrapped = {f"module.{name}": each for name, each in pretrained.items()}
+    torch.save({"epoch": 3, "state_dict": wrapped, "optimizer": {"state": {}, "param_groups": []}}, file)
+    assert torch.equal(build(weights=str(file)).network.conv1[0].weight, pretrained["conv1.0.weight"])
+    torch.save({"model": wrapped, "ema": wrapped}, file)
+    with pytest.raises(ConfigError, match=r"has no conv1\.0\.weight .*its keys: model, ema"):
+        build(weights=str(file))

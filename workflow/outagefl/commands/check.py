@@ -189,24 +189,24 @@ def _check_published_tables(plan: Plan, valid_tables: set[tuple[str, str]]) -> N
 
 
 def _describe_local_data(plan: Plan, inputs: TrialInputs, described: set[str], mistakes: Mistakes) -> Iterator[str]:
-    """Yield a summary of each local source that is not yet in ``described``, and add it there."""
-    for path in [path for path in input_summaries.local_inputs(plan) if path not in described]:
+    """Yield a summary of each of the user's sources that is not yet in ``described``, and add it there."""
+    for path in [path for path in input_summaries.own_inputs(plan) if path not in described]:
         described.add(path)
         with mistakes.noted():
             summary = input_summaries.summary_from_record(path, RESULTS)
             if summary is None:
-                summary = input_summaries.summarise_prepared(plan.inputs[path].what, _prepare(plan, path, inputs))
+                if (prepared := _prepare(plan, path, inputs)) is None or prepared in inputs.placeholders:
+                    continue  # a plug-in's source that has not been downloaded yet
+                summary = input_summaries.summarise_prepared(plan.inputs[path].what, prepared)
             yield from (f"  {line}" for line in summary.lines(input_summaries.name_of(plan, path)))
 
 
-def _prepare(plan: Plan, path: str, inputs: TrialInputs) -> Path:
+def _prepare(plan: Plan, path: str, inputs: TrialInputs) -> Path | None:
     """Return a prepared local source. If a plug-in's reader fails, the error names its file and line."""
     try:
         with quietly():  # the summary holds what the reader would log
-            prepared = inputs.file(plan, path)
+            return inputs.file(plan, path)
     except (Exception, SystemExit) as error:
         if line := line_in_plugin(error):
             raise DataError(f"{error} ({line})") from error
         raise
-    assert prepared  # planning has found the local source
-    return prepared

@@ -29,6 +29,7 @@ from outagefl import components
 from outagefl.conversion import accepts_mappings
 from outagefl.data import image_data
 from outagefl.errors import InputError, NetworkError, OutageflError, RuleError, SelectionError
+from outagefl.plugins import PACKAGE
 from outagefl.simulation.engines.common import NONE, Checkpoint
 from outagefl.simulation.scenario.inputs import load_array, load_partition
 from outagefl.simulation.training.determinism import deterministically
@@ -94,6 +95,7 @@ def _execute(
     with _named(NetworkError, "model", spec.model["kind"]), _named(RuleError, f"{spec.engine} rule", spec.rule["kind"]):
         trainer = make_trainer(spec, loaded.pop("dataset"), loaded.pop("partition"), device, backend)
         checkpoint.trained_by(trainer.backend.name)
+        checkpoint.warn(trainer.warnings)
         with _named(SelectionError, "cohort", (getattr(spec, "cohort", None) or {}).get("kind", "")):
             metrics: pd.DataFrame = run(spec, trainer, **loaded, report=report, checkpoint=checkpoint)
     return metrics
@@ -106,4 +108,6 @@ def _named(kind_of_error: type[OutageflError], family: str, kind: str) -> Iterat
         yield
     except kind_of_error as error:
         file = import_module(components.module_name(family, kind)).__file__
-        raise kind_of_error(f"{family} {kind!r} ({file}): {error}") from error.__cause__
+        is_object = components.source_file(family, kind) is None and PACKAGE in Path(str(file)).parents
+        name = family if is_object else f"{family} {kind!r} ({file})"  # our wrapper of an object is no help
+        raise kind_of_error(f"{name}: {error}") from error.__cause__

@@ -26,6 +26,7 @@ from outagefl.conversion import as_model
 from outagefl.data.catalog import sources
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import Plan
+from outagefl.execution.provenance.warnings import warning_lines
 from outagefl.execution.rank.fleet import read_fleet
 from outagefl.execution.training.train_job import make_inputs, train_missing
 from outagefl.files import checksum
@@ -83,7 +84,8 @@ def compare(
 ) -> CompareResult:
     """Train rules of your own and methods of a study under the same outages, in short runs of scale ``quick``.
 
-    A warning is issued for a rule that reads the clock or draws random numbers without a seed.
+    A warning is issued for a rule that reads the clock or draws random numbers without a seed, and for
+    whatever looks wrong in your data or network.
 
     On a CPU, several runs train at once, in worker processes that get copies of your rules and model. The results do
     not depend on the number of cores.
@@ -153,6 +155,8 @@ def compare(
         plan = Plan(sources(CONFIG / "sources.yaml", local_sources))
         analysis = as_model(ExperimentAnalysis, expand.analysis_of(name, content, TRIAL))
         index = _train(list(expand.experiment_runs(name, content, TRIAL)), plan, Path(folder), trace, given, cores)
+        for line in warning_lines(plan, Path(folder)):
+            warnings.warn(line.removeprefix("warning: "), stacklevel=2)
         with use_styles(styles_of([settings.content])):
             return with_kept_files(_results(index, Path(folder), analysis), index, Path(folder))
 

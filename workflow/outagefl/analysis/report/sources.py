@@ -6,8 +6,9 @@ from contextlib import suppress
 from outagefl.conversion import accepts_mappings
 from outagefl.data.input_summary import InputSummary
 from outagefl.errors import DataError
-from outagefl.execution.provenance.input_summaries import summarise_prepared
-from outagefl.execution.provenance.records import Record, Records
+from outagefl.execution.provenance.input_summaries import has_packaged_reader, summarise_prepared
+from outagefl.execution.provenance.records import RUNS, Record, Records
+from outagefl.execution.provenance.warnings import of_records
 from outagefl.study.settings import RecordedSettings
 
 PREPARED = ("results/inputs/dataset/", "results/inputs/trace/")
@@ -17,7 +18,7 @@ PREPARED = ("results/inputs/dataset/", "results/inputs/trace/")
 def what_was_read(
     tree: Records, records: Mapping[str, Record | None], configuration: RecordedSettings
 ) -> tuple[list[str], list[str]]:
-    """A line for each source, and one for each warning about the local ones; ``configuration``: the resolved one."""
+    """Return a line for each source, and one for each warning about the user's own sources and networks."""
     local = configuration.local
     files = configuration.local_names
     lines = []
@@ -26,7 +27,10 @@ def what_was_read(
         notes = reading.notes if what == "trace" else ()  # runs carry those of their data set
         shown = files.get(name, name)
         lines.append(f"{shown}: {'; '.join([reading.summary, *notes])}")
-        warnings += [f"Check the source {shown}: {warning}." for warning in reading.warnings if name in local]
+        if name in local or not has_packaged_reader(what, name):
+            warnings += [f"Check the source {shown}: {warning}." for warning in reading.warnings]
+    runs = (record.content for path, record in records.items() if record and path.startswith(RUNS))
+    warnings += [f"Check the {warning}." for warning in of_records(runs)]
     return list(dict.fromkeys(lines)), list(dict.fromkeys(warnings))
 
 

@@ -7,11 +7,13 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
+from outagefl import components
 from outagefl.data.input_summary import InputSummary
 from outagefl.errors import DataError
 from outagefl.execution.cache.keys import INPUTS
 from outagefl.execution.cache.plan import Plan, make_input
 from outagefl.execution.provenance import records
+from outagefl.plugins import PACKAGE
 
 
 def summarise_prepared(what: str, path: Path) -> InputSummary:
@@ -80,9 +82,24 @@ def local_inputs(plan: Plan) -> Iterator[str]:
     return (path for path, planned in plan.inputs.items() if planned.source and plan.sources[planned.source].local)
 
 
+def own_inputs(plan: Plan) -> Iterator[str]:
+    """Yield the paths of the plan's data sets and traces that come from the user's files, objects or plug-ins."""
+    for path, planned in plan.inputs.items():
+        if planned.source and (
+            plan.sources[planned.source].local or not has_packaged_reader(planned.what, planned.source)
+        ):
+            yield path
+
+
+def has_packaged_reader(what: str, kind: str) -> bool:
+    """Return whether a kind of data set or trace is read by this package, and not by a user's code."""
+    file = components.source_file(what, kind)
+    return PACKAGE in file.parents if file else components.is_fallback(what, kind)
+
+
 def warnings(plan: Plan, root: Path) -> Iterator[str]:
-    """Yield a line for each warning about a local source, so that it can be repeated below the results."""
-    for path in local_inputs(plan):
+    """Yield a line for each warning about the user's sources, so that it can be repeated below the results."""
+    for path in own_inputs(plan):
         if summary := stored_summary(plan, path, root):
             yield from summary.warning_lines(name_of(plan, path))
 

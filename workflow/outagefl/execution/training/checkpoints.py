@@ -52,6 +52,7 @@ class RunCheckpoint(Checkpoint):
         seconds_before: The training time up to the last of these rounds, excluding work that was lost.
         devices_before: The device that had trained up to each of these rounds.
         backend: The name of the training back end, once it is known.
+        warnings: The warnings about the run's network.
         final: Receives the models with which the run ends.
     """
 
@@ -83,12 +84,17 @@ class RunCheckpoint(Checkpoint):
         self.devices_before: list[str] = []
         self.seconds_before = 0.0
         self.backend: str | None = None
+        self.warnings: list[str] = []
         self.final = FinalModels(())
 
     def trained_by(self, backend: str) -> None:
         """Record the back end, so that a state saved by a different back end is not used."""
         self.backend = backend
         self._made_with["backend"] = backend
+
+    def warn(self, warnings: Sequence[str]) -> None:
+        """Keep the warnings for the run's record, from which commands show each of them once."""
+        self.warnings = list(warnings)
 
     @property
     def cpu_seconds(self) -> float | None:

@@ -215,6 +215,7 @@ def train(
             "objective": objective_of(spec.objective).record(),
             "data_note": data.note,
             "data_notes": notes_to_json(data.notes),
+            "warnings": checkpoint.warnings,
             "allocation": allocation(),
             "code": run_code(run.spec),
             "revision": run_revision(run.spec),

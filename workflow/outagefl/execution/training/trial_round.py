@@ -1,5 +1,6 @@
 """Shrink a run to one round of one step on a few samples, and play it on the CPU with the real engine."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import combinations, permutations
 from pathlib import Path
@@ -11,6 +12,7 @@ from numpy.typing import NDArray
 
 from outagefl import components
 from outagefl.data.image_data import ImageData
+from outagefl.simulation.engines.common import NONE, Checkpoint
 from outagefl.simulation.run import execute
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.study.resolve import FLEET
@@ -81,7 +83,24 @@ def shrunk(spec: Spec, clients: int) -> Spec:
     return small | duration | {"clients": clients, "training": training, "evaluation": EVALUATIONS[spec["engine"]]}
 
 
-def play(spec: Spec, tiny: TinyData, *, has_probability: bool, edges: NDArray[np.int64] | None = None) -> pd.DataFrame:
+class Warned(Checkpoint):
+    """Keeps the warnings about a round's network."""
+
+    warnings: Sequence[str] = ()
+
+    def warn(self, warnings: Sequence[str]) -> None:
+        """Keep the warnings."""
+        self.warnings = warnings
+
+
+def play(
+    spec: Spec,
+    tiny: TinyData,
+    *,
+    has_probability: bool,
+    edges: NDArray[np.int64] | None = None,
+    checkpoint: Checkpoint = NONE,
+) -> pd.DataFrame:
     """Play a shrunk run and return its metrics.
 
     Autograd trains, because the compiled back end would take longer to compile than the round takes.
@@ -91,6 +110,7 @@ def play(spec: Spec, tiny: TinyData, *, has_probability: bool, edges: NDArray[np
         tiny: The samples.
         has_probability: Whether the real run knows each client's probability of being online.
         edges: The graph, if the engine has one. The default is a complete graph.
+        checkpoint: Receives the warnings about the network.
     """
     clients = spec["clients"]
     inputs: dict[str, Any] = {"dataset": tiny.data, "partition": tiny.partition(clients)}
@@ -109,4 +129,4 @@ def play(spec: Spec, tiny: TinyData, *, has_probability: bool, edges: NDArray[np
         inputs["links"] = np.full(len(inputs["topology"]), LOSS_RATE)
         inputs["speeds"] = np.full(clients, 2.0)  # longer than the horizon, so every node is active once
     files = dict.fromkeys(inputs, Path())
-    return execute(typed_run(spec), files, "cpu", lambda *_: None, lambda what, _: inputs[what], backend="autograd")
+    return execute(typed_run(spec), files, "cpu", lambda *_: None, lambda what, _: inputs[what], checkpoint, "autograd")

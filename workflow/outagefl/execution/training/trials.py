@@ -22,7 +22,7 @@ from outagefl.errors import OutageflError
 from outagefl.execution.cache.keys import Run
 from outagefl.execution.cache.plan import Plan, with_needs
 from outagefl.execution.training.trial_inputs import TrialInputs, line_in_plugin, quietly
-from outagefl.execution.training.trial_round import TinyData, few_samples, play, random_images, shrunk
+from outagefl.execution.training.trial_round import TinyData, Warned, few_samples, play, random_images, shrunk
 from outagefl.simulation.fleet.feasibility import describe_durations
 from outagefl.simulation.fleet.scheduler import timing_of
 from outagefl.simulation.scenario.inputs import load_array, load_partition
@@ -53,7 +53,7 @@ class Trials:
     Attributes:
         counts: How many data sets, scenarios, networks and rules were tried, by these plural nouns.
         mistakes: One line for each cause of a failure.
-        warnings: One line for each round that diverged, or that gave other numbers when it was repeated.
+        warnings: One line for each suspicious network, and for each round that diverged or was not repeatable.
         notes: One line for each setting with devices, on how long its rounds take.
         untrained: The networks that were tried with random weights, because their own are not downloaded yet.
     """
@@ -161,8 +161,10 @@ class Trials:
         place = f"studies.{spec['study']}: model {spec['model']['kind']!r} on {self._name_of(spec['dataset'])}"
         with self._noted(place):
             spec["model"] = self._without_download(spec["model"])
-            play_round = partial(play, spec, tiny, has_probability=False)
+            probe = Warned()
+            play_round = partial(play, spec, tiny, has_probability=False, checkpoint=probe)
             self._inspect(play_round(), play_round, place, components.source_file("model", spec["model"]["kind"]))
+            self.warnings += [f"{place}: {each}" for each in probe.warnings if self._is_new("warning", place, each)]
 
     def _try_clock(self, plan: Plan, run: Run, tiny: TinyData) -> None:
         """Check that updates can arrive with the run's real devices, availability, sample counts and network."""

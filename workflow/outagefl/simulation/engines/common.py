@@ -191,6 +191,11 @@ class Checkpoint:
     def trained_by(self, backend: str) -> None:
         """Called before ``resume`` with the name of the back end that trains: the bits of a state depend on it."""
 
+    def warn(self, warnings: Sequence[str]) -> None:
+        """Called before ``resume`` with the warnings about the run's network. They are logged."""
+        for warning in warnings:
+            log.warning("%s", warning)
+
     def resume(self, *classes: type) -> Any:
         """The state that was offered last, or None to start from the beginning. Called once, before round 1.
 

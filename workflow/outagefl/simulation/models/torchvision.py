@@ -1,14 +1,16 @@
 """Any classification network of torchvision, with random or pretrained weights."""
 
 import pickle
+import re
 from pathlib import Path
-from typing import Self
+from typing import Any, Self
 
 import torch
 import torchvision
 from torch import Tensor, nn
 from torch.nn.functional import interpolate
 
+from outagefl.data.notes import format_names
 from outagefl.errors import ConfigError, require_known, unknown
 
 OPTION_SCHEMA = {
@@ -106,7 +108,7 @@ def _load_file(network: nn.Module, file: Path, name: str) -> None:
     """Load a state dict, except for a last layer that was made for another number of classes."""
     expected = f"expected the state dict of torchvision's {name}, as torch.save writes it"
     try:
-        state = dict(torch.load(file, map_location="cpu", weights_only=True))
+        state = _unwrapped(dict(torch.load(file, map_location="cpu", weights_only=True)))
     except (pickle.UnpicklingError, RuntimeError, EOFError, TypeError, ValueError) as error:
         raise ConfigError(f"model.weights: {file}: not readable ({type(error).__name__}); {expected}") from None
     own, head = network.state_dict(), f"{_head_name(network)}."
@@ -114,6 +116,16 @@ def _load_file(network: nn.Module, file: Path, name: str) -> None:
     needed = [key for key in own if not key.startswith(head) and not key.endswith("num_batches_tracked")]
     if missing := [key for key in needed if key not in fitting]:
         raise ConfigError(
-            f"model.weights: {file}: has no {missing[0]} of shape {tuple(own[missing[0]].shape)}; {expected}"
+            f"model.weights: {file}: has no {missing[0]} of shape {tuple(own[missing[0]].shape)} (its keys: "
+            f"{format_names([*map(str, state)], 3)}); {expected}"
         )
     network.load_state_dict(fitting, strict=False)
+
+
+def _unwrapped(state: dict[Any, Any]) -> dict[Any, Any]:
+    """Return the only state dict in a training checkpoint, without the prefixes of DataParallel and torch.compile."""
+    inner = [
+        each for each in state.values() if isinstance(each, dict) and each and all(map(torch.is_tensor, each.values()))
+    ]
+    weights = inner[0] if len(inner) == 1 else state
+    return {re.sub(r"^((module|_orig_mod)\.)+", "", str(key)): value for key, value in weights.items()}

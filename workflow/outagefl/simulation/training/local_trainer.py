@@ -27,8 +27,10 @@ from outagefl.simulation.training.network import (
     describe_batch,
     first_outputs,
     layers_met,
+    other_type,
     takes_channels_last,
 )
+from outagefl.simulation.training.network_probe import warnings_about
 from outagefl.simulation.training.optimisers import make_optimiser, step_size
 from outagefl.simulation.training.precision import trained_in
 from outagefl.study.spec import Training
@@ -55,6 +57,7 @@ class LocalTrainer:
     Attributes:
         objective: The loss and the metrics. An evaluation gives the v values that it names, score and loss first.
         guessed: These values for a model that has learned nothing.
+        warnings: What looks wrong in the network.
         setup: What all clients of the run share.
     """
 
@@ -76,6 +79,7 @@ class LocalTrainer:
             raise ConfigError(f"backend: found {backend!r}, expected {' or '.join(BACKENDS)}")
         self.data, self.partition, self.seed, self.device = data, partition, seed, device
         self.objective = objective
+        self.warnings: list[str] = []
         self.options = Training(**training)
         self._optimiser = make_optimiser(self.options)
         _check_samples(data, self.options)
@@ -113,9 +117,13 @@ class LocalTrainer:
         """Prepare the network and try it with the objective. Return the values of a model that has learned nothing."""
         objective, data = self.objective, self.data
         objective_check.check_targets(objective, data)
+        if converted := other_type(module):
+            self.warnings.append(f"the network has parameters of type {converted}; it is trained in float32")
         found = first_outputs(module, samples.clone(), torch_seed(self.seed, "init", 1))
+        objective_check.check_label_numbers(data, found)
         given = describe_batch(samples)
         outputs = objective_check.checked_outputs(objective.targets, len(data.classes), found, targets, given)
+        self.warnings += warnings_about(module, objective, samples, outputs, len(data.classes))
         if objective == BY_ACCURACY:
             return [1 / len(data.classes), math.log(len(data.classes))]
         objective_check.check_functions(objective, data, outputs, targets)

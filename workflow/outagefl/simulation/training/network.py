@@ -5,7 +5,6 @@ the buffers that change, such as BatchNorm's running statistics. Frozen paramete
 module. All clients share them, so they cost no memory per client, and no rule or optimiser can alter them.
 """
 
-import logging
 from collections.abc import Iterable
 from functools import cached_property
 from typing import Any
@@ -18,8 +17,6 @@ from torch.nn.parameter import is_lazy
 from outagefl.data.global_random import seeded
 from outagefl.errors import NetworkError
 from outagefl.simulation.training.buffers import Buffers
-
-log = logging.getLogger(__name__)
 
 # The packages whose layers are known to accept images in channels-last layout, in which convolutions are faster.
 CHANNELS_LAST = ("torch.nn.modules.", "torchvision.models.resnet", "outagefl.simulation.models.residual_cnn")
@@ -57,9 +54,7 @@ def first_outputs(module: nn.Module, samples: Tensor, seed: int) -> Any:
     """
     if any(each.is_complex() and each.requires_grad for each in module.parameters()):
         raise NetworkError("has complex parameters; expected real ones, which torch.view_as_complex can convert")
-    others = {each.dtype for each in module.parameters() if each.is_floating_point()} - {torch.float32}
-    if others:
-        log.warning("the network has parameters of type %s; it is trained in float32", min(map(str, others)))
+    if other_type(module):
         module.float()
     try:
         with seeded(seed, samples.device), torch.no_grad():
@@ -73,6 +68,12 @@ def first_outputs(module: nn.Module, samples: Tensor, seed: int) -> Any:
     if not any(each.requires_grad and not is_lazy(each) for each in module.parameters()):
         raise NetworkError("has no parameter to train; expected at least one with requires_grad")
     return outputs
+
+
+def other_type(module: nn.Module) -> str:
+    """Return the name of a floating-point type other than float32 that a parameter has, or an empty string."""
+    types = {each.dtype for each in module.parameters() if each.is_floating_point()} - {torch.float32}
+    return min(map(str, types), default="")
 
 
 def describe_batch(samples: Tensor) -> str:

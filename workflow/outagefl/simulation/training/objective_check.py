@@ -1,6 +1,5 @@
 """Check before training that a run's data, network and objective fit together."""
 
-import logging
 import math
 import warnings
 from collections.abc import Iterator
@@ -17,8 +16,6 @@ from outagefl.errors import ConfigError, NetworkError, OutageflError
 from outagefl.simulation.objective import LOSS, Objective
 from outagefl.simulation.training import scoring
 
-log = logging.getLogger(__name__)
-
 SUITED = {"classes": "classification", "numbers": "regression", "tokens": "next_token"}  # objectives by their targets
 
 
@@ -28,6 +25,17 @@ def check_targets(objective: Objective, data: ImageData) -> None:
         raise ConfigError(
             f"objective: it needs {objective.targets} as targets, but the data set holds {data.targets}; expected "
             f"objective: {SUITED[data.targets]}, or a data set with {objective.targets}"
+        )
+
+
+def check_label_numbers(data: ImageData, found: Any) -> None:
+    """Raise NetworkError if a network has an output for each label that occurs, but the labels begin above 0."""
+    if data.targets != "classes" or not isinstance(found, Tensor) or found.ndim != 2:
+        return
+    if found.shape[1] < len(data.classes) and (first := int(min(data.y_train.min(), data.y_test.min()))):
+        raise NetworkError(
+            f"has {found.shape[1]} outputs, but the labels go from {first} to {len(data.classes) - 1}, and no sample "
+            f"has the label 0; expected labels that count from 0, so subtract {first}"
         )
 
 
@@ -56,8 +64,6 @@ def checked_outputs(kind: Targets | None, classes: int, found: Any, targets: Ten
         fits = outputs.shape == shape if kind else outputs.shape[:1] == shape[:1]
     if not fits:
         raise NetworkError(f"returns shape {tuple(found.shape)} for {given}; expected {noun} of shape {expected}")
-    if kind == "classes" and outputs.shape[1] > shape[1]:
-        log.warning("the network has %d outputs, but the data have only %d classes", outputs.shape[1], shape[1])
     return outputs
 
 
