@@ -1,11 +1,13 @@
 """A warning about a plug-in's data or network reaches the person, whichever command asked."""
 
+import os
 import subprocess
-import sys
 
 import yaml
 
 from tests.unit.test_plugins import write
+from tests.workflow import warm
+from tests.workflow.conftest import REPOSITORY
 
 STUDY = {
     "title": "Mine",
@@ -47,9 +49,13 @@ WARNINGS = ("20 of 20 test samples also among the training samples", "the networ
 
 
 def test_check_reproduce_and_the_reports_show_the_warnings(tmp_path):
+    environment = {**os.environ, "PYTHONPATH": str(REPOSITORY / "workflow")}
+
     def outagefl(*arguments):
-        command = [sys.executable, "-m", "outagefl", *arguments]
-        done = subprocess.run(command, cwd=tmp_path, capture_output=True, encoding="utf-8", check=False)
+        command = [warm.python(), "-m", "outagefl", *arguments]
+        done = subprocess.run(
+            command, cwd=tmp_path, env=environment, capture_output=True, encoding="utf-8", check=False
+        )
         assert done.returncode == 0, done.stdout + done.stderr
         return done.stdout
 

@@ -20,7 +20,10 @@ def probabilities(clients: int, partition: Partition, seed: int, *, labels: str)
     """
     mix = partition.drawn_mix() if labels == "drawn" else partition.realised_mix()
     if mix is None:
-        raise InputError(f"availability.probability.base.labels: the partition provides no {labels} label mixes")
+        raise InputError(
+            f"availability.probability.base.labels: the partition provides no {labels} label mixes; expected a "
+            "partition by class, or an availability that does not depend on labels, such as bernoulli or markov"
+        )
     return mix @ class_contributions(mix.shape[1], seed)
 
 
