@@ -63,7 +63,8 @@ def baseline_cells(settings: Settings, plan: Plan, folder: Path) -> list[Baselin
             continue
         baselines = set((settings.study_settings[experiment.study].calibration or Calibration()).baselines)
         if not baselines:
-            baselines = _implied_baselines(experiment, (Claim(**each) for each in claims()[experiment.study].values()))
+            declared = claims().get(experiment.study, {})  # a study need not make claims
+            baselines = _implied_baselines(experiment, (Claim(**each) for each in declared.values()))
         is_published = _matcher(experiment.analysis_settings.published)
         for cell in _cells(name, experiment):
             run = cell.first
