@@ -14,6 +14,7 @@ from torch.utils.checkpoint import checkpoint
 
 from outagefl.errors import ConfigError, NetworkError
 from outagefl.simulation.scenario.partitions import Partition
+from outagefl.simulation.training.dropout import Dropout
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.stacked import StackedTrainer, trainer_class
 from tests.support.networks import (
@@ -306,3 +307,14 @@ def test_dense_networks_on_floats_are_compiled_or_stacked_and_agree_with_autogra
 @pytest.mark.parametrize("make", [*ON_IMAGES, *ON_VECTORS[1:3], *ON_VECTORS[-6:]])
 def test_a_gpu_leaves_networks_that_it_cannot_stack_to_autograd(make):
     assert trainer_class(torch.device("cuda"), nn.Sequential(make())) is LocalTrainer
+
+
+@pytest.mark.parametrize("probabilities", [(0.1, 0.5), (0, 0.3, 0), (1, 0.2), (0, 0), ()])
+def test_the_masks_of_single_steps_are_those_of_the_whole_round(probabilities):
+    layers = [nn.Dropout(each) for each in probabilities]
+    dropout, sizes = Dropout(nn.Sequential(*layers), torch.ones(3, 7, 5), seed=0), (4, 4, 1)
+    whole = dropout.masks([dropout.draws(1, 2, sum(sizes))])
+    steps = list(dropout.masks_by_step(1, 2, sizes))
+    assert len(steps) == len(sizes)
+    for layer, expected, found in zip(layers, whole, zip(*steps, strict=True), strict=True):
+        assert torch.equal(torch.cat(found), expected) if layer.p else found == (None,) * len(sizes)

@@ -4,11 +4,14 @@ A client's masks depend only on the seed, the client and the round. All other ra
 generators, which the autograd back end seeds in the same way.
 """
 
+import math
 from collections import defaultdict, deque
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 
+import numpy as np
 import torch
+from numpy.typing import NDArray
 from torch import Tensor, nn
 from torch.nn.functional import dropout
 
@@ -29,18 +32,48 @@ class Dropout:
         """Draw the uniform numbers behind a client's masks in a round: (images, …) for each layer, in their order."""
         if not self.layers:
             return []
-        generator = torch.Generator(self._device)  # a new one, since several threads may draw at once
-        generator.manual_seed(torch_seed(self._seed, "dropout", client, round_number))
+        generator = self._generator(client, round_number)
         return [torch.rand(images, *shape, generator=generator, device=self._device) for shape in self._shapes]
 
     def masks(self, draws: Iterable[Sequence[Tensor]]) -> list[Tensor]:
         """Turn the draws of several clients into one mask for each layer. This overwrites the draws."""
         drawn = [each[0] if len(each) == 1 else torch.cat(each) for each in zip(*draws, strict=True)]
-        factors = [1 / (1 - layer.p) if layer.p < 1 else 0 for layer in self.layers]
-        return [draw.ge_(layer.p).mul_(factor) for draw, layer, factor in zip(drawn, self.layers, factors, strict=True)]
+        return [draw.ge_(layer.p).mul_(_factor(layer)) for draw, layer in zip(drawn, self.layers, strict=True)]
+
+    def masks_by_step(self, client: int, round_number: int, sizes: Sequence[int]) -> Iterator[list[Tensor | None]]:
+        """Yield the ``masks`` of a client's round batch by batch. A layer that drops nothing may get None.
+
+        A transformer's masks are as large as its activations, so a CPU keeps them as bits until their step. A GPU draws
+        a round at once, because its generator gives other numbers when it is asked in parts.
+        """
+        if self._device.type != "cpu" or not self.layers:
+            whole = [mask.split(sizes) for mask in self.masks([self.draws(client, round_number, sum(sizes))])]
+            for step in range(len(sizes)):
+                yield [layer[step] for layer in whole]
+            return
+        generator = self._generator(client, round_number)
+        # A layer that drops nothing still draws if a later one needs the generator's position.
+        drawing = max((place + 1 for place, layer in enumerate(self.layers) if layer.p), default=0)
+        bits = [
+            [
+                np.packbits(torch.rand(size, *shape, generator=generator).numpy() >= np.float32(layer.p))
+                for size in sizes
+            ]
+            for layer, shape in zip(self.layers[:drawing], self._shapes, strict=False)
+        ]
+        factors = [_factor(layer) if layer.p else None for layer in self.layers]
+        for step, size in enumerate(sizes):
+            yield [
+                None if factor is None else _unpacked(bits[place][step], (size, *shape)).mul_(factor)
+                for place, (factor, shape) in enumerate(zip(factors, self._shapes, strict=True))
+            ]
+
+    def _generator(self, client: int, round_number: int) -> torch.Generator:
+        generator = torch.Generator(self._device)  # a new one, since several threads may draw at once
+        return generator.manual_seed(torch_seed(self._seed, "dropout", client, round_number))
 
     @contextmanager
-    def using(self, masks: Sequence[Tensor], *, replay: bool = False) -> Iterator[None]:
+    def using(self, masks: Sequence[Tensor | None], *, replay: bool = False) -> Iterator[None]:
         """Make the layers that are in training mode multiply their inputs by ``masks`` during one training step.
 
         A layer that has no mask of the right shape draws for itself, as when sequences come first or vary in length.
@@ -50,7 +83,7 @@ class Dropout:
             replay: Whether a call that the backward pass repeats, as activation checkpointing does, gets the same mask
                 again. Such a call is recognised by a draw from the global generator, which checkpointing restores.
         """
-        waiting: dict[nn.Module, deque[Tensor]] = defaultdict(deque)  # a layer may be passed more than once
+        waiting: dict[nn.Module, deque[Tensor | None]] = defaultdict(deque)  # a layer may be passed several times
         for layer, mask in zip(self.layers, masks, strict=True):
             if layer.training:
                 waiting[layer].append(mask)
@@ -71,3 +104,13 @@ class Dropout:
         finally:
             for hook in hooks:
                 hook.remove()
+
+
+def _factor(layer: nn.Dropout) -> float:
+    """Return the factor of the numbers that a layer keeps."""
+    return 1 / (1 - layer.p) if layer.p < 1 else 0
+
+
+def _unpacked(bits: NDArray[np.uint8], shape: tuple[int, ...]) -> Tensor:
+    """Undo ``np.packbits``, and return float32."""
+    return torch.from_numpy(np.unpackbits(bits, count=math.prod(shape)).astype(np.float32)).view(shape)

@@ -177,10 +177,12 @@ class LocalTrainer:
         columns = zip(rows, states, terms or [None] * len(clients), limits, *numbers, strict=True)
         for row, state, term, limit, client, number, done in columns:
             portion = self._feed.portion(client, number, done, limit)
-            draws = partial(self._dropout.draws, client, number, sum(portion.sizes))
+            sizes, rate = portion.sizes, step_size(self.options, number)
+            draws = partial(self._dropout.draws, client, number, sum(sizes))
+            masks = partial(self._dropout.masks_by_step, client, number, sizes)
             steps_before = self.steps(client) * done if keeps_states else 0
             seed = partial(torch_seed, self.seed, "forward", client, number)
-            work.append(Work(row, state, portion, step_size(self.options, number), steps_before, draws, term, seed))
+            work.append(Work(row, state, portion, rate, steps_before, draws, masks, term, seed))
         busy = [place for place, one in enumerate(work) if len(one.portion.batches)]
         sums = self._worker.train([work[place] for place in busy])
         self._require_finite(sums, clients[busy], "the model is not finite after training in", round_numbers[busy])

@@ -135,13 +135,13 @@ class Autograd(Backend):
     def _train_client(self, one: Work) -> None:
         setup = self._setup
         network = setup.network
-        whole = [*setup.feed.loaded(one.portion.batches, one.portion.moves), *setup.dropout.masks([one.draws()])]
-        batches = zip(*(part.split(one.portion.sizes) for part in whole), strict=True)
+        whole = setup.feed.loaded(one.portion.batches, one.portion.moves)
+        batches = zip(*(part.split(one.portion.sizes) for part in whole), one.masks(), strict=True)
         network.load(one.row)
         kept = [parts(flat, network.parameters) for flat in one.state]
         state = [list(map(_laid_out_like, network.parameters, views)) for views in kept]
         with seeded(one.seed(), setup.load.device):
-            for done, (x, y, *masks) in enumerate(batches, one.steps_done):
+            for done, (x, y, masks) in enumerate(batches, one.steps_done):
                 # Batches are views of one tensor, so changing one in place would invalidate the others' graphs.
                 self._backpropagate(x.clone(), y, masks)
                 self._step(one, state, done)
@@ -150,7 +150,7 @@ class Autograd(Backend):
             for view, tensor in zip(views, tensors, strict=True):
                 view.copy_(tensor)
 
-    def _backpropagate(self, x: Tensor, y: Tensor, masks: Sequence[Tensor]) -> None:
+    def _backpropagate(self, x: Tensor, y: Tensor, masks: Sequence[Tensor | None]) -> None:
         """Give the parameters the gradient of a batch's loss. Those that it does not reach have none."""
         setup = self._setup
         module = setup.network.module

@@ -1,6 +1,6 @@
 """What a back end of local training is given, and what it does."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, Protocol, TypeAlias
 
@@ -50,8 +50,9 @@ class Work:
     """One client's training in one round.
 
     row: its model, (d,). state: its optimiser's state, (s, p). Training changes both in place. steps_done: how many
-    steps its optimiser has taken before. ``draws()``: for dropout, see ``Dropout.draws``. term: what its method adds to
-    every gradient, if anything. ``seed()``: seeds whatever else the network draws.
+    steps its optimiser has taken before. ``draws()`` and ``masks()``: the same dropout in two forms, see
+    ``Dropout.draws`` and ``Dropout.masks_by_step``. term: what its method adds to every gradient, if anything.
+    ``seed()``: seeds whatever else the network draws.
     """
 
     row: Tensor
@@ -60,6 +61,7 @@ class Work:
     step_size: float
     steps_done: int
     draws: Callable[[], Sequence[Tensor]]
+    masks: Callable[[], Iterator[list[Tensor | None]]]
     term: Term | None
     seed: Callable[[], int] = int
 
