@@ -22,6 +22,7 @@ from outagefl.simulation.training.backends.threaded import Divisible, Threaded
 from outagefl.simulation.training.batches import Feed, ImageLoader
 from outagefl.simulation.training.devices import torch_seed
 from outagefl.simulation.training.dropout import Dropout
+from outagefl.simulation.training.memory_format import agrees_in_channels_last
 from outagefl.simulation.training.network import (
     FlatNetwork,
     describe_batch,
@@ -90,6 +91,9 @@ class LocalTrainer:
         samples, targets = load.plain(data.x_train, chosen), load.labels(data.y_train, chosen)
         self.guessed = self._checked(module.to(device), samples, targets)
         self.network = FlatNetwork(module, samples)
+        may_try = backend == "auto" and device.type == "cpu" and data.x_train.dtype == np.uint8
+        if may_try and not takes_channels_last(module) and agrees_in_channels_last(module, samples):
+            load = ImageLoader(data, device, channels_last=True)
         self._no_state = torch.empty(0, len(self.network.trained), device=device)
         self._feed = Feed(data, partition, seed, self.options, load)
         self._dropout = Dropout(module, samples, seed)
