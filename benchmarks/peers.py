@@ -16,7 +16,7 @@ import sys
 from collections.abc import Callable
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import ExitStack
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache
 from multiprocessing import get_context
 from pathlib import Path
@@ -32,6 +32,7 @@ from torch.utils.data import BatchSampler, DataLoader, RandomSampler, TensorData
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "workflow"))
 from cases.inputs import CIFAR10, EMNIST, as_row, even_partition, random_data
+from cases.transformer import Transformer
 from harness import machine, seconds, table
 from outagefl.data.image_data import ImageData
 from outagefl.simulation.training.batches import ImageLoader
@@ -48,29 +49,59 @@ optax==0.2.9 dm-haiku==0.0.17 jmp==0.0.4 absl-py==2.5.1 msgpack==1.2.4
 """
 # One thread for NumPy and for JAX, and no progress bars
 ENVIRONMENT = {"OPENBLAS_NUM_THREADS": "1", "NPROC": "1", "JAX_PLATFORMS": "cpu", "TQDM_DISABLE": "1"}
-STEPS, LEARNING_RATE, CPU = 10, 0.01, torch.device("cpu")
+LEARNING_RATE, CPU = 0.01, torch.device("cpu")
+
+
+class OwnModule(nn.Sequential):
+    """A class of which outagefl knows nothing."""
 
 
 @dataclass(frozen=True)
 class Case:
-    """Each of the ``clients`` takes ``STEPS`` steps. images: their shape (H, W, C) and number of classes."""
+    """A network, and how much each client trains it.
+
+    Attributes:
+        images: Their shape (H, W, C) and the number of classes.
+        kind: A ``model`` of outagefl, or ``transformer``. ``jax_networks`` has a function of this name.
+        sizes: The model's options.
+        batch_size: The number of images in a step.
+        clients: The number of clients.
+        steps: The number of steps of each client.
+        dropout: The probability of dropout.
+        is_own: Whether the model's layers are put into a user's class, which outagefl's compiled kernels do not take.
+    """
 
     images: tuple[tuple[int, int, int], int]
-    channels: list[int]
-    hidden: list[int]
+    kind: str
+    sizes: dict[str, list[int]]
     batch_size: int
     clients: int
+    steps: int = 10
+    dropout: float = 0
+    is_own: bool = False
 
     def network(self) -> nn.Module:
         """The network as all clients start."""
-        return initial_model({"kind": "cnn", "channels": self.channels, "hidden": self.hidden}, *self.images, 0)
+        if self.kind == "transformer":
+            torch.manual_seed(0)
+            return Transformer(*self.images, self.dropout)
+        dropout = {"dropout": self.dropout} if self.dropout else {}
+        module = initial_model({"kind": self.kind, **self.sizes, **dropout}, *self.images, 0)
+        return OwnModule(*module.children()) if self.is_own else module
 
 
+MLP: dict[str, list[int]] = {"channels": [], "hidden": [100]}
+CNN = {"channels": [32, 32], "hidden": [256, 64]}
+RESIDUAL = {"channels": [64, 128, 128], "hidden": [256]}
 CASES = {
-    "MLP, batch 16": Case(EMNIST, [], [100], 16, clients=100),
-    "MLP, batch 32": Case(EMNIST, [], [100], 32, clients=100),
-    "CNN, batch 16": Case(CIFAR10, [32, 32], [256, 64], 16, clients=8),
-    "CNN, batch 128": Case(CIFAR10, [32, 32], [256, 64], 128, clients=2),
+    "MLP, batch 16": Case(EMNIST, "cnn", MLP, 16, clients=100),
+    "MLP, batch 32": Case(EMNIST, "cnn", MLP, 32, clients=100),
+    "CNN, batch 16": Case(CIFAR10, "cnn", CNN, 16, clients=8),
+    "CNN, batch 128": Case(CIFAR10, "cnn", CNN, 128, clients=2),
+    "own CNN, batch 16": Case(CIFAR10, "cnn", CNN, 16, clients=4, is_own=True),
+    "BatchNorm CNN, batch 64": Case(CIFAR10, "residual_cnn", RESIDUAL, 64, clients=1, steps=3, dropout=0.2),
+    "transformer, batch 32": Case(CIFAR10, "transformer", {}, 32, clients=2),
+    "transformer with dropout, batch 32": Case(CIFAR10, "transformer", {}, 32, clients=2, dropout=0.1),
 }
 
 
@@ -89,7 +120,7 @@ def outagefl_trainer(case: Case, data: ImageData, epochs: int) -> Trainer:
     """Local training as in a run."""
     keep_freed_memory()
     module, clients = case.network(), np.arange(case.clients)
-    options: dict[str, Any] = {"steps": STEPS, "batch_size": case.batch_size, "learning_rate": LEARNING_RATE}
+    options: dict[str, Any] = {"steps": case.steps, "batch_size": case.batch_size, "learning_rate": LEARNING_RATE}
     trainer = LocalTrainer(module, data, even_partition(data, case.clients), 0, CPU, **options)
     start = as_row(module)
 
@@ -104,6 +135,7 @@ def outagefl_trainer(case: Case, data: ImageData, epochs: int) -> Trainer:
 def blazefl_trainer(case: Case, data: ImageData, epochs: int) -> Trainer:
     """The trainer of its FedAvg, with outagefl's network and memory setting. Each batch is read as a whole."""
     from blazefl.contrib import FedAvgBaseClientTrainer, FedAvgDownlinkPackage
+    from blazefl.core import deserialize_model, serialize_model
 
     keep_freed_memory()
     module, datasets = case.network(), [TensorDataset(*client) for client in images_and_labels(case, data)]
@@ -116,83 +148,89 @@ def blazefl_trainer(case: Case, data: ImageData, epochs: int) -> Trainer:
     dataset = SimpleNamespace(get_dataloader=get_dataloader)
     options = "cpu", case.clients, epochs, case.batch_size, LEARNING_RATE, 0
     trainer = FedAvgBaseClientTrainer(selector, "", dataset, *options)
-    start = FedAvgDownlinkPackage(as_row(module))
+    start = FedAvgDownlinkPackage(serialize_model(module))
 
     def train() -> Any:
         trainer.local_process(start, list(range(case.clients)))
         return trainer.uplink_package()
 
-    return train, lambda packages: torch.stack([package.model_parameters for package in packages])
+    def row(package: Any) -> Tensor:
+        deserialize_model(module, package.model_parameters)
+        return as_row(module)
+
+    return train, lambda packages: torch.stack([row(package) for package in packages])
 
 
 def fedjax_trainer(case: Case, data: ImageData, epochs: int) -> Trainer:
-    """Its loop over clients, with a compiled step. Pooling by ``reduce_window`` would take half as long again."""
+    """Its loop over clients, with a compiled step. A client's state includes its running statistics and random key."""
     import jax
 
     jax.tree_map = jax.tree.map  # fedjax needs the old name
     import fedjax
     from optax import softmax_cross_entropy_with_integer_labels
 
-    def losses(layers: Any, batch: Any, _: None) -> Any:
-        x = batch["x"]
-        for place, (weight, bias) in enumerate(layers):
-            if place:
-                x = jax.nn.relu(x)
-            if weight.ndim == 4:
-                x = jax.lax.conv_general_dilated(x, weight, (1, 1), "SAME", dimension_numbers=("NHWC", "HWIO", "NHWC"))
-                count, height, width, channels = x.shape
-                x = (x + bias).reshape(count, height // 2, 2, width // 2, 2, channels).max((2, 4))
-            else:
-                x = x.transpose(0, 3, 1, 2).reshape(len(x), -1) if x.ndim == 4 else x  # flat in torch's order
-                x = x @ weight + bias
-        return softmax_cross_entropy_with_integer_labels(x, batch["y"])
+    from cases import jax_networks
 
-    gradient = fedjax.grad(losses)
+    def loss(parameters: Any, statistics: Any, batch: Any, key: Any) -> Any:
+        network, drop = getattr(jax_networks, case.kind), jax_networks.dropout(case.dropout, key)
+        logits, statistics = network(parameters | statistics, batch["x"], drop)
+        return softmax_cross_entropy_with_integer_labels(logits, batch["y"]).mean(), statistics
 
-    def step(layers: Any, batch: Any) -> Any:
-        return jax.tree.map(lambda x, slope: x - LEARNING_RATE * slope, layers, gradient(layers, batch, None))
+    def step(state: Any, batch: Any) -> Any:
+        parameters, statistics, key = state
+        key, own = jax.random.split(key) if case.dropout else (None, None)
+        gradient, statistics = jax.grad(loss, has_aux=True)(parameters, statistics, batch, own)
+        return jax.tree.map(lambda x, slope: x - LEARNING_RATE * slope, parameters, gradient), statistics, key
 
-    # In weights, torch has a layer's outputs and inputs first, JAX its inputs and outputs last.
-    arrays = [jax.numpy.array(parameter.detach()) for parameter in case.network().parameters()]
-    weights = [jax.numpy.moveaxis(weight, (0, 1), (-1, -2)) for weight in arrays[::2]]
-    start = list(zip(weights, arrays[1::2], strict=True))
+    start = jax_networks.arrays_of(case.network())
     clients = [{"x": x.movedim(1, -1).numpy(), "y": y.int().numpy()} for x, y in images_and_labels(case, data)]
     datasets = [fedjax.ClientDataset(client) for client in clients]
-    train_each = fedjax.for_each_client(lambda start, _: start, step)
+    keys = [jax.random.key(client) if case.dropout else None for client in range(case.clients)]
+    train_each = fedjax.for_each_client(lambda start, key: (*start, key), step)
 
     def train() -> Any:
         batches = [dataset.shuffle_repeat_batch(batch_size=case.batch_size, num_epochs=epochs) for dataset in datasets]
-        models = train_each(start, [(client, batch, None) for client, batch in enumerate(batches)])
-        return jax.block_until_ready([model for _, model in models])
+        states = train_each(start, list(zip(range(case.clients), batches, keys, strict=True)))
+        return jax.block_until_ready([state for _, state in states])
 
-    def row(model: Any) -> Tensor:
-        arrays = [array for weight, bias in model for array in (np.moveaxis(weight, (-1, -2), (0, 1)), bias)]
-        return torch.from_numpy(np.concatenate([array.ravel() for array in arrays]))
+    def row(state: Any) -> Tensor:
+        arrays = [state[part][name] for part, names in enumerate(start) for name in names]
+        return torch.from_numpy(np.concatenate([jax_networks.in_torch_layout(array).ravel() for array in arrays]))
 
-    return train, lambda models: torch.stack([row(model) for model in models])
+    return train, lambda states: torch.stack([row(state) for state in states])
 
 
 TRAINERS = {"outagefl": outagefl_trainer, "blazefl": blazefl_trainer, "fedjax": fedjax_trainer}
 
 
-@cache
-def trainer(library: str, name: str, epochs: int) -> Trainer:
-    """The trainer of a case whose clients have as many images as make ``STEPS`` steps in so many epochs."""
-    case = CASES[name]
-    data = random_data(*case.images, case.clients * case.batch_size * STEPS // epochs, case.clients)
+def trainer(library: str, case: Case, epochs: int) -> Trainer:
+    """The trainer of a case whose clients have as many images as make its steps in so many epochs."""
+    data = random_data(*case.images, case.clients * case.batch_size * case.steps // epochs, case.clients)
     return TRAINERS[library](case, data, epochs)
+
+
+@cache
+def timed_trainer(library: str, name: str) -> Trainer:
+    """The trainer that a process keeps for all turns."""
+    return trainer(library, CASES[name], 1)
 
 
 def step_seconds(library: str, name: str) -> float:
     """CPU time of a client's step."""
-    train, _ = trainer(library, name, 1)
-    return seconds(train) / CASES[name].clients / STEPS
+    train, _ = timed_trainer(library, name)
+    return seconds(train) / CASES[name].clients / CASES[name].steps
 
 
-def learned(library: str, name: str) -> NDArray[np.float32]:
-    """What training adds to the models where the order of images does not matter: every batch has all of a client's."""
-    train, rows = trainer(library, name, STEPS)
-    return (rows(train()) - as_row(CASES[name].network())).numpy()
+def learned(library: str, name: str) -> list[NDArray[np.float32]]:
+    """What training adds to the parameters, and to the running statistics, where no random draw matters.
+
+    Every batch has all of a client's images, and there is no dropout.
+    """
+    case = replace(CASES[name], dropout=0)
+    train, rows = trainer(library, case, case.steps)
+    module = case.network()
+    changes = (rows(train()) - as_row(module)).numpy()
+    return np.split(changes, [sum(parameter.numel() for parameter in module.parameters())], axis=1)
 
 
 def compare(name: str, turns: int) -> list[str]:
@@ -208,7 +246,8 @@ def compare(name: str, turns: int) -> list[str]:
 
         ours, *theirs = each(learned)
         # Rounding differs, and where ReLU and pooling cut can depend on it.
-        if not all(norm(other - ours) < 0.01 * norm(ours) for other in theirs):
+        pairs = [pair for other in theirs for pair in zip(other, ours, strict=True)]
+        if not all(norm(found - expected) <= 0.01 * norm(expected) for found, expected in pairs):
             raise AssertionError(f"{name}: the libraries do not learn the same")
         each(step_seconds)  # compiles
         times = 1000 * np.array([each(step_seconds) for _ in range(turns)])
