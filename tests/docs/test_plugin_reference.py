@@ -69,6 +69,7 @@ experiments:
 engine: events
 setting:
   horizon: 4
+  objective: top_two
   topology: directed_complete
   links: some_bad
   channel: all_or_nothing

@@ -15,11 +15,11 @@ from outagefl.data.catalog import verify_download
 from outagefl.errors import DataError, OutageflError
 from outagefl.execution.cache.jobs import CacheJob, MissingEntries, metrics_file, missing_parameters
 from outagefl.execution.cache.keys import Run
-from outagefl.execution.cache.plan import RangeSearch, make_input
+from outagefl.execution.cache.plan import SOURCED, RangeSearch, make_input
 from outagefl.execution.gpu.devices import one_gpu
 from outagefl.execution.gpu.sharing import JobsPerGpu
 from outagefl.execution.orchestration.job_log import Terminated, format_error, logged
-from outagefl.execution.provenance.input_summaries import summarise_prepared
+from outagefl.execution.provenance.input_summaries import has_packaged_reader, summarise_prepared
 from outagefl.execution.provenance.steps import Step, recording
 from outagefl.execution.training.interrupts import listen
 from outagefl.files import checksum, wait_for_file, write_json
@@ -177,5 +177,7 @@ def _make_input(step: Step) -> None:
             for name, files in step.input.items()
         }
         make_input(step.params["what"], step.params["spec"], needs, Path(step.output["file"]))
-        if "source" in needs:
-            record[input_summary.KEY] = vars(summarise_prepared(step.params["what"], Path(step.output["file"])))
+        what, spec = step.params["what"], step.params["spec"]
+        is_generated = what in SOURCED and not needs and not has_packaged_reader(what, spec[what]["kind"])
+        if "source" in needs or is_generated:
+            record[input_summary.KEY] = vars(summarise_prepared(what, Path(step.output["file"])))

@@ -21,6 +21,7 @@ from outagefl.study.validation.declarations import declared_constant
 
 RESULTS = Path("results")
 CHECKPOINTS = ".checkpoints"  # below the results folder; no job has it as an output
+SOURCED = ("dataset", "trace", "device_table")  # the inputs that are read from a source in the catalog
 # The fields of a spec that its inputs depend on.
 MADE_FROM = dict.fromkeys([*INPUTS, *(name for kind in INPUTS.values() for name in kind.fields), "slots"])
 
@@ -213,7 +214,7 @@ class Plan:
         if what == "dataset" and HOLDOUT in spec:
             return self._add_holdout(spec)
         needs = {name: self.add_input(family, need) for name, family, need in _needs(what, spec)}
-        source = spec[what]["kind"] if what in ("dataset", "trace", "device_table") else None
+        source = spec[what]["kind"] if what in SOURCED else None
         if source is not None:
             if source not in self.catalog:
                 raise ConfigError(f"config/sources.yaml: {unknown('source', source, self.catalog)}")
