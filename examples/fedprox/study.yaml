@@ -5,8 +5,8 @@ title: "FedProx: stragglers on Synthetic(1, 1)"
 idea: Slow devices send their partial work, and a proximal term holds their models near the global one.
 engine: server
 caveats: >-
-  This is one of the paper's five data sets. All seeds share one draw of Synthetic(1, 1), which is not the authors' own
-  draw, so intervals cover the randomness of training and not that of the data. A few devices hold most of the samples,
+  This is one of the paper's five data sets. All seeds share one draw of Synthetic(1, 1), by default ours and not the
+  authors', so intervals cover the randomness of training and not that of the data. A few devices hold most of the samples,
   and so decide most of the test accuracy.
 
 setting:
