@@ -7,7 +7,6 @@ setting:
   training: {steps: 5, batch_size: 16, learning_rate: 0.1, schedule: inverse_sqrt, clip_norm: 0.5}
 seeds: 12
 analysis:
-  equivalence_margin: 0.5
   tables: [ranking, outage_cost]   # without outage_cost, no run is trained on a fleet that is always online
   figures: [accuracy_over_time, paired_differences]
 experiments:

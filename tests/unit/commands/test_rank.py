@@ -271,7 +271,6 @@ def test_other_formats_are_recognised():
         ("--model mpl", "", "did you mean 'mlp'"),
         ("--model none.py", "", "--model none.py: expected an existing Python file"),
         ("--model mlp --model-option hidden=wide", "", "--model.*hidden.*wide"),
-        ("--target 101", "", "analysis.target: 101"),
         ("--changes bad", "setting: {round: 3}", "bad: setting: unknown key 'round'"),
         ("--changes bad", "setting: {rounds: null}", "bad: .*rounds"),
         ("--changes bad", "methods: {mine: {}}", "bad: methods.mine: the key 'rule'"),

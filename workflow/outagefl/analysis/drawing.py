@@ -45,6 +45,7 @@ NAME = 32  # characters in a line of a name, in a legend or beside an axis
 UNBROKEN = 48  # a legend whose names are no longer has a line for each
 NAMES_ROOM = 1.3  # inches that a figure has for names beside an axis, before it grows
 LEGEND_ROOM = 0.7  # and for its legend
+WIDE = 30  # the ratio of largest to smallest score beyond which a linear axis hides the differences between good ones
 LEGEND_KEY = "Legend"  # a PNG file lists the entries of its legend, so that a caption names only what is drawn
 PERCENT = FuncFormatter(lambda share, _: f"{100 * share:.3g} %")  # of an axis with shares
 SEED = Line2D([], [], linestyle="", marker="o", markersize=3.5, alpha=0.5, color="#777777", label="a seed")
@@ -147,6 +148,18 @@ def plain_numbers(axis: Axis) -> None:
         axis.set_major_locator(LogLocator(subs=(1, 2, 5)))
         axis.set_major_formatter("{x:g}")
         axis.set_minor_locator(NullLocator())
+
+
+def log_if_wide(all_axes: Iterable[Axes]) -> None:
+    """Make the common y axis of some panels logarithmic, if their values are positive and far apart."""
+    drawn = list(all_axes)
+    values = np.concatenate([[], *(np.asarray(line.get_ydata(), float) for axes in drawn for line in axes.lines)])
+    values = values[np.isfinite(values)]
+    if len(values) and 0 < WIDE * values.min() < values.max():
+        for axes in drawn:
+            axes.set_yscale("log")
+            axes.set_ylim(values.min() / 1.5, values.max() * 1.5)
+            plain_numbers(axes.yaxis)
 
 
 def level_styles(names: Sequence[str]) -> dict[str, dict[str, Any]]:

@@ -2,8 +2,8 @@
 
 ``config/claims.yaml`` may name every function here as the ``kind`` of a measure. All take the same two positional
 arguments: ``folder`` is the run's folder, and ``tail`` is the share of last rounds that count as the end of the run or,
-above 1, their number. The options of a measure are keyword-only. Results are in the metric's unit, accuracies and
-shares are in %, times in simulated seconds, and traffic in megabytes.
+above 1, their number. The options of a measure are keyword-only. Results are in the metric's unit, shares are in %,
+times in simulated seconds, and traffic in megabytes. In the name of a measure, accuracy stands for the run's score.
 """
 
 import math
@@ -12,7 +12,9 @@ from pathlib import Path
 import pandas as pd
 
 from outagefl.analysis import requirements, runs
+from outagefl.analysis.score import Score
 from outagefl.errors import DataError
+from outagefl.simulation.metric_info import SCORE, read_objective
 
 AREA_EVALUATIONS = 5  # with fewer, an area says little more than the final value
 MEGABYTE = 1e6  # bytes
@@ -46,17 +48,17 @@ def area(folder: Path, tail: float, *, metric: str) -> float:
 
 
 def first_round(folder: Path, tail: float, *, target: float, multiple_of: int = 1) -> float:
-    """The first evaluated round with a test accuracy of at least ``target`` (%).
+    """The first evaluated round whose test score reaches ``target``.
 
     The result is infinite for a run that never reaches the target. Each run is measured separately, whereas the paper
     reports the first round of the mean curve. Only rounds that are a multiple of ``multiple_of`` count, so that a run
     can be compared with a published one that was evaluated less often.
     """
-    curve = runs.curve(folder, "accuracy")
+    curve = runs.curve(folder, SCORE)
     sampled = curve[curve["round"] % multiple_of == 0]
     if sampled.empty:
         raise InsufficientDataError(f"the runs have no evaluated round that is a multiple of {multiple_of}")
-    return runs.first_round(sampled, target)
+    return runs.first_round(sampled, target, _score(folder))
 
 
 def jumps(folder: Path, tail: float, *, metric: str, apart: int) -> float:
@@ -82,16 +84,16 @@ def jumps(folder: Path, tail: float, *, metric: str, apart: int) -> float:
 
 
 def time_to_accuracy(folder: Path, tail: float, *, target: float) -> float:
-    """The simulated seconds until the first evaluation with a test accuracy of at least ``target`` (%).
+    """The simulated seconds until the first evaluation whose test score reaches ``target``.
 
     The result is infinite for a run that ends without reaching the target.
     """
-    curve = _accuracy_over_seconds(folder)
-    return _at_round(curve, "time", runs.first_round(curve, target))
+    curve = _score_over_seconds(folder)
+    return _at_round(curve, "time", runs.first_round(curve, target, _score(folder)))
 
 
 def bytes_to_accuracy(folder: Path, tail: float, *, target: float) -> float:
-    """The megabytes sent in both directions until the first evaluation with a test accuracy of at least ``target`` (%).
+    """The megabytes sent in both directions until the first evaluation whose test score reaches ``target``.
 
     The result is infinite for a run that ends without reaching the target.
     """
@@ -99,12 +101,12 @@ def bytes_to_accuracy(folder: Path, tail: float, *, target: float) -> float:
 
 
 def accuracy_at(folder: Path, tail: float, *, seconds: float) -> float:
-    """The test accuracy of the last evaluation within so many simulated seconds.
+    """The test score of the last evaluation within so many simulated seconds.
 
     Raises:
-        InsufficientDataError: If the run ends earlier or is first evaluated later, since its accuracy is then unknown.
+        InsufficientDataError: If the run ends earlier or is first evaluated later, since its score is then unknown.
     """
-    curve = _accuracy_over_seconds(folder)
+    curve = _score_over_seconds(folder)
     first, last = curve["time"].min(), curve["time"].max()
     if seconds > last:
         raise InsufficientDataError(
@@ -120,7 +122,7 @@ def accuracy_at(folder: Path, tail: float, *, seconds: float) -> float:
 
 def total_time(folder: Path, tail: float) -> float:
     """The simulated seconds that the whole run takes."""
-    return float(_accuracy_over_seconds(folder)["time"].max())
+    return float(_score_over_seconds(folder)["time"].max())
 
 
 def total_bytes(folder: Path, tail: float) -> float:
@@ -137,11 +139,15 @@ def wasted_share(folder: Path, tail: float) -> float:
     return 100 * largest(folder, tail, metric="wasted_work") / work if work else 0.0
 
 
-def _accuracy_over_seconds(folder: Path) -> pd.DataFrame:
-    """Read a run's test accuracy. Raise DataError if its column ``time`` only counts rounds."""
+def _score_over_seconds(folder: Path) -> pd.DataFrame:
+    """Read a run's test score. Raise DataError if its column ``time`` only counts rounds."""
     if not requirements.SECONDS.is_met(runs.read_record(folder, "spec")):
         raise DataError(f"{folder}: a measure of time needs {requirements.SECONDS.expected}")
-    return runs.curve(folder, "accuracy")
+    return runs.curve(folder, SCORE)
+
+
+def _score(folder: Path) -> Score:
+    return Score.of(read_objective(folder).score)
 
 
 def _at_round(curve: pd.DataFrame, column: str, round_: float) -> float:

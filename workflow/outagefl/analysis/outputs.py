@@ -25,6 +25,7 @@ from outagefl.analysis.named.steps import PlannedResult, planned_results
 from outagefl.analysis.preflight import require_recorded_metrics
 from outagefl.analysis.recorded.files import shipped_checksums
 from outagefl.analysis.report import template_files
+from outagefl.analysis.score_check import require_suitable_scores
 from outagefl.analysis.styles import counted, describe_runs
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.data.catalog import without_paths
@@ -97,6 +98,7 @@ def result_steps(settings: Settings, plan: Plan, folder: Path, targets: Collecti
     checks = declared_checks(settings)
     full = {study: read_study(StudyLocator.of(settings.content, folder).study(study)) for study in settings.studies}
     claims = registry.declared_claims(settings, folder)
+    require_suitable_scores(settings, plan, claims)
     require_recorded_metrics(plan, claims, settings.scale)
     for study, declared in settings.study_settings.items():
         for name, result in declared.results.items():

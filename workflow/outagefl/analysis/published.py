@@ -1,12 +1,12 @@
 """Published values and curves beside ours: tables of facts in ``config/published/``, matched with our runs.
 
-``<study>.csv`` has values. A row holds: table (where it is published), method, metric (``train`` or ``test``: accuracy
-in %; ``rounds``: the first round at which the test accuracy reaches ``target`` %, ``inf`` for never), target, mean and
-sd (over seeds, may be empty).
+``<study>.csv`` has values. A row holds: table (where it is published), method, metric (``train`` or ``test``: the score
+in its unit; ``rounds``: the first round at which the test score reaches ``target``, ``inf`` for never), target, mean
+and sd (over seeds, may be empty).
 
 ``<study>_curves.csv`` has curves. A row is a point: figure (where it is published), method, time (virtual seconds),
 time_error (how far off the time may be at most, where not all points of a curve could be read and so not which ones are
-missing) and accuracy (%).
+missing) and accuracy (the score in its unit).
 
 Every other column is a dotted key of a run's spec. Where it is filled the run must have this value. So a run on another
 data set or under another availability never has a published value beside it, while one of fewer rounds has.

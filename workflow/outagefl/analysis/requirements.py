@@ -10,9 +10,12 @@ from typing import Any
 from outagefl import components
 from outagefl.plugins import PACKAGE
 from outagefl.simulation.engines.common import due
+from outagefl.simulation.metric_info import BY_ACCURACY, SCORE, ObjectiveInfo
+from outagefl.simulation.objective import objective_of
 from outagefl.study.lookup import get_dotted
 from outagefl.study.resolve import chosen_option
 from outagefl.study.typed_run import Spec
+from outagefl.study.validation.declarations import declared_constant
 
 
 @dataclass(frozen=True)
@@ -57,6 +60,7 @@ EQUAL_TIMES = Requirement(
 )
 
 TOTALS = ("bytes_sent", "work", "wasted_work")  # metrics that are summed since the start of the run
+OF_CLIENTS = ("worst_tenth_", "rarely_online_", "often_online_", "client_")  # these precede the name of the score
 OF_METRICS = {
     **dict.fromkeys(("selected", "updates", "staleness", *TOTALS), COSTS),
     **dict.fromkeys(("worst_tenth_accuracy", "rarely_online_accuracy", "often_online_accuracy"), BY_CLIENT),
@@ -114,6 +118,29 @@ OF_SOME_RUNS = {
 }
 
 
+def planned_objective(spec: Spec) -> ObjectiveInfo:
+    """Return what a run will record about its objective. This loads the objective, so stored runs must not need it."""
+    return ObjectiveInfo.of(objective_of(spec["objective"]).record()) if spec.get("objective") else BY_ACCURACY
+
+
+def recordable(engine: str, objective: ObjectiveInfo) -> list[str]:
+    """Return the names of all metrics that an engine can record under an objective, with those for the score."""
+    names = []
+    for name in declared_constant("engine", engine, "METRICS", ()):  # as in ``engines.common.metric_names``
+        if name.endswith("accuracy"):
+            names += [name.removesuffix("accuracy") + each for each in (objective.score.name, SCORE)]
+        elif name.endswith("loss"):
+            names += [name.removesuffix("loss") + each for each in objective.metrics]
+        else:
+            names.append(name)
+    return list(dict.fromkeys(names))
+
+
+def of_metric(name: str) -> Requirement | None:
+    """Return what a run needs in order to record a metric, whichever score its name ends with."""
+    return BY_CLIENT if name.startswith(OF_CLIENTS) and name != "client_memory" else OF_METRICS.get(name)
+
+
 def of_output(kind: str, analysis: Mapping[str, Any]) -> list[Requirement]:
     """Return what a packaged table or figure requires of every run, given the experiment's analysis."""
     if kind != "rounds_to_target":
@@ -130,5 +157,5 @@ def of_measure(measure: Mapping[str, Any]) -> list[Requirement]:
     """Return what a measure, given by its kind and options, requires of each run."""
     if components.added_by("measure", measure["kind"]):
         return []  # only its author knows what a plug-in reads
-    found = (OF_MEASURES.get(measure["kind"]), OF_METRICS.get(measure.get("metric", "")))
+    found = (OF_MEASURES.get(measure["kind"]), of_metric(measure.get("metric", "")))
     return [requirement for requirement in found if requirement]

@@ -4,8 +4,8 @@ The index ``runs.csv`` has one row per run. Its columns are study, experiment, o
 (the run's folder, relative to the results folder ``root``) and checksum (the SHA-256 of the run's metrics). A run's
 folder contains ``metrics.parquet`` and the run's record, ``run.json``.
 
-This module returns accuracies in percent, so their differences are percentage points. Every other metric keeps its own
-unit.
+This module returns metrics with the unit %, such as accuracy, in percent, so their differences are percentage points.
+In the name of a metric, ``score`` stands for the run's score, as in ``train_score``.
 """
 
 import json
@@ -18,20 +18,22 @@ import numpy as np
 import pandas as pd
 
 from outagefl.analysis import requirements
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.styles import SEPARATOR, label, labels, symbol
 from outagefl.analysis.text.cells import unescape_formulas
 from outagefl.data.notes import JoinedNotes, Note, notes_from_record
 from outagefl.errors import DataError
 from outagefl.execution.provenance.records import WHOLE_METRICS, check_format
 from outagefl.files import checksum
+from outagefl.simulation.metric_info import SCORE, MetricInfo, read_objective
 from outagefl.simulation.scores import diverged as diverged  # noqa: PLC0414 (figures and tables take it from here)
 from outagefl.simulation.scores import final, means, metrics, score
 from outagefl.study.expand import INDEX_COLUMNS as INDEX_COLUMNS  # noqa: PLC0414 (released under this module)
 from outagefl.study.expand import LAST_ROUND
 from outagefl.study.lookup import get_dotted  # noqa: F401 (released under this module)
 
-AREA = "AUC"  # the area under the curve of the test accuracy
-FINALS = {"train": "train_accuracy", "test": "accuracy", "loss": "loss", AREA: "accuracy"}  # table name → metric
+AREA = "AUC"  # the area under the curve of the test score
+FINALS = {"train": "train_score", "test": SCORE, "loss": "loss", AREA: SCORE}  # table name → metric
 
 DEVICE_TIME = "device_time"  # the column that marks curves over the seconds of simulated devices
 
@@ -113,16 +115,48 @@ def setting(index: pd.DataFrame) -> pd.Series:
 # What was measured
 
 
+def score_of(index: pd.DataFrame, root: Path) -> Score:
+    """Return the score of some runs, sized by their last values. Raise DataError if they have different scores."""
+    folders = [Path(root) / run for run in index["run"].unique()]
+    found = {read_objective(folder).score: folder for folder in reversed(folders)}
+    if len(found) > 1:
+        each = " and ".join(f"{describe_metric(metric)} in {folder}" for metric, folder in found.items())
+        raise DataError(f"runs with different scores cannot be compared: {each}; expected one score in an experiment")
+    metric = next(iter(found), ACCURACY)
+    return Score.of(metric, () if metric.is_percent else (curve(each, SCORE)["value"].iloc[-1] for each in folders))
+
+
+def describe_metric(metric: MetricInfo) -> str:
+    """Name a metric with its unit and direction, for an error message."""
+    return f"{metric.name} ({metric.unit or 'no unit'}, {'higher' if metric.higher_is_better else 'lower'} is better)"
+
+
+def with_diverged_last(values: Sequence[float], index: pd.DataFrame, root: Path) -> list[float]:
+    """Give each diverged run the worst value of its setting and seed, so that it wins no pair.
+
+    Args:
+        values: A value of the score for each row of the index. They stay as they are if the score ``counts_hits``.
+        index: The runs.
+        root: The folder that the runs' paths are relative to.
+    """
+    folders = [Path(root) / run for run in index["run"]]
+    if not folders or (metric := read_objective(folders[0]).score).counts_hits:
+        return list(values)
+    merits = metric.sign * pd.Series(values, dtype=float)
+    worst = merits.groupby([index[key].to_numpy() for key in (*factors(index), "seed")]).transform("min")
+    return list(metric.sign * merits.mask(np.array([diverged(folder) for folder in folders]), worst))
+
+
 def has_metric(folder: Path, name: str) -> bool:
     """Return whether a run recorded a metric. Raise DataError if its file of metrics is missing or damaged."""
-    return name in means(folder)["metric"].to_numpy()
+    return read_objective(folder).recorded_name(name) in means(folder)["metric"].to_numpy()
 
 
 def require_metric(folder: Path, name: str) -> None:
     """Raise DataError, naming the key to set, if a run lacks a metric that only runs with certain keys record."""
-    if name in requirements.OF_METRICS and not has_metric(folder, name):
-        expected = requirements.OF_METRICS[name].expected
-        raise DataError(f"{folder}/metrics.parquet: holds no metric {name!r}, which needs {expected}")
+    if (requirement := requirements.of_metric(name)) and not has_metric(folder, name):
+        name = read_objective(folder).recorded_name(name)
+        raise DataError(f"{folder}/metrics.parquet: holds no metric {name!r}, which needs {requirement.expected}")
 
 
 def has_devices(folder: Path) -> bool:
@@ -161,9 +195,9 @@ def area(curve: pd.DataFrame) -> float:
     return float(np.trapezoid(curve["value"], curve["time"]))
 
 
-def first_round(curve: pd.DataFrame, target: float) -> float:
+def first_round(curve: pd.DataFrame, target: float, score: Score = ACCURACY) -> float:
     """Return the first round in which a curve reaches the target, or infinity if it never does."""
-    reached = curve["round"].to_numpy()[curve["value"].to_numpy() >= target - 1e-9]
+    reached = curve["round"].to_numpy()[score.reaches(curve["value"].to_numpy(), target)]
     return float(reached.min()) if len(reached) else np.inf
 
 
@@ -214,7 +248,7 @@ def over_time(index: pd.DataFrame, root: Path, metric: str) -> pd.DataFrame:
 
 
 def scores(index: pd.DataFrame, root: Path, tail: float = 0.1) -> pd.DataFrame:
-    """Score each run by its final accuracy in %, averaged over clients.
+    """Read the final score of each run, averaged over clients. ``with_diverged_last`` applies.
 
     Args:
         index: The runs.
@@ -225,13 +259,21 @@ def scores(index: pd.DataFrame, root: Path, tail: float = 0.1) -> pd.DataFrame:
         The index with the additional columns setting and value.
 
     Raises:
-        DataError: If a score is not finite.
+        DataError: If a score is not finite, or if the runs have different scores.
     """
     values = []
     for run, indexed_checksum in zip(index["run"], index["checksum"], strict=True):
         values.append(score(Path(root) / run, tail))
         require_indexed(Path(root) / run, indexed_checksum)
-    return index.assign(setting=setting(index), value=values)
+    score_of(index, root)
+    return index.assign(setting=setting(index), value=with_diverged_last(values, index, root))
+
+
+def gain(folder: Path, baseline: Path, tail: float) -> float:
+    """Return by how much a run's final score is better than another's, by the rule of ``with_diverged_last``."""
+    pair = pd.DataFrame({"run": [folder, baseline], "seed": 0})
+    own, other = with_diverged_last([score(each, tail) for each in (folder, baseline)], pair, Path())
+    return own - other if read_objective(folder).score.higher_is_better else other - own
 
 
 def finals(index: pd.DataFrame, root: Path, tail: float, names: Sequence[str] = ("train", "test")) -> pd.DataFrame:
@@ -244,8 +286,8 @@ def finals(index: pd.DataFrame, root: Path, tail: float, names: Sequence[str] = 
         names: The metrics, as keys of ``FINALS``.
 
     Returns:
-        A table with the columns setting, method, seed, metric, value and diverged. Accuracies are in %. A metric that a
-            run did not record has no row.
+        A table with the columns setting, method, seed, metric, value and diverged. A metric that a run did not record
+            has no row. The value of ``test`` is that of ``scores``.
     """
 
     def of_run(folder: Path) -> pd.DataFrame:
@@ -253,12 +295,15 @@ def finals(index: pd.DataFrame, root: Path, tail: float, names: Sequence[str] = 
         values = [area(c) if name == AREA else last_value(c, tail) for name, c in curves.items()]
         return pd.DataFrame({"metric": list(curves), "value": values, "diverged": diverged(folder)})
 
-    return collect(index, root, of_run)
+    table = collect(index, root, of_run)
+    if (is_test := table["metric"] == "test").sum() == len(index):
+        table.loc[is_test, "value"] = with_diverged_last(table.loc[is_test, "value"].tolist(), index, root)
+    return table
 
 
 def mean_accuracy(index: pd.DataFrame, root: Path) -> pd.DataFrame:
-    """Average the accuracy over seeds, with the columns setting, method, round (ascending) and value (%)."""
-    by_round = over_time(index, root, "accuracy").groupby(["setting", "method", "round"], sort=False)
+    """Average the score over seeds, with the columns setting, method, round (ascending) and value."""
+    by_round = over_time(index, root, SCORE).groupby(["setting", "method", "round"], sort=False)
     return by_round["value"].mean().reset_index()
 
 

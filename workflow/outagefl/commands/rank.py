@@ -63,7 +63,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--clients", type=_several, metavar="N", help="the number of clients, each following a device; default: 50")
     add("--rounds", type=_several, metavar="N", help="the number of rounds; default: one for each slot of the trace")
     add("--seeds", type=_several, metavar="N", help="the number of paired runs of each tuned rule; default: 12")
-    add("--target", type=positive, metavar="PERCENT", help="the accuracy to reach; default: 0.9 times the best")
+    add("--target", type=positive, metavar="SCORE", help="the score to reach; default: a tenth worse than the best")
     add("--changes", type=Path, metavar="FILE", help="a YAML file that overrides study keys, such as the search space")
     add("--name", help="write to results/rank-NAME; default: derived from the trace's file name")
     add("--device", choices=["auto", "cpu", "cuda"], help="where to train")

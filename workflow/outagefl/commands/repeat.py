@@ -3,7 +3,7 @@
 The run may come from results/ or from `outagefl record`. Its data are downloaded unless --local gives them. For a run
 of your own study, give the study's folder too, as in `outagefl repeat RUN --study ./mine`. A tuned run is repeated with
 the values that were chosen for it. After Ctrl-C, the same command continues from a checkpoint. The exit status is 1 if
-the final accuracies differ by more than the tolerance.
+the final scores differ by more than the tolerance.
 """
 
 import argparse
@@ -30,8 +30,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("run", type=Path, metavar="RUN", help="the run's folder, such as recorded/runs/sfg/<name>")
     what = "the folder for repetitions and their inputs; default: %(default)s"
     parser.add_argument("--output", type=Path, default=Path("repeated"), help=what)
-    what = "the largest difference in final accuracy that counts as agreement; default: %(default)s"
-    parser.add_argument("--tolerance", type=float, default=1.0, metavar="POINTS", help=what)
+    what = "the largest difference in final score that agrees; default: 1 point, or 1 % of a score with another unit"
+    parser.add_argument("--tolerance", type=float, metavar="POINTS", help=what)
     add_config(parser)
 
 
@@ -39,8 +39,8 @@ def execute(arguments: argparse.Namespace) -> int:
     """Repeat the run and print the comparison."""
     folder = arguments.run.parent if arguments.run.is_file() else arguments.run
     output = arguments.output
-    if not 0 <= arguments.tolerance < math.inf:
-        raise ConfigError(f"--tolerance: {arguments.tolerance} (expected: points of accuracy, 0 or more)")
+    if arguments.tolerance is not None and not 0 <= arguments.tolerance < math.inf:
+        raise ConfigError(f"--tolerance: {arguments.tolerance} (expected: a difference in score, 0 or more)")
     # In a folder of results, the stored run could pass for its own repetition.
     if (output / "provenance").exists() or folder.resolve().is_relative_to(output.resolve()):
         raise ConfigError(f"--output: {output} (expected: a folder of its own, such as repeated)")

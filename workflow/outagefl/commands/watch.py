@@ -1,4 +1,4 @@
-"""Show the accuracy of running and finished runs in TensorBoard, until you press Ctrl-C.
+"""Show the score of running and finished runs in TensorBoard, until you press Ctrl-C.
 
 The page is reachable only from this machine. The command only reads the logs and metrics in results/, so the training
 itself may run elsewhere.
@@ -18,9 +18,10 @@ from outagefl.commands.common.arguments import RESULTS
 from outagefl.commands.common.signals import sigterm_as_interrupt
 from outagefl.errors import OutageflError
 from outagefl.execution.cache.plan import is_finished
-from outagefl.execution.orchestration.job_log import training_progress
+from outagefl.execution.orchestration.job_log import training_scores
+from outagefl.simulation.metric_info import SCORE, read_objective
 
-TAG = "accuracy in %"
+TAG = "accuracy in %"  # of runs with the default score
 SECONDS = 5  # from one look at the results to the next
 
 
@@ -53,8 +54,13 @@ def execute(arguments: argparse.Namespace) -> int:
             server.wait()
 
 
+def _tag(score: str, unit: str) -> str:
+    """Return the title of a chart. Runs with different scores get different charts."""
+    return f"{score} in {unit}" if unit else score
+
+
 class Curves:
-    """The accuracy of every run, in files for TensorBoard."""
+    """The score of every run, in files for TensorBoard."""
 
     def __init__(self, folder: Path) -> None:
         from torch.utils.tensorboard import SummaryWriter  # noqa: PLC0415 (torch takes seconds)
@@ -65,14 +71,15 @@ class Curves:
         self._finished: set[Path] = set()
 
     def update(self) -> None:
-        """Add what is new. A run in training has a lock, and its log has an accuracy every few seconds."""
+        """Add what is new. A run in training has a lock, and its log has a score every few seconds."""
         in_training = {lock.stem for lock in RESULTS.glob(".locks/*.lock")}
         for log in RESULTS.glob("logs/train/*.log") if in_training else ():
-            for name, round_, _, accuracy in training_progress(log.read_text(encoding="utf-8", errors="replace")):
+            text = log.read_text(encoding="utf-8", errors="replace")
+            for name, round_, score, unit, value in training_scores(text):
                 if name in in_training and round_ > self._written.get(name, 0):
                     if name not in self._writers:
                         self._writers[name] = self._writer_class(self._folder / name)
-                    self._writers[name].add_scalar(TAG, 100 * accuracy, round_)
+                    self._writers[name].add_scalar(_tag(score, unit), value, round_)
                     self._written[name] = round_
         for writer in self._writers.values():
             writer.flush()
@@ -80,7 +87,8 @@ class Curves:
             if is_finished(run):
                 if run.name in self._writers:
                     self._writers.pop(run.name).close()
+                metric = read_objective(run).score
                 with self._writer_class(self._folder / run.name, purge_step=0) as writer:  # in place of what was there
-                    for point in curve(run, "accuracy").itertuples():
-                        writer.add_scalar(TAG, point.value, point.round)
+                    for point in curve(run, SCORE).itertuples():
+                        writer.add_scalar(_tag(metric.name, metric.unit), point.value, point.round)
                 self._finished.add(run)

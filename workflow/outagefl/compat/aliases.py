@@ -172,6 +172,10 @@ MOVED = {
     **_moved("analysis.claims", "compat.claims", "by_protocol contrasts select_runs"),
     **_moved("analysis.writers", "compat.constants", "SYMBOLS NAMES"),
     "analysis.report.sections.NUMBERS": "compat.constants.NUMBERS",
+    "analysis.claims.calibration_table.FINAL_ACCURACIES": "compat.constants.FINAL_ACCURACIES",
+    "analysis.claims.registry.PERCENT_MEASURES": "compat.constants.PERCENT_MEASURES",
+    "analysis.tables.fleet.CLIENT_ACCURACIES": "compat.constants.CLIENT_ACCURACIES",
+    "study.formats.study.Percentage": "compat.constants.Percentage",
     # fff6f82
     "analysis.answers": "analysis.claims.answers",
     "analysis.answers.basis": "analysis.claims.answers.describe_basis",

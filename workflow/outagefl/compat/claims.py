@@ -12,7 +12,7 @@ from outagefl.study.formats.claim import EFFECT, WINS, Claim
 
 Row = dict[str, Any]
 
-ACCURACY = Claim(None, "").measure
+ACCURACY = {"kind": "final", "metric": "accuracy"}
 P_VALUES = ("p", "p_against")
 SIZED = (EFFECT, WINS)
 
@@ -23,7 +23,7 @@ def _typed(claim: Mapping[str, Any]) -> Claim:
 
 def measured(claim: Mapping[str, Any]) -> dict[str, Any]:
     """``Claim.measure``."""
-    return dict(_typed(claim).measure)
+    return dict(claim.get("measure", ACCURACY))
 
 
 def named_methods(statistic: Mapping[str, Any]) -> list[str]:

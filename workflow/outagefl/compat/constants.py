@@ -1,17 +1,28 @@
-"""Constants of a1b42fe that the library no longer uses."""
+"""Constants of earlier releases that the library no longer uses."""
 
 import logging
 from collections.abc import Callable, Iterator
+from typing import Annotated
+
+from pydantic import Field
 
 log = logging.getLogger("outagefl.simulation.training.stacked")
 Entries = Iterator[tuple[str, Callable[[], bytes]]]
+Percentage = Annotated[float, Field(ge=0, le=100, description="a number from 0 to 100")]
 
 ADDRESSED = ("results/runs/", "results/inputs/", "results/choices/")
+CLIENT_ACCURACIES = {
+    "worst_tenth_accuracy": "accuracy of the worst tenth of clients",
+    "rarely_online_accuracy": "accuracy of the quarter least online",
+    "often_online_accuracy": "accuracy of the quarter most online",
+}
+FINAL_ACCURACIES = {"test": "final test accuracy (%)", "train": "final training accuracy (%)"}
 HALVING = ("cnn", "residual_cnn")
 HEADINGS = ("Paper", "Does it hold?", "Does its idea help?", "Tested on")
 NUMBERS_AT_ONCE = 1 << 21
 OF_WINDOWS = ("Thumbs.db", "desktop.ini")
 OTHER_RESULTS = "docs/evidence/"
+PERCENT_MEASURES = ("accuracy_at", "wasted_share")
 START_SECONDS = 1.5
 TERMINATED = "outagefl: interrupted by SIGTERM"
 NUMBERS = ("expected", "computed", "low", "high")  # columns of findings

@@ -1,4 +1,4 @@
-"""A deterministic pattern search for the hyperparameters with the highest validation accuracy.
+"""A deterministic pattern search for the hyperparameters with the best validation score.
 
 Each key has an ordered list of possible values, its axis (``study.ranges`` makes them). The search scans the first
 range of every axis. It then tries the neighbours of the best trial, along each axis and along the diagonals of each
@@ -8,21 +8,25 @@ The order of trials does not depend on the budget, so a larger budget continues 
 the simulation because the values that it chooses change what is trained.
 """
 
+import math
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from itertools import combinations
 from typing import Any
 
+from outagefl.simulation.metric_info import MetricInfo
+
 Trial = dict[str, Any]  # dotted key → value
 Point = tuple[int, ...]  # an index into each axis, or a direction in these indexes
-# Returns the validation accuracy of each trial in %, or None for a trial that diverged with every seed.
+# Returns the validation score of each trial, with the sign that makes higher better, or None for one that diverged.
 Objective = Callable[[list[Trial]], Sequence[float | None]]
 
 FIRST_KEY = "training.learning_rate"  # scanned first, because no other key matters until the clients learn
 SCAN_STRIDE = 3  # steps between the trials of a scan
 # Far from a good rate nothing is learned, and noise forms false peaks. Scans widen until scores differ by this much.
-CONTRAST = 10.0
+CONTRAST = 10.0  # points
+RELATIVE_CONTRAST = 0.1  # of the largest score, for scores that are not in %
 # Steps from the best trial at which a direction is tried while the trials tie. After the last one it counts as flat.
 DISTANCES = (1, 3, 7)
 
@@ -70,17 +74,24 @@ class Result:
     open_keys: dict[str, str]
 
 
-def search(axes: Mapping[str, Axis], objective: Objective, budget: int, tolerance: float) -> Result:
+def search(
+    axes: Mapping[str, Axis],
+    objective: Objective,
+    budget: int,
+    tolerance: float,
+    metric: Callable[[], MetricInfo] = MetricInfo,
+) -> Result:
     """Search for the best trial.
 
     Args:
         axes: The possible values of each dotted key.
         objective: Scores a batch of trials. It gets no trial twice.
         budget: The largest number of trials.
-        tolerance: Trials whose scores differ by at most this many points are tied, and the earlier one is kept.
+        tolerance: Trials whose scores differ by at most this much are tied, and the earlier one is kept.
+        metric: Returns what the scores are. It is not called before the first trial, whose runs record that.
 
     """
-    state = _PatternSearch(axes, objective, budget, tolerance)
+    state = _PatternSearch(axes, objective, budget, tolerance, metric)
     with suppress(_BudgetSpentError):
         state.scan()
         state.widen()
@@ -95,12 +106,20 @@ class _BudgetSpentError(Exception):
 class _PatternSearch:
     """The trials so far, and the phases that add to them."""
 
-    def __init__(self, axes: Mapping[str, Axis], objective: Objective, budget: int, tolerance: float) -> None:
+    def __init__(
+        self,
+        axes: Mapping[str, Axis],
+        objective: Objective,
+        budget: int,
+        tolerance: float,
+        metric: Callable[[], MetricInfo],
+    ) -> None:
         self.keys = sorted(axes, key=lambda key: (key != FIRST_KEY, key.startswith("rule."), key))
         self.axes = [axes[key] for key in self.keys]
         self.objective = objective
         self.budget = budget
         self.tolerance = tolerance
+        self.metric = metric
         self.scores: dict[Point, float] = {}
         self.diverged: set[Point] = set()
         self.best: Point = tuple(axis.start for axis in self.axes)
@@ -121,8 +140,7 @@ class _PatternSearch:
         for number, axis in enumerate(self.axes):
             last = len(axis.values) - 1
             for steps in range(SCAN_STRIDE, max(axis.low, last - axis.high) + SCAN_STRIDE, SCAN_STRIDE):
-                scores = [score for point, score in self.scores.items() if point not in self.diverged]
-                if scores and max(scores) - min(scores) >= CONTRAST:
+                if self._has_contrast():
                     return
                 indexes = (max(axis.low - steps, 0), min(axis.high + steps, last))
                 self._evaluate(self._with(number, index) for index in indexes)
@@ -162,7 +180,7 @@ class _PatternSearch:
         if affordable := new[: self.budget - len(self.scores)]:
             scores = self.objective([self._trial(point) for point in affordable])
             for point, score in zip(affordable, scores, strict=True):
-                self.scores[point] = 0.0 if score is None else score
+                self.scores[point] = self._worst_score() if score is None else score
                 if score is None:
                     self.diverged.add(point)
             leader = max(affordable, key=self.scores.__getitem__)
@@ -170,6 +188,21 @@ class _PatternSearch:
                 self.best = leader
         if len(affordable) < len(new):
             raise _BudgetSpentError
+
+    def _has_contrast(self) -> bool:
+        """Whether the trials differ enough to show that some of them learn."""
+        scores = [score for point, score in self.scores.items() if point not in self.diverged]
+        if not scores:
+            return False
+        needed = CONTRAST if self.metric().is_percent else RELATIVE_CONTRAST * max(map(abs, scores))
+        return max(scores) - min(scores) >= needed
+
+    def _worst_score(self) -> float:
+        """The score of a diverged trial."""
+        metric = self.metric()
+        if not metric.counts_hits:
+            return -math.inf
+        return 0.0 if metric.higher_is_better else -100.0
 
     def _missing_neighbours(self) -> Iterator[list[Point]]:
         """Batches of trials that are needed to enclose the best one, a batch for each line through it."""

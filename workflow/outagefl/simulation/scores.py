@@ -18,6 +18,7 @@ import pyarrow.parquet as pq
 from outagefl.errors import DataError
 from outagefl.files import wait_for_file, write_json
 from outagefl.simulation.engines.common import MEAN
+from outagefl.simulation.metric_info import SCORE, MetricInfo, read_objective
 
 
 class Candidate(TypedDict):
@@ -41,10 +42,13 @@ class Choice(TypedDict):
 
 
 def metrics(folder: Path, names: Sequence[str], *, mean: bool) -> pd.DataFrame:
-    """Some metrics of one run: round, time (virtual seconds), client, metric, value (accuracies in %).
+    """Some metrics of one run: round, time (virtual seconds), client, metric, value.
+
+    Metrics with the unit % are in %. In a name, ``score`` stands for the run's score, as in ``train_score``.
 
     ``mean``: the mean over clients, else the single clients. Raises DataError for what is missing or damaged.
     """
+    names = list(map(read_objective(folder).recorded_name, names))
     rows = means(folder) if mean else _read_rows(folder, pc.field("client") != MEAN)
     if absent := [name for name in names if not (rows["metric"] == name).any()]:
         whose = "all" if mean else "single"
@@ -73,7 +77,8 @@ def _read_rows(folder: Path, wanted: pc.Expression) -> pd.DataFrame:
         raise DataError(
             f"{path}: not readable as the metrics of a run ({why}); delete {folder} and run Snakemake again"
         ) from None
-    frame["value"] *= np.where(pc.ends_with(names, "accuracy"), 100, 1)
+    in_percent = list(filter(read_objective(folder).is_percent, pc.unique(names).to_pylist()))
+    frame["value"] *= np.where(pc.is_in(names, pa.array(in_percent, pa.string())), 100, 1)
     return frame
 
 
@@ -95,26 +100,44 @@ def final(rounds: np.ndarray, values: np.ndarray, tail: float) -> float:
 
 
 def score(folder: Path, tail: float) -> float:
-    """A run's final mean accuracy over clients, in %; DataError naming the run where it is not a finite number."""
-    frame = metrics(folder, ["accuracy"], mean=True)
+    """Return a run's final score, as the mean over clients. Raise DataError if it is not a finite number."""
+    frame = metrics(folder, [SCORE], mean=True)
     value = final(frame["round"].to_numpy(), frame["value"].to_numpy(), tail)
     if not np.isfinite(value):
-        raise DataError(f"{folder / 'metrics.parquet'}: final accuracy is {value}, expected a finite number")
+        name = read_objective(folder).score.name
+        raise DataError(f"{folder / 'metrics.parquet'}: final {name} is {value}, expected a finite number")
     return value
 
 
-def best_mean(runs: Sequence[Path], candidates: Sequence[float], tail: float) -> Choice:
-    """Choose the candidate with the highest mean score (in %) over the seeds, of equals the smallest.
+def merit(mean: float, metric: MetricInfo) -> float:
+    """Return the number that tuning maximises, given a trial's mean score.
 
-    This is our choice: the article is silent. ``runs``: their folders, candidates slowest and seeds fastest. Returns
-    ``value``, the chosen one, and ``candidates``: of each its value, mean and scores, one a seed.
+    It is rounded, so that trials with equal scores tie in whatever order these were summed. Accuracies are not, because
+    cached choices were made without rounding.
+    """
+    return mean if metric == MetricInfo() else float(f"{metric.sign * mean:.12g}")
+
+
+def best_mean(runs: Sequence[Path], candidates: Sequence[float], tail: float) -> Choice:
+    """Choose the candidate with the best mean score over the seeds. Ties go to the smallest.
+
+    Unless the score ``counts_hits``, a candidate with a diverged run ranks below all that have none.
+
+    Args:
+        runs: Run folders, ordered by candidate and then by seed.
+        candidates: The values that were tried.
+        tail: The share of last rounds over which a score is averaged or, above 1, their number.
     """
     scores = np.array([score(run, tail) for run in runs]).reshape(len(candidates), -1)
     tried: list[Candidate] = [
         {"value": value, "mean": float(of_value.mean()), "scores": of_value.tolist()}
         for value, of_value in zip(candidates, scores, strict=True)
     ]
-    best = max(tried, key=lambda candidate: (candidate["mean"], -candidate["value"]))
+    metric = read_objective(runs[0]).score
+    if not metric.counts_hits:
+        for candidate, of_seeds in zip(tried, np.reshape([diverged(run) for run in runs], scores.shape), strict=True):
+            candidate["diverged"] = bool(of_seeds.any())
+    best = max(tried, key=lambda each: (not each.get("diverged"), merit(each["mean"], metric), -each["value"]))
     return {"value": best["value"], "candidates": tried}
 
 

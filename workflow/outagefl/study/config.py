@@ -27,6 +27,7 @@ from outagefl.study.catalog_layers import SOURCES, read_catalog
 from outagefl.study.defaults import move_styles_out_of_methods, with_defaults
 from outagefl.study.folders import StudyLocator, is_study, replace_paths_by_names
 from outagefl.study.formats.main import Config, Scale
+from outagefl.study.margins import without_stale_margin
 from outagefl.study.validation import limits, sizes
 from outagefl.study.validation.checks import check
 from outagefl.study.validation.coercion import NO_LIST_OF_ONE, as_list, coerce, coerce_study, takes_text_only
@@ -222,7 +223,7 @@ def load(
         study = complete(read_yaml(study_file), str(study_file))
         calibration = study.get("calibration")
         if own := locator.own_scale(name, main.scale):
-            study = complete(merge(study, read_yaml(own, may_be_empty=True), str(own)), str(own))
+            study = complete(_with_layer(study, read_yaml(own, may_be_empty=True), str(own)), str(own))
         for place, overlays in layers:
             if name in overlays:  # validate after each layer, so that an error names the layer that caused it
                 overlay = overlays[name]
@@ -232,7 +233,7 @@ def load(
                     and not packaged.is_packaged(study_file)
                 ):
                     overlay = _for_own_copy(overlay, study)
-                study = complete(merge(study, overlay, f"{place}: {name}"), f"{place}: {name}")
+                study = complete(_with_layer(study, overlay, f"{place}: {name}"), f"{place}: {name}")
         if study.get("calibration") != calibration:  # tolerances must be fixed before the results are known
             raise ConfigError(
                 f"{name}.calibration: a scale or an override changes it to {study.get('calibration')}; "
@@ -245,6 +246,10 @@ def load(
     runs = sum(map(sizes.count_runs, resolved["study_settings"].values()))
     limits.RUNS.require(runs, "config: studies", " + ".join(main.studies))
     return resolved
+
+
+def _with_layer(study: Mapping[str, Any], layer: Mapping[str, Any], where: str) -> dict[str, Any]:
+    return without_stale_margin(study, merge(study, layer, where), layer)
 
 
 def _for_own_copy(overlay: Mapping[str, Any], study: Mapping[str, Any]) -> dict[str, Any]:

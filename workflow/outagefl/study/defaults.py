@@ -5,7 +5,8 @@ from typing import Any
 
 from pydantic import BaseModel
 
-from outagefl.study.formats.study import TAIL, Study, StudyAnalysis, Style
+from outagefl.study.formats.study import TAIL, Study, Style
+from outagefl.study.margins import DEFAULT_MARGIN, MARGIN, has_only_percent
 from outagefl.study.spec import RUNS, StudyDefault
 
 
@@ -13,7 +14,8 @@ def with_defaults(study: Mapping[str, Any]) -> dict[str, Any]:
     """Return a copy of a validated study with defaults for the seeds, the analysis and the fields of runs."""
     analysis = dict(study.get("analysis", {}))
     analysis.setdefault("baseline", next(iter(study["methods"])))
-    analysis.setdefault("equivalence_margin", StudyAnalysis.model_fields["equivalence_margin"].default)
+    if has_only_percent(study):
+        analysis.setdefault(MARGIN, DEFAULT_MARGIN)
     analysis.setdefault("score", "test accuracy")
     if "last_rounds" not in analysis:
         analysis.setdefault("tail", TAIL)

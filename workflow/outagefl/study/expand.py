@@ -19,6 +19,7 @@ from outagefl.study import tuning, unpublished
 from outagefl.study.config import load, merge, parse_scalars
 from outagefl.study.formats.tune import Tune
 from outagefl.study.lookup import get_dotted
+from outagefl.study.margins import DEFAULT_MARGIN, MARGIN, is_in_percent
 from outagefl.study.resolve import (
     COMPONENTS,
     NESTED,
@@ -164,6 +165,9 @@ def _variants(
         yield {tuning.FACTOR: tuning.UNTUNED}, specs
     analysis = _with_tail(cell.study["analysis"]) | _with_tail(declared.get("analysis", {}))
     plain = {name: with_value(spec, {}) for name, spec in specs.items()}  # a run can wait for only one choice
+    if "tolerance" not in declared["tune"] and not all(is_in_percent(spec.get("objective")) for spec in specs.values()):
+        # The default tolerance is half the default margin, and keeps that ratio in another unit.
+        tune = tune.model_copy(update={"tolerance": analysis.get(MARGIN, DEFAULT_MARGIN) / 2})
     yield {tuning.FACTOR: tuning.TUNED}, tuning.tuned_specs(tune, plain, analysis["tail"], where)
 
 
@@ -297,6 +301,7 @@ def analysis_of(study: str, settings: StudyContent, experiment: str) -> dict[str
     """
     declared = settings["experiments"][experiment]
     analysis = _with_tail(settings["analysis"]) | _with_tail(declared.get("analysis", {}))
+    analysis.setdefault(MARGIN, DEFAULT_MARGIN)  # planning has refused this default for a score that is not in %
     if isinstance(analysis["baseline"], str):
         analysis["baseline"] = [analysis["baseline"]]
     where = f"studies.{study}.experiments.{experiment}"

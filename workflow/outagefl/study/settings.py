@@ -63,7 +63,7 @@ class ExperimentAnalysis(Analysis):
     Attributes:
         baseline: The methods that every other method is compared with.
         tail: The last rounds that a score is averaged over: a share of all rounds up to 1, a number of rounds above 1.
-        equivalence_margin: The largest difference that counts as none, in percentage points.
+        equivalence_margin: The largest difference that counts as none, in the score's unit.
     """
 
     baseline: list[str]

@@ -17,6 +17,7 @@ from outagefl.analysis.claims.fidelity import has_same_length, has_same_scenario
 from outagefl.analysis.claims.selection import Experiment
 from outagefl.analysis.claims.verdicts import CALIBRATED, MISSED, NOTHING_PUBLISHED
 from outagefl.analysis.published import published_for, read_published
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.stats.effects import Seeds
 from outagefl.analysis.styles import label
 from outagefl.study import tuning
@@ -24,7 +25,7 @@ from outagefl.study.expand import ExperimentRun, canonical_json
 from outagefl.study.formats.claim import PROTOCOL, Claim
 from outagefl.study.formats.study import Calibration
 
-ROUNDS = "rounds"  # the metric of a published "first round at an accuracy"
+ROUNDS = "rounds"  # the metric of a published "first round at a target"
 NAMED_VALUES = 3  # how many values a claim's row names; calibration.csv lists all of them
 
 Levels = tuple[tuple[str, str], ...]  # the factors of a setting, each with its level
@@ -37,8 +38,8 @@ class Comparison:
     Attributes:
         setting: The setting's name, for readers.
         method: The method's name in the study.
-        metric: ``test`` or ``train`` for a final accuracy in %, ``rounds`` for the first round at ``target``.
-        target: The accuracy in % that ``rounds`` refers to, otherwise NaN.
+        metric: ``test`` or ``train`` for a final score, ``rounds`` for the first round at ``target``.
+        target: The score that ``rounds`` refers to, otherwise NaN.
         published: The paper's value.
         ours: Our value, from the mean over seeds. NaN if the runs stand in for the paper's with another data set or
             network, so that no published value describes them.
@@ -47,6 +48,7 @@ class Comparison:
         levels: The setting's levels, without that of tuning.
         is_tuned: Whether the runs had tuned hyperparameters.
         task: Data set, network and protocol. Other experiments with the same task share a failed calibration.
+        score: What the runs are scored by.
     """
 
     setting: str
@@ -60,6 +62,7 @@ class Comparison:
     levels: Levels
     is_tuned: bool
     task: str
+    score: Score = ACCURACY
 
     def describe(self) -> str:
         """Describe both values in one phrase: ``SWIFT (packet loss = 0.5) 68.1 %, published 67.3 %``."""
@@ -69,9 +72,10 @@ class Comparison:
         if self.metric == ROUNDS:
             ours = format_round(self.ours, prefix="round ")
             published = format_round(self.published, prefix="round ")
-            return f"{name} first at {self.target:g} %: {ours}, published {published}"
+            return f"{name} first at {self.score.amount(self.target)}: {ours}, published {published}"
         on_training_data = " on training data" if self.metric == "train" else ""
-        return f"{name} {self.ours:.1f} %{on_training_data}, published {self.published:.1f} %"
+        ours, published = self.score.amount(self.ours, 1), self.score.amount(self.published, 1)
+        return f"{name} {ours}{on_training_data}, published {published}"
 
 
 @dataclass(frozen=True)
@@ -92,14 +96,16 @@ class Measured:
     """What our seeds of one method have reached in one setting.
 
     Attributes:
-        finals: The final accuracies of the seeds in %, under ``test`` and ``train``.
-        curve: The mean test accuracy in % (``value``) by ``round``.
+        finals: The final scores of the seeds, under ``test`` and ``train``.
+        curve: The mean test score (``value``) by ``round``.
         is_complete: Whether the runs are as long as the paper's.
+        score: What the runs are scored by.
     """
 
     finals: Mapping[str, Seeds]
     curve: pd.DataFrame
     is_complete: bool
+    score: Score = ACCURACY
 
     def against(self, entry: Mapping[Hashable, Any], tolerance: Calibration) -> tuple[float, bool] | None:
         """Return our value for a row of published values and whether the two agree, or None if the runs cannot say."""
@@ -111,8 +117,10 @@ class Measured:
         if entry["mean"] <= 0:
             return None
         target = entry["target"]
-        passed = matches_published_round(self.curve, target, entry["mean"], tolerance, is_complete=self.is_complete)
-        return None if passed is None else (runs.first_round(self.curve, target), passed)
+        passed = matches_published_round(
+            self.curve, target, entry["mean"], tolerance, is_complete=self.is_complete, score=self.score
+        )
+        return None if passed is None else (runs.first_round(self.curve, target, self.score), passed)
 
 
 @dataclass(frozen=True)
@@ -175,6 +183,7 @@ def _compare_method(experiment: Experiment, rows: pd.DataFrame, published: pd.Da
             levels=levels,
             is_tuned=is_tuned,
             task=_task(experiment, first),
+            score=experiment.score,
         )
 
     applicable = _published_for(ours, published)
@@ -186,6 +195,7 @@ def _compare_method(experiment: Experiment, rows: pd.DataFrame, published: pd.Da
         {str(metric): values.to_numpy() for metric, values in finals},
         runs.mean_accuracy(rows, experiment.root),
         is_complete,
+        experiment.score,
     )
     for entry in applicable:
         # Tuning for the final accuracy may change the early speed.
@@ -194,30 +204,40 @@ def _compare_method(experiment: Experiment, rows: pd.DataFrame, published: pd.Da
 
 
 def matches_published_round(
-    curve: pd.DataFrame, target: float, published_round: float, tolerance: Calibration, *, is_complete: bool
+    curve: pd.DataFrame,
+    target: float,
+    published_round: float,
+    tolerance: Calibration,
+    *,
+    is_complete: bool,
+    score: Score = ACCURACY,
 ) -> bool | None:
-    """Check whether a curve agrees with a published "first round at an accuracy", within the tolerance on both axes.
+    """Check whether a curve agrees with a published "first round at a target", within the tolerance on both axes.
 
-    A steep curve is uncertain in its accuracy, and a flat one in its round, so both tolerances apply at once.
+    A steep curve is uncertain in its score, and a flat one in its round, so both tolerances apply at once.
 
     Args:
-        curve: The mean test accuracy in % (``value``) by ``round``.
-        target: The accuracy in %.
+        curve: The mean test score (``value``) by ``round``.
+        target: The score to reach.
         published_round: The first round at which the paper's curve reaches the target. Infinite if it never does.
         tolerance: The study's tolerances.
         is_complete: Whether the curve is as long as the paper's.
+        score: What the curve shows.
 
     Returns:
         Whether the curve agrees, or None if it ends too early to decide.
     """
-    if runs.first_round(curve, target + tolerance.points) < published_round / tolerance.round_factor:
+    if (
+        runs.first_round(curve, target + score.sign * tolerance.points, score)
+        < published_round / tolerance.round_factor
+    ):
         return False
     if math.isinf(published_round):
         return True if is_complete else None
     # The deadline is an evaluated round, so that sparse evaluations do not count against a run.
     rounds = curve["round"].to_numpy()
     deadlines = rounds[rounds >= published_round * tolerance.round_factor]
-    reached = runs.first_round(curve, target - tolerance.points)
+    reached = runs.first_round(curve, target - score.sign * tolerance.points, score)
     if len(deadlines):
         return bool(reached <= deadlines.min())
     if math.isfinite(reached):
@@ -314,7 +334,8 @@ def summarise(comparisons: Sequence[Comparison], tolerance: Calibration) -> Outc
         phrases[NAMED_VALUES:] = [f"and {len(more)} more"]
     has_rounds = any(each.metric == ROUNDS for each in shown[:NAMED_VALUES])
     in_rounds = f" and a factor of {tolerance.round_factor:g} in rounds" if has_rounds else ""
-    phrases.append(f"tolerance {tolerance.points:g} points{in_rounds}")
+    score = comparisons[0].score if comparisons else ACCURACY
+    phrases.append(f"tolerance {score.gain_amount(tolerance.points)}{in_rounds}")
     return Outcome(MISSED if missed else CALIBRATED, "; ".join(phrases))
 
 
@@ -348,7 +369,7 @@ def _for_tuning(comparisons: Sequence[Comparison], is_tuned: bool) -> list[Compa
         untuned = [each for each in group if not each.is_tuned]
         tuned = [each for each in group if each.is_tuned and is_tuned]
         only_tuned_pass = all(each.passed for each in tuned) and not all(each.passed for each in untuned)
-        falls_short = any(not each.passed and each.ours < each.published for each in tuned)
+        falls_short = any(not each.passed and each.score.sign * (each.ours - each.published) < 0 for each in tuned)
         chosen += tuned if tuned and (only_tuned_pass or falls_short or not untuned) else untuned
     return chosen
 

@@ -9,12 +9,14 @@ import pandas as pd
 
 from outagefl.analysis.claims.calibration import ROUNDS, Comparison, format_round
 from outagefl.analysis.runs import read_table
+from outagefl.analysis.score import COLUMNS as SCORE_COLUMNS
+from outagefl.analysis.score import Score
 from outagefl.analysis.styles import label
 from outagefl.study.tuning import TUNED
 
 TEXTS = ("experiment", "setting", "method", "hyperparameters", "metric")
 COLUMNS = [*TEXTS, "target", "published", "ours", "seeds", "passed"]
-FINAL_ACCURACIES = {"test": "final test accuracy (%)", "train": "final training accuracy (%)"}
+FINALS = {"test": "final test", "train": "final training"}
 
 
 def to_table(comparisons: Mapping[str, Sequence[Comparison]]) -> pd.DataFrame:
@@ -24,12 +26,13 @@ def to_table(comparisons: Mapping[str, Sequence[Comparison]]) -> pd.DataFrame:
         comparisons: Maps ``<study>/<experiment>`` to the result of ``calibration.compare``.
     """
     rows = [
-        {**vars(each), "experiment": name, "hyperparameters": TUNED if each.is_tuned else ""}
+        {**vars(each), "experiment": name, "hyperparameters": TUNED if each.is_tuned else "", **each.score.columns}
         for name, of_experiment in comparisons.items()
         for each in of_experiment
         if not math.isnan(each.ours)
     ]
-    return pd.DataFrame(rows, columns=COLUMNS)
+    of_scores = [column for column in SCORE_COLUMNS if any(column in row for row in rows)]
+    return pd.DataFrame(rows, columns=[*COLUMNS, *of_scores])
 
 
 def page_rows(path: Path) -> list[dict[str, Any]]:
@@ -38,12 +41,18 @@ def page_rows(path: Path) -> list[dict[str, Any]]:
     rows = []
     for row in table.to_dict("records"):
         is_round = row["metric"] == ROUNDS
-        values = {key: format_round(row[key]) if is_round else f"{row[key]:.1f}" for key in ("published", "ours")}
+        score = Score.of_table(pd.DataFrame([row]), "published")
+        value = (
+            f"first round at {score.amount(row['target'])}" if is_round else f"{FINALS[row['metric']]} {score.heading}"
+        )
+        values = {
+            key: format_round(row[key]) if is_round else score.number(row[key], 1) for key in ("published", "ours")
+        }
         rows.append(
             {
                 **{key: row[key] for key in ("experiment", "setting", "seeds", "passed")},
                 "method": label(row["method"]) + (" (tuned)" if row["hyperparameters"] == TUNED else ""),
-                "value": f"first round at {row['target']:g} %" if is_round else FINAL_ACCURACIES[row["metric"]],
+                "value": value,
                 **values,
             }
         )

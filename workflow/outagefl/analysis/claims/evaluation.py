@@ -248,6 +248,7 @@ def _analyse(
         raise InsufficientDataError(f"needs the full setting, but has {fidelity.differences}")
     result = _with_fidelity(result, fidelity)
     result = _check_preconditions(claim, result, experiment, runs, comparisons)
+    claim = experiment.with_margin(claim)
     design = Design.of(claim, experiment.looks or [index["seed"].nunique()])
     parts = [runs[runs["seed"].isin(seeds)] for seeds in design.complete(runs["seed"].tolist())]
     analyses = []
@@ -263,7 +264,7 @@ def _analyse(
 def _contrasts(claim: Claim, experiment: Experiment, runs: pd.DataFrame) -> list[tuple[str, Contrasts]]:
     """Measure the runs and return ``evidence.contrasts``, with NaN where a run ended too early to decide its pair."""
     values = experiment.values(runs, claim.measure)
-    by_level = list(evidence.contrasts(claim, values))
+    by_level = list(evidence.contrasts(claim, values, experiment.sign(claim)))
     kind = claim.measure["kind"]
     if (spent := censoring.SPENT.get(kind)) and not components.added_by("measure", kind):
         bounds = censoring.lower_bounds(values, experiment.values(runs, {"kind": spent}))

@@ -87,12 +87,13 @@ class Evidence:
     comparisons: int
 
 
-def contrasts(claim: Claim, values: pd.DataFrame) -> Iterator[tuple[str, Contrasts]]:
+def contrasts(claim: Claim, values: pd.DataFrame, sign: int = 1) -> Iterator[tuple[str, Contrasts]]:
     """Apply a claim's statistic, separately at each level of the factors in ``claim.each``.
 
     Args:
         claim: The claim.
         values: One measured value per run, in the format that ``stats.effects`` describes.
+        sign: −1 turns the values round, so that lower ones count as larger. A ratio is then inverted.
 
     Yields:
         A suffix that names the level (empty without ``each``), and the contrasts at that level.
@@ -100,6 +101,7 @@ def contrasts(claim: Claim, values: pd.DataFrame) -> Iterator[tuple[str, Contras
     statistic, options = components.load("statistic", claim.statistic)
     if claim.ratio:
         values = values.assign(value=np.log(values["value"]))
+    values = values.assign(value=sign * values["value"])
     if not claim.each:
         yield "", statistic(values, **options)
         return

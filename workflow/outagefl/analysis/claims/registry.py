@@ -9,19 +9,22 @@ from pathlib import Path
 from typing import Any
 
 from outagefl import components, packaged
-from outagefl.analysis.requirements import TOTALS
+from outagefl.analysis.claims.selection import has_score_unit
+from outagefl.analysis.requirements import TOTALS, recordable
+from outagefl.analysis.score import Score
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.errors import ConfigError, require_known
+from outagefl.simulation.metric_info import BY_ACCURACY, SCORE, ObjectiveInfo
 from outagefl.study.claim_files import registries as registries  # noqa: PLC0414 (released under this module)
 from outagefl.study.config import read_study
 from outagefl.study.folders import StudyLocator
 from outagefl.study.formats.claim import ABOUT, AT_LEAST, AT_MOST, EFFECT, POINTS, RATIO, WINS, Claim
 from outagefl.study.formats.study import Study
+from outagefl.study.margins import named_objectives
 from outagefl.study.sequential import interim_seed_counts
 from outagefl.study.settings import ExperimentAnalysis, Settings
 from outagefl.study.styles import styles_of
 from outagefl.study.validation.checks import check
-from outagefl.study.validation.declarations import declared_constant
 
 ClaimEntries = dict[str, dict[str, Any]]  # study → id → the validated entry of a claim, as it is hashed and recorded
 
@@ -33,7 +36,6 @@ MEASURE_UNITS = {  # of the measures whose unit does not depend on a metric
     "bytes_to_accuracy": "MB",
     "total_bytes": "MB",
 }
-PERCENT_MEASURES = ("accuracy_at", "wasted_share")
 
 
 @accepts_mappings(config=Settings)
@@ -138,14 +140,11 @@ def check_claim(claim: Claim, study: Study, scales: Iterable[str], where: str) -
     factors = experiment.factors
     components.check("statistic", claim.statistic, f"{where}.statistic")
     components.check("measure", claim.measure, f"{where}.measure")
-    if "metric" in claim.measure:
-        recorded = declared_constant("engine", study.engine, "METRICS", ())
-        require_known("metric", [claim.measure["metric"]], recorded, f"{where}.measure.metric")
-        if claim.measure["kind"] == "final" and claim.measure["metric"] in TOTALS:
-            raise ConfigError(
-                f"{where}.measure: {claim.measure['metric']!r} is a running total, so its mean over the last rounds is "
-                "not the run's total; expected the kind total_bytes, wasted_share or largest"
-            )
+    if claim.measure["kind"] == "final" and claim.measure.get("metric") in TOTALS:
+        raise ConfigError(
+            f"{where}.measure: {claim.measure['metric']!r} is a running total, so its mean over the last rounds is "
+            "not the run's total; expected the kind total_bytes, wasted_share or largest"
+        )
     require_known(f"method of {claim.experiment}", claim.methods, experiment.methods, f"{where}.statistic")
     _reject_self_comparison(claim, f"{where}.statistic")
     baselines = study.calibration.baselines if study.calibration else []
@@ -158,15 +157,27 @@ def check_claim(claim: Claim, study: Study, scales: Iterable[str], where: str) -
     for levels_of in (claim.required_levels, claim.restrictions):
         for factor, levels in levels_of.items():
             require_known(f"level of {factor}", levels, map(str, factors[factor]), where)
-    if claim.unit != (expected := _expected_unit(claim)):
-        raise ConfigError(f"{where}.unit: {claim.unit!r}, expected {expected!r}")
+    if not any(named_objectives(study.model_dump(exclude_unset=True))):  # otherwise the planned runs tell the objective
+        check_measure(claim, study.engine, BY_ACCURACY, where)
     null = 1 if claim.ratio else 0
-    if claim.says in (AT_LEAST, AT_MOST, ABOUT) and claim.within is None and expected not in POINTS:
-        raise ConfigError(f"{where}: 'within' is missing: only for {' and '.join(POINTS)} the study has a margin")
     if claim.says == EFFECT and claim.published is not None and claim.published <= null:
         raise ConfigError(
             f"{where}.published: {claim.published}, expected more than {null}: an effect is stated upwards"
         )
+
+
+def check_measure(claim: Claim, engine: str, objective: ObjectiveInfo, where: str) -> None:
+    """Raise ConfigError if a claim's metric, target or unit does not suit the runs of an engine with an objective."""
+    if "metric" in claim.measure:
+        require_known("metric", [claim.measure["metric"]], recordable(engine, objective), f"{where}.measure.metric")
+    if "target" in claim.measure:
+        Score.of(objective.score).require_possible(claim.measure["target"], f"{where}.measure.target")
+    if claim.unit != (expected := _expected_unit(claim, objective)):
+        raise ConfigError(f"{where}.unit: {claim.unit!r}, expected {expected!r}")
+    has_margin = expected in POINTS or (not claim.ratio and has_score_unit(claim.measure, objective.score.name))
+    if claim.says in (AT_LEAST, AT_MOST, ABOUT) and claim.within is None and not has_margin:
+        units = " and ".join(POINTS) if objective.score.is_percent else "the score"
+        raise ConfigError(f"{where}: 'within' is missing: only for {units} the study has a margin")
 
 
 def _reject_self_comparison(claim: Claim, where: str) -> None:
@@ -177,7 +188,13 @@ def _reject_self_comparison(claim: Claim, where: str) -> None:
                 raise ConfigError(f"{where}: {name!r} is compared with itself; expected another one")
 
 
-def _expected_unit(claim: Claim) -> str:
+def _unit_of_metric(metric: str, objective: ObjectiveInfo) -> str:
+    """Return the unit of a metric that is not in %. One that has none is stated under its name."""
+    info = None if objective == BY_ACCURACY else objective.metric(metric)
+    return (info.unit or info.name) if info else UNITS.get(metric, metric)
+
+
+def _expected_unit(claim: Claim, objective: ObjectiveInfo) -> str:
     """Return the unit that the published value of a claim must have."""
     measure = claim.measure
     if claim.says == WINS:
@@ -186,9 +203,9 @@ def _expected_unit(claim: Claim) -> str:
         return RATIO
     if any(components.added_by(family, getattr(claim, family)["kind"]) for family in components.OF_CLAIMS):
         return claim.unit  # only its author knows what a plug-in computes
-    metric = measure.get("metric", "")
-    if not metric.endswith("accuracy") and measure["kind"] not in PERCENT_MEASURES:
-        return MEASURE_UNITS.get(measure["kind"]) or UNITS.get(metric, metric)
+    metric = SCORE if measure["kind"] == "accuracy_at" else measure.get("metric", "")
+    if not objective.is_percent(metric) and measure["kind"] != "wasted_share":
+        return MEASURE_UNITS.get(measure["kind"]) or _unit_of_metric(metric, objective)
     if measure["kind"] == "area":
         return "% · s"
     return "%" if claim.statistic["kind"] == "value" and measure["kind"] != "jumps" else "points"

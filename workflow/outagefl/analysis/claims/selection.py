@@ -2,8 +2,8 @@
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
-from functools import cache
+from dataclasses import dataclass, field, replace
+from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
 
@@ -21,13 +21,18 @@ from outagefl.analysis.runs import (
     factors,
     read_record,
     require_indexed,
+    score_of,
+    with_diverged_last,
 )
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.styles import describe_runs
 from outagefl.errors import DataError
+from outagefl.simulation.metric_info import PREFIXES, SCORE, stands_for_score
 from outagefl.study import tuning
 from outagefl.study.expand import ExperimentRun
-from outagefl.study.formats.claim import PROTOCOL, PROTOCOLS, Claim
+from outagefl.study.formats.claim import POINTS, PROTOCOL, PROTOCOLS, WINS, Claim
 from outagefl.study.formats.study import Calibration
+from outagefl.study.margins import DEFAULT_MARGIN
 from outagefl.study.styles import Styles
 
 
@@ -39,7 +44,7 @@ class Experiment:
         index: The runs, from ``runs.read_index``.
         root: The folder that the runs' paths are relative to.
         tail: The share of last rounds over which a final value is averaged or, above 1, their number.
-        margin: The equivalence margin, in percentage points.
+        margin: The equivalence margin, in the score's unit.
         protocol: The protocol of all runs, if the protocol is not a factor.
         looks: The number of seeds at each interim analysis of a headline claim. Other claims are tested only at the
             first. If it is empty, all claims are tested once, with all seeds.
@@ -62,6 +67,24 @@ class Experiment:
     published: str | None = None
     calibration: Calibration = field(default_factory=Calibration)
 
+    @cached_property
+    def score(self) -> Score:
+        """The score of all its runs. A subclass that makes up its values, as simulations of power do, has no runs."""
+        has_runs = "run" in self.index and self.index["run"].any()
+        return score_of(self.index, self.root) if has_runs else ACCURACY
+
+    def sign(self, claim: Claim) -> int:
+        """Return −1 if a claim compares scores of which the lower is better, so that its effects are gains."""
+        return self.score.sign if measures_score(claim.measure) and claim.statistic["kind"] != "value" else 1
+
+    def with_margin(self, claim: Claim) -> Claim:
+        """Return a claim with the margin that applies to it. Without ``within``, one in points takes ``margin``."""
+        if claim.within is not None or claim.ratio or claim.says == WINS or self.score.is_percent:
+            return claim
+        if claim.unit in POINTS:  # of another metric than the score
+            return replace(claim, within=DEFAULT_MARGIN)
+        return replace(claim, within=self.margin) if has_score_unit(claim.measure, self.score.name) else claim
+
     def values(self, runs: pd.DataFrame, measure: Mapping[str, Any]) -> pd.DataFrame:
         """Apply a measure to some runs.
 
@@ -78,6 +101,8 @@ class Experiment:
         name = json.dumps(measure, sort_keys=True)
         folders = zip(runs["run"], runs["checksum"], strict=True)
         values = [_measure(self.root / run, checksum, self.tail, name) for run, checksum in folders]
+        if measures_score(measure):
+            values = with_diverged_last(values, runs, self.root)
         return runs[[*factors(runs), "method", "seed"]].assign(value=values)
 
     def facts(self, runs: pd.DataFrame) -> dict[str, Any]:
@@ -103,6 +128,19 @@ class Experiment:
                 ExperimentRun(levels, row["method"], row["seed"], read_record(self.root / row["run"], "spec"))
             )
         return self.full.fidelity(one_seed, claim.under(protocol), self.tail, data_notes(runs, self.root))
+
+
+def measures_score(measure: Mapping[str, Any]) -> bool:
+    """Return whether a measure asks for the score as such, so that its direction counts."""
+    is_of_metric = measure["kind"] in ("final", "area") and stands_for_score(measure.get("metric", ""))
+    return is_of_metric or measure["kind"] == "accuracy_at"
+
+
+def has_score_unit(measure: Mapping[str, Any], score: str) -> bool:
+    """Return whether a measure's values have the unit of the score with this name."""
+    names = [prefix + name for prefix in PREFIXES for name in (SCORE, score)]
+    is_of_metric = measure["kind"] in ("final", "largest", "jumps") and measure.get("metric") in names
+    return is_of_metric or measure["kind"] == "accuracy_at"
 
 
 @cache  # many claims ask for the same numbers

@@ -14,7 +14,7 @@ from outagefl.analysis.claims import evidence, selection, verdicts
 from outagefl.analysis.claims.selection import Experiment
 from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import ClaimResult
-from outagefl.analysis.runs import curve, factors, read_table
+from outagefl.analysis.runs import curve, factors, read_table, with_diverged_last
 from outagefl.analysis.stats.effects import ALPHA
 from outagefl.simulation.scores import final
 from outagefl.study.formats.claim import HEADLINE, Claim
@@ -80,6 +80,7 @@ def _runs_of(claim: Claim, result: ClaimResult, experiment: Experiment) -> pd.Da
 
 def _effects_by_length(claim: Claim, experiment: Experiment, runs: pd.DataFrame) -> Iterator[dict[str, Any]]:
     """Yield the claim's effect at each length, skipping lengths at which some run has no new evaluation."""
+    claim = experiment.with_margin(claim)
     frames = [curve(experiment.root / run, claim.measure["metric"]) for run in runs["run"]]
     curves = [(frame["round"].to_numpy(), frame["value"].to_numpy()) for frame in frames]
     previous_counts = [0] * len(curves)
@@ -92,8 +93,10 @@ def _effects_by_length(claim: Claim, experiment: Experiment, runs: pd.DataFrame)
             final(rounds[:count], values[:count], experiment.tail)
             for (rounds, values), count in zip(curves, counts, strict=True)
         ]
+        if percent == 100 and selection.measures_score(claim.measure):
+            scores = with_diverged_last(scores, runs, experiment.root)
         scored = runs[[*factors(runs), "method", "seed"]].assign(value=scores)
-        compared = evidence.comparisons(claim, evidence.contrasts(claim, scored))
+        compared = evidence.comparisons(claim, evidence.contrasts(claim, scored, experiment.sign(claim)))
         shown = evidence.assess_evidence(claim, compared, experiment.margin).extreme
         low, high = shown.interval(1 - ALPHA / len(compared))
         yield {

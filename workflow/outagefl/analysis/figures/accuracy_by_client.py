@@ -1,4 +1,4 @@
-"""Figure: the final accuracy of each client against the share of the time that it is online."""
+"""Figure: the final score of each client against the share of the time that it is online."""
 
 from pathlib import Path
 
@@ -9,11 +9,11 @@ from matplotlib.lines import Line2D
 
 from outagefl.analysis import drawing
 from outagefl.analysis.curves import INTERVAL, side_by_side
-from outagefl.analysis.runs import client_metrics, collect, require_metric
-from outagefl.analysis.stats.effects import PERCENT, over_seeds
+from outagefl.analysis.runs import client_metrics, collect, require_metric, score_of
+from outagefl.analysis.stats.effects import over_seeds
 from outagefl.analysis.styles import line_style
 
-METRICS = ["online_share", "client_accuracy"]
+METRICS = ["online_share", "client_score"]
 FEWEST_GROUPS, MOST_GROUPS = 4, 10
 GROUP_SIZE = 10  # clients, where that gives a number of groups between these limits
 DOTS = 600  # at most so many in a panel, since more would hide the lines
@@ -26,13 +26,16 @@ def draw(index: pd.DataFrame, root: Path) -> Figure:
     The clients of a run are ranked by their online share and split into groups of equal size. Every client counts in
     the lines. If a panel has too many clients for dots, it shows those at evenly spaced ranks.
     """
-    clients = collect(index, root, _clients)
+    clients, score = collect(index, root, _clients), score_of(index, root)
     methods = list(dict.fromkeys(clients["method"]))
     groups = ["setting", "method", "group"]
     by_seed = clients.groupby([*groups, "seed"])[["share", "value"]].mean().reset_index()
-    means = over_seeds(by_seed, "group", possible=PERCENT).join(by_seed.groupby(groups)["share"].mean(), on=groups)
+    means = over_seeds(by_seed, "group", possible=score.possible)
+    means = means.join(by_seed.groupby(groups)["share"].mean(), on=groups)
     settings = list(dict.fromkeys(clients["setting"]))
-    figure, panels = drawing.panels(settings, "share of the time online (%)", "accuracy of a client (%)")
+    figure, panels = drawing.panels(
+        settings, "share of the time online (%)", score.with_unit(f"{score.label} of a client")
+    )
     # Methods are shifted a little, so that their intervals do not hide each other.
     shifts = side_by_side(methods, 0.03 * max(np.ptp(clients["share"]), 1))
     for (setting, method), own in clients.groupby(["setting", "method"], sort=False):
@@ -50,11 +53,12 @@ def draw(index: pd.DataFrame, root: Path) -> Figure:
 
 
 def _clients(folder: Path) -> pd.DataFrame:
-    """Read the clients of a run that have an accuracy, with the columns share (%), value (%) and group."""
-    require_metric(folder, "client_accuracy")
+    """Read the clients of a run that have a score, with the columns share (%), value and group."""
+    require_metric(folder, "client_score")
     rows = client_metrics(folder, METRICS)
-    share, accuracy = (rows[rows["metric"] == name].set_index("client")["value"] for name in METRICS)
-    clients = pd.DataFrame({"share": 100 * share, "value": accuracy}).dropna()
+    is_share = rows["metric"] == "online_share"
+    share, scores = (part.set_index("client")["value"] for part in (rows[is_share], rows[~is_share]))
+    clients = pd.DataFrame({"share": 100 * share, "value": scores}).dropna()
     count = np.clip(len(clients) // GROUP_SIZE, FEWEST_GROUPS, MOST_GROUPS)
     # Clients with equal shares have the same rank, so they are never split arbitrarily.
     return clients.assign(group=((clients["share"].rank() - 0.5) * count // len(clients)).astype(int))

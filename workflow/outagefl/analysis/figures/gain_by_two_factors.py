@@ -12,9 +12,9 @@ from matplotlib.lines import Line2D
 
 from outagefl.analysis import drawing, styles
 from outagefl.analysis.curves import levels_of
-from outagefl.analysis.layout import signed
-from outagefl.analysis.runs import factors, scores, setting
-from outagefl.analysis.stats.effects import POINTS, over_seeds, pair
+from outagefl.analysis.runs import factors, score_of, scores, setting
+from outagefl.analysis.score import Score
+from outagefl.analysis.stats.effects import over_seeds, pair
 from outagefl.analysis.styles import SEPARATOR, symbol
 from outagefl.analysis.text.figure_text import line_count
 
@@ -22,7 +22,7 @@ STRIP = 0.44  # how far the strip of seeds reaches to either side of the middle 
 
 
 def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: float, levels: Sequence[str]) -> Figure:
-    """Draw the gains in final accuracy over the baseline, in points; of several over the first.
+    """Draw the gains in the final score over the baseline; of several over the first.
 
     ``levels``: two factors, upright and across. There is a panel per setting of the other factors and method that
     depends on the two. Cells hold the mean over seeds ± half its 95 % t interval from three seeds on, and below
@@ -31,8 +31,12 @@ def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: floa
     rows, columns = (levels_of(index, factor) for factor in levels)
     others = index.drop(columns=list(levels))
     runs = scores(index, root, tail).assign(setting=setting(others) if factors(others) else "")
-    pairs = _by_title(pair(runs, baseline[0]))
-    tables = {title: over_seeds(own, *levels, possible=POINTS).set_index(list(levels)) for title, own in pairs.items()}
+    score = score_of(index, root)
+    pairs = _by_title(pair(runs, baseline[0], score))
+    tables = {
+        title: over_seeds(own, *levels, possible=score.possible_gain).set_index(list(levels))
+        for title, own in pairs.items()
+    }
     widest = max((own["value"].abs().max() for own in pairs.values()), default=1.0) or 1.0
     reach = max((table["mean"].abs().max() for table in tables.values()), default=1.0) or 1.0
     names = [symbol(factor) for factor in levels]
@@ -41,17 +45,17 @@ def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: floa
     for axes, table, own in zip(panels, tables.values(), pairs.values(), strict=True):
         table["half"] = table["high"] - table["mean"]
         mean, half = (table[part].unstack().loc[rows, columns].to_numpy() for part in ("mean", "half"))
-        _heat_map(axes, mean, half, reach)
+        _heat_map(axes, mean, half, reach, score)
         for (row, column), cell in own.groupby(list(levels)):
             place = rows.index(str(row)), columns.index(str(column))
             _strip(axes, *place, cell.assign(value=cell["value"] / widest), _ink(mean[place], reach))
         axes.set_xticks(np.arange(len(columns)) + 0.5, columns)
         axes.set_yticks(np.arange(len(rows)) + 0.5, rows, rotation=0)
     if panels:
-        gain = drawing.along(f"gain over {styles.label(baseline[0])} (points)", height)
+        gain = drawing.along(score.with_gain_unit(f"gain over {styles.label(baseline[0])}"), height)
         drawing.grow(figure, width=drawing.LINE * (line_count(gain) - 1))
         figure.colorbar(panels[0].collections[0], ax=panels, label=gain)
-        scale = f"{signed(-widest)} to {signed(widest)} points, with a tick at 0"
+        scale = f"{score.signed(-widest)} to {score.signed(widest)} {score.gain_unit}".rstrip() + ", with a tick at 0"
         strip = Line2D([], [], color="#777777", linewidth=0.6, marker="|", label=scale)
         drawing.legend(figure, [drawing.SEED, strip])
     return figure
@@ -68,7 +72,7 @@ def _by_title(pairs: pd.DataFrame) -> dict[str, pd.DataFrame]:
     return panels
 
 
-def _heat_map(axes: Axes, mean: np.ndarray, half: np.ndarray, reach: float) -> None:
+def _heat_map(axes: Axes, mean: np.ndarray, half: np.ndarray, reach: float, score: Score) -> None:
     """Colour and number the cells (rows, columns), the first row at the bottom; colours end at ± ``reach``."""
     labels = {"xlabel": axes.get_xlabel(), "ylabel": axes.get_ylabel()}  # seaborn clears them
     sns.heatmap(
@@ -85,7 +89,9 @@ def _heat_map(axes: Axes, mean: np.ndarray, half: np.ndarray, reach: float) -> N
     axes.set(ylim=(0, len(mean)), **labels)
     axes.grid(visible=False)
     for (row, column), value in np.ndenumerate(mean):
-        text = signed(value, 1) + ("" if np.isnan(half[row, column]) else f"\n±{half[row, column]:.1f}")
+        text = score.signed(value, 1)
+        if not np.isnan(half[row, column]):
+            text += f"\n±{score.number(half[row, column], 1)}"
         axes.text(column + 0.5, row + 0.64, text, ha="center", va="center", fontsize=8, color=_ink(value, reach))
 
 

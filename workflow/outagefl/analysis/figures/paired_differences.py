@@ -10,8 +10,9 @@ from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
 from outagefl.analysis import drawing, styles
-from outagefl.analysis.runs import scores
-from outagefl.analysis.stats.effects import POINTS, over_seeds, pair
+from outagefl.analysis.runs import score_of, scores
+from outagefl.analysis.score import ACCURACY, Score
+from outagefl.analysis.stats.effects import over_seeds, pair
 from outagefl.analysis.writers import NO_BREAK
 
 ROW = 0.26  # inches for a method
@@ -19,21 +20,23 @@ UNBROKEN = 24  # characters of a name that fits into one line below any panel
 
 
 def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: float) -> Figure:
-    """Draw the gains in final accuracy over the baseline, in points, a panel per setting; of several over the first.
+    """Draw the gains in the final score over the baseline, a panel per setting; of several over the first.
 
     Intervals are t intervals from three seeds on.
     """
     runs = scores(index, root, tail)
-    pairs = pair(runs, baseline[0])
-    table = over_seeds(pairs, possible=POINTS)
+    score = score_of(index, root)
+    pairs = pair(runs, baseline[0], score)
+    table = over_seeds(pairs, possible=score.possible_gain)
     methods, settings = (list(dict.fromkeys(names)) for names in (pairs["method"], runs["setting"]))
     name = styles.label(baseline[0])
-    xlabel = f"difference to {name.replace(' ', NO_BREAK) if len(name) <= UNBROKEN else name} (points)"
+    gain = "difference to" if score == ACCURACY else f"gain in {score.label} over"
+    xlabel = score.with_gain_unit(f"{gain} {name.replace(' ', NO_BREAK) if len(name) <= UNBROKEN else name}")
     figure, panels = drawing.panels(settings, xlabel, "", height=0.8 + ROW * len(methods))
     for axes, where in zip(panels, settings, strict=True):
         axes.axvline(0, color="#222222", linewidth=1)
         if methods:
-            _panel(axes, pairs[pairs["setting"] == where], methods)
+            _panel(axes, pairs[pairs["setting"] == where], methods, score)
         if not methods:
             axes.text(0.5, 0.5, "no method other than the baseline", ha="center", transform=axes.transAxes)
         axes.set_ylim(max(len(methods), 1) - 0.5, -0.5)
@@ -46,11 +49,11 @@ def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: floa
     return figure
 
 
-def _panel(axes: Axes, pairs: pd.DataFrame, methods: Sequence[str]) -> None:
+def _panel(axes: Axes, pairs: pd.DataFrame, methods: Sequence[str], score: Score) -> None:
     """Draw the pairs of one setting, a row per method: the mean with its interval, and the seeds below it."""
 
     def interval(gains: "pd.Series[float]") -> tuple[float, float]:
-        row = over_seeds(gains.to_frame("value").assign(setting="", method=""), possible=POINTS).iloc[0]
+        row = over_seeds(gains.to_frame("value").assign(setting="", method=""), possible=score.possible_gain).iloc[0]
         return row["low"], row["high"]
 
     colours = {method: styles.line_style(method)["color"] for method in methods}

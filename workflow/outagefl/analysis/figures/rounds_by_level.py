@@ -1,4 +1,4 @@
-"""Figure: how many rounds until a target accuracy, against a numeric factor (Figures 9, 12 of the FedSWE paper)."""
+"""Figure: how many rounds until a target score, against a numeric factor (Figures 9, 12 of the FedSWE paper)."""
 
 from pathlib import Path
 
@@ -8,23 +8,24 @@ from matplotlib.figure import Figure
 
 from outagefl.analysis import styles
 from outagefl.analysis.curves import by_level, draw_by_level, side_by_side
-from outagefl.analysis.runs import first_round, mean_accuracy
+from outagefl.analysis.runs import first_round, mean_accuracy, score_of
 
 
 def draw(index: pd.DataFrame, root: Path, *, level: str, target: float) -> Figure:
-    """Draw the first evaluated round in which the test accuracy, mean over seeds, is at least ``target`` %.
+    """Draw the first evaluated round in which the test score, mean over seeds, reaches ``target``.
 
     A panel per setting, a line per method. Where the target is never reached a cross stands at the top.
     """
+    score = score_of(index, root)
 
     def rounds_needed(runs: pd.DataFrame) -> pd.DataFrame:
         curves = mean_accuracy(runs, root).groupby(["setting", "method"], sort=False)
-        reached = [first_round(curve, target) for _, curve in curves]
+        reached = [first_round(curve, target, score) for _, curve in curves]
         return curves["round"].max().rename("last").reset_index().assign(needed=reached)
 
     rounds = by_level(index, level, rounds_needed)
     rounds["value"] = rounds["needed"].replace(np.inf, np.nan)
-    ylabel = f"rounds until {target:g} % test accuracy"
+    ylabel = f"rounds until {score.amount(target)} test {score.label}"
     figure, panels = draw_by_level(rounds, index, level, ylabel, possible=(0, np.inf))
     shift = side_by_side(dict.fromkeys(rounds["method"]))
     for where, axes in panels.items():

@@ -1,4 +1,4 @@
-"""Figure: validation accuracy against each tuned hyperparameter."""
+"""Figure: the validation score against each tuned hyperparameter."""
 
 import math
 from pathlib import Path
@@ -8,7 +8,7 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
-from outagefl.analysis.drawing import legend, lines, panels
+from outagefl.analysis.drawing import legend, lines, log_if_wide, panels
 from outagefl.analysis.stats.searches import Search, distinct, key_name, searches, value_name
 from outagefl.analysis.styles import SEPARATOR, line_style
 from outagefl.analysis.text.figure_text import literal
@@ -26,9 +26,12 @@ def draw(index: pd.DataFrame, root: Path) -> Figure:
             groups.setdefault((search.setting, key), []).append(search)
     has_settings = len({search.setting for search in found}) > 1
     titles = [where + SEPARATOR + key_name(key) if has_settings else key_name(key) for where, key in groups]
-    figure, all_axes = panels(titles, "value", "validation accuracy (%)", height=3.2, columns=2, sharex=False)
+    score = found[0].score
+    figure, all_axes = panels(titles, "value", f"validation {score.heading}", height=3.2, columns=2, sharex=False)
     for axes, ((_, key), group) in zip(all_axes, groups.items(), strict=True):
         _profiles(axes, key, group)
+    if not score.is_share:
+        log_if_wide(all_axes)
     chosen = Line2D([], [], linestyle="", marker="o", color="#777777", label="chosen")
     marks = [chosen]
     if any(search.edges for search in found):

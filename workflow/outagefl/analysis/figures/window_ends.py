@@ -1,4 +1,4 @@
-"""Figure: accuracy at the ends of the windows of clients that are available by turns (Figures 7, 10 of FedSWE)."""
+"""Figure: the score at the ends of the windows of clients that are available by turns (Figures 7, 10 of FedSWE)."""
 
 from pathlib import Path
 
@@ -6,15 +6,15 @@ import pandas as pd
 from matplotlib.figure import Figure
 
 from outagefl.analysis.curves import draw_over_time, split_settings
-from outagefl.analysis.runs import collect, read_record
-from outagefl.analysis.stats.effects import PERCENT
+from outagefl.analysis.runs import collect, read_record, score_of
 from outagefl.errors import DataError
+from outagefl.simulation.metric_info import SCORE
 from outagefl.simulation.scores import metrics
 from outagefl.study.lookup import get_dotted
 
 
 def draw(index: pd.DataFrame, root: Path, *, score: str) -> Figure:
-    """Draw the accuracy over the rounds, a panel for each group of clients whose window ends with these rounds.
+    """Draw the score over the rounds, a panel for each group of clients whose window ends with these rounds.
 
     Groups take turns, each for a window of rounds: what is measured at one phase only shows one group's side. The
     panels of a setting share their axes. Raises DataError for runs whose availability has no windows, or that were not
@@ -29,7 +29,7 @@ def draw(index: pd.DataFrame, root: Path, *, score: str) -> Figure:
                 f"{folder}: the clients of this run are not available in turns, so there are no availability windows "
                 "to plot"
             )
-        frame = metrics(folder, ["accuracy"], mean=True)
+        frame = metrics(folder, [SCORE], mean=True)
         ends = frame[frame["round"] % window == 0]
         group = (ends["round"] // window - 1) % groups + 1
         if group.nunique() < groups:
@@ -39,5 +39,7 @@ def draw(index: pd.DataFrame, root: Path, *, score: str) -> Figure:
         return pd.DataFrame(ends.assign(end="after a window of group " + group.astype(str), groups=groups))
 
     accuracy = split_settings(collect(index, root, of_run), "end")
-    figure, _ = draw_over_time(accuracy, f"{score} (%)", possible=PERCENT, columns=int(accuracy["groups"].max()))
+    metric = score_of(index, root)
+    ylabel = metric.with_unit(metric.worded(score))
+    figure, _ = draw_over_time(accuracy, ylabel, possible=metric.possible, columns=int(accuracy["groups"].max()))
     return figure

@@ -19,6 +19,8 @@ from outagefl.analysis.interactive.objects import GivenObjects
 from outagefl.analysis.interactive.parallel import train_plan
 from outagefl.analysis.interactive.result import CompareResult, with_kept_files
 from outagefl.analysis.interactive.table import comparison_summary
+from outagefl.analysis.score import Score
+from outagefl.analysis.score_check import common_objective, has_margin, missing_margin
 from outagefl.analysis.stats import judge
 from outagefl.analysis.styles import describe_runs
 from outagefl.analysis.text.figure_text import drawn_by
@@ -34,6 +36,7 @@ from outagefl.packaged import CONFIG
 from outagefl.simulation.training.devices import resolve
 from outagefl.study import expand, tuning
 from outagefl.study.config import load
+from outagefl.study.margins import MARGIN, without_stale_margin
 from outagefl.study.settings import ExperimentAnalysis, ResolvedStudy, Settings
 from outagefl.study.styles import styles_of, use_styles
 from outagefl.study.validation.determinism_lint import function_notes, plugin_notes
@@ -114,7 +117,8 @@ def compare(
         cores: The most cores to use. The default is all that this process may use. With 1, every run trains in this
             process, where a debugger can stop in your rule.
         **setting: Fields of a run that replace the study's, such as ``rounds=50``. With
-            ``keep=["model", "predictions"]`` the result has the final models and their predictions.
+            ``keep=["model", "predictions"]`` the result has the final models and their predictions. Tuning
+            with a score that is not in % needs ``equivalence_margin``, the largest difference that counts as none.
 
     Raises:
         ConfigError: For an invalid name or value, before anything is trained.
@@ -139,7 +143,8 @@ def compare(
         methods = [methods]
     own_methods = {rule.__name__: {"rule": {"kind": rule.__name__}} for rule in rules}
     names = [*(METHODS.get(name, declared.methods) if methods is None else methods), *own_methods]
-    experiment = {"title": "Trial", "methods": names, "seeds": seeds, "analysis": {"baseline": names[:1]}}
+    margin = {MARGIN: setting.pop(MARGIN)} if MARGIN in setting else {}
+    experiment = {"title": "Trial", "methods": names, "seeds": seeds, "analysis": {"baseline": names[:1], **margin}}
     if tune is True:
         experiment["tune"] = {"space": judge.step_sizes(declared.engine)}
     elif isinstance(tune, Mapping):
@@ -154,7 +159,11 @@ def compare(
     with given.registered(), TemporaryDirectory() as folder:
         plan = Plan(sources(CONFIG / "sources.yaml", local_sources))
         analysis = as_model(ExperimentAnalysis, expand.analysis_of(name, content, TRIAL))
-        index = _train(list(expand.experiment_runs(name, content, TRIAL)), plan, Path(folder), trace, given, cores)
+        members = list(expand.experiment_runs(name, content, TRIAL))
+        score = Score.of(common_objective(members, "objective").score)
+        if "tune" in experiment and not score.is_percent and not has_margin(content, TRIAL):  # else there is no verdict
+            raise ConfigError(missing_margin(MARGIN, score))
+        index = _train(members, plan, Path(folder), trace, given, cores)
         for line in warning_lines(plan, Path(folder)):
             warnings.warn(line.removeprefix("warning: "), stacklevel=2)
         with use_styles(styles_of([settings.content])):
@@ -204,7 +213,8 @@ def _check_rule_names(rules: Sequence[Callable[..., Any]], name: str, study: Res
 def _with_last_preset(study: Mapping[str, Any], fields: Mapping[str, Any]) -> dict[str, Any]:
     """Return a study that applies these fields last. In its setting they would lose to presets such as ``task``."""
     presets = {**study.get("presets", {}), GIVEN: {GIVEN: fields}}
-    return {**study, "presets": presets, "setting": {**study["setting"], GIVEN: GIVEN}}
+    with_preset = {**study, "presets": presets, "setting": {**study["setting"], GIVEN: GIVEN}}
+    return without_stale_margin(study, with_preset, {"setting": fields})
 
 
 def _train(

@@ -12,8 +12,11 @@ from pathlib import Path
 import pandas as pd
 
 from outagefl.analysis.claims.fidelity import FullExperiment
+from outagefl.analysis.runs import score_of
+from outagefl.analysis.score import Score
 from outagefl.execution.cache.plan import Experiment
 from outagefl.files import checksum
+from outagefl.simulation.metric_info import BY_ACCURACY, SCORE, MetricInfo, ObjectiveInfo, read_objective
 from outagefl.study.expand import StudyContent, canonical_json
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.resolve import TUNING, shared_setting, with_value
@@ -64,6 +67,21 @@ class Cells:
     def factors(self) -> list[str]:
         """The factors of all the result's experiments."""
         return list(dict.fromkeys(factor for cell in self.cells for factor in cell.levels))
+
+    @cached_property
+    def objective(self) -> ObjectiveInfo:
+        """The objective of its runs. Without any run, only the default objective's score has a name and a unit."""
+        for _, run in (each for cell in self.cells for each in cell.runs):
+            return read_objective(self.root / run)
+        unnamed = MetricInfo(SCORE, "")
+        is_default = not any(cell.spec.get("objective") for cell in self.cells)
+        return BY_ACCURACY if is_default else ObjectiveInfo(unnamed, {SCORE: unnamed})
+
+    @cached_property
+    def score(self) -> Score:
+        """The score of its runs. Raises DataError if they have different scores."""
+        paths = [run for cell in self.cells for _, run in cell.runs]
+        return score_of(pd.DataFrame({"run": paths}), self.root) if paths else Score.of(self.objective.score)
 
     def index(self, cells: Iterable[Cell] | None = None) -> pd.DataFrame:
         """Return the runs of some cells, by default all, in the form of ``runs.read_index``. It may have no rows."""

@@ -17,11 +17,13 @@ from outagefl.analysis.named import figure_inputs
 from outagefl.analysis.named.cells import Cell, Cells
 from outagefl.analysis.named.figure_grid import Panel, grid, level_of
 from outagefl.analysis.named.figure_values import PanelValues
-from outagefl.analysis.stats.effects import PERCENT, POINTS, over_seeds
+from outagefl.analysis.score import Score
+from outagefl.analysis.stats.effects import over_seeds
 from outagefl.analysis.text.figure_text import line_count, literal
 from outagefl.analysis.writers import NO_BREAK
+from outagefl.simulation.metric_info import MetricInfo
 from outagefl.study.formats.result import NamedResult
-from outagefl.study.formats.result_figure import ACCURACY, EXPERIMENT, METHOD, METRIC, TIME, FigureLayout
+from outagefl.study.formats.result_figure import EXPERIMENT, METHOD, METRIC, TIME, FigureLayout
 
 NOT_TRAINED = "not trained"
 NOTE: dict[str, Any] = {"color": "#555555", "bbox": {"color": "white", "pad": 0.5}, "in_layout": False}
@@ -258,7 +260,7 @@ class _Drawing:
     def _title(self, panel: Panel) -> str:
         """Name a panel by its levels. Its metric is on the y axis, and is the title only if it has no other level."""
         if list(panel.levels) == [METRIC]:
-            return self._y_label(panel.metric).removesuffix(" (%)")
+            return self._y_label(panel.metric).removesuffix(f" ({self._metric(panel.metric).unit})")
         levels = {name: level for name, level in panel.levels.items() if level and name != METRIC}
         names = [self._names(name, [level])[level] for name, level in levels.items()]
         return ("\n" if self._columns > 2 else styles.SEPARATOR).join(names)
@@ -275,21 +277,32 @@ class _Drawing:
         return "simulated seconds" if self._values.has_device_time else "round"
 
     def _y_label(self, metric: str) -> str:
-        layout = self._layout
+        layout, shown = self._layout, self._metric(metric)
         if metric in layout.labels:
             return layout.labels[metric]
         if layout.baseline:
-            return f"gain over {self._names(METHOD, [layout.baseline])[layout.baseline]} (points)"
-        name = (metric == ACCURACY and self._cells.analysis.score) or metric.replace("_", " ")
+            return shown.with_gain_unit(f"gain over {self._names(METHOD, [layout.baseline])[layout.baseline]}")
+        recorded = self._values.recorded(metric)
+        name = (recorded.removesuffix(shown.name) + shown.label).replace("_", " ")
+        if recorded == self._cells.score.name and self._cells.analysis.score:
+            name = shown.worded(self._cells.analysis.score)
         if layout.target is not None:
-            return f"rounds until {layout.target:g} % {name}"
-        return f"{name} (%)" if metric.endswith(ACCURACY) else name
+            return f"rounds until {shown.amount(layout.target)} {name}"
+        return shown.with_unit(name)
+
+    def _metric(self, metric: str) -> Score:
+        """Return the name and unit of one of the layout's metrics."""
+        objective, recorded = self._cells.objective, self._values.recorded(metric)
+        of_engine = MetricInfo() if objective.is_percent(recorded) else MetricInfo(recorded, "")
+        return Score.of(objective.metric(recorded) or of_engine)
 
     def _possible(self, metric: str) -> tuple[float, float]:
         """Return the range of the values on a y axis."""
         if self._layout.baseline:
-            return POINTS
-        return PERCENT if metric.endswith(ACCURACY) and self._layout.target is None else (0, np.inf)
+            return self._cells.score.possible_gain
+        shown = self._metric(metric)
+        is_score = shown.is_percent or shown == self._cells.score
+        return shown.possible if is_score and self._layout.target is None else (0, np.inf)
 
 
 def _length(cell: Cell) -> float:

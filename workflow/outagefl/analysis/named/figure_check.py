@@ -5,13 +5,13 @@ from collections.abc import Sequence
 from outagefl.analysis import requirements
 from outagefl.analysis.named.cells import Cell, CellFinder
 from outagefl.analysis.named.figure_grid import Panel, grid, level_of
+from outagefl.analysis.score import Score
 from outagefl.errors import ConfigError, bad_value, require_known
 from outagefl.study.expand import StudyContent, experiment_runs
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.result_figure import EXPERIMENT, METHOD, METRIC, FigureLayout, InputSample
 from outagefl.study.lookup import get_dotted
 from outagefl.study.typed_run import Spec
-from outagefl.study.validation.declarations import declared_constant
 
 ANY_STUDY = "study"  # a study's name changes nothing that is checked or drawn here
 BY_OWNER = ("by_user", "by_writer")  # the partitions that need more of a data set than the sizes of its classes
@@ -88,13 +88,17 @@ def _check_names(layout: FigureLayout, cells: Sequence[Cell], where: str) -> Non
 
 
 def _check_metrics(layout: FigureLayout, cells: Sequence[Cell], engine: str, where: str) -> None:
-    if recorded := declared_constant("engine", engine, "METRICS", ()):
-        require_known("metric", layout.metrics, recorded, where)
-    needs = {**requirements.OF_METRICS, "consensus_error": requirements.OF_SOME_RUNS["consensus_over_time"]}
-    for metric in filter(needs.__contains__, layout.metrics):
+    objective = requirements.planned_objective(cells[0].spec)
+    if recorded := requirements.recordable(engine, objective):
+        require_known("metric", map(layout.recorded, layout.metrics), recorded, where)
+    if layout.target is not None:
+        Score.of(objective.score).require_possible(layout.target, where.removesuffix("metrics") + "target")
+    others = {"consensus_error": requirements.OF_SOME_RUNS["consensus_over_time"]}
+    for metric in layout.metrics:
+        needed = others.get(metric) or requirements.of_metric(metric)
         for cell in cells:
-            if not needs[metric].is_met(cell.spec):
-                raise ConfigError(f"{where}: {metric!r} needs {needs[metric].expected} (not met by {cell.method})")
+            if needed and not needed.is_met(cell.spec):
+                raise ConfigError(f"{where}: {metric!r} needs {needed.expected} (not met by {cell.method})")
 
 
 def _require_own_places(layout: FigureLayout, panel: Panel, where: str) -> None:

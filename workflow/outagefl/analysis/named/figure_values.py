@@ -8,11 +8,11 @@ import pandas as pd
 from outagefl.analysis import curves, published, requirements, runs
 from outagefl.analysis.named.cells import Cell, Cells
 from outagefl.analysis.named.figure_grid import Panel, level_of
-from outagefl.study.formats.result_figure import ACCURACY, TIME, FigureLayout
+from outagefl.study.formats.result_figure import TIME, FigureLayout
 
 # In the form of ``curves.draw_curves``, to which a panel is one setting and each line a method.
 COLUMNS = ["setting", "method", "seed", "x", "value"]
-PUBLISHED_AS = {ACCURACY: "test", "train_accuracy": "train"}  # metric → its name in tables of published values
+PUBLISHED_AS = {"": "test", "train_": "train"}  # the prefix of the score → its name in tables of published values
 
 
 class PanelValues:
@@ -36,6 +36,14 @@ class PanelValues:
         self.levels = _ascending([level_of(cell, layout.x) for cell in cells.cells]) if layout.x != TIME else []
         self.has_device_time = layout.x == TIME and all(requirements.has_devices(cell.spec) for cell in cells.cells)
 
+    def recorded(self, metric: str) -> str:
+        """Return the name under which the runs record one of the layout's metrics."""
+        return self._cells.objective.recorded_name(self._layout.recorded(metric))
+
+    def _published_as(self, metric: str) -> str | None:
+        names = {prefix + self._cells.score.name: name for prefix, name in PUBLISHED_AS.items()}
+        return names.get(self.recorded(metric))
+
     def ours(self, panel: Panel) -> pd.DataFrame:
         """Return the ``COLUMNS`` of a panel's trained cells. A target that is never reached has an infinite value."""
         parts = [
@@ -57,7 +65,7 @@ class PanelValues:
 
     def published_curve(self, cell: Cell, metric: str) -> pd.DataFrame:
         """Return the published points of a cell, with the columns time and accuracy. There may be none."""
-        if self._curves is None or metric != ACCURACY or self._layout.x != TIME:
+        if self._curves is None or self._published_as(metric) != "test" or self._layout.x != TIME:
             return pd.DataFrame(columns=["time", "accuracy"])
         return published.published_for(self._curves, cell.spec, cell.method).sort_values("time")
 
@@ -67,24 +75,26 @@ class PanelValues:
             return np.nan
         facts = published.published_for(self._values, cell.spec, cell.method)
         if self._layout.target is None:
-            facts = facts[facts["metric"] == PUBLISHED_AS.get(metric)]
+            facts = facts[facts["metric"] == self._published_as(metric)]
         else:
             facts = facts[(facts["metric"] == "rounds") & (facts["target"] == self._layout.target)]
         return float(facts["mean"].iloc[0]) if len(facts) else np.nan
 
     def _of_cell(self, cell: Cell, panel: Panel) -> pd.DataFrame:
         """Return the columns seed, x and value of one cell."""
+        metric, score = self.recorded(panel.metric), self._cells.score
         if self._layout.x == TIME:
-            return self._curve(cell, panel.metric)
+            return self._curve(cell, metric)
         if self._layout.target is not None:  # as in the table ``rounds_to_target``, of the mean curve
             mean = runs.mean_accuracy(self._cells.index([cell]), self._cells.root)
-            values = {0: runs.first_round(mean, self._layout.target)}
+            values = {0: runs.first_round(mean, self._layout.target, score)}
         else:
-            values = {seed: self._final(run, panel.metric) for seed, run in cell.runs}
+            values = {seed: self._final(run, metric) for seed, run in cell.runs}
         if self._layout.baseline:
             partners = self._baseline_runs(cell, panel)
-            paired = [seed for seed in values if seed in partners]
-            values = {seed: values[seed] - self._final(partners[seed], panel.metric) for seed in paired}
+            pairs = ((seed, run, partners[seed]) for seed, run in cell.runs if seed in partners)
+            root, tail = self._cells.root, self._cells.analysis.tail
+            values = {seed: runs.gain(root / run, root / partner, tail) for seed, run, partner in pairs}
         place = self.levels.index(level_of(cell, self._layout.x))
         return pd.DataFrame({"seed": list(values), "x": place, "value": list(values.values())})
 

@@ -12,10 +12,11 @@ from outagefl.analysis.named.cells import Cells
 from outagefl.analysis.named.table_caption import PARTIAL, caption
 from outagefl.analysis.named.table_values import Entry, Levels, Number, Value, entries
 from outagefl.analysis.runs import AREA, FINALS, level_names
+from outagefl.analysis.score import Score
 from outagefl.analysis.stats.comparisons import ALL
 from outagefl.analysis.stats.searches import key_name
 from outagefl.analysis.styles import label, labels
-from outagefl.analysis.tables.accuracy_table import DIGITS, DIVERGED
+from outagefl.analysis.tables.accuracy_table import DIGITS, DIVERGED, loss_of
 from outagefl.analysis.writers import DASH, NEVER, NO_BREAK, Table
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.result_table import METHOD, TableLayout
@@ -29,12 +30,11 @@ HEADINGS = {
     "loss": "loss",
     AREA: AREA,
     "age": "mean age",
-    "gain": "gain (points)",
     "wins": "wins",
     "pairs": "pairs",
 }
 COUNTS = ("rounds", "wins", "pairs")  # whole numbers without a standard deviation
-FIXED_DIGITS = {"loss": DIGITS["loss"], AREA: DIGITS[AREA], "age": 2, **dict.fromkeys(COUNTS, 0)}
+FIXED_DIGITS = {"age": 2, **dict.fromkeys(COUNTS, 0)}
 
 
 def tabulate(result: NamedResult, cells: Cells) -> Table:
@@ -53,7 +53,7 @@ def tabulate(result: NamedResult, cells: Cells) -> Table:
     layout = result.table
     if layout is None:
         raise ValueError(f"the result {result.title!r} has no table")
-    sheet = _Sheet(layout, entries(layout, cells), cells.analysis.aided)
+    sheet = _Sheet(layout, entries(layout, cells), cells.analysis.aided, cells.score)
     shown, marks = sheet.shown_and_marks()
     is_marked = bool((marks != "").to_numpy().any())
     return Table(sheet.tidy(), shown, caption(layout, sheet.entries, cells, is_marked=is_marked), marks)
@@ -115,6 +115,7 @@ class _Sheet:
     layout: TableLayout
     entries: Sequence[Entry]
     aided: Sequence[str]
+    score: Score
 
     def shown_and_marks(self) -> tuple[pd.DataFrame, pd.DataFrame]:
         """Return the table as text, and the marks of its best and second best methods."""
@@ -156,17 +157,31 @@ class _Sheet:
         values = [(entry, value, self._heading(value)) for entry in self.entries for value in entry.values]
         published = {(entry.column, heading) for entry, value, heading in values if value.published is not None}
         return [
-            _Item(entry, value, source, heading, FIXED_DIGITS.get(value.name, self.layout.digits))
+            _Item(entry, value, source, heading, self._digits(value.name))
             for entry, value, heading in values
             for source in ((OURS, PAPER) if (entry.column, heading) in published else (OURS,))
         ]
+
+    def _digits(self, metric: str) -> int:
+        """Return the decimals of a metric. Unless the layout gives them, a score has as many digits as an accuracy."""
+        if metric == "loss":
+            losses = [value.ours for entry in self.entries for value in entry.values if value.name == metric]
+            return loss_of(self.score, (each.mean for each in losses if isinstance(each, Number))).decimals(
+                DIGITS[metric]
+            )
+        if metric == AREA:
+            return self.score.decimals(DIGITS[metric])
+        is_given = "digits" in self.layout.model_fields_set
+        return FIXED_DIGITS.get(metric, self.layout.digits if is_given else self.score.decimals(self.layout.digits))
 
     def _heading(self, value: Value) -> str:
         if value.name in self.layout.best_of:
             return f"best {key_name(value.name)}"
         if value.target is not None:
-            return f"{value.target:g} %"
-        return "accuracy" if value.name == "test" and "train" not in self.layout.metrics else HEADINGS[value.name]
+            return self.score.amount(value.target)
+        if value.name == "gain":
+            return self.score.with_gain_unit("gain")
+        return self.score.label if value.name == "test" and "train" not in self.layout.metrics else HEADINGS[value.name]
 
     @cached_property
     def _level_names(self) -> dict[str, dict[str, str]]:
@@ -191,6 +206,7 @@ class _Sheet:
         groups = ranked.groupby("rivals")["goodness"]
         size = groups.transform("size")
         complete = ranked[(size > 1) & (groups.transform("count") == size)]
+        complete = complete[complete["goodness"] > -math.inf]
         marks = marked(complete["goodness"].astype(float), [complete["rivals"]])
         return [marks.get(number, "") for number in range(len(self._items))]
 
@@ -203,7 +219,10 @@ class _Sheet:
             if method and method not in self.aided and item.value.name in FINALS:
                 is_final = not (item.source == OURS and item.entry.is_partial)
                 mean = item.rounded(item.content.mean) if isinstance(item.content, Number) and is_final else math.nan
-                yield number, repr((levels, item.heading, item.source)), -mean if item.value.name == "loss" else mean
+                goodness = -mean if item.value.name == "loss" else self.score.sign * mean
+                if item.source == OURS and item.entry.diverged and not self.score.counts_hits:
+                    goodness = -math.inf
+                yield number, repr((levels, item.heading, item.source)), goodness
 
 
 def _state(entry: Entry) -> str:

@@ -6,8 +6,9 @@ from collections.abc import Iterator, Sequence
 from outagefl.analysis.named.cells import Cells
 from outagefl.analysis.named.table_values import Entry, Number
 from outagefl.analysis.runs import AREA, last_rounds
+from outagefl.analysis.score import ACCURACY
 from outagefl.analysis.styles import counted, label, symbol
-from outagefl.analysis.tables.accuracy_table import DIVERGED_NOTE
+from outagefl.analysis.tables.accuracy_table import DIVERGED_NOTE, area_note
 from outagefl.analysis.writers import DASH, NEVER
 from outagefl.study.formats.result_table import TableLayout
 
@@ -38,27 +39,29 @@ def caption(layout: TableLayout, entries: Sequence[Entry], cells: Cells, *, is_m
 def _metrics(layout: TableLayout, cells: Cells) -> Iterator[str]:
     """Yield a sentence for each kind of value in the table."""
     metrics = set(layout.metrics)
-    tail = last_rounds(cells.analysis.tail)
+    tail, score = last_rounds(cells.analysis.tail), cells.score
     if layout.best_of:
-        yield f"Best: with the highest mean test accuracy over the {tail}."
+        yield f"Best: with the {score.highest} mean test {score.label} over the {tail}."
     if metrics & {"train", "test"}:
-        yield f"Accuracies are in %, averaged over the {tail}."
+        values = "Accuracies are in %" if score == ACCURACY else f"Values are the {score.heading}"
+        yield f"{values}, averaged over the {tail}."
     if "loss" in metrics:
         yield f"Loss: the test loss, averaged over the {tail}."
     if AREA in metrics:
-        yield f"{AREA}: the area under the curve of the test accuracy (% · virtual seconds)."
+        yield area_note(score)
     if "age" in metrics:
         unit = "virtual seconds" if cells.settings["engine"] == "events" else "rounds"
         yield f"Mean age: the age of information in {unit}, averaged over clients and over the {tail}."
     if "rounds" in metrics:
+        easy = "at most" if score.higher_is_better else "at least"
         yield (
-            "Each number is the first round at which the test accuracy, averaged over seeds, reaches the target "
-            f"(0: the target is at most chance level; {NEVER}: it is never reached)."
+            f"Each number is the first round at which the test {score.label}, averaged over seeds, reaches the target "
+            f"(0: the target is {easy} chance level; {NEVER}: it is never reached)."
         )
     if layout.baseline:
         yield (
             f"Each run is paired with the run of {label(layout.baseline)} that has the same setting and seed, and both "
-            f"are scored by their accuracy over the {tail}."
+            f"are scored by their {score.label} over the {tail}.{score.gain_note}"
         )
     if layout.mean_over:
         yield f"Values pool all levels of: {', '.join(map(symbol, layout.mean_over))}."

@@ -4,9 +4,10 @@ from collections.abc import Sequence
 from itertools import product
 
 from outagefl.errors import ConfigError, require_known
-from outagefl.study.expand import StudyContent
+from outagefl.study.expand import StudyContent, analysis_of
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.result_table import EXPERIMENT, METHOD, TableLayout
+from outagefl.study.margins import named_objectives
 from outagefl.study.validation.declarations import declared_constant
 
 OF_SOME_ENGINES = {"train": "train_accuracy", "age": "age"}  # a table's metric → the metric that runs must record
@@ -36,6 +37,10 @@ def check(result: NamedResult, study: StudyContent, where: str) -> None:
             raise ConfigError(
                 f"{where}.metrics: {metric!r} (expected: a metric that the engine {study['engine']} records)"
             )
+    if "rounds" in layout.metrics and any(named_objectives(study)):
+        for name in result.experiments:
+            if not analysis_of("", study, name).get("targets"):
+                raise ConfigError(f"{where}.metrics: 'rounds' needs analysis.targets, since only accuracy has defaults")
     if layout.baseline:
         for grid in grids:
             _check_baseline(layout, grid, where)

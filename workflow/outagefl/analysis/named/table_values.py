@@ -34,7 +34,7 @@ class Value:
         name: The metric, or the factor whose best level this is.
         ours: Our number or level. None if its runs are not trained.
         published: The paper's number or level. None if it is not known.
-        target: The accuracy in % that the metric ``rounds`` refers to.
+        target: The score that the metric ``rounds`` refers to.
     """
 
     name: str
@@ -138,7 +138,7 @@ class _Values:
             seeds=len({seed for cell in used for seed in self._seeds(cell)}),
             trained=sum(map(len, trained)),
             cells=len(cells),
-            diverged=any(runs.diverged(self._cells.root / run) for cell in used for _, run in cell.runs),
+            diverged=self._has_diverged(used),
         )
 
     # Our values
@@ -149,16 +149,24 @@ class _Values:
 
     def _merit(self, cells: Sequence[Cell]) -> float:
         """Return the number by which ``best_of`` chooses among trained candidates."""
-        measure = self._gains if self._layout.hides_baseline else self._scores
-        return _over_seeds(map(measure, cells)).mean
+        score = self._cells.score
+        if not score.counts_hits and self._has_diverged(cells):
+            return -math.inf
+        if self._layout.hides_baseline:
+            return _over_seeds(map(self._gains, cells)).mean
+        return score.sign * _over_seeds(map(self._scores, cells)).mean
+
+    def _has_diverged(self, cells: Sequence[Cell]) -> bool:
+        return any(runs.diverged(self._cells.root / run) for cell in cells for _, run in cell.runs)
 
     def _scores(self, cell: Cell) -> dict[int, float]:
         return self._by_seed(cell, "test")
 
     def _gains(self, cell: Cell) -> dict[int, float]:
         """Return a cell's lead over the baseline, for each seed that both have."""
-        baseline = self._scores(self._baselines[levels_of(cell, self._setting)])
-        return {seed: score - baseline[seed] for seed, score in self._scores(cell).items() if seed in baseline}
+        root, tail = self._cells.root, self._cells.analysis.tail
+        partners = dict(self._baselines[levels_of(cell, self._setting)].runs)
+        return {seed: runs.gain(root / run, root / partners[seed], tail) for seed, run in cell.runs if seed in partners}
 
     def _by_seed(self, cell: Cell, metric: str) -> dict[int, float]:
         """Return a final value of each of a cell's runs that has recorded it."""
@@ -191,12 +199,14 @@ class _Values:
         analysis = analysis_of(self._cells.study, self._cells.settings, cells[0].experiment)
         targets = analysis.get("targets", {}).get(cells[0].spec["dataset"]["kind"], OTHERS)
         curve = self._sampled_accuracy(used, targets["every"]) if used else None
+        score = self._cells.score
+        chance = analysis.get("chance", score.possible[not score.higher_is_better])
         for target in targets["accuracy"]:
-            ours = None if curve is None else Number(round_at_target(curve, target, analysis.get("chance", 0)))
+            ours = None if curve is None else Number(round_at_target(curve, target, chance, score))
             yield Value("rounds", ours, self._from_file("rounds", cells, target), target)
 
     def _sampled_accuracy(self, cells: Sequence[Cell], every: int) -> pd.DataFrame:
-        """Return the mean accuracy at the multiples of ``every``, or at all evaluations if a short run has none."""
+        """Return the mean score at the multiples of ``every``, or at all evaluations if a short run has none."""
         curve = runs.mean_accuracy(self._cells.index(cells), self._cells.root)
         sampled = curve[curve["round"] % every == 0]
         return curve if sampled.empty else sampled

@@ -19,10 +19,12 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markupsafe import Markup
 from PIL import Image
 
+from outagefl.analysis import runs
 from outagefl.analysis.drawing import LEGEND_KEY, PIXELS_PER_INCH
 from outagefl.analysis.named.contents import CONTENTS, NOT_TRAINED, OMITTED, read_contents
 from outagefl.analysis.report import TEMPLATES
 from outagefl.analysis.runs import read_index, read_table
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.styles import label, symbol
 from outagefl.analysis.tables.audit import SWITCH
 from outagefl.analysis.theory.result import findings_table, read_findings
@@ -183,6 +185,7 @@ def environment() -> Environment:
         loader=loader, autoescape=True, undefined=StrictUndefined, trim_blocks=True, lstrip_blocks=True
     )
     templates.filters |= {"label": label, "symbol": symbol, "slug": lambda text: re.sub(r"\W+", "-", text)}
+    templates.globals["score"] = ACCURACY
     return templates
 
 
@@ -192,11 +195,18 @@ def caption(name: str, **values: Any) -> Markup:
 
 
 def item(
-    tree: Records, path: str, anchor: str, template: str = "", title: str = "", table: Markup | None = None
+    tree: Records,
+    path: str,
+    anchor: str,
+    template: str = "",
+    title: str = "",
+    table: Markup | None = None,
+    score: Score = ACCURACY,
 ) -> Item:
     """A PNG, HTML or CSV file, such as ``results/quick/claims.png``, as an item.
 
     ``template``: that of the caption, if not the workflow rule's. ``table``: shown in place of what is in the file.
+    ``score``: that of its runs.
     Raises DataError, which names the file, for a result or record that is missing or damaged.
     """
     content, file = require_record(tree, path).content, tree.at(path)
@@ -211,8 +221,9 @@ def item(
         wildcards=content["wildcards"],
         path=path,
         shown=shown,
+        score=score,
     )
-    return Item(anchor, title or title_of(file.stem), text, origin(tree, path), image, table)
+    return Item(anchor, title or score.worded(title_of(file.stem)), text, origin(tree, path), image, table)
 
 
 def title_of(name: str) -> str:
@@ -253,10 +264,20 @@ def of_studies(
 def _experiment(tree: Records, folder: str, name: str, shown: Mapping[str, Sequence[str]], badge: str) -> Group:
     """An experiment, ``<study>/<name>``; its ``badge`` is AUDIT where some of its protocols decide no claim."""
     settings = require_record(tree, f"{folder}/comparison.html").content["settings"]
-    items = [item(tree, f"{folder}/comparison.html", f"{name}/comparison", title="Methods compared")]
+    score = _score(tree.at(f"{folder}/comparisons.csv"))
+    items = [item(tree, f"{folder}/comparison.html", f"{name}/comparison", title="Methods compared", score=score)]
     for kind, suffix in (("tables", "html"), ("figures", "png")):
-        items += [item(tree, f"{folder}/{kind}/{each}.{suffix}", f"{name}/{kind}/{each}") for each in shown[kind]]
+        items += [
+            item(tree, f"{folder}/{kind}/{each}.{suffix}", f"{name}/{kind}/{each}", score=score) for each in shown[kind]
+        ]
     return Group(name, settings["title"], items, badge, settings["ran"])
+
+
+def _score(comparisons: Path) -> Score:
+    """Read an experiment's score from its comparisons, because a kept report has no runs beside it."""
+    if not comparisons.is_file():
+        return ACCURACY
+    return Score.of_table(runs.read_table(comparisons, "a table of comparisons", ()), "mean")
 
 
 def _named_results(tree: Records, scale: str, study: str) -> Group:

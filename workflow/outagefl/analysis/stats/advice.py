@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pandas as pd
 
+from outagefl.analysis.score import ACCURACY
 from outagefl.analysis.stats import effects, outage_cost, ranking, seeds_needed
 from outagefl.analysis.styles import counted
 from outagefl.data.input_summary import format_duration
@@ -14,6 +15,7 @@ from outagefl.data.trace import DAY
 
 # A rule is simpler if it has the smaller value in the first of these columns in which two rules differ.
 SIMPLICITY = ["changes_training", "client_bytes", "server_bytes", "options"]
+# ``ranking.threshold`` converts points to the unit of another score.
 LARGEST_LOSS = 5  # points; a rule whose interval allows a larger loss is not recommended
 NOTABLE_LOST = 1  # % of the selected clients
 NOTABLE_COST = 2  # points; outages that surely cost more than this get advice of their own
@@ -25,10 +27,10 @@ class Recommendation:
 
     Attributes:
         rule: Its row of the ranking.
-        best: The row of the rule with the highest mean accuracy.
+        best: The row of the rule with the best mean score.
         methods: The number of ranked rules.
-        loss: The most points by which the intervals allow it to trail the best. If it is the best, this is the most by
-            which they allow another rule to lead it.
+        loss: The most by which the intervals allow it to trail the best. If it is the best, this is the most by which
+            they allow another rule to lead it.
         is_supported: Whether the intervals are narrow enough to recommend it.
     """
 
@@ -40,28 +42,31 @@ class Recommendation:
 
     @property
     def is_best(self) -> bool:
-        """Whether the rule also has the highest mean accuracy."""
+        """Whether the rule also has the best mean score."""
         return bool(self.rule["method"] == self.best["method"])
 
 
 def recommend(rows: pd.DataFrame) -> Recommendation:
     """Choose a rule from the rows of one setting, which are ordered from best to worst.
 
-    Of equally simple rules, the more accurate one is chosen.
+    Of equally simple rules, the one with the better score is chosen.
     """
     best = rows.iloc[0]
+    score = ranking.score_of(rows)
     tied = rows[rows["tied"].astype(bool)]
+    if not score.counts_hits:
+        tied = tied[tied["diverged"] <= best["diverged"]]
     rule = rows.loc[tied.reindex(columns=SIMPLICITY).astype(float).fillna(0).sort_values(SIMPLICITY).index[0]]
     assert isinstance(rule, pd.Series)
-    is_informative = ranking.is_informative(rows["low"], rows["high"])
+    is_informative = ranking.is_informative(rows["low"], rows["high"], score)
     if rule["method"] == best["method"]:
-        loss = min(rows["high"].max(), 100 - best["accuracy"])
+        loss = min(rows["high"].max(), score.headroom(best["accuracy"]))
         is_narrow = is_informative.all() or best["n"] >= seeds_needed.fewest_seeds(len(rows))
     elif math.isnan(rule["low"]):  # the difference is the same for every seed
         loss, is_narrow = -rule["difference"], best["n"] >= effects.fewest_tied_seeds()
     else:
         loss, is_narrow = -rule["low"], True
-    is_supported = is_narrow and loss <= LARGEST_LOSS and not _runs_without_updates(rows)
+    is_supported = is_narrow and loss <= ranking.threshold(LARGEST_LOSS, rows) and not _runs_without_updates(rows)
     return Recommendation(rule, best, len(rows), loss, bool(is_supported))
 
 
@@ -109,21 +114,25 @@ def advise(tidy: pd.DataFrame, costs: pd.DataFrame | None = None) -> list[str]:
 
 def _recommendation(choice: Recommendation, rows: pd.DataFrame) -> Iterator[str]:
     rule, best, seeds = choice.rule, choice.best, int(choice.best["n"])
+    score = ranking.score_of(rows)
+    loss, leads = score.gain_amount(choice.loss, 1), f"has the {score.highest} mean {score.label}"
+    reached = score.amount(rule["accuracy"], 1)
     if idle := _runs_without_updates(rows):
+        scores = "accuracies" if score == ACCURACY else "scores"
         yield (
-            f"No recommendation: in {counted(str(idle), 'runs')} no update ever arrived, so the accuracies say little "
+            f"No recommendation: in {counted(str(idle), 'runs')} no update ever arrived, so the {scores} say little "
             "about the rules. Use more --clients or --rounds, a longer --deadline or a longer --interval."
         )
         return
     if not choice.is_supported:
         yield f"No recommendation: {counted(str(seeds), 'seeds')} are not enough to tell which rule to use."
-        if not choice.is_best and ranking.is_informative(rule["low"], rule["high"]):
+        if not choice.is_best and ranking.is_informative(rule["low"], rule["high"], score):
             yield (
                 f"{rule['label']} is the simplest rule that is not significantly behind {best['label']}, but its "
-                f"interval allows a loss of {choice.loss:.1f} points."
+                f"interval allows a loss of {loss}."
             )
         else:
-            yield f"{best['label']} has the highest mean accuracy, but the intervals are too wide to rely on that."
+            yield f"{best['label']} {leads}, but the intervals are too wide to rely on that."
         return
     heading = (
         "Provisional recommendation" if (ranking.with_verdicts(rows)["tuning_flaw"] != "").any() else "Recommendation"
@@ -133,43 +142,45 @@ def _recommendation(choice: Recommendation, rows: pd.DataFrame) -> Iterator[str]
         yield f"These values were tuned for {rule['training']}; tune them again for another task."
     if not choice.is_best and math.isnan(rule["low"]):
         yield (
-            f"It is simpler than the best, {best['label']}, and trails it by {choice.loss:z.1f} points with each of "
+            f"It is simpler than the best, {best['label']}, and trails it by {loss} with each of "
             f"the {seeds} seeds. Such ties give no interval, so other seeds may show a larger loss."
         )
     elif not choice.is_best:
         yield (
             f"It is the simplest rule that, with {seeds} seeds, is not significantly behind the best, {best['label']} "
-            f"({rule['accuracy']:.1f} % against {best['accuracy']:.1f} %). That does not prove them equal: the "
-            f"interval allows a loss of up to {choice.loss:.1f} points."
+            f"({reached} against {score.amount(best['accuracy'], 1)}). That does not prove them equal: the "
+            f"interval allows a loss of up to {loss}."
         )
     elif rows["low"].isna().any():
         yield (
-            f"It has the highest mean accuracy, {rule['accuracy']:.1f} %. Its difference from "
+            f"It {leads}, {reached}. Its difference from "
             f"{ranking.join_labels(rows[rows['low'].isna()])} is the same for every seed, which gives no interval."
         )
     elif choice.loss > 0:
         yield (
-            f"It has the highest mean accuracy, {rule['accuracy']:.1f} %, and no simpler rule is tied with it. The "
-            f"intervals allow another rule to be up to {choice.loss:.1f} points better."
+            f"It {leads}, {reached}, and no simpler rule is tied with it. The "
+            f"intervals allow another rule to be up to {loss} better."
         )
     else:
-        yield f"It reaches {rule['accuracy']:.1f} %, and no other rule is better within the intervals."
+        yield f"It reaches {reached}, and no other rule is better within the intervals."
 
 
 def _next_steps(choice: Recommendation, rows: pd.DataFrame, costs: pd.DataFrame | None) -> Iterator[str]:
     rule, best = choice.rule, choice.best
+    score = ranking.score_of(rows)
     yield from _more_seeds(choice)
     if len(incomplete := ranking.incompletely_tuned(rows)):
         yield f"Tune {ranking.join_labels(incomplete)} with more trials or a wider search space (--changes)."
     if rule["rising"] or best["rising"]:
         whose = rule if rule["rising"] else best
-        yield f"Train longer (--rounds), since the accuracy of {whose['label']} is still rising."
+        yield f"Train longer (--rounds), since the {score.label} of {whose['label']} is still {score.rising}."
     if rule.get("duration", DAY) < DAY:
         yield (
             f"The runs last {format_duration(rule['duration'])} of simulated time, so they miss the trace's daily "
             "cycle. Check the ranking with more --rounds, or space the rounds with --interval SECONDS."
         )
-    if costs is not None and (costs.loc[costs["method"] == best["method"], "cost_low"] > NOTABLE_COST).any():
+    notable = ranking.threshold(NOTABLE_COST, rows)
+    if costs is not None and (costs.loc[costs["method"] == best["method"], "cost_low"] > notable).any():
         yield "No rule makes up for the outages, so try to have more clients in a round (--clients, --cohort)."
     if rule.get("dataset") == "digits":
         yield "These runs classify 8×8 digits, so confirm the choice on your task with --data and --model."

@@ -6,11 +6,13 @@ of the tests is not yet a verdict on the methods: ``judge`` also asks how they w
 
 import math
 from collections.abc import Sequence
+from dataclasses import replace
 
 import numpy as np
 import pandas as pd
 
-from outagefl.analysis.layout import signed, spread, stars, wide
+from outagefl.analysis.layout import stars, wide
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.stats import effects
 from outagefl.analysis.styles import labels
 from outagefl.analysis.writers import DASH
@@ -24,9 +26,10 @@ UNRESOLVED = "unresolved"
 SIGNIFICANT = (BETTER, WORSE)  # the results of ``decide`` that report a significant difference
 TESTS = ["p_t", "p_wilcoxon", "p_sign", "p_equivalence"]
 COMPARED = ["n", "wins", "losses", "difference", "low", "high", "effect", *TESTS]  # what ``compare`` returns
+IN_UNIT = ("mean", "mean_low", "mean_high", "difference", "low", "high")  # the columns in the unit of the score
 
 
-def comparisons(scores: pd.DataFrame, baselines: Sequence[str], margin: float) -> pd.DataFrame:
+def comparisons(scores: pd.DataFrame, baselines: Sequence[str], margin: float, score: Score = ACCURACY) -> pd.DataFrame:
     """Compare every method with each baseline.
 
     The Holm correction is applied per family of tests. For each baseline, one family holds all other methods in all
@@ -37,25 +40,30 @@ def comparisons(scores: pd.DataFrame, baselines: Sequence[str], margin: float) -
         scores: The result of ``runs.scores``.
         baselines: The names of the methods to compare with.
         margin: The equivalence margin, that is the largest difference that counts as none, in the scores' unit.
+        score: What the scores are. A positive difference means that the method is better than the baseline.
 
     Returns:
         For each baseline, one row per setting and method, followed by one pooled row per method if there are several
             settings. The columns are baseline, setting, method, the mean score with its 95 % t interval over seeds
             (mean, mean_low, mean_high), the results of ``compare`` (missing for the baseline itself), each p-value
-            after the Holm correction (``…_holm``), and the decision.
+            after the Holm correction (``…_holm``), the decision, and ``Score.columns``.
 
     Raises:
         DataError: If a run has no partner with the same seed and setting.
     """
+    # The tests take values that differ by less than 1e-9 for tied, so they get values as large as percentages.
+    size, score = score.size, replace(score, shift=0)
+    scores, margin = scores.assign(value=scores["value"] / size), margin / size
     families = []
     for baseline in baselines:
-        pairs = effects.pair(scores, baseline)
-        families.append(_family(baseline, scores, pairs, margin))
+        pairs = effects.pair(scores, baseline, score)
+        families.append(_family(baseline, scores, pairs, margin, score))
         for name, settings in pools(scores).items():
             pooled_scores = scores[scores["setting"].isin(settings)].assign(setting=name)
             pooled_pairs = pairs[pairs["setting"].isin(settings)].assign(setting=name)
-            families.append(_family(baseline, pooled_scores, pooled_pairs, margin))
-    return pd.concat(families, ignore_index=True)
+            families.append(_family(baseline, pooled_scores, pooled_pairs, margin, score))
+    table = pd.concat(families, ignore_index=True)
+    return table.assign(**{column: table[column] * size for column in IN_UNIT}, **score.columns)
 
 
 def pools(scores: pd.DataFrame) -> dict[str, set[str]]:
@@ -67,14 +75,14 @@ def pools(scores: pd.DataFrame) -> dict[str, set[str]]:
     return {name: settings for name, settings in groups.items() if len(settings) > 1}
 
 
-def _family(baseline: str, scores: pd.DataFrame, pairs: pd.DataFrame, margin: float) -> pd.DataFrame:
+def _family(baseline: str, scores: pd.DataFrame, pairs: pd.DataFrame, margin: float, score: Score) -> pd.DataFrame:
     """Compute the rows of one family of tests, which are Holm-corrected together."""
     by_seed = scores.groupby(["setting", "method", "seed"], sort=False)["value"].mean().reset_index()
-    means = effects.over_seeds(by_seed, possible=effects.PERCENT).drop(columns="n")
+    means = effects.over_seeds(by_seed, possible=score.possible).drop(columns="n")
     means = means.rename(columns={"low": "mean_low", "high": "mean_high"})
     means.insert(0, "baseline", baseline)
     rows = [
-        {"setting": setting, "method": method, **compare(gains, margin)}
+        {"setting": setting, "method": method, **compare(gains, margin, score)}
         for (setting, method), gains in pairs.groupby(["setting", "method"], sort=False)
     ]
     compared = pd.DataFrame(rows, columns=["setting", "method", *COMPARED])
@@ -85,7 +93,7 @@ def _family(baseline: str, scores: pd.DataFrame, pairs: pd.DataFrame, margin: fl
     return table.assign(decision=[decide(*test) for test in tests])
 
 
-def compare(pairs: pd.DataFrame, margin: float) -> dict[str, float]:
+def compare(pairs: pd.DataFrame, margin: float, score: Score = ACCURACY) -> dict[str, float]:
     """Compare one method with the baseline, over the pairs of one or several settings.
 
     The settings of one seed are not independent, so everything except the counts of pairs is computed over seeds.
@@ -93,6 +101,7 @@ def compare(pairs: pd.DataFrame, margin: float) -> dict[str, float]:
     Args:
         pairs: The paired differences, with the columns seed and value.
         margin: The equivalence margin.
+        score: The score, to whose range the interval is clipped.
 
     Returns:
         n, wins, losses: The numbers of pairs. A tie is neither a win nor a loss.
@@ -103,7 +112,7 @@ def compare(pairs: pd.DataFrame, margin: float) -> dict[str, float]:
             so they are NaN if a seed has several.
     """
     gains, means = pairs["value"], effects.seed_means(pairs["value"], pairs["seed"])
-    low, high = np.clip(effects.t_interval(means), *effects.POINTS)
+    low, high = np.clip(effects.t_interval(means), *score.possible_gain)
     independent = len(means) == len(gains)
     return {
         "n": len(gains),
@@ -154,19 +163,24 @@ def comparison_table(
         marks: For each row, the mark that replaces its stars.
         verdicts: For some rows, a verdict to show beside the difference.
     """
+    score = Score.of_table(comparisons, "mean")
     baselines = comparisons["baseline"].unique()
     first = comparisons[comparisons["baseline"] == baselines[0]]
     half_widths = np.maximum(first["mean_high"] - first["mean"], first["mean"] - first["mean_low"])
-    scores = [spread(mean, half_width, digits=2) for mean, half_width in zip(first["mean"], half_widths, strict=True)]
+    scores = [score.spread(mean, half, 2) for mean, half in zip(first["mean"], half_widths, strict=True)]
     printed = labels(baselines)
-    headings = {name: f"Δ to {printed[name]}" if len(baselines) > 1 else "Δ (points)" for name in baselines}
+    gain, over = ("Δ", "to") if score.higher_is_better else ("gain", "over")
+    headings = {
+        name: f"{gain} {over} {printed[name]}" if len(baselines) > 1 else score.with_gain_unit(gain)
+        for name in baselines
+    }
     if marks is None:
         marks = comparisons["p_t_holm"].map(stars)
     gains = [
-        DASH if pd.isna(gain) else signed(gain) + mark
+        DASH if pd.isna(gain) else score.signed(gain) + mark
         for gain, mark in zip(comparisons["difference"], marks, strict=True)
     ]
-    parts = [first.assign(column="accuracy (%)", text=scores)]
+    parts = [first.assign(column=score.heading, text=scores)]
     for name, rows in comparisons.assign(text=gains).groupby("baseline", sort=False):
         parts.append(rows.assign(column=headings[name]))
         if verdicts is not None:

@@ -30,6 +30,7 @@ import pandas as pd
 from numpy.typing import ArrayLike, NDArray
 
 from outagefl.analysis.runs import factors
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.errors import DataError
 
 Contrast: TypeAlias = "pd.Series[float]"  # its index has the levels ``seed`` and the factors
@@ -78,12 +79,13 @@ def gain(values: pd.DataFrame, method: str, baseline: str) -> Contrast:
     return difference(method_values(values, method), method_values(values, baseline), (method, baseline))
 
 
-def pair(scores: pd.DataFrame, baseline: str) -> pd.DataFrame:
-    """Compute the ``gain`` of every other method over a baseline.
+def pair(scores: pd.DataFrame, baseline: str, score: Score = ACCURACY) -> pd.DataFrame:
+    """Compute the gain of every other method over a baseline, which is positive where the method is better.
 
     Args:
         scores: The result of ``runs.scores``.
         baseline: The name of the method to compare with.
+        score: What the scores are.
 
     Returns:
         One row per run of the other methods, with the gain as its value.
@@ -93,10 +95,12 @@ def pair(scores: pd.DataFrame, baseline: str) -> pd.DataFrame:
     """
     methods = dict.fromkeys(scores["method"])
     values = scores[[*factors(scores), "setting", "seed", "method", "value"]]
+    values = values.assign(value=score.sign * values["value"] / score.size)  # rounding assumes the size of percentages
     gains = [
         gain(values, method, baseline).reset_index().assign(method=method) for method in methods if method != baseline
     ]
-    return pd.concat(gains, ignore_index=True) if gains else values[:0]
+    pairs = pd.concat(gains, ignore_index=True) if gains else values[:0]
+    return pairs.assign(value=pairs["value"] * score.size)
 
 
 # Tests over seeds

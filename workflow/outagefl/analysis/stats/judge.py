@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 import pandas as pd
 
 from outagefl.analysis import runs
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.stats.comparisons import SIGNIFICANT, UNRESOLVED, comparisons, decision_label, pools
 from outagefl.analysis.stats.searches import Search, key_name, searches
 from outagefl.study import tuning
@@ -52,7 +53,7 @@ class Tuning:
 
     Attributes:
         flaw: Why its best step sizes may have been missed. Empty if they were found.
-        error: The points by which it may fall short of its optimum, which lies between the tried values.
+        error: The amount by which it may fall short of its optimum, which lies between the tried values.
     """
 
     flaw: str = ""
@@ -76,7 +77,9 @@ class Tuning:
         return cls(error=max(search.resolution for search in found))
 
 
-def judge(tested: Mapping[Hashable, Any], own: Tuning, baseline: Tuning, margin: float) -> Verdict:
+def judge(
+    tested: Mapping[Hashable, Any], own: Tuning, baseline: Tuning, margin: float, score: Score = ACCURACY
+) -> Verdict:
     """Return the verdict on a method against a baseline.
 
     Args:
@@ -84,7 +87,8 @@ def judge(tested: Mapping[Hashable, Any], own: Tuning, baseline: Tuning, margin:
             from ``comparisons.decide``, which is empty for the baseline itself.
         own: The tuning of the method.
         baseline: The tuning of the baseline.
-        margin: The largest difference in points that counts as none.
+        margin: The largest difference that counts as none.
+        score: The score, in whose unit the differences and the margin are.
     """
     decision = tested["decision"]
     if own.flaw:
@@ -95,7 +99,7 @@ def judge(tested: Mapping[Hashable, Any], own: Tuning, baseline: Tuning, margin:
         return Verdict(NONE, BASELINE_NOT_TUNED)
     error = max(own.error, baseline.error, margin)
     if decision in SIGNIFICANT and abs(tested["difference"]) <= error:
-        return Verdict(NONE, f"{TUNING_ERROR} ({error:.1f})")
+        return Verdict(NONE, f"{TUNING_ERROR} ({score.number(error, 1)})")
     excludes_zero = tested["low"] > 0 or tested["high"] < 0
     return Verdict(decision_label(decision), CORRECTED if decision == UNRESOLVED and excludes_zero else "")
 
@@ -138,17 +142,18 @@ def judged_comparisons(
         root: The folder that the runs' paths are relative to.
         tail: The share of last rounds over which a score is averaged or, above 1, their number.
         baselines: The names of the methods to compare with.
-        margin: The largest difference in points that counts as none.
+        margin: The largest difference that counts as none, in the score's unit.
 
     Returns:
         The result of ``comparisons.comparisons``, with the fields of ``Verdict`` and the method's ``tuning_flaw``.
     """
     scores = runs.scores(index, root, tail)
-    table = comparisons(scores, baselines, margin)
+    score = runs.score_of(index, root)
+    table = comparisons(scores, baselines, margin, score)
     members = {setting: {setting} for setting in scores["setting"]} | pools(scores)
     tunings = {name: tuning_by_method(index[scores["setting"].isin(own)], root) for name, own in members.items()}
     rows = []
     for row in table.to_dict("records"):
         own, baseline = (tunings[row["setting"]][row[key]] for key in ("method", "baseline"))
-        rows.append({**judge(row, own, baseline, margin)._asdict(), "tuning_flaw": own.flaw})
+        rows.append({**judge(row, own, baseline, margin, score)._asdict(), "tuning_flaw": own.flaw})
     return table.join(pd.DataFrame(rows))

@@ -5,6 +5,7 @@ from collections.abc import Collection
 import pandas as pd
 
 from outagefl.analysis.layout import stars
+from outagefl.analysis.score import Score
 from outagefl.analysis.stats import judge
 from outagefl.analysis.stats.comparisons import SIGNIFICANT, comparison_table
 
@@ -44,4 +45,4 @@ def legend(judged: pd.DataFrame) -> str:
             f"{judge.CORRECTED.capitalize()} means that the 95 % interval of the difference excludes zero, but the "
             "p-value does not pass once it is corrected for the number of comparisons."
         )
-    return " ".join(sentences)
+    return " ".join(sentences) + Score.of_table(judged, "mean").gain_note

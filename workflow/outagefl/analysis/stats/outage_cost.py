@@ -8,12 +8,14 @@ import numpy as np
 import pandas as pd
 
 from outagefl.analysis import runs
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.stats import ranking
 from outagefl.analysis.stats.effects import t_interval
 from outagefl.analysis.styles import counted, label
 from outagefl.data.input_summary import format_duration
 from outagefl.errors import DataError
 from outagefl.execution.rank.always_online import ALWAYS_ONLINE
+from outagefl.simulation.metric_info import SCORE
 
 TEXTS = ("setting", "method", "label", "unit")  # the columns that hold no numbers
 SECONDS = "seconds"
@@ -26,7 +28,7 @@ def outage_cost(index: pd.DataFrame, root: Path, tail: float, target: float | No
         index: The runs of the setting.
         root: The folder that the runs' paths are relative to.
         tail: The share of last rounds over which a score is averaged or, above 1, their number.
-        target: The accuracy in % whose first time is compared. None means that of the ranking.
+        target: The score whose first time is compared. None means that of the ranking.
 
     Returns:
         The reference and then the methods from best to worst, with the columns that ``docs/how_to/rank.md`` lists.
@@ -37,11 +39,13 @@ def outage_cost(index: pd.DataFrame, root: Path, tail: float, target: float | No
     scores = runs.scores(index, root, tail).pivot_table("value", "seed", "method", sort=False)
     if ALWAYS_ONLINE not in scores:
         raise DataError(f"table outage_cost: no method {ALWAYS_ONLINE!r}; expected one with availability: always")
-    means = scores.drop(columns=ALWAYS_ONLINE).mean().sort_values(ascending=False, kind="stable")
+    score = runs.score_of(index, root)
+    merits = score.sign * scores
+    means = ranking.best_first(scores.drop(columns=ALWAYS_ONLINE).mean(), score)
     if target is None:
-        target = ranking.default_target(means.max())
-    curves = runs.over_time(index, root, "accuracy")
-    reached = curves[curves["value"] >= target - 1e-9]
+        target = ranking.default_target(means.iloc[0], score)
+    curves = runs.over_time(index, root, SCORE)
+    reached = curves[score.reaches(curves["value"], target)]
     times = reached.groupby(["seed", "method"])["time"].min().unstack().reindex_like(scores)
     durations = curves.groupby(["method", "seed"])["time"].max().groupby("method").mean()
     specs = {row["method"]: runs.read_record(Path(root) / row["run"], "spec") for row in index.to_dict("records")}
@@ -54,7 +58,7 @@ def outage_cost(index: pd.DataFrame, root: Path, tail: float, target: float | No
             "same_rule": method == same_rule,
             "n": len(scores),
             "accuracy": scores[method].mean(),
-            **_mean_with_interval("cost", scores[ALWAYS_ONLINE] - scores[method], is_reference=method == ALWAYS_ONLINE),
+            **_mean_with_interval("cost", merits[ALWAYS_ONLINE] - merits[method], is_reference=method == ALWAYS_ONLINE),
             "target": target,
             "reached": times[method].count(),
             "time": times[method].mean(skipna=False),
@@ -64,7 +68,7 @@ def outage_cost(index: pd.DataFrame, root: Path, tail: float, target: float | No
         }
         for method in (ALWAYS_ONLINE, *means.index)
     ]
-    return pd.DataFrame(rows)
+    return pd.DataFrame(rows).assign(**score.columns)
 
 
 def _mean_with_interval(name: str, differences: pd.Series, *, is_reference: bool) -> dict[str, float]:
@@ -88,9 +92,9 @@ def format_time(amount: float, unit: str) -> str:
     return f"−{text}" if amount < 0 else text
 
 
-def cost_interval(row: pd.Series) -> str:
-    """Format the interval of a method's cost in points, or say that it is not informative."""
-    return ranking.format_interval(row["cost_low"], row["cost_high"])
+def cost_interval(row: pd.Series, score: Score = ACCURACY) -> str:
+    """Format the interval of a method's cost, or say that it is not informative."""
+    return ranking.format_interval(row["cost_low"], row["cost_high"], score)
 
 
 def delay_interval(row: pd.Series) -> str:
@@ -107,30 +111,32 @@ def describe_cost(rows: pd.DataFrame, recommended: str | None = None) -> str:
         rows: The setting's rows of the table ``outage_cost``.
         recommended: The name of the recommended method, whose cost is added if the reference has another rule.
     """
-    reference = rows.iloc[0]
+    reference, score = rows.iloc[0], ranking.score_of(rows)
     same = rows[rows["same_rule"]]
     row = same.iloc[0] if len(same) else rows.iloc[1]
     rule = row["label"] if len(same) else "the reference"
+    reached = score.amount(reference["accuracy"], 1) + ("" if score == ACCURACY else f" in {score.label}")
     sentences = [
-        f"Cost of the outages: {rule} reaches {reference['accuracy']:.1f} % on a fleet that is always online.",
-        f"Under the trace, {_describe_loss(row)}.",
-        *_describe_delay(row, reference),
+        f"Cost of the outages: {rule} reaches {reached} on a fleet that is always online.",
+        f"Under the trace, {_describe_loss(row, score)}.",
+        *_describe_delay(row, reference, score),
     ]
     for _, other in rows[(rows["method"] == recommended) & (rows["method"] != row["method"])].iterrows():
-        sentences.append(f"Against the same reference, {_describe_loss(other)}.")
+        sentences.append(f"Against the same reference, {_describe_loss(other, score)}.")
     return " ".join(sentences)
 
 
-def _describe_loss(row: pd.Series) -> str:
+def _describe_loss(row: pd.Series, score: Score) -> str:
     verb = "loses" if row["cost"] >= 0 else "gains"
     sign = 1 if row["cost"] >= 0 else -1
-    interval = ranking.format_interval(*sorted(sign * row[end] for end in ("cost_low", "cost_high")))
+    low, high = sorted(sign * row[end] for end in ("cost_low", "cost_high"))
+    interval = ranking.format_interval(low, high, score)
     doubt = "" if row["cost_low"] > 0 or row["cost_high"] < 0 else ", which is not significant with these seeds"
-    return f"{row['label']} {verb} {abs(row['cost']):.1f} points (95 % interval: {interval}){doubt}"
+    return f"{row['label']} {verb} {score.gain_amount(abs(row['cost']), 1)} (95 % interval: {interval}){doubt}"
 
 
-def _describe_delay(row: pd.Series, reference: pd.Series) -> Iterator[str]:
-    target = f"{row['target']:g} %"
+def _describe_delay(row: pd.Series, reference: pd.Series, score: Score) -> Iterator[str]:
+    target = score.amount(row["target"])
     if math.isnan(row["delay"]):
         yield (
             f"It reaches {target} with {row['reached']} of {row['n']} seeds under the trace and with "

@@ -1,4 +1,4 @@
-"""Rank the methods of one setting by final accuracy, and find those that are not significantly behind the best."""
+"""Rank the methods of one setting by final score, and find those that are not significantly behind the best."""
 
 import math
 from collections.abc import Iterator, Mapping, Sequence
@@ -10,17 +10,20 @@ import pandas as pd
 
 from outagefl import components
 from outagefl.analysis import runs
-from outagefl.analysis.layout import signed
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.stats import judge
 from outagefl.analysis.stats.comparisons import EQUIVALENT, UNRESOLVED, WORSE, decide, decision_label
-from outagefl.analysis.stats.effects import ALPHA, POINTS, p_above, p_between, p_nonzero, t_interval
+from outagefl.analysis.stats.effects import ALPHA, p_above, p_between, p_nonzero, t_interval
 from outagefl.analysis.stats.searches import key_name, searches, value_name
 from outagefl.analysis.stats.seeds_needed import fewest_seeds, simultaneous_level
 from outagefl.analysis.styles import counted, label
 from outagefl.execution.rank.always_online import ALWAYS_ONLINE
+from outagefl.simulation.metric_info import SCORE
+from outagefl.simulation.scores import merit
 from outagefl.study import tuning
+from outagefl.study.margins import DEFAULT_MARGIN
 
-TARGET = 0.9  # the default target accuracy, as a share of the best final accuracy
+TARGET = 0.9  # the default target, as a share of the best final accuracy
 BYTES = 4  # per model parameter
 TEXTS = ("setting", "method", "label", "tuned", "edge", "left_out")  # the columns that hold no numbers
 LATER_TEXTS = ("untuned", "dataset", "training", "decision", "verdict", "reason", "tuning_flaw")  # not in all releases
@@ -30,8 +33,18 @@ WIDEST = 100  # points; a wider interval covers more than the range of accuracie
 NOT_INFORMATIVE = "not informative"
 
 
-def against_best(scores: pd.DataFrame, margin: float = 0.0) -> pd.DataFrame:
-    """Compare every method with the one that has the highest mean score.
+def threshold(points: float, rows: pd.DataFrame) -> float:
+    """Convert a threshold in points to the unit of a ranking's score, by its ratio to the default margin."""
+    return points if score_of(rows).is_percent else points * float(rows["margin"].iloc[0]) / DEFAULT_MARGIN
+
+
+def score_of(rows: pd.DataFrame) -> Score:
+    """Return the score of a ranking or of the cost of outages. Its values are in the column ``accuracy``."""
+    return Score.of_table(rows, "accuracy")
+
+
+def against_best(scores: pd.DataFrame, margin: float = 0.0, score: Score = ACCURACY) -> pd.DataFrame:
+    """Compare every method with the one that has the best mean score.
 
     The best method is picked from the same data, so the t intervals and the tests are Bonferroni-corrected for all
     pairs of methods. They then hold simultaneously at 95 %, whichever method comes first.
@@ -39,48 +52,67 @@ def against_best(scores: pd.DataFrame, margin: float = 0.0) -> pd.DataFrame:
     Args:
         scores: One row per seed and one column per method.
         margin: The largest difference that counts as none.
+        score: What the scores are.
 
     Returns:
-        One row per method, the best first. The columns are the paired difference from the best, its interval (low,
-            high), tied (whether the method is not significantly behind), the decision of the tests, accuracy and n.
+        One row per method, the best first. The columns are the paired gain over the best, its interval (low,
+            high), tied (whether the method is not significantly behind), the decision of the tests, the mean score
+            (accuracy), n and ``Score.columns``.
     """
-    means = scores.mean().sort_values(ascending=False, kind="stable")
+    means = best_first(scores.mean(), score)
+    margin /= score.size  # the tests take values that differ by less than 1e-9 for tied
     pairs = math.comb(len(means), 2)
     rows = {}
     for method in means.index:
-        differences = (scores[method] - scores[means.index[0]]).to_numpy()
+        differences = (score.sign * scores[method] - score.sign * scores[means.index[0]]).to_numpy() / score.size
         is_best = method == means.index[0]
         low, high = (0.0, 0.0) if is_best else t_interval(differences, simultaneous_level(len(means)))
         p, p_equivalence = p_nonzero(differences), p_between(differences, -margin, margin)
         decision = "" if is_best else decide(differences.mean(), pairs * p, pairs * p_equivalence)
-        rows[method] = {"difference": differences.mean(), "low": low, "high": high}
+        rows[method] = {
+            "difference": differences.mean() * score.size,
+            "low": low * score.size,
+            "high": high * score.size,
+        }
         rows[method] |= {"tied": decision != WORSE, "decision": decision}
-    return pd.DataFrame.from_dict(rows, orient="index").assign(accuracy=means, n=len(scores))
+    return pd.DataFrame.from_dict(rows, orient="index").assign(accuracy=means, n=len(scores), **score.columns)
 
 
-def is_informative(low: Any, high: Any) -> Any:
-    """Return whether an interval of points is narrow enough to be shown. The ends are numbers or columns."""
-    return high - low <= WIDEST
+def best_first(means: pd.Series, score: Score) -> pd.Series:
+    """Sort mean scores from best to worst. Tied ones keep their order."""
+    return means.sort_values(
+        ascending=False, kind="stable", key=lambda values: values.map(lambda each: merit(each, score))
+    )
 
 
-def format_interval(low: float, high: float) -> str:
-    """Format an interval of a difference in points, within the possible range, or say that it is not informative."""
-    if not is_informative(low, high):
+def is_informative(low: Any, high: Any, score: Score = ACCURACY) -> Any:
+    """Return whether the interval of a gain is narrow enough to be shown. The ends are numbers or columns."""
+    return high - low <= (WIDEST if score.is_share else math.inf)
+
+
+def format_interval(low: float, high: float, score: Score = ACCURACY) -> str:
+    """Format the interval of a gain, within the possible range, or say that it is not informative."""
+    if not is_informative(low, high, score):
         return NOT_INFORMATIVE
-    return " … ".join(signed(end) for end in np.clip([low, high], *POINTS))
+    return " … ".join(score.signed(end) for end in np.clip([low, high], *score.possible_gain))
 
 
-def default_target(best_accuracy: float) -> float:
-    """Return the accuracy in % whose first round is reported if the user names none."""
-    return math.floor(TARGET * best_accuracy)
+def default_target(best_accuracy: float, score: Score = ACCURACY) -> float:
+    """Return the score whose first round is reported if the user names none: a tenth worse than the best final one."""
+    if not score.is_share:
+        return float(f"{best_accuracy - score.sign * (1 - TARGET) * abs(best_accuracy):.3g}")
+    if score.higher_is_better:
+        return math.floor(TARGET * best_accuracy)
+    return 100 - math.floor(TARGET * (100 - best_accuracy))
 
 
-def late_gain(curve: pd.DataFrame, tail: float) -> float:
-    """Measure how much a run still improves: its final score minus its score in the preceding window of rounds.
+def late_gain(curve: pd.DataFrame, tail: float, score: Score = ACCURACY) -> float:
+    """Measure how much a run still improves: the gain of its final score over that in the preceding window of rounds.
 
     Args:
-        curve: The run's accuracy, from ``runs.curve``.
+        curve: The run's score, from ``runs.curve``.
         tail: The length of both windows, as a share of all rounds or, above 1, as a number of rounds.
+        score: What the curve shows.
 
     Returns:
         The gain, or NaN if no round before the last window was evaluated.
@@ -91,7 +123,7 @@ def late_gain(curve: pd.DataFrame, tail: float) -> float:
     if before.empty:
         return math.nan
     window = before[before["round"] > before["round"].max() - length]
-    return runs.last_value(curve, tail) - float(window["value"].mean())
+    return score.sign * runs.last_value(curve, tail) - score.sign * float(window["value"].mean())
 
 
 def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: float | None) -> pd.DataFrame:
@@ -101,24 +133,29 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
         index: The runs of the setting.
         root: The folder that the runs' paths are relative to.
         tail: The share of last rounds over which a score is averaged or, above 1, their number.
-        margin: The largest difference in points that counts as none, between methods and as a late gain.
-        target: The accuracy in % whose first round is reported. None means ``TARGET`` times the best final accuracy.
+        margin: The largest difference that counts as none, between methods and as a late gain.
+        target: The score whose first round is reported. None means ``default_target``.
 
     Returns:
         One row per method, with the columns that ``docs/how_to/rank.md`` lists.
     """
     index = index[index["method"] != ALWAYS_ONLINE]
-    table = against_best(runs.scores(index, root, tail).pivot_table("value", "seed", "method", sort=False), margin)
+    scores = runs.scores(index, root, tail).pivot_table("value", "seed", "method", sort=False)
+    score = runs.score_of(index, root)
+    diverged = index["run"].map(lambda run: runs.diverged(Path(root) / run)).groupby(index["method"]).sum()
+    if not score.counts_hits:  # a diverged method may tie with the worst other one, and must then follow it
+        scores = scores[sorted(scores, key=diverged.__getitem__)]
+    table = against_best(scores, margin, score)
     tunings = judge.tuning_by_method(index, root)
     if target is None:
-        target = default_target(table["accuracy"].max())
+        target = default_target(table["accuracy"].iloc[0], score)
     curves = runs.mean_accuracy(index, root)
     is_tuned = tuning.FACTOR in index and (index[tuning.FACTOR] == tuning.TUNED).all()
     search_of = {search.method: search for search in searches(index, root)} if is_tuned else {}
     rows = []
     for method in table.index:
         folders = [Path(root) / run for run in index["run"][index["method"] == method]]
-        gains = np.array([late_gain(runs.curve(folder, "accuracy"), tail) for folder in folders])
+        gains = np.array([late_gain(runs.curve(folder, SCORE), tail, score) for folder in folders])
         chosen = search_of[method].chosen if search_of else {}
         spec = runs.read_record(folders[0], "spec")
         options = _options(spec)
@@ -127,12 +164,12 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
             {
                 "label": label(method),
                 "target": target,
-                "rounds": runs.first_round(curves[curves["method"] == method], target),
+                "rounds": runs.first_round(curves[curves["method"] == method], target, score),
                 "server_bytes": _peak_bytes(folders[0], "server_memory"),
                 "client_bytes": _peak_bytes(folders[0], "client_memory"),
                 "late_gain": gains.mean(),
-                "rising": bool(gains.mean() > margin and p_above(gains, 0) < ALPHA),
-                "diverged": sum(map(runs.diverged, folders)),
+                "rising": bool(gains.mean() > margin and p_above(gains / score.size, 0) < ALPHA),
+                "diverged": diverged[method],
                 "tuned": ", ".join(f"{key_name(key)} {value_name(value)}" for key, value in chosen.items()),
                 "edge": search_of[method].edges if search_of else "",
                 "enclosed": not search_of[method].edges if search_of else None,
@@ -154,8 +191,10 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
 
 def _judged(rows: pd.DataFrame, tunings: Sequence[judge.Tuning], margin: float) -> pd.DataFrame:
     """Add the verdict on each method of one setting against the first, and the flaw of its tuning."""
+    score = score_of(rows)
     verdicts = [
-        judge.judge(row, own, tunings[0], margin) for row, own in zip(rows.to_dict("records"), tunings, strict=True)
+        judge.judge(row, own, tunings[0], margin, score)
+        for row, own in zip(rows.to_dict("records"), tunings, strict=True)
     ]
     return rows.join(pd.DataFrame(verdicts, rows.index)).assign(tuning_flaw=[own.flaw for own in tunings])
 
@@ -208,7 +247,7 @@ def _describe_training(training: Mapping[str, Any]) -> str:
 
 
 def _duration(folders: list[Path]) -> float:
-    return float(np.mean([runs.curve(folder, "accuracy")["time"].max() for folder in folders]))
+    return float(np.mean([runs.curve(folder, SCORE)["time"].max() for folder in folders]))
 
 
 def _peak_bytes(folder: Path, metric: str) -> float:
@@ -240,7 +279,8 @@ def _describe_leader(rows: pd.DataFrame) -> str:
     best = rows.iloc[0]
     others = rows.iloc[1:]
     tuned = " after equal tuning" if best["tuned"] else ""
-    text = f"{best['label']} has the highest mean accuracy{tuned}, {best['accuracy']:.1f} %."
+    score = score_of(rows)
+    text = f"{best['label']} has the {score.highest} mean {score.label}{tuned}, {score.amount(best['accuracy'], 1)}."
     if best["tuning_flaw"] == judge.NOT_TUNED:
         return f"No winner is declared, because {judge.NOT_TUNED}. {text}"
     if len(incomplete := incompletely_tuned(rows)):
@@ -259,7 +299,8 @@ def _describe_leader(rows: pd.DataFrame) -> str:
 
 
 def _warnings(rows: pd.DataFrame) -> Iterator[str]:
-    if "low" in rows and len(vague := rows[rows["high"] - rows["low"] > WIDEST]):
+    score = score_of(rows)
+    if score.is_share and "low" in rows and len(vague := rows[rows["high"] - rows["low"] > WIDEST]):
         whose = "any rule" if len(vague) == len(rows) - 1 else join_labels(vague)
         seeds = int(rows["n"].iloc[0])
         enough = fewest_seeds(len(rows)) if seeds < fewest_seeds(len(rows)) else 2 * seeds
@@ -270,9 +311,9 @@ def _warnings(rows: pd.DataFrame) -> Iterator[str]:
     rising = rows[rows["rising"].astype(bool)]
     if len(rising):
         whose = "every rule" if len(rising) == len(rows) else join_labels(rising)
-        yield f"Accuracy is still rising for {whose}, so more rounds may change the order."
-    if len(doubtful := rows[(rows["late_gain"] > STEEP) & ~rows["rising"].astype(bool)]):
-        yield f"Accuracy may still be rising for {join_labels(doubtful)}; the seeds are too few to tell."
+        yield f"{score.title} is still {score.rising} for {whose}, so more rounds may change the order."
+    if len(doubtful := rows[(rows["late_gain"] > threshold(STEEP, rows)) & ~rows["rising"].astype(bool)]):
+        yield f"{score.title} may still be {score.rising} for {join_labels(doubtful)}; the seeds are too few to tell."
     for edge, at_edge in rows[rows["edge"] != ""].groupby("edge", sort=False):
         advice = "more trials or a wider search may do better"
         yield f"The best trial of {join_labels(at_edge)} is not enclosed by worse trials ({edge}), so {advice}."
@@ -283,7 +324,7 @@ def _warnings(rows: pd.DataFrame) -> Iterator[str]:
         named = partly_tuned.assign(label=partly_tuned["label"] + " [" + partly_tuned["untuned"] + "]")
         yield f"Options were left untuned in {join_labels(named)}, so a low rank does not show that the rule is worse."
     if len(diverged := rows[rows["diverged"] > 0]):
-        yield f"Some runs of {join_labels(diverged)} diverged and are scored at chance level."
+        yield f"Some runs of {join_labels(diverged)} diverged and are scored at {score.diverged_level}."
 
 
 def join_labels(rows: pd.DataFrame) -> str:

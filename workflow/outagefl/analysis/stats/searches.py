@@ -6,7 +6,8 @@ from typing import Any
 
 import pandas as pd
 
-from outagefl.analysis.runs import read_record, setting
+from outagefl.analysis.runs import read_record, score_of, setting
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.errors import DataError
 from outagefl.study import tuning
 
@@ -23,6 +24,7 @@ class Search:
         budget: The most trials that a search with ranges could make. None for a grid.
         open_keys: For a search with ranges, the keys whose best value is not enclosed by worse trials, each with the
             reason. None for a grid.
+        score: What the trials were scored by.
 
     """
 
@@ -32,14 +34,24 @@ class Search:
     trials: list[dict[str, Any]]
     budget: int | None = None
     open_keys: dict[str, str] | None = None
+    score: Score = ACCURACY
+
+    def ranked(self) -> list[dict[str, Any]]:
+        """Return the trials from best to worst. Diverged ones come last, unless the score ``counts_hits``."""
+
+        def place(trial: dict[str, Any]) -> tuple[bool, float]:
+            return not self.score.counts_hits and trial.get("diverged", False), -self.score.sign * trial["mean"]
+
+        return sorted(self.trials, key=place)
 
     def tried(self, key: str) -> list[Any]:
         """Return the distinct values that were tried for a key, sorted."""
         return distinct([trial["value"][key] for trial in self.trials])
 
     def profile(self, key: str) -> list[float]:
-        """Return, for each tried value of a key, the best validation accuracy of the trials with it, in %."""
-        return [max(each["mean"] for each in self.trials if each["value"][key] == value) for value in self.tried(key)]
+        """Return, for each tried value of a key, the validation score of the best trial with it."""
+        ranked = self.ranked()
+        return [next(each["mean"] for each in ranked if each["value"][key] == value) for value in self.tried(key)]
 
     def edge(self, key: str) -> str:
         """Return why the chosen value of a key is not enclosed by worse trials, or an empty text if it is.
@@ -67,7 +79,7 @@ class Search:
 
     @property
     def resolution(self) -> float:
-        """The change in validation accuracy, in points, between a chosen value and its tried neighbour.
+        """The change in validation score between a chosen value and its tried neighbour.
 
         For each key the neighbour with the smaller change counts, because the other one may have diverged. The result
         is the largest such change over all keys.
@@ -101,11 +113,12 @@ def searches(index: pd.DataFrame, root: Path) -> list[Search]:
     if tuning.FACTOR not in index:
         raise DataError("no run of this experiment is tuned; expected an experiment with the key `tune`")
     tuned = index[index[tuning.FACTOR] == tuning.TUNED]
+    score = score_of(tuned, root)
     found = []
     for row in tuned.assign(setting=setting(tuned)).drop_duplicates(["setting", "method"]).to_dict("records"):
         record = read_record(Path(root) / row["run"], "choice")
         range_fields = (record.get("budget"), record.get("open"))
-        found.append(Search(row["setting"], row["method"], record["value"], record["candidates"], *range_fields))
+        found.append(Search(row["setting"], row["method"], record["value"], record["candidates"], *range_fields, score))
     return found
 
 

@@ -1,4 +1,4 @@
-"""The methods of one experiment, ranked by final accuracy, from its stored comparisons."""
+"""The methods of one experiment, ranked by final score, from its stored comparisons."""
 
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -9,10 +9,10 @@ from typing import Any
 import pandas as pd
 
 from outagefl.analysis import runs
-from outagefl.analysis.layout import signed
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.stats import judge
 from outagefl.analysis.stats.comparisons import ALL, BETTER, SIGNIFICANT, UNRESOLVED
-from outagefl.analysis.stats.effects import POINTS
+from outagefl.analysis.stats.ranking import best_first
 from outagefl.analysis.styles import counted, labels
 from outagefl.analysis.summary.tuning_effect import Lead, tuning_effect
 from outagefl.analysis.writers import NO_BREAK
@@ -27,7 +27,7 @@ MOST_WARNINGS = 3  # the largest leads that tuning takes away are named, and the
 NOT_CHECKED = "tuning not checked by the release that stored this"
 _EXPLANATIONS = {  # by the beginning of a reason
     judge.NOT_TUNED: "so a difference may come from the learning rates",
-    judge.TUNING_ERROR: "which is the equivalence margin or the effect of one step of the search, in points",
+    judge.TUNING_ERROR: "which is the equivalence margin or the effect of one step of the search{unit}",
     judge.CORRECTED: "because the p-value is corrected for the number of comparisons and the interval is not",
     NOT_CHECKED: "so run `outagefl report` to judge the runs again",
 }
@@ -59,6 +59,7 @@ class RankedMethods:
         averaged: The number of settings that ``overall`` is the mean of.
         notes: The caveats of the table, as sentences. The numbered ones give the reasons for its verdicts.
         warnings: The leads that equal tuning takes away, as sentences that precede the table.
+        score: What the methods are ranked by.
     """
 
     title: str
@@ -68,6 +69,7 @@ class RankedMethods:
     averaged: int
     notes: list[str]
     warnings: list[str] = field(default_factory=list)
+    score: Score = ACCURACY
 
     @property
     def names_settings(self) -> bool:
@@ -90,6 +92,7 @@ def read_methods(folder: Path, title: str) -> RankedMethods:
     table = runs.read_table(folder / "comparisons.csv", "a table of comparisons", _COLUMNS, texts=_TEXTS)
     if table.empty:
         raise DataError(f"{folder / 'comparisons.csv'}: has no rows; delete it and start the workflow again")
+    score = Score.of_table(table, "mean")
     all_baselines = table["baseline"].unique()
     baselines = all_baselines[:MOST_BASELINES]
     table = _with_verdicts(table[table["baseline"].isin(baselines)], index)
@@ -101,23 +104,29 @@ def read_methods(folder: Path, title: str) -> RankedMethods:
     shown = single if len(single) <= MOST_SETTINGS else pooled
     pairs = table[table["setting"].isin(shown) & (table["method"] != table["baseline"])]
     reasons = list(dict.fromkeys(filter(None, pairs["reason"])))
-    rows = {str(setting): _ranked_rows(own, names, reasons) for setting, own in table.groupby("setting", sort=False)}
+    rows = {
+        str(setting): _ranked_rows(own, names, reasons, score) for setting, own in table.groupby("setting", sort=False)
+    }
     decisions = set(pairs["decision"])
     is_inconclusive = UNRESOLVED in decisions and decisions.isdisjoint(SIGNIFICANT)
-    notes = [f"({number}) {_explained(reason)}" for number, reason in enumerate(reasons, 1)]
+    notes = [f"({number}) {_explained(reason, score)}" for number, reason in enumerate(reasons, 1)]
     notes += _incomplete_tuning(table[table["setting"].isin(shown)], names)
+    if score.gain_note:
+        notes.append(score.gain_note.strip())
     if is_inconclusive:
         notes.append("No difference is significant.")
     if len(all_baselines) > MOST_BASELINES:
         notes.append(f"{len(baselines)} of {len(all_baselines)} baselines are shown; comparisons.csv has all.")
+    gain = "points" if score.is_percent and score.higher_is_better else score.with_gain_unit("gain")
     return RankedMethods(
         f"{title}, {counted(str(index['seed'].nunique()), 'seeds')}",
-        ("method", "accuracy (%)", *(f"points over {names[name]} [95{NO_BREAK}%{NO_BREAK}CI]" for name in baselines)),
+        ("method", score.heading, *(f"{gain} over {names[name]} [95{NO_BREAK}%{NO_BREAK}CI]" for name in baselines)),
         {setting: rows[setting] for setting in shown},
         rows[(tuned or pooled)[-1]],
         len(single) // len(pooled),
-        notes + _divergence(index, folder.parents[2]),
-        _lost_leads(table, index, names),
+        notes + _divergence(index, folder.parents[2], score),
+        _lost_leads(table, index, names, score),
+        score,
     )
 
 
@@ -129,33 +138,34 @@ def _with_verdicts(table: pd.DataFrame, index: pd.DataFrame) -> pd.DataFrame:
     return filled.assign(verdict=judge.NONE, reason=NOT_CHECKED if tuning.FACTOR in index else judge.NOT_TUNED)
 
 
-def _ranked_rows(comparisons: pd.DataFrame, names: dict[str, str], reasons: Sequence[str]) -> list[Row]:
-    ranked = comparisons.sort_values("mean", ascending=False, kind="stable")
+def _ranked_rows(comparisons: pd.DataFrame, names: dict[str, str], reasons: Sequence[str], score: Score) -> list[Row]:
+    ranked = comparisons.loc[best_first(comparisons["mean"], score).index]
     return [
         Row(
             names[str(method)],
-            f"{own['mean'].iloc[0]:.1f}",
-            tuple(_difference(each, reasons) for each in own.sort_index().to_dict("records")),
+            score.number(own["mean"].iloc[0], 1),
+            tuple(_difference(each, reasons, score) for each in own.sort_index().to_dict("records")),
         )
         for method, own in ranked.groupby("method", sort=False)
     ]
 
 
-def _difference(comparison: Mapping[Hashable, Any], reasons: Sequence[str]) -> str:
+def _difference(comparison: Mapping[Hashable, Any], reasons: Sequence[str], score: Score) -> str:
     """Format a difference with its verdict, and with the number of the note that gives its reason."""
     if comparison["method"] == comparison["baseline"]:
         return "baseline"
-    parts = [signed(comparison["difference"])]
-    if POINTS[0] < comparison["low"] <= comparison["high"] < POINTS[1]:
-        parts.append(f"[{signed(comparison['low'])},{NO_BREAK}{signed(comparison['high'])}]")
+    parts = [score.signed(comparison["difference"])]
+    if score.possible_gain[0] < comparison["low"] <= comparison["high"] < score.possible_gain[1]:
+        parts.append(f"[{score.signed(comparison['low'])},{NO_BREAK}{score.signed(comparison['high'])}]")
     parts.append("no verdict" if comparison["verdict"] == judge.NONE else comparison["verdict"])
     if comparison["reason"] in reasons:
         parts.append(f"({reasons.index(comparison['reason']) + 1})")
     return " ".join(parts)
 
 
-def _explained(reason: str) -> str:
-    explanations = [text for start, text in _EXPLANATIONS.items() if reason.startswith(start)]
+def _explained(reason: str, score: Score) -> str:
+    unit = f", in {score.gain_unit}" if score.gain_unit else ""
+    explanations = [text.format(unit=unit) for start, text in _EXPLANATIONS.items() if reason.startswith(start)]
     return ", ".join([reason[0].upper() + reason[1:], *explanations]) + "."
 
 
@@ -166,7 +176,7 @@ def _incomplete_tuning(rows: pd.DataFrame, names: Mapping[str, str]) -> Iterator
         yield f"Tuning is incomplete for {', '.join(names[name] for name in own['method'].unique())}, so {remedy}."
 
 
-def _lost_leads(table: pd.DataFrame, index: pd.DataFrame, names: Mapping[str, str]) -> list[str]:
+def _lost_leads(table: pd.DataFrame, index: pd.DataFrame, names: Mapping[str, str], score: Score) -> list[str]:
     """Name the leads over baselines that equal tuning takes away, in the only setting or over all settings."""
     if tuning.FACTOR not in index or index[tuning.FACTOR].nunique() < 2:
         return []
@@ -181,7 +191,8 @@ def _lost_leads(table: pd.DataFrame, index: pd.DataFrame, names: Mapping[str, st
     for (method, baseline), before in sorted(leads[tuning.UNTUNED].items(), key=_by_size):
         after = leads[tuning.TUNED][method, baseline]
         if effect := tuning_effect(before, after):
-            change = f"{signed(before.value)} points become {signed(after.value)}"
+            becomes = "points become" if score.is_percent else f"{score.unit} becomes".lstrip()
+            change = f"{score.signed(before.value)} {becomes} {score.signed(after.value)}"
             sentences.append(f"{effect} of {names[method]} over {names[baseline]}: {change}.")
     if more := sentences[MOST_WARNINGS:]:
         return [*sentences[:MOST_WARNINGS], f"Tuning takes away {len(more)} more of the leads."]
@@ -192,8 +203,8 @@ def _by_size(entry: tuple[Any, Lead]) -> float:
     return -entry[1].value if entry[1].is_shown else 0.0
 
 
-def _divergence(index: pd.DataFrame, root: Path) -> list[str]:
+def _divergence(index: pd.DataFrame, root: Path, score: Score) -> list[str]:
     with suppress(DataError, OSError):  # a kept report has no runs beside it
         if diverged := runs.divergence_note(index, root):
-            return [f"Runs that diverged, and are scored at chance level from then on: {diverged}."]
+            return [f"Runs that diverged, and are scored at {score.diverged_level} from then on: {diverged}."]
     return []

@@ -52,7 +52,9 @@ def _labelled_texts(study: StudySummary, *, is_brief: bool) -> dict[str, str]:
     if study.methods and is_brief:
         ranked = [f"{row.method} {row.accuracy}".replace(" ", NO_BREAK) for row in study.methods.overall]
         mean = f" (means of {study.methods.averaged} settings)" if study.methods.averaged > 1 else ""
-        texts["Accuracy"] = f"{', '.join(ranked)}{NO_BREAK}%{mean}"
+        score = study.methods.score
+        unit = NO_BREAK + score.unit if score.unit else ""
+        texts[score.title] = f"{', '.join(ranked)}{unit}{mean}"
     return texts
 
 
@@ -75,7 +77,7 @@ def _table(methods: RankedMethods, width: int) -> Iterator[str]:
 
     def line(row: Sequence[str]) -> str:
         padded = [cell.ljust(room) for cell, room in zip(row, widths, strict=True)]
-        padded[1] = row[1].rjust(widths[1])  # the accuracies
+        padded[1] = row[1].rjust(widths[1])  # the scores
         return f"    {'  '.join(padded)}".rstrip()
 
     for warning in methods.warnings:
@@ -100,5 +102,7 @@ def _key(summaries: Sequence[StudySummary]) -> str:
     if any(study.recorded or study.lacks_evidence for study in summaries):
         sentences.append("Recorded: longer runs that come with outagefl.")
     if any(study.finding and study.finding.lead.n for study in summaries):
-        sentences.append("Points are percentage points; brackets are confidence intervals.")
+        has_points = any(not study.methods or study.methods.score.is_percent for study in summaries)
+        brackets = "Points are percentage points; brackets" if has_points else "Brackets"
+        sentences.append(f"{brackets} are confidence intervals.")
     return " ".join(sentences)

@@ -3,17 +3,20 @@
 After Tables 2, 8 and 9 of the FedSWE paper and Tables III to VI of the DFL-AA paper.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 import numpy as np
 import pandas as pd
 
-from outagefl.analysis.layout import arrange, marked, spread
+from outagefl.analysis.layout import arrange, marked
 from outagefl.analysis.published import published_beside
-from outagefl.analysis.runs import AREA, finals, last_rounds
+from outagefl.analysis.runs import AREA, finals, last_rounds, score_of
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.styles import label
 from outagefl.analysis.writers import Table
+from outagefl.simulation.metric_info import MetricInfo
 
 KEYS = ["setting", "method", "metric"]
 DIGITS = {"train": 1, "test": 1, "loss": 3, AREA: 0}
@@ -41,34 +44,54 @@ def tabulate(
     paper = published_beside(index, root, published, ["train", "test"]).drop(columns="target")
     tidy = tidy.reset_index().merge(paper, on=KEYS, how="left", validate="one_to_one")
     tidy["difference"] = tidy["mean"] - tidy["published_mean"]
-    cells = _cells(tidy, aided)
+    score = score_of(index, root)
+    loss = loss_of(score, tidy.loc[tidy["metric"] == "loss", "mean"])
+    cells = _cells(tidy, aided, score, loss)
     shown, marks = (arrange(cells, index, ["metric", "source"], value) for value in ("text", "mark"))
     present = [method for method in index["method"].unique() if method in aided]
-    return Table(tidy, shown, _caption(tidy, tail, present), marks.reindex(columns=shown.columns))
+    return Table(
+        tidy.assign(**score.columns), shown, _caption(tidy, tail, present, score), marks.reindex(columns=shown.columns)
+    )
 
 
-def _cells(tidy: pd.DataFrame, aided: Sequence[str]) -> pd.DataFrame:
+def loss_of(score: Score, values: Iterable[float]) -> Score:
+    """Return the loss beside a score, sized so that it has four digits with ``DIGITS``, as a cross-entropy does."""
+    loss = Score.of(MetricInfo("loss", "", higher_is_better=False), values)
+    return replace(loss, shift=0 if score == ACCURACY else loss.shift - 1)
+
+
+def area_note(score: Score) -> str:
+    """Explain the column of the area under the curve."""
+    unit = " · ".join(filter(None, [score.unit, "virtual seconds"]))
+    return f"{AREA}: the area under the curve of the test {score.label} ({unit})."
+
+
+def _cells(tidy: pd.DataFrame, aided: Sequence[str], score: Score, loss: Score) -> pd.DataFrame:
     """A row per cell to be shown: setting, method, metric, source, text, mark."""
     flag = np.where(tidy["diverged"] > 0, DIVERGED, "")
     ours = tidy[KEYS].assign(source="ours", mean=tidy["mean"], sd=tidy["sd"], flag=flag)
     paper = tidy[KEYS].assign(source="paper", mean=tidy["published_mean"], sd=tidy["published_sd"], flag="")
     cells = pd.concat([ours, paper] if paper["mean"].notna().any() else [ours]).sort_index(kind="stable")
-    digits = cells["metric"].map(DIGITS)
-    goodness = cells["mean"].where(cells["metric"] != "loss", -cells["mean"]).where(~cells["method"].isin(aided))
-    rounded = pd.Series([round(value, places) for value, places in zip(goodness, digits, strict=True)], cells.index)
-    cells["mark"] = marked(rounded, [cells["setting"], cells["metric"], cells["source"]])
-    texts = [spread(*cell) for cell in zip(cells["mean"], cells["sd"], digits, strict=True)]
+    texts, goodness = [], []
+    for cell in cells.to_dict("records"):
+        shown, digits = loss if cell["metric"] == "loss" else score, DIGITS[cell["metric"]]
+        texts.append(shown.spread(cell["mean"], cell["sd"], digits))
+        competes = cell["method"] not in aided and (score.counts_hits or not cell["flag"])
+        goodness.append(shown.sign * round(cell["mean"], shown.decimals(digits)) if competes else np.nan)
+    cells["mark"] = marked(pd.Series(goodness, cells.index), [cells["setting"], cells["metric"], cells["source"]])
     return cells.assign(text=texts + cells["flag"])
 
 
-def _caption(tidy: pd.DataFrame, tail: float, aided: Sequence[str]) -> str:
+def _caption(tidy: pd.DataFrame, tail: float, aided: Sequence[str], score: Score) -> str:
     few, many = tidy["n"].min(), tidy["n"].max()
     seeds = f"{few} seed{'s' if few > 1 else ''}" if few == many else f"{few} to {many} seeds"
-    metrics = "accuracy (%) and loss (nats)" if "loss" in set(tidy["metric"]) else "accuracy (%)"
+    metrics = score.heading
+    if "loss" in set(tidy["metric"]) and score.name != "loss":
+        metrics += " and loss (nats)" if score == ACCURACY else " and loss"
     statistic = "mean ± standard deviation over" if many > 1 else "from"
     parts = [f"{metrics} over the {last_rounds(tail)}, {statistic} {seeds}."]
     if AREA in set(tidy["metric"]):
-        parts.append(f"{AREA}: the area under the curve of the test accuracy (% · virtual seconds).")
+        parts.append(area_note(score))
     all_but = ", ".join(map(label, aided))
     among = f" of the methods that use neither memory nor known statistics (all except {all_but})" if aided else ""
     parts.append(f"Bold and underlined: the best and the second best{among}.")

@@ -1,6 +1,6 @@
 """Table: how much of a method's lead is its rule, its self weight, or a quirk of the papers' released code.
 
-The lead over a method is the method of interest's score minus its own, in points, seed by seed. Its parts:
+The lead over a method is the method of interest's gain over it, seed by seed. Its parts:
 
 - rule: the lead over the control, which is the method of interest without its factors: plain averaging;
 - self weight: what the control gains over the method, so that rule and self weight sum to the lead under the paper's
@@ -15,9 +15,10 @@ from pathlib import Path
 
 import pandas as pd
 
-from outagefl.analysis.layout import signed, stars, wide
-from outagefl.analysis.runs import last_rounds, scores, setting
-from outagefl.analysis.stats.effects import DECIMALS, POINTS, holm, over_seeds, p_nonzero, pair
+from outagefl.analysis.layout import stars, wide
+from outagefl.analysis.runs import last_rounds, score_of, scores, setting
+from outagefl.analysis.score import Score
+from outagefl.analysis.stats.effects import DECIMALS, holm, over_seeds, p_nonzero, pair
 from outagefl.analysis.styles import label
 from outagefl.analysis.writers import NO_BREAK, Table
 from outagefl.errors import ConfigError
@@ -33,18 +34,19 @@ def tabulate(index: pd.DataFrame, root: Path, *, tail: float, baseline: Sequence
     Tidy: columns of ``effects.over_seeds`` with part, p (t-test of zero) and p_holm (corrected over the table).
     """
     values = parts(leads(index, root, tail, baseline[0], control), control)
-    tidy = over_seeds(values, "part", possible=POINTS)
+    score = score_of(index, root)
+    tidy = over_seeds(values, "part", possible=score.possible_gain)
     by_seed = values.groupby(["setting", "method", "part"], sort=False)["value"]
     tidy["p"] = [p_nonzero(of_part.to_numpy()) for _, of_part in by_seed]
     tidy["p_holm"] = holm(tidy["p"])
-    tidy["text"] = [_text(*cell) for cell in zip(tidy["mean"], tidy["high"], tidy["p_holm"], strict=True)]
+    tidy["text"] = [_text(*cell, score) for cell in zip(tidy["mean"], tidy["high"], tidy["p_holm"], strict=True)]
     rows = ["setting", "method"] if tidy["setting"].nunique() > 1 else ["method"]
     shown = wide(tidy, rows, ["part"], "text")
-    return Table(tidy.drop(columns="text"), shown, _caption(tidy, baseline[0], control, tail))
+    return Table(tidy.drop(columns="text"), shown, _caption(tidy, baseline[0], control, tail, score))
 
 
 def leads(index: pd.DataFrame, root: Path, tail: float, baseline: str, control: str) -> pd.DataFrame:
-    """The lead of ``baseline`` over every other method: setting, protocol, method, seed, value (points).
+    """The lead of ``baseline`` over every other method: setting, protocol, method, seed, value.
 
     Settings are named by the factors other than the protocol. Raises ConfigError for an experiment without the
     protocol ``paper`` or the method ``control``.
@@ -54,7 +56,7 @@ def leads(index: pd.DataFrame, root: Path, tail: float, baseline: str, control: 
     if control not in set(index["method"]):
         raise ConfigError(f"audit: the control {control!r} is not among the methods")
     runs = scores(index, root, tail).assign(setting=setting(index.drop(columns=SWITCH)))
-    pairs = pair(runs, baseline)
+    pairs = pair(runs, baseline, score_of(index, root))
     return pairs.assign(value=-pairs["value"])[["setting", SWITCH, "method", "seed", "value"]]
 
 
@@ -74,15 +76,16 @@ def parts(leads: pd.DataFrame, control: str) -> pd.DataFrame:
     return table.round(DECIMALS).reset_index().melt(keys, var_name="part")
 
 
-def _text(mean: float, high: float, p: float) -> str:
-    half = "" if pd.isna(high) or high == mean else f"{NO_BREAK}±{NO_BREAK}{high - mean:.1f}"
-    return signed(mean, 1) + stars(p) + half
+def _text(mean: float, high: float, p: float, score: Score) -> str:
+    half = "" if pd.isna(high) or high == mean else f"{NO_BREAK}±{NO_BREAK}{score.number(high - mean, 1)}"
+    return score.signed(mean, 1) + stars(p) + half
 
 
-def _caption(tidy: pd.DataFrame, baseline: str, control: str, tail: float) -> str:
+def _caption(tidy: pd.DataFrame, baseline: str, control: str, tail: float, score: Score) -> str:
+    unit = f"{score.gain_unit}, " if score.gain_unit else ""
     name, shown = label(baseline), set(tidy["part"])
     parts = [
-        f"{name}'s lead in accuracy (points, mean over the {last_rounds(tail)}) over each method, "
+        f"{name}'s lead in {score.label} ({unit}mean over the {last_rounds(tail)}) over each method, "
         "± half the 95 % t interval over seeds; stars: Holm-corrected paired t-test of zero (* < .05, ** < .01, "
         "*** < .001).",
         "The lead under the paper's protocol (lead, paper) is the sum of two parts: rule (the lead over "

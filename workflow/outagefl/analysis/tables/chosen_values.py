@@ -5,7 +5,8 @@ from pathlib import Path
 import pandas as pd
 
 from outagefl.analysis.layout import wide
-from outagefl.analysis.runs import read_record, setting
+from outagefl.analysis.runs import read_record, score_of, setting
+from outagefl.analysis.score import Score
 from outagefl.analysis.writers import BOLD, Table
 from outagefl.errors import DataError
 from outagefl.study.resolve import chosen_option
@@ -16,7 +17,7 @@ ROW, COLUMN = ["setting", "method"], ["option", "candidate"]
 def tabulate(index: pd.DataFrame, root: Path) -> Table:
     """The mean score of each candidate over the validation seeds, by setting and method; the chosen one is bold.
 
-    Read from the records of the runs that use it. Tidy: setting, method, option, candidate, mean (%), n (seeds) and
+    Read from the records of the runs that use it. Tidy: setting, method, option, candidate, mean, n (seeds) and
     chosen. Raises DataError when no run has a choice.
     """
     parts = []
@@ -32,14 +33,16 @@ def tabulate(index: pd.DataFrame, root: Path) -> Table:
         raise DataError("chosen_values: no method of this experiment has an option that is chosen on validation seeds")
     tidy = pd.concat(parts).drop_duplicates([*ROW, *COLUMN], ignore_index=True)
     tidy = tidy[[*ROW, *COLUMN, "mean", "n", "chosen"]]
-    cells = tidy.assign(text=tidy["mean"].map("{:.2f}".format), mark=tidy["chosen"].map({True: BOLD, False: ""}))
+    score = score_of(index, root)
+    texts = [score.number(mean, 2) for mean in tidy["mean"]]
+    cells = tidy.assign(text=texts, mark=tidy["chosen"].map({True: BOLD, False: ""}))
     shown, marks = (wide(cells, ROW, COLUMN, value).sort_index(axis=1) for value in ("text", "mark"))
-    return Table(tidy, shown, _caption(tidy), marks)
+    return Table(tidy.assign(**score.columns), shown, _caption(tidy, score), marks)
 
 
-def _caption(tidy: pd.DataFrame) -> str:
+def _caption(tidy: pd.DataFrame, score: Score) -> str:
     seeds = " or ".join(map(str, sorted(tidy["n"].unique())))
     return (
-        f"mean accuracy (%) of each candidate over {seeds} validation seed{'' if seeds == '1' else 's'}, not used in "
-        "the comparison itself. The candidate chosen for each setting is bold."
+        f"mean {score.heading} of each candidate over {seeds} validation seed{'' if seeds == '1' else 's'}, not used "
+        "in the comparison itself. The candidate chosen for each setting is bold."
     )

@@ -1,4 +1,4 @@
-"""Table: the time, traffic and wasted work of each method, and its accuracy on the clients that fare worst."""
+"""Table: the time, traffic and wasted work of each method, and its score on the clients that fare worst."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -10,22 +10,24 @@ import pandas as pd
 
 from outagefl.analysis import measures, requirements, runs
 from outagefl.analysis.claims.samples import Median, Sample, sample_from_contrast
-from outagefl.analysis.layout import signed, spread, stars
+from outagefl.analysis.layout import stars
 from outagefl.analysis.measures import InsufficientDataError
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.stats import censoring, effects
 from outagefl.analysis.stats.effects import Contrast
 from outagefl.analysis.styles import labels
 from outagefl.analysis.text.units import BYTE_UNITS, TIME_UNITS, readable_unit
 from outagefl.analysis.writers import DASH, NO_BREAK, Table
 from outagefl.errors import DataError
+from outagefl.simulation.metric_info import MetricInfo
 from outagefl.simulation.scores import means
 from outagefl.study.typed_run import Spec
 
 INTERVAL_SEEDS = 3  # with two seeds, an interval would extend twelve standard errors to either side
-CLIENT_ACCURACIES = {
-    "worst_tenth_accuracy": "accuracy of the worst tenth of clients",
-    "rarely_online_accuracy": "accuracy of the quarter least online",
-    "often_online_accuracy": "accuracy of the quarter most online",
+CLIENT_GROUPS = {  # by the prefix of their metric
+    "worst_tenth_": "the worst tenth of clients",
+    "rarely_online_": "the quarter least online",
+    "often_online_": "the quarter most online",
 }
 COLUMNS = [
     *("setting", "measure", "unit", "at", "method", "n", "reached", "value", "value_low", "value_high"),
@@ -40,6 +42,7 @@ class _Row:
     heading: str
     unit: str
     measure: Mapping[str, Any]
+    score: Score | None = None  # if its values are scores
 
     @property
     def name(self) -> str:
@@ -55,9 +58,9 @@ def tabulate(
     Args:
         index: The runs of the experiment.
         root: The results folder.
-        tail: The share of last rounds over which accuracies are averaged or, above 1, their number.
+        tail: The share of last rounds over which scores are averaged or, above 1, their number.
         baseline: The methods that the others are compared with.
-        target: The accuracy in % for the time and the traffic to a target. Without it, these rows are left out.
+        target: The score for the time and the traffic to a target. Without it, these rows are left out.
 
     Returns:
         A table with a row per setting and measure. Its tidy form, which ``docs/reference/outputs.md`` outlines, has a
@@ -73,33 +76,38 @@ def tabulate(
         means(Path(root) / run)  # reports a missing or damaged file before its checksum is compared
         runs.require_indexed(Path(root) / run, checksum)
     members = index[["method", "seed"]].assign(folder=[Path(root) / run for run in index["run"]], spec=specs)
+    score = runs.score_of(index, root)
     records = []
     for setting, of_setting in members.groupby(runs.setting(index), sort=False):
-        for row in _rows(of_setting, tail, target):
+        for row in _rows(of_setting, tail, target, score):
             at = row.measure.get("target", row.measure.get("seconds", np.nan))
             about = {"setting": setting, "measure": row.name, "heading": row.heading, "unit": row.unit, "at": at}
+            about["score"] = row.score
             records += [about | each for each in _compare(of_setting, row, tail, baseline)]
-    tidy = pd.DataFrame(records, columns=[*COLUMNS, "heading"]).astype({"p": float})
+    tidy = pd.DataFrame(records, columns=[*COLUMNS, "heading", "score"]).astype({"p": float})
     tidy["p_holm"] = tidy.groupby(["measure", "baseline"])["p"].transform(effects.holm)
-    caption = _caption(tidy, tail, baseline, runs.divergence_note(index, root))
-    return Table(tidy.drop(columns="heading"), _shown(tidy, list(index["method"].unique())), caption)
+    caption = _caption(tidy, tail, baseline, runs.divergence_note(index, root), score)
+    return Table(tidy.drop(columns=["heading", "score"]), _shown(tidy, list(index["method"].unique())), caption)
 
 
-def _rows(members: pd.DataFrame, tail: float, target: float | None) -> Iterator[_Row]:
+def _rows(members: pd.DataFrame, tail: float, target: float | None, score: Score) -> Iterator[_Row]:
     """Yield the rows that the table may have for the runs of one setting."""
-    yield _Row("final accuracy", "%", {"kind": "final", "metric": "accuracy"})
+    yield _Row(f"final {score.label}", score.unit, {"kind": "final", "metric": score.name}, score)
     if len(durations := _values(members, {"kind": "total_time"}, tail)):
         seconds = float(durations["value"].min())
         unit, size = readable_unit(seconds, TIME_UNITS)
-        yield _Row(f"accuracy after {seconds / size:.3g} {unit}", "%", {"kind": "accuracy_at", "seconds": seconds})
+        heading = f"{score.label} after {seconds / size:.3g} {unit}"
+        yield _Row(heading, score.unit, {"kind": "accuracy_at", "seconds": seconds}, score)
     if target is not None:
-        yield _Row(f"time to {target:g} % accuracy", "s", {"kind": "time_to_accuracy", "target": target})
-        yield _Row(f"traffic to {target:g} % accuracy", "MB", {"kind": "bytes_to_accuracy", "target": target})
+        yield _Row(f"time to {score.amount(target)} {score.label}", "s", {"kind": "time_to_accuracy", "target": target})
+        yield _Row(
+            f"traffic to {score.amount(target)} {score.label}", "MB", {"kind": "bytes_to_accuracy", "target": target}
+        )
     yield _Row("total time", "s", {"kind": "total_time"})
     yield _Row("total traffic", "MB", {"kind": "total_bytes"})
     yield _Row("wasted work", "%", {"kind": "wasted_share"})
-    for metric, heading in CLIENT_ACCURACIES.items():
-        yield _Row(heading, "%", {"kind": "final", "metric": metric})
+    for prefix, group in CLIENT_GROUPS.items():
+        yield _Row(f"{score.label} of {group}", score.unit, {"kind": "final", "metric": prefix + score.name}, score)
 
 
 def _values(members: pd.DataFrame, measure: Mapping[str, Any], tail: float) -> pd.DataFrame:
@@ -113,6 +121,8 @@ def _values(members: pd.DataFrame, measure: Mapping[str, Any], tail: float) -> p
 
     def of_run(folder: Path, spec: Spec) -> float:
         if not all(requirement.is_met(spec) for requirement in needed):
+            return np.nan
+        if "metric" in measure and not runs.has_metric(folder, measure["metric"]):  # no client may have a score
             return np.nan
         try:
             return float(function(folder, tail, **options))
@@ -129,11 +139,11 @@ def _compare(members: pd.DataFrame, row: _Row, tail: float, baselines: Sequence[
     if spent := censoring.SPENT.get(row.measure["kind"]):
         bounds = censoring.lower_bounds(values, _values(members, {"kind": spent}, tail))
     methods = list(values["method"].unique())
-    largest = 100 if row.unit == "%" else np.inf
+    smallest, largest = row.score.possible if row.score else (0, 100 if row.unit == "%" else np.inf)
     for method in methods:
         own = effects.method_values(values, method)
         sample = sample_from_contrast(method, own)
-        low, high = _interval(sample, 0, largest)
+        low, high = _interval(sample, smallest, largest)
         summary = {"method": method, "n": len(own), "value": sample.value, "value_low": low, "value_high": high}
         summary["reached"] = np.isfinite(own).sum() if spent else np.nan
         for baseline in baselines:
@@ -172,11 +182,11 @@ def _shown(tidy: pd.DataFrame, methods: Sequence[str]) -> pd.DataFrame:
     formats = {measure: _format_of(entries) for measure, entries in tidy.groupby("measure")}
     rows: dict[tuple[str, str], dict[tuple[str, str], str]] = {}
     for entry in tidy.to_dict("records"):
-        unit, size, digits = formats[entry["measure"]]
-        cells = rows.setdefault((entry["setting"], f"{entry['heading']} ({unit})"), {})
+        unit, size, shown = formats[entry["measure"]]
+        cells = rows.setdefault((entry["setting"], f"{entry['heading']} ({unit})" if unit else entry["heading"]), {})
         method = printed[entry["method"]]
-        cells[method, "value"] = _value_text(entry, size, digits)
-        cells[method, f"Δ to {printed[entry['baseline']]}"] = _difference_text(entry, size, digits)
+        cells[method, "value"] = _value_text(entry, size, shown)
+        cells[method, f"Δ to {printed[entry['baseline']]}"] = _difference_text(entry, size, shown)
     columns = [
         (printed[method], heading)
         for method in methods
@@ -187,33 +197,35 @@ def _shown(tidy: pd.DataFrame, methods: Sequence[str]) -> pd.DataFrame:
     return shown if tidy["setting"].nunique() > 1 else shown.droplevel(0)
 
 
-def _format_of(entries: pd.DataFrame) -> tuple[str, float, int]:
-    """Choose how a measure is shown in all settings: a unit, its size in the measure's own unit, and the decimals."""
+def _format_of(entries: pd.DataFrame) -> tuple[str, float, Score]:
+    """Choose how a measure is shown in all settings: a unit, its size in the measure's own unit, and its format."""
     unit = entries["unit"].iloc[0]
+    if isinstance(score := entries["score"].iloc[0], Score):
+        return unit, 1.0, score
     if unit == "%":
-        return unit, 1.0, 1
+        return unit, 1.0, ACCURACY
     finite = entries.loc[entries["value"].between(0, np.inf, inclusive="neither"), "value"]
     smallest = float(finite.min()) if len(finite) else 1.0
     unit, size = readable_unit(smallest, TIME_UNITS if unit == "s" else BYTE_UNITS)
-    return unit, size, max(0, 2 - int(np.floor(np.log10(smallest / size))))  # three significant digits or more
+    return unit, size, Score.of(MetricInfo(unit=unit), [smallest / size])
 
 
-def _value_text(entry: Mapping[Any, Any], size: float, digits: int) -> str:
+def _value_text(entry: Mapping[Any, Any], size: float, shown: Score) -> str:
     value = entry["value"] / size
     if entry["reached"] < entry["n"]:
-        median = "not reached" if np.isinf(value) else f"{value:.{digits}f}"
+        median = "not reached" if np.isinf(value) else shown.number(value, 1)
         return f"{median} ({entry['reached']:.0f} of {entry['n']} runs reach it)" if entry["reached"] else median
     half_width = np.maximum(entry["value_high"] - entry["value"], entry["value"] - entry["value_low"])
-    return spread(value, half_width / size, digits)
+    return shown.spread(value, half_width / size, 1)
 
 
-def _difference_text(entry: Mapping[Any, Any], size: float, digits: int) -> str:
+def _difference_text(entry: Mapping[Any, Any], size: float, shown: Score) -> str:
     if pd.isna(entry["pairs"]):
         return DASH
     if not entry["pairs"]:
         return "unknown"
     difference, low, high = (
-        "unknown" if np.isnan(entry[key]) else signed(entry[key] / size, digits).replace("inf", "∞")
+        "unknown" if np.isnan(entry[key]) else shown.signed(entry[key] / size, 1).replace("inf", "∞")
         for key in ("difference", "low", "high")
     )
     text = difference + stars(entry["p_holm"])
@@ -224,14 +236,17 @@ def _difference_text(entry: Mapping[Any, Any], size: float, digits: int) -> str:
     return text
 
 
-def _caption(tidy: pd.DataFrame, tail: float, baselines: Sequence[str], diverged: str) -> str:
+def _caption(tidy: pd.DataFrame, tail: float, baselines: Sequence[str], diverged: str, score: Score) -> str:
+    scores = "accuracies" if score == ACCURACY else "scores"
     parts = [
         "mean ± half the 95 % t interval over seeds. Δ: the paired difference to "
         f"{' and to '.join(labels(baselines).values())} with its 95 % interval; paired t-test, Holm-corrected for "
         "each measure: * p < .05, ** p < .01, *** p < .001. With fewer than three seeds, only means are shown. Final "
-        f"accuracies and per-client accuracies are means over the {runs.last_rounds(tail)}. The intervals are not "
+        f"{scores} and per-client {scores} are means over the {runs.last_rounds(tail)}. The intervals are not "
         "corrected, so one may exclude zero without a star. Stars compare these runs, and do not judge the methods."
     ]
+    if not score.higher_is_better:
+        parts.append("Lower is better in every row, so a negative Δ favours the method.")
     if (tidy["reached"] < tidy["n"]).any():
         parts.append(
             "Where some runs end without reaching the target, their cost counts as infinite, and the median and the "

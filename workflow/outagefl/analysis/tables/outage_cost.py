@@ -1,13 +1,14 @@
-"""Table: the accuracy and the time that each method loses against a fleet that is always online."""
+"""Table: the score and the time that each method loses against a fleet that is always online."""
 
 import math
 from pathlib import Path
 
 import pandas as pd
 
-from outagefl.analysis.layout import signed
 from outagefl.analysis.runs import setting
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.stats.outage_cost import cost_interval, delay_interval, format_time, outage_cost
+from outagefl.analysis.stats.ranking import score_of
 from outagefl.analysis.tables.ranking import row_names
 from outagefl.analysis.writers import DASH, Table
 from outagefl.execution.rank.always_online import ALWAYS_ONLINE
@@ -20,23 +21,27 @@ def tabulate(index: pd.DataFrame, root: Path, *, tail: float, target: float | No
         for name, runs in index.groupby(setting(index), sort=False)
     ]
     tidy = pd.concat(parts, ignore_index=True)
-    shown = pd.DataFrame([_cells(row) for _, row in tidy.iterrows()], index=row_names(tidy)).fillna(DASH)
+    score = score_of(tidy)
+    lost = "points of accuracy lost" if score == ACCURACY else score.with_gain_unit(f"cost in {score.label}")
+    shown = pd.DataFrame([_cells(row, score) for _, row in tidy.iterrows()], index=row_names(tidy)).fillna(DASH)
     rule = next(iter(tidy.loc[tidy["same_rule"], "label"]), "the reference")
     caption = (
-        f"points of accuracy lost and delay to the target, against {rule} on a fleet that is always online, with "
+        f"{lost} and delay to the target, against {rule} on a fleet that is always online, with "
         "paired 95 % intervals that are not corrected for multiple comparisons."
     )
     return Table(tidy, shown, caption)
 
 
-def _cells(row: pd.Series) -> dict[str, str]:
+def _cells(row: pd.Series, score: Score) -> dict[str, str]:
     is_reference = row["method"] == ALWAYS_ONLINE
     has_delay = not is_reference and not math.isnan(row["delay"])
     missed = f"missed in {row['n'] - row['reached']} of {row['n']}"
+    lost = "points lost" if score.is_percent else score.with_gain_unit("cost")
+    time = missed if math.isnan(row["time"]) else format_time(row["time"], row["unit"])
     return {
-        "points lost": DASH if is_reference else signed(row["cost"]),
-        "95 % interval": DASH if is_reference else cost_interval(row),
-        f"time to {row['target']:g} %": missed if math.isnan(row["time"]) else format_time(row["time"], row["unit"]),
+        lost: DASH if is_reference else score.signed(row["cost"]),
+        "95 % interval": DASH if is_reference else cost_interval(row, score),
+        f"time to {score.amount(row['target'])}": time,
         "delay": format_time(row["delay"], row["unit"]) if has_delay else DASH,
         "its 95 % interval": delay_interval(row) if has_delay else DASH,
     }

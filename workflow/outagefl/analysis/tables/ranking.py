@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pandas as pd
 
-from outagefl.analysis.layout import signed
 from outagefl.analysis.runs import last_rounds, setting
+from outagefl.analysis.score import Score
 from outagefl.analysis.stats import advice, judge, ranking
 from outagefl.analysis.styles import label
 from outagefl.analysis.writers import BOLD, DASH, NEVER, Table
@@ -33,10 +33,13 @@ def tabulate(
     marks = pd.DataFrame("", index=shown.index, columns=shown.columns)
     choices = [advice.recommend(rows) for _, rows in ranked.groupby("setting", sort=False)]
     recommended = [choice.rule.name for choice in choices if choice.is_supported]
-    marks["accuracy (%)"] = [BOLD if row in recommended else "" for row in ranked.index]
+    score = ranking.score_of(ranked)
+    marks[score.heading] = [BOLD if row in recommended else "" for row in ranked.index]
+    gain = "difference to" if score.higher_is_better else "gain over"
+    unit = f" in {score.gain_unit}" if score.gain_unit else ""
     caption = (
-        f"accuracy over the {last_rounds(tail)}, and the paired difference to the best in points, with simultaneous "
-        "95 % intervals. The verdict compares a rule with the best, and needs both to be fully tuned."
+        f"{score.label} over the {last_rounds(tail)}, and the paired {gain} the best{unit}, with simultaneous 95 % "
+        f"intervals. The verdict compares a rule with the best, and needs both to be fully tuned.{score.gain_note}"
     )
     if recommended:
         caption += " Bold: the simplest rule that is not significantly behind the best."
@@ -50,7 +53,8 @@ def for_readers(tidy: pd.DataFrame) -> pd.DataFrame:
     settings = tidy[tidy["left_out"] == ""].groupby("setting", sort=False)
     ranked = pd.concat(ranking.with_verdicts(rows) for _, rows in settings)
     is_best = ~ranked["setting"].duplicated()
-    rows = [_cells(row, is_best=first) for (_, row), first in zip(ranked.iterrows(), is_best, strict=True)]
+    score = ranking.score_of(ranked)
+    rows = [_cells(row, score, is_best=first) for (_, row), first in zip(ranked.iterrows(), is_best, strict=True)]
     shown = pd.DataFrame(rows, index=row_names(ranked)).fillna(DASH)
     return shown.loc[:, (shown != DASH).any()]
 
@@ -61,17 +65,19 @@ def row_names(tidy: pd.DataFrame) -> pd.Index:
     return names.set_names([None] * names.nlevels)
 
 
-def _cells(row: pd.Series, *, is_best: bool) -> dict[str, str]:
+def _cells(row: pd.Series, score: Score, *, is_best: bool) -> dict[str, str]:
     """Format one method. Its tuned values would make the table too wide, and are in the table ``tuned_values``."""
     has_interval = not is_best and not math.isnan(row["low"])
     # The paragraphs below the table name the values that are not enclosed.
     reason = judge.NOT_ENCLOSED if row["reason"].startswith(judge.NOT_ENCLOSED) else row["reason"]
     return {
-        "accuracy (%)": f"{row['accuracy']:.2f}",
-        "Δ to best": DASH if is_best else signed(row["difference"]),
-        "95 % interval": ranking.format_interval(row["low"], row["high"]) if has_interval else DASH,
+        score.heading: score.number(row["accuracy"], 2),
+        "Δ to best" if score.higher_is_better else "gain over best": DASH
+        if is_best
+        else score.signed(row["difference"]),
+        "95 % interval": ranking.format_interval(row["low"], row["high"], score) if has_interval else DASH,
         "verdict": DASH if row["verdict"] == judge.BASELINE else str(judge.Verdict(row["verdict"], reason)),
-        f"rounds to {row['target']:g} %": NEVER if math.isinf(row["rounds"]) else f"{row['rounds']:.0f}",
+        f"rounds to {score.amount(row['target'])}": NEVER if math.isinf(row["rounds"]) else f"{row['rounds']:.0f}",
         "alters training": "yes" if row.get("changes_training") else DASH,
         "client kB": _kilobytes(row["client_bytes"]),
         "server kB": _kilobytes(row["server_bytes"]),

@@ -13,9 +13,9 @@ from outagefl.analysis.writers import DASH, Table
 
 
 def tabulate(index: pd.DataFrame, root: Path) -> Table:
-    """Chosen values, and the validation accuracy of the best, median and worst trial, by setting and method.
+    """Chosen values, and the validation score of the best, median and worst trial, by setting and method.
 
-    Tidy, a row for each key of each trial: setting, method, trial, key, value, mean (%), n (seeds), chosen, edge
+    Tidy, a row for each key of each trial: setting, method, trial, key, value, mean, n (seeds), chosen, edge
     (why the chosen value is not enclosed), and of the whole search trials, budget and enclosed.
     """
     found = searches(index, root)
@@ -33,6 +33,7 @@ def tabulate(index: pd.DataFrame, root: Path) -> Table:
             "trials": len(search.trials),
             "budget": search.budget or len(search.trials),
             "enclosed": not search.edges,
+            **search.score.columns,
         }
         for search in found
         for number, trial in enumerate(search.trials, 1)
@@ -48,12 +49,12 @@ def tabulate(index: pd.DataFrame, root: Path) -> Table:
 
 
 def _cells(search: Search, keys: list[str]) -> dict[str, str]:
-    means = [trial["mean"] for trial in search.trials]
+    means = [trial["mean"] for trial in search.ranked()]
     return {
         **{key_name(key): value_name(search.chosen[key]) if key in search.chosen else DASH for key in keys},
-        "best trial": f"{max(means):.2f}",
-        "median trial": f"{median(means):.2f}",
-        "worst trial": f"{min(means):.2f}",
+        "best trial": search.score.number(means[0], 2),
+        "median trial": search.score.number(median(means), 2),
+        "worst trial": search.score.number(means[-1], 2),
         "trials": search.used,
         "enclosed": f"no: {search.edges}" if search.edges else "yes",
     }
@@ -62,7 +63,7 @@ def _cells(search: Search, keys: list[str]) -> dict[str, str]:
 def _caption(found: list[Search]) -> str:
     trials = found[0].trials
     seeds = counted(str(len(trials[0]["scores"])), "seeds")
-    text = "chosen values, and accuracy (%) on held-out training samples."
+    text = f"chosen values, and {found[0].score.heading} on held-out training samples."
     at_edge = ", ".join(dict.fromkeys(label(search.method) for search in found if search.edges))
     if budget := found[0].budget:
         text += (

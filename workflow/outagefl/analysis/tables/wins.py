@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pandas as pd
 
-from outagefl.analysis.layout import signed
-from outagefl.analysis.runs import last_rounds
+from outagefl.analysis.runs import last_rounds, score_of
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.stats.comparisons import ALL
 from outagefl.analysis.stats.judge import Verdict, judged_comparisons
 from outagefl.analysis.styles import label, labels
@@ -24,10 +24,13 @@ def tabulate(
     """A row per baseline, setting and other method; tidy: as ``judge.judged_comparisons`` has them."""
     tidy = judged_comparisons(index, root, tail, baseline, equivalence_margin).dropna(subset="n")
     is_pooled = tidy["setting"].str.startswith(ALL).any()
-    return Table(tidy, _shown(tidy), _caption(baseline, tail, equivalence_margin) + (POOLED if is_pooled else ""))
+    score = score_of(index, root)
+    caption = _caption(baseline, tail, equivalence_margin, score)
+    return Table(tidy, _shown(tidy, score), caption + (POOLED if is_pooled else ""))
 
 
-def _shown(tidy: pd.DataFrame) -> pd.DataFrame:
+def _shown(tidy: pd.DataFrame, score: Score) -> pd.DataFrame:
+    signed = score.signed
     ends = zip(tidy["low"], tidy["high"], strict=True)
     intervals = [DASH if pd.isna(low) else f"{signed(low)}{NO_BREAK}…{NO_BREAK}{signed(high)}" for low, high in ends]
     shown = pd.DataFrame(
@@ -35,7 +38,7 @@ def _shown(tidy: pd.DataFrame) -> pd.DataFrame:
             "pairs": tidy["n"].astype(str),
             "better": tidy["wins"].astype(str),
             "worse": tidy["losses"].astype(str),
-            "mean difference": tidy["difference"].map(signed),
+            "mean difference" if score.higher_is_better else "mean gain": tidy["difference"].map(signed),
             "95 % interval": intervals,
             "p (sign test)": tidy["p_sign_holm"].map(p_value),
             "p (t-test)": tidy["p_t_holm"].map(p_value),
@@ -49,11 +52,13 @@ def _shown(tidy: pd.DataFrame) -> pd.DataFrame:
     return shown
 
 
-def _caption(baselines: Sequence[str], tail: float, margin: float) -> str:
+def _caption(baselines: Sequence[str], tail: float, margin: float, score: Score) -> str:
+    better = "is more accurate" if score == ACCURACY else f"has a better {score.label}"
+    much = "many points" if score.is_percent else "much"
     name = label(baselines[0]) if len(baselines) == 1 else "its baseline"
     return (
-        f"in how many pairs of runs a method is more accurate than {name} (mean over the {last_rounds(tail)}), and by "
-        "how many points on average, with the 95 % t interval. The p-values are Holm-corrected, and the intervals are "
+        f"in how many pairs of runs a method {better} than {name} (mean over the {last_rounds(tail)}), and by "
+        f"how {much} on average, with the 95 % t interval. The p-values are Holm-corrected, and the intervals are "
         "not. Only equally tuned methods get a verdict: better or worse if the paired t-test is significant, "
-        f"equivalent if the difference is significantly within ±{margin:g} points, and otherwise undecided."
+        f"equivalent if the difference is significantly within ±{score.gain_amount(margin)}, and otherwise undecided."
     )

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from outagefl.analysis.runs import data_note, divergence_note, no_update_note, read_index
+from outagefl.analysis.score import Score
 from outagefl.analysis.stats.judge import NOT_TUNED, judged_comparisons
 from outagefl.analysis.stats.judged_table import judged_table, legend
 from outagefl.analysis.styles import label
@@ -40,7 +41,8 @@ def write_comparisons(
     tests = f", paired differences to {' and to '.join(map(label, baselines))}; paired t-test, Holm-corrected"
     caption = f"{title}: mean{spread} over seeds" + ("." if is_alone else f"{tests}. {legend(table)}")
     if diverged := divergence_note(index, root):
-        caption += f" Runs that diverged and are scored at chance level from then on: {diverged}."
+        level = Score.of_table(table, "mean").diverged_level
+        caption += f" Runs that diverged and are scored at {level} from then on: {diverged}."
     if idle := no_update_note(index, root):
         caption += f" Runs in which no update ever arrived, and which kept their initial model: {idle}."
     if note := data_note(index, root):

@@ -18,15 +18,15 @@ from outagefl.errors import OutageflError
 from outagefl.execution.gpu.memory import describe_shortage, is_out_of_memory
 from outagefl.execution.provenance.records import allocation
 from outagefl.plugins import folders
+from outagefl.simulation.metric_info import MetricInfo
 
 log = logging.getLogger(__name__)
 SCARCE = 100e6  # a disk with fewer free bytes counts as full
 TAIL = 20_000  # bytes at the end of a log, enough for one line about each run in training, including batched runs
-_PROGRESS = "%s: round %d/%d, accuracy %.3f"
-ROUND = f"{_PROGRESS}, ETA %.0f s"  # the log line that reports the progress of a run
-# The pattern is derived from the format, so that rewording the line cannot break the progress display.
+PROGRESS = "%s: round %d/%d, %s, ETA %.0f s"  # the log line that reports a run's progress, with ``logged_score``
+ROUND = "%s: round %d/%d, accuracy %.3f, ETA %.0f s"  # the same line if the score is the accuracy
 _PROGRESS_PATTERN = re.compile(
-    re.escape(_PROGRESS).replace("%s", r"(\S+)").replace("%d", r"(\d+)").replace(re.escape("%.3f"), r"([\d.]+)")
+    r"(\S+): round (\d+)/(\d+), (\w+) (-?(?:[\d.]+(?:e[+-]\d+)?|inf|nan))( [^\n]*?)?(?:, ETA|$)", re.MULTILINE
 )
 WARNING = "outagefl: warning: "  # begins a line of a log that is also shown in the terminal
 MORE_MEMORY = "start fewer jobs at a time (--cores 1), or on a cluster raise mem_mb in your profile"
@@ -104,10 +104,26 @@ def last_lines(file: Path, since: float) -> list[str]:
     return []
 
 
+def logged_score(value: float, metric: MetricInfo) -> str:
+    """Format a score, as an engine reports it, for a ``PROGRESS`` line."""
+    if metric == MetricInfo():
+        return f"accuracy {value:.3f}"
+    return f"{metric.name} {100 * value if metric.is_percent else value:.4g} {metric.unit}".rstrip()
+
+
 def training_progress(text: str) -> Iterator[tuple[str, int, int, float]]:
-    """Yield the run's name, the round, the number of rounds and the accuracy from each ``ROUND`` line of a log."""
-    for name, done, total, accuracy in _PROGRESS_PATTERN.findall(text):
-        yield name, int(done), int(total), float(accuracy)
+    """Yield the run's name, the round, the number of rounds and the logged score from each ``PROGRESS`` line."""
+    for name, done, total, _, value, _ in _PROGRESS_PATTERN.findall(text):
+        yield name, int(done), int(total), float(value)
+
+
+def training_scores(text: str) -> Iterator[tuple[str, int, str, str, float]]:
+    """Yield the run's name, the round, and the name, unit and value of the score from each ``PROGRESS`` line."""
+    for name, done, _, score, value, unit in _PROGRESS_PATTERN.findall(text):
+        if (score, unit) == ("accuracy", ""):
+            yield name, int(done), score, "%", 100 * float(value)
+        else:
+            yield name, int(done), score, unit.strip(), float(value)
 
 
 def warnings_in(text: str) -> list[str]:

@@ -14,8 +14,9 @@ from statistics import fmean
 from outagefl.errors import DataError, TrainingError
 from outagefl.execution.cache.keys import Run
 from outagefl.execution.cache.plan import RangeSearch, is_finished
+from outagefl.simulation.metric_info import MetricInfo, read_objective
 from outagefl.simulation.range_search import Axis, Trial, search
-from outagefl.simulation.scores import Candidate, Choice, diverged, read_choice, score
+from outagefl.simulation.scores import Candidate, Choice, diverged, merit, read_choice, score
 
 log = logging.getLogger(__name__)
 
@@ -41,6 +42,9 @@ def run_search(planned: RangeSearch, root: Path, train: Trainer) -> Choice:
     candidates: list[Candidate] = []
     paths: list[str] = []
 
+    def metric() -> MetricInfo:
+        return read_objective(root / paths[0]).score
+
     def objective(trials: list[Trial]) -> list[float | None]:
         runs_of_trials = [planned.runs(trial) for trial in trials]
         try:
@@ -53,15 +57,16 @@ def run_search(planned: RangeSearch, root: Path, train: Trainer) -> Choice:
         outcomes: list[float | None] = []
         for trial, runs in zip(trials, runs_of_trials, strict=True):
             scores = [score(root / path, settings["tail"]) for path in runs]
-            has_diverged = all(diverged(root / path) for path in runs)
-            candidates.append({"value": trial, "mean": fmean(scores), "scores": scores, "diverged": has_diverged})
             paths.extend(runs)
-            outcomes.append(None if has_diverged else fmean(scores))
-            log.info("trial %d of at most %d: %s: %.2f %%", len(candidates), settings["budget"], trial, fmean(scores))
+            has_diverged = (all if metric().counts_hits else any)(diverged(root / path) for path in runs)
+            candidates.append({"value": trial, "mean": fmean(scores), "scores": scores, "diverged": has_diverged})
+            outcomes.append(None if has_diverged else merit(fmean(scores), metric()))
+            shown = f"{fmean(scores):.2f} %" if metric().is_percent else f"{fmean(scores):.4g} {metric().unit}".rstrip()
+            log.info("trial %d of at most %d: %s: %s", len(candidates), settings["budget"], trial, shown)
         return outcomes
 
     axes = {key: Axis(**axis) for key, axis in settings["axes"].items()}
-    result = search(axes, objective, settings["budget"], settings["tolerance"])
+    result = search(axes, objective, settings["budget"], settings["tolerance"], metric)
     return {
         "value": result.best,
         "candidates": candidates,

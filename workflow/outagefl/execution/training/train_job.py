@@ -29,7 +29,7 @@ from outagefl.execution.cache.plan import Plan, checkpoint_file, is_finished, ma
 from outagefl.execution.cache.unfinished import total_rounds
 from outagefl.execution.gpu.fast_path import FastPath, GpuLostError, needs_check
 from outagefl.execution.gpu.memory import is_out_of_memory
-from outagefl.execution.orchestration.job_log import ROUND, format_error
+from outagefl.execution.orchestration.job_log import PROGRESS, format_error, logged_score
 from outagefl.execution.provenance.input_summaries import summarise_prepared
 from outagefl.execution.provenance.libraries import imported_libraries
 from outagefl.execution.provenance.records import allocation, checksum, environment, processor, with_checksum
@@ -39,6 +39,7 @@ from outagefl.execution.training.interrupts import Interrupted, deferred
 from outagefl.execution.training.search_job import run_search
 from outagefl.files import locked, replacing, write_json
 from outagefl.simulation.engines.common import Checkpoint
+from outagefl.simulation.metric_info import MetricInfo, ObjectiveInfo
 from outagefl.simulation.objective import objective_of
 from outagefl.simulation.run import execute, read_input
 from outagefl.simulation.scores import read_choice, write_choice
@@ -194,7 +195,8 @@ def train(
     is_checked = needs_check(device, backend)
     checkpoint = RunCheckpoint(file, device_name(device), rounds, checkpoint_minutes, packed, any_backend=is_checked)
     checkpoint.final = FinalModels(spec.keep)
-    report = _progress_logger(folder.name, rounds, checkpoint)
+    objective = objective_of(spec.objective).record()
+    report = _progress_logger(folder.name, rounds, checkpoint, ObjectiveInfo.of(objective).score)
     attempt = partial(execute, spec, inputs, device, report, read, checkpoint)
     if is_checked:
         metrics, outcome = FastPath(spec, read("dataset", inputs["dataset"])).train(attempt, is_alone=packed == 1)
@@ -212,7 +214,7 @@ def train(
             "spec": run.spec,
             "inputs": run.inputs,
             "choice": choice,  # the result of tuning on validation seeds, if the run has tuned values
-            "objective": objective_of(spec.objective).record(),
+            "objective": objective,
             "data_note": data.note,
             "data_notes": notes_to_json(data.notes),
             "warnings": checkpoint.warnings,
@@ -290,17 +292,19 @@ def checksums(path: str, metrics: Path, run: Run, root: Path) -> dict[str, dict[
     }
 
 
-def _progress_logger(name: str, rounds: int, checkpoint: Checkpoint) -> Callable[[int, float], None]:
-    """Return a callback that logs round, mean accuracy and remaining time, at most every 2 seconds and at the end."""
+def _progress_logger(
+    name: str, rounds: int, checkpoint: Checkpoint, metric: MetricInfo
+) -> Callable[[int, float], None]:
+    """Return a callback that logs round, mean score and remaining time, at most every 2 seconds and at the end."""
     start = last = time.monotonic()
 
-    def report(round_: int, accuracy: float) -> None:
+    def report(round_: int, score: float) -> None:
         nonlocal last
         now = time.monotonic()
         if now - last >= 2 or round_ == rounds:
             last = now
             eta = (now - start) / (round_ - checkpoint.began) * (rounds - round_)
-            log.info(ROUND, name, round_, rounds, accuracy, eta)
+            log.info(PROGRESS, name, round_, rounds, logged_score(score, metric), eta)
 
     return report
 

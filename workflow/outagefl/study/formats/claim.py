@@ -76,8 +76,8 @@ class Measure(TypedDict, total=False):
     """A kind of measure and its options."""
 
     kind: Required[str]
-    metric: Annotated[str, Field(description="a metric that the runs record")]
-    target: Annotated[float, Field(gt=0, le=100, description="an accuracy in %")]
+    metric: Annotated[str, Field(description="score, or a metric that the runs record")]
+    target: Annotated[float, Field(description="a score, such as an accuracy in %")]
     seconds: Annotated[float, Field(gt=0, description="a number of simulated seconds, above 0")]
     client: Index
     apart: Annotated[Count, Field(description="a number of evaluations, 1 or more")]
@@ -103,7 +103,7 @@ class Claim:
     experiment: Annotated[str, Field(description="an experiment of the study")] = ""
     statistic: Annotated[Mapping[str, Any], _checked_as(Statistic)] = field(default_factory=dict)
     measure: Annotated[Mapping[str, Any], _checked_as(Measure)] = field(
-        default_factory=lambda: {"kind": "final", "metric": "accuracy"}
+        default_factory=lambda: {"kind": "final", "metric": "score"}
     )
     says: Annotated[str, _checked_as(Literal[EFFECT, AT_LEAST, AT_MOST, ABOUT, WINS])] = EFFECT
     ratio: Annotated[bool, Field(description="whether values are compared as ratios, not as differences")] = False

@@ -52,7 +52,8 @@ class FigureLayout(FileModel):
     wrap: Count | Unset = Field(default=None, description="the number of panels after which a row continues below")
     x: Text = Field(default=TIME, description="time for curves, or a factor for final values against its levels")
     metrics: Some[str] = Field(
-        default=[ACCURACY], description="a list of the metrics on the y axes, under the names that the runs record"
+        default=[ACCURACY],
+        description="a list of the metrics on the y axes, under the names that the runs record; without it, the score",
     )
     lines: Text = Field(default=METHOD, description="what tells the lines of a panel apart: method or a factor")
     in_every_panel: Distinct[str] = Field(
@@ -60,8 +61,8 @@ class FigureLayout(FileModel):
     )
     log: Distinct[str] = Field(default=[], description="a list of the metrics that have a logarithmic axis")
     every: Count | Unset = Field(default=None, description="curves show only the rounds that are multiples of this")
-    target: Annotated[float, Field(ge=0, le=100)] | Unset = Field(
-        default=None, description="an accuracy from 0 to 100; the y axis then has the first round that reaches it"
+    target: float | Unset = Field(
+        default=None, description="a score; the y axis then has the first round that reaches it"
     )
     baseline: Text | Unset = Field(default=None, description="a method; the y axis then has the paired gain over it")
     labels: dict[str, Text] = Field(
@@ -95,11 +96,16 @@ class FigureLayout(FileModel):
             raise BadKeyError("every", self.every, "no every unless x is time")
         for key in ("target", "baseline"):
             value = getattr(self, key)
-            if value is not None and (self.x == TIME or self.metrics != [ACCURACY]):
-                raise BadKeyError(key, value, f"no {key} unless x is a factor and the only metric is accuracy")
+            if value is not None and (self.x == TIME or self.metrics not in ([ACCURACY], ["score"])):
+                raise BadKeyError(key, value, f"no {key} unless x is a factor and the only metric is accuracy or score")
         if self.baseline and self.target is not None:
             raise BadKeyError("baseline", self.baseline, "baseline or target, not both")
         return self
+
+    def recorded(self, metric: str) -> str:
+        """Return the metric to read for one of ``metrics``. The default, gains and targets are of the score."""
+        is_named = "metrics" in self.model_fields_set and not self.baseline and self.target is None
+        return metric if is_named else "score"
 
     @property
     def panels(self) -> list[str]:

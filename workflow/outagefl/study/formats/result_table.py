@@ -22,16 +22,16 @@ class TableLayout(FileModel):
     metrics: Distinct[Metric] = Field(
         default=[],
         description=(
-            "a list of: train and test (final accuracies), loss, AUC, age (of information), rounds (to each of the "
+            "a list of: train and test (final scores), loss, AUC, age (of information), rounds (to each of the "
             "analysis' targets), and gain, wins and pairs (against the baseline)"
         ),
     )
     baseline: Text | Unset = Field(default=None, description="the method that gain, wins and pairs refer to")
     mean_over: Distinct[str] = Field(default=[], description="a list of factors whose levels each cell pools")
     best_of: Distinct[str] = Field(
-        default=[], description="a list of factors or method; each cell names and shows their most accurate levels"
+        default=[], description="a list of factors or method; each cell names and shows their best levels"
     )
-    digits: Annotated[int, Field(ge=0, le=6)] = Field(default=1, description="the decimals of accuracies, 0 to 6")
+    digits: Annotated[int, Field(ge=0, le=6)] = Field(default=1, description="the decimals of scores, 0 to 6")
     published: dict[str, float | Annotated[list[float], Field(min_length=1)]] = Field(
         default={},
         description=(

@@ -15,9 +15,9 @@ from outagefl.study.formats.base import BadKeyError, Distinct, FileModel, Some, 
 from outagefl.study.formats.claim import PROTOCOLS
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.tune import Tune
+from outagefl.study.margins import DEFAULT_MARGIN
 from outagefl.study.spec import Count, Index, Positive
 
-Percentage = Annotated[float, Field(ge=0, le=100, description="a number from 0 to 100")]
 Levels = Annotated[Some[Any], Field(description="a list of the values this factor takes")]
 Preset = Annotated[
     dict[str, Any],
@@ -123,7 +123,7 @@ class Choose(FileModel):
         "server_learning_rate",
     ] = Field(description="the key whose value is chosen; a method, preset or factor that sets it keeps its own value")
     candidates: Annotated[Distinct[float], Field(min_length=2)] = Field(
-        description="a list of two or more different numbers; the one with the best mean accuracy is chosen"
+        description="a list of two or more different numbers; the one with the best mean score is chosen"
     )
     grid: Distinct[float] = Field(
         default=[],
@@ -165,23 +165,23 @@ class Method(Style):
 
 
 class Targets(FileModel):
-    """Every (rounds between evaluations) and accuracy (a list of targets in %)."""
+    """Every (rounds between evaluations) and accuracy (a list of target scores)."""
 
     every: Count = Field(description="a whole number, 1 or more")
-    accuracy: list[Percentage] = Field(min_length=1)
+    accuracy: list[float] = Field(min_length=1)
 
 
 class Analysis(FileModel):
     """How runs are scored, compared and shown."""
 
-    score: str = Field(default="", description="what the accuracy of a run is, in words")
+    score: str = Field(default="", description="what the score of a run is, in words")
     baseline: str | Some[str] = Field(
         default="", description="the method every other one is compared with, or a list of such methods"
     )
     tail: Positive | Unset = Field(
         default=None,
         description=(
-            "the last rounds over which a score (the mean accuracy of all clients) is averaged: a share of all "
+            "the last rounds over which a score (the mean over all clients) is averaged: a share of all "
             "rounds if at most 1, otherwise a number of rounds"
         ),
     )
@@ -190,13 +190,15 @@ class Analysis(FileModel):
         description="a whole number, 1 or more: how many of the last rounds a score is averaged over, in place of tail",
     )
     equivalence_margin: Positive | Unset = Field(
-        default=None, description="the largest difference that counts as none, in percentage points, above 0"
+        default=None,
+        description="the largest difference that counts as none, above 0: in percentage points, or in the unit of a "
+        "score that is not in %, which has no default",
     )
     figures: Distinct[str] = Field(default=[], description="a list of names of figures")
     tables: Distinct[str] = Field(default=[], description="a list of names of tables")
     metrics: Some[Literal["train", "test", "loss", "AUC"]] | Unset = Field(
         default=None,
-        description="columns of the accuracy table: accuracy on training and test images, loss, area under the curve",
+        description="columns of the accuracy table: the score on training and test data, loss, area under the curve",
     )
     aided: Distinct[str] = Field(
         default=[], description="a list of names of methods that tables leave out when they mark the best"
@@ -211,10 +213,10 @@ class Analysis(FileModel):
     levels: Annotated[Distinct[str], Field(min_length=2, max_length=2)] | Unset = Field(
         default=None, description="a list of two factors whose levels are numbers"
     )
-    target: Percentage | Unset = Field(default=None, description="a number from 0 to 100: the accuracy to reach")
-    chance: Percentage | Unset = Field(default=None, description="a number from 0 to 100: the accuracy of guessing")
+    target: float | Unset = Field(default=None, description="a number: the score to reach, such as an accuracy in %")
+    chance: float | Unset = Field(default=None, description="a number: the score of guessing")
     targets: dict[str, Targets] = Field(
-        default={}, description="data set → every (rounds between evaluations) and accuracy (a list of targets in %)"
+        default={}, description="data set → every (rounds between evaluations) and accuracy (a list of target scores)"
     )
 
     @model_validator(mode="after")
@@ -228,7 +230,7 @@ class StudyAnalysis(Analysis):
     """The analysis of every experiment."""
 
     equivalence_margin: Positive = Field(
-        default=0.5, description=Analysis.model_fields["equivalence_margin"].description
+        default=DEFAULT_MARGIN, description=Analysis.model_fields["equivalence_margin"].description
     )
 
 
@@ -240,10 +242,12 @@ class Calibration(FileModel):
         description="a list of the methods that are not the paper's own; without it, all but those a claim is about",
     )
     points: Positive = Field(
-        default=2, description="a number above 0: the percentage points by which an accuracy may differ"
+        default=2,
+        description="a number above 0: by how much a score may differ, in percentage points, or in the unit of a score "
+        "that is not in %, which has no default",
     )
     round_factor: Annotated[float, Field(ge=1)] = Field(
-        default=2, description="a number, 1 or more: the factor by which the rounds to an accuracy may differ"
+        default=2, description="a number, 1 or more: the factor by which the rounds to a target may differ"
     )
 
 

@@ -79,7 +79,8 @@ class Tune(FileModel):
     )
     tolerance: NotNegative = Field(
         default=0.25,
-        description="a number, 0 or more: points of accuracy within which a search with ranges counts trials as tied",
+        description="a number, 0 or more: the difference in score within which a search with ranges counts trials as "
+        "tied; for a score that is not in %, the default is half the equivalence margin",
     )
     seeds: Some[Index] = Field(default=[1000, 1001], description="a list of seeds that no experiment of the study has")
     holdout: Holdout = Field(

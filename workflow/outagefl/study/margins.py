@@ -1,0 +1,56 @@
+"""Keep a margin of equivalence in percentage points from being applied to a score with another unit.
+
+Only an objective's code knows its unit. So this module leaves the margin out wherever a study may have another unit,
+and ``analysis.score_check`` asks for it if the unit is indeed not %.
+"""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+MARGIN = "equivalence_margin"
+DEFAULT_MARGIN = 0.5  # percentage points
+IN_PERCENT = {  # the scores of the packaged objectives that are in %; None is an objective's default score
+    "classification": (None, "accuracy", "error_rate", "macro_f1", "auc"),
+    "next_token": ("accuracy",),
+}
+
+
+def is_in_percent(objective: Any) -> bool:
+    """Return whether an objective, given as a kind or a mapping, is known to have a score in %."""
+    if not isinstance(objective, Mapping):
+        objective = {"kind": objective or "classification"}
+    return objective.get("score") in IN_PERCENT.get(str(objective.get("kind")), ())
+
+
+def named_objectives(content: Any) -> Iterator[Any]:
+    """Yield the objectives in a study's settings, presets and factors. A dotted option yields an empty mapping."""
+    for key, value in content.items() if isinstance(content, Mapping) else ():
+        if key == "objective":
+            yield from value if isinstance(value, list) else [value]
+        elif str(key).startswith("objective."):
+            yield {}
+        else:
+            yield from named_objectives(value)
+
+
+def has_only_percent(study: Mapping[str, Any]) -> bool:
+    """Return whether all scores of a study are known to be in %."""
+    return all(map(is_in_percent, named_objectives(study)))
+
+
+def without_stale_margin(before: Mapping[str, Any], after: dict[str, Any], layer: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a study after a layer, without its earlier margin in points if the layer has brought another unit.
+
+    Args:
+        before: The study without the layer.
+        after: The study with the layer.
+        layer: The layer, such as an override. If it has a margin of its own, that is kept.
+    """
+    own, analysis = layer.get("analysis"), after.get("analysis")
+    if not isinstance(analysis, Mapping) or (isinstance(own, Mapping) and MARGIN in own):
+        return after
+    if not has_only_percent(before) or has_only_percent(after):
+        return after
+    if analysis.get(MARGIN) != DEFAULT_MARGIN and has_only_percent(layer.get("setting") or {}):
+        return after  # the study's own margin still serves the experiments that the layer has left alone
+    return after | {"analysis": {key: value for key, value in analysis.items() if key != MARGIN}}
