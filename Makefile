@@ -80,7 +80,9 @@ costs: $(VENV)/.ready ## measure how fast this machine trains at SCALE, for `est
 reproduce: $(VENV)/.ready ## run the studies at SCALE and write the report
 	@$(OUTAGEFL) reproduce $(call flag,--hours,$(HOURS)) $(LAUNCH)
 
-report: $(VENV)/.ready ## like `reproduce`, but add no seeds for undecided claims
+# An earlier name, which `make help` does not list because `outagefl report` does something else.
+report: $(VENV)/.ready
+	@echo 'note: `make report` trains missing runs, as `make reproduce HOURS=0` does. `outagefl report` rebuilds a report without training.' >&2
 	@$(OUTAGEFL) reproduce --hours 0 $(LAUNCH)
 
 watch: $(VENV)/.ready ## show the accuracy of running and finished runs in the browser

@@ -5,7 +5,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
-from outagefl.__main__ import command_line
+from outagefl.__main__ import GROUPS, command_line, name_of
 from outagefl.commands.common.arguments import add_config, add_folder
 from outagefl.commands.common.launch import add_launch
 
@@ -16,7 +16,9 @@ This page lists every command of `outagefl` with its arguments. `make options` g
 `outagefl COMMAND --help` prints. In a clone, run `.venv/bin/outagefl` or activate `.venv` first; `make help` lists the
 shortcuts that the Makefile offers.
 
-    outagefl reproduce --scale laptop --study sfg
+`reproduce` trains what a study lacks and writes its report, and `rank` does the same for a study that it builds from
+your trace. `results` prints that summary again. `archive` packs results for others, who rebuild the report without
+training by `report`, and train one run again by `repeat`. Most users need nothing under *Maintenance*.
 
 Results go to `results/` in the current folder, and settings come from [`config/local.yaml`](../../config/README.md).
 """
@@ -36,8 +38,11 @@ def page() -> str:
     general = _rows(parser)
     shared = _shared_rows()
     lines = [HEAD]
+    first_of_group = {name_of(commands[0]): title for title, commands in GROUPS.items()}
     for name, command in subparsers.choices.items():
-        lines += [f"## outagefl {name}\n", f"{_markdown(command.description.strip())}\n"]
+        if name in first_of_group:
+            lines.append(f"## {first_of_group[name]}\n")
+        lines += [f"### outagefl {name}\n", f"{_markdown(command.description.strip())}\n"]
         rows = [row for row in _rows(command) if row not in general]
         taken = [title for title, group in shared.items() if set(group) <= set(rows)]
         if taken:

@@ -3,9 +3,10 @@
 Call it as ``make options`` after a change of a model in ``study/`` or of a component's options.
 """
 
+import inspect
 import json
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from importlib import import_module
 from pathlib import Path
 from typing import Any
@@ -42,7 +43,7 @@ from the declarations in the code. [Add a study](../how_to/add_a_study.md) has a
 A study's `setting` holds the fields of its runs, except for the `rule`, which each method sets.
 
 - A *component*, such as a graph or a rule, is a mapping with a `kind` and options, or just a name: either a kind, or a
-  short name that the study defines under `named`. Options in [brackets] are optional.
+  short name that the study defines under `named`. Options in [brackets] are optional, and have the defaults shown.
 - A *count* is a whole number, 1 or more. A range such as "0 to 1" or "> 0" allows any number within it.
 """
 # Descriptions of values that recur throughout the page, and their short forms. HEAD explains the new terms.
@@ -83,7 +84,8 @@ def page() -> str:
     """Return the Markdown page that lists all options."""
     declared = definitions()
     study = schema("study")
-    lines = [HEAD, *_file_section("The configuration", schema("config")), *_file_section("A scale", schema("scale"))]
+    lines = [HEAD, *_file_section("The configuration", _with_packaged_defaults(schema("config")))]
+    lines += [*_file_section("A scale", schema("scale"))]
     lines += _file_section("A study", study)
     for title, name in {"A method": "Method", "An experiment": "Experiment", "An analysis": "StudyAnalysis"}.items():
         lines += _file_section(title, study["$defs"][name])
@@ -120,6 +122,13 @@ def page() -> str:
             fields |= option_schemas(family, kind)
         lines += _field_table({"properties": fields}, used)
     return "\n".join(lines).rstrip() + "\n"
+
+
+def _with_packaged_defaults(declared: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the configuration's schema, in which the required keys have their values from config/config.yaml."""
+    packaged = yaml.safe_load(Path("config/config.yaml").read_text(encoding="utf-8"))
+    defaults = {name: declared["properties"][name] | {"default": packaged[name]} for name in declared["required"]}
+    return {"properties": declared["properties"] | defaults}
 
 
 def _shorten(description: str) -> str:
@@ -161,7 +170,7 @@ def _kind_table(family: str) -> Iterator[str]:
     common = components.COMMON_OPTIONS.get(family, ())
     if common:
         first = components.options_of(family, next(iter(components.signatures(family))))
-        yield f"Every kind also takes {_option_list({option: first[option] for option in common})}.\n"
+        yield f"Every kind also takes {_option_list({option: first[option] for option in common}, {})}.\n"
     kinds = list(components.signatures(family))
     if family == "dataset":  # another page has a table of the published ones
         plain = [kind for kind in kinds if components.options_of(family, kind).keys() <= set(common)]
@@ -176,14 +185,25 @@ def _kind_table(family: str) -> Iterator[str]:
         docstring = (module if has_own_module else getattr(module, kind)).__doc__
         summary = (docstring or "").split("\n")[0]
         own = {option: required for option, required in options.items() if option not in common}
-        yield f"| `{kind}` | {summary} | {_option_list(own)} |"
+        defaults = _defaults(getattr(module, function if has_own_module else kind))
+        yield f"| `{kind}` | {summary} | {_option_list(own, defaults)} |"
     yield ""
 
 
-def _option_list(options: Mapping[str, bool]) -> str:
-    """List the required options, and then the optional ones in brackets."""
+def _defaults(function: Callable[..., Any]) -> dict[str, str]:
+    """Return the default of each parameter as it is written in YAML. None, which leaves an option unset, is omitted."""
+    parameters = inspect.signature(function).parameters.values()
+    return {each.name: json.dumps(each.default) for each in parameters if each.default not in (each.empty, None)}
+
+
+def _option_list(options: Mapping[str, bool], defaults: Mapping[str, str]) -> str:
+    """List the required options, and then the optional ones in brackets, with their defaults."""
     required = [f"`{option}`" for option, is_required in options.items() if is_required]
-    optional = ", ".join(f"`{option}`" for option, is_required in options.items() if not is_required)
+    optional = ", ".join(
+        f"`{option}: {defaults[option]}`" if option in defaults else f"`{option}`"
+        for option, is_required in options.items()
+        if not is_required
+    )
     return ", ".join([*required, f"[{optional}]"] if optional else required)
 
 

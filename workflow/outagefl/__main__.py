@@ -1,10 +1,12 @@
-"""Reproduce federated-learning papers about unreliable clients and links."""
+"""Find out whether a federated-learning method for unreliable devices really works."""
 
 import argparse
 import logging
 import signal
 import sys
+from itertools import chain
 from pathlib import Path
+from types import ModuleType
 
 from outagefl import __version__
 from outagefl.commands import (
@@ -36,40 +38,38 @@ from outagefl.errors import OutageflError
 from outagefl.execution.orchestration.job_log import format_error
 from outagefl.terminal import allow_any_file_name, print_any_text
 
-COMMANDS = (
-    reproduce,
-    rank,
-    new,
-    check,
-    init,
-    doctor,
-    estimate,
-    dry_run,
-    why,
-    watch,
-    results,
-    claims,
-    report,
-    describe,
-    verify,
-    archive,
-    record,
-    repeat,
-    evidence,
-    orphans,
-    costs,
-    run,
-)
-EXAMPLES = """examples:
-  outagefl reproduce                       a demonstration of all papers: minutes, offline
-  outagefl estimate --scale laptop         what a larger scale would take
-  outagefl doctor --scale paper            whether it will work here; on a cluster with --profile
-  outagefl reproduce --scale laptop --study sfg --local emnist=/data/gzip.zip
-  outagefl rank --trace my.csv             which rule suits your fleet
-  outagefl new mine                        a study of your own; then: outagefl reproduce mine
-  outagefl COMMAND --help                  the flags of a command
+GROUPS = {
+    "Reproduce a paper": (reproduce, estimate, doctor),
+    "Compare your own method": (new, check),
+    "Choose a rule for your fleet": (rank,),
+    "Read and share results": (results, claims, watch, archive, report, repeat),
+    "Maintenance": (init, why, dry_run, describe, verify, orphans, costs, record, evidence, run),
+}
+COMMANDS = tuple(chain.from_iterable(GROUPS.values()))
+EXAMPLES = """Examples:
+  outagefl reproduce                                       a demonstration: minutes, offline
+  outagefl reproduce --scale paper --only dflaa/table_6    one table of a paper
+  outagefl new mine && outagefl reproduce mine             your own method; from Python, use outagefl.compare
+  outagefl rank --trace my.csv                             which rule suits your fleet
+  outagefl COMMAND --help                                  the flags of a command
 
 Results go to results/ in the current folder. Your settings go into config/local.yaml."""
+
+
+def name_of(command: ModuleType) -> str:
+    """Return the name of a command as it is typed."""
+    return command.__name__.rpartition(".")[2].replace("_", "-")
+
+
+def _overview() -> str:
+    """Return the commands by group, each with the first line of its description."""
+    lines = [__doc__]
+    for title, commands in GROUPS.items():
+        lines += ["", f"{title}:"]
+        for command in commands:
+            summary = (command.__doc__ or "").partition("\n")[0].rstrip(".")
+            lines.append(f"  {name_of(command):<11}{summary[:1].lower()}{summary[1:]}")
+    return "\n".join(lines)
 
 
 def command_line() -> argparse.ArgumentParser:
@@ -85,18 +85,12 @@ def command_line() -> argparse.ArgumentParser:
     )
     layout = argparse.RawDescriptionHelpFormatter
     parser = argparse.ArgumentParser(
-        "outagefl", description=__doc__, epilog=EXAMPLES, parents=[common], formatter_class=layout
+        "outagefl", description=_overview(), epilog=EXAMPLES, parents=[common], formatter_class=layout
     )
-    subparsers = parser.add_subparsers(title="commands", metavar="COMMAND")
+    subparsers = parser.add_subparsers(metavar="COMMAND", help="one of the commands above")
     for command in COMMANDS:
-        description = command.__doc__ or ""
-        summary = description.partition("\n")[0].rstrip(".")
         subparser = subparsers.add_parser(
-            command.__name__.rpartition(".")[2].replace("_", "-"),
-            help=summary[:1].lower() + summary[1:],
-            description=description,
-            parents=[common],
-            formatter_class=layout,
+            name_of(command), description=command.__doc__, parents=[common], formatter_class=layout
         )
         command.add_arguments(subparser)
         subparser.set_defaults(execute=command.execute)

@@ -20,7 +20,7 @@ def test_a_section_and_those_it_links_to_have_the_flags_of_the_help(
     with pytest.raises(SystemExit):
         command_line().parse_args([name, "--help"])
     usage = capsys.readouterr().out.partition("\n\n")[0]
-    sections = {text.partition("\n")[0].lower().replace(" ", "-"): text for text in page().split("\n## ")}
+    sections = {text.partition("\n")[0].lower().replace(" ", "-"): text for text in re.split("\n##+ ", page())}
     own = f"outagefl-{name}"
     read = [own, "flags-of-every-command", *re.findall(r"\]\(#([\w-]+)\)", sections[own])]
     arguments = " ".join(re.findall(r"^\| `(.*?)` \|", "\n".join(sections[each] for each in read), re.MULTILINE))
