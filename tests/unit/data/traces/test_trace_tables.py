@@ -88,14 +88,17 @@ HOURS = pd.DataFrame({"device": ["a", "b"], "start": [0, 1], "end": [2, 4]}).set
 CONVERTED = {
     "header in capitals": (PLAIN.upper(), ""),
     "line of blanks": (PLAIN.replace("\nb", "\n   \nb"), ""),
-    "declared separator": ("sep=:\n" + PLAIN.replace(",", ":"), "above line 2"),
-    "title with commas": ("Fleet, March, by device\nDate:,2024-03-01\n" + PLAIN, "above line 3"),
-    "title without a unit": ("Phones in US, last 7 days\n" + PLAIN, "above line 2"),
+    "declared separator": ("sep=:\n" + PLAIN.replace(",", ":"), "above the table that are skipped: 1"),
+    "title with commas": (
+        "Fleet, March, by device\nDate:,2024-03-01\n" + PLAIN,
+        "above the table that are skipped: 1, 2",
+    ),
+    "title without a unit": ("Phones in US, last 7 days\n" + PLAIN, "above the table that are skipped: 1"),
     "Markdown": ("| device | start | end |\n|---|--:|--:|\n| a | 0 | 7200 |\n| b | 3600 | 14400 |\n", ""),
     "savetxt": ("# device start end\n1  0.0e+00  7.2e+03\n2  3.6e+03  1.44e+04\n", ""),
     "two files in one": (PLAIN.replace("\nb", "\n# more\ndevice,start,end\nb"), "are skipped: 2"),
     "totals": (PLAIN + "Total,3600,21600\n", "row of totals"),
-    "totals and means": (PLAIN + "Total,3600,21600\nAverage:,1800,10800\n", "line 4, 'Total', is skipped"),
+    "totals and means": (PLAIN + "Total,3600,21600\nAverage:,1800,10800\n", "row of totals: 4 ('Total')"),
     "JSON pages": (
         "".join(
             json.dumps({"ok": 1, "data": {"items": [dict(zip(ROWS[0], row, strict=True))]}}) + "\n" for row in ROWS[1:]

@@ -10,10 +10,13 @@ import numpy as np
 import pandas as pd
 import pyarrow.compute as pc
 
+from outagefl.data.accounting import Account, audit, notes_and_warnings
+from outagefl.data.notes import NoteKind
 from outagefl.data.tables import delimited, parquet_folder, typed
 from outagefl.data.tables.cells import Cells, plain
 from outagefl.data.tables.delimited import TOP, Score
 from outagefl.data.tables.grid import Grid
+from outagefl.data.tables.lines import account_of_text, are_alike
 from outagefl.data.tables.unpacking import unpacked
 from outagefl.errors import DataError
 
@@ -44,6 +47,12 @@ class Table:
     notes: list[str]
     warnings: list[str]
     counts: dict[str, int] = field(default_factory=dict)
+
+    def report(self, account: Account) -> None:
+        """Check an account of the table's parts, and add the outcome to the notes and warnings."""
+        notes, warnings = notes_and_warnings(audit([account]))
+        self.notes.extend(notes)
+        self.warnings.extend(warnings)
 
     def place(self, row: int) -> str:
         """File and line of a row."""
@@ -112,31 +121,34 @@ def read_table(
             content = "\n".join(grid.cells.to_pylist()).encode()
             separator = delimited.separator_of(content, score)
             grid = delimited.split(source, content, separator)
+        lines = account_of_text(content, separator, grid)
+    else:
+        lines = Account("row", len(grid))
     first_row_of_r = f'\n"1"{separator}'.encode()
     may_number_rows = separator == " " or first_row_of_r in content[: delimited.SAMPLE]
     del content
     is_filled = grid.filled() > 0
     if not is_filled.any():
         raise DataError(f"{source}: is empty; expected a table")
+    # The end of the last line is followed by an empty row, which is no line of the file.
+    lines.use("blank lines", np.count_nonzero(~is_filled[: lines.total]))
     grid = grid[is_filled]
     counts: dict[str, int] = {}
     names, rows = _header_and_rows(grid, score, holds_values or (lambda _: False), notes, counts)
     above = [cell for row in range(len(grid) - len(rows) - 1) for cell in grid.row(row)]
+    lines.use("header", any(names))
+    _skip_titles(grid[: len(grid) - len(rows) - any(names)], rows, lines)
     if may_number_rows and _has_row_numbers(rows, len(names)):
         names = ["", *names]
     # A number in a workbook never ends in a decimal 0, so 14.400 was typed as text.
     has_typed_points = grid.counts == "row" and np.any(pc.match_substring_regex(grid.cells, r"^\d+\.\d\d0$"))
     decimal = "." if separator == "," and not has_typed_points else None
-    return Table(
-        source,
-        list(map(plain, names)),
-        _data(rows, names, notes),
-        decimal,
-        [source.name, grid.title, *above],
-        notes,
-        warnings,
-        counts,
-    )
+    rows = _data(rows, names, lines)
+    lines.use("rows", len(rows))
+    titles = [source.name, grid.title, *above]
+    table = Table(source, list(map(plain, names)), rows, decimal, titles, notes, warnings, counts)
+    table.report(lines)
+    return table
 
 
 def _header_and_rows(
@@ -161,12 +173,18 @@ def _header_and_rows(
         counts[VALUES_ON_TOP] = 1
         while header and holds_values(top[header - 1]):  # a row with an empty cell is no title
             header -= 1
-    if header:
-        notes.append(f"what stands above {grid.counts} {grid.number[header]} is skipped")
     if is_values or _is_data(top[header]):
         notes.append(f"{grid.counts} {grid.number[header]} is read as values, not as a header")
         return [""] * len(top[header]), grid[header:]
     return top[header], grid[header + 1 :]
+
+
+def _skip_titles(above: Grid, rows: Grid, lines: Account) -> None:
+    """Enter the rows ``above`` the table. Some may be data, if a file without a header was put before another."""
+    is_data = np.array([len(rows) > 0 and are_alike(above.row(row), rows.row(0)) for row in range(len(above))], bool)
+    lines.skip("above the table that are skipped", list(map(str, above.number[~is_data])))
+    lost = list(map(str, above.number[is_data]))
+    lines.skip("that look like rows, but are skipped", lost, NoteKind.DATA_LOSS, "Move the header above them")
 
 
 def _has_row_numbers(rows: Grid, named: int) -> bool:
@@ -183,9 +201,10 @@ def _is_data(row: Sequence[str]) -> bool:
     return not are_names and all(map(NUMBER.fullmatch, row))
 
 
-def _data(rows: Grid, names: Sequence[str], notes: list[str]) -> Grid:
+def _data(rows: Grid, names: Sequence[str], lines: Account) -> Grid:
     """The rows without comments, repeated headers and the last ones of totals."""
     if len(rows) and all(map(RULE.fullmatch, rows.row(0))):
+        lines.use("header")
         rows = rows[1:]
     column = next((place for place, name in enumerate(names) if name), 0)
     leading = rows.block([column])
@@ -200,12 +219,12 @@ def _data(rows: Grid, names: Sequence[str], notes: list[str]) -> Grid:
     for row in map(int, np.flatnonzero(pc.equal(leading, names[column]))):
         is_skipped[row] |= rows.row(row) == names
     if is_skipped.any():
-        notes.append(f"comments, footers and repeated headers that are skipped: {is_skipped.sum():,}")
+        lines.skip("with comments, footers and repeated headers that are skipped", int(is_skipped.sum()))
         rows = rows[~is_skipped]
     while len(rows) > 1:
         column, label = next((place, cell) for place, cell in enumerate(rows.row(-1)) if cell)
         if not TOTAL.fullmatch(label) or np.count_nonzero(pc.equal(rows.block([column]), label)) > 1:
             break
-        notes.append(f"{rows.counts} {rows.number[-1]}, {label!r}, is skipped as a row of totals")
+        lines.skip("that are skipped as a row of totals", [f"{rows.number[-1]} ({label!r})"])
         rows = rows[:-1]
     return rows

@@ -3,6 +3,7 @@
 import json
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import replace
 from io import BytesIO
 from pathlib import Path
@@ -16,7 +17,8 @@ from numpy.typing import NDArray
 from pyarrow import feather, parquet
 
 from outagefl.data.archives import ZIP, check_table_size
-from outagefl.data.tables.delimited import TOP, Score
+from outagefl.data.recipes import unread_form
+from outagefl.data.tables.delimited import SAMPLE, TOP, Score
 from outagefl.data.tables.grid import TEXT, Grid, require_cells
 from outagefl.data.tables.parquet_folder import text_bytes
 from outagefl.data.tables.unpacking import WORKBOOK_MEMBERS
@@ -53,13 +55,15 @@ def of_binary(
 def of_json(source: Path, content: bytes, score: Score, notes: list[str]) -> Grid | None:
     """The cells of a list of records or rows, or of a record a line; None for a text that is no JSON."""
     if not re.match(rb'\s*((\[\s*)?\{\s*"|\[\s*\[)', content[:4096]):
+        _refuse_json_lists(source, content)
         return None
     expected = "expected a list of JSON records, or a record a line"
-    if content.lstrip().startswith(b"{"):
+    if is_by_lines := content.lstrip().startswith(b"{"):
         content = b"[" + re.sub(rb"\}(\s*\n\s*)\{", rb"},\1{", content) + b"]"
     try:
         records = json.loads(content)
     except json.JSONDecodeError as error:
+        _refuse_json_lists(source, content)
         raise DataError(f"{source}: line {error.lineno}: {error.msg}; {expected}") from None
     if isinstance(records[0], list):
         require_cells(source, len(records), sum(map(len, records)))
@@ -70,12 +74,26 @@ def of_json(source: Path, content: bytes, score: Score, notes: list[str]) -> Gri
     nested = [name for name, value in records[0].items() if isinstance(value, dict | list)]
     is_by_columns = len(nested) == len(records[0])
     if nested and (score(list(records[0])) < 2 or (is_by_columns and len(records) > 1)):
-        raise DataError(f"{source}: JSON with nested values under {', '.join(nested):.100}; {expected}")
+        problem = f"JSON with nested values under {', '.join(nested):.100}; {expected}"
+        lists = "pd.read_json(path, typ='series', convert_axes=False)"
+        if not is_by_columns or len(records) > 1:
+            lists = f"pd.read_json(path, lines={is_by_lines}).set_index({[n for n in records[0] if n not in nested]})"
+            lists += f"[{nested[0]!r}]"
+        explode = "table = lists.explode().apply(pd.Series).reset_index()  # then set table.columns"
+        raise unread_form(source, problem, f"lists = {lists}", explode)
     if is_by_columns:
         records = pd.DataFrame(records[0], dtype=object).to_dict("records")  # by columns, as pandas writes it
     names = list({name: None for record in records for name in record})
     require_cells(source, len(records), len(records) * len(names))
     return Grid.of_columns(names, [_texts([record.get(name) for record in records]) for name in names])
+
+
+def _refuse_json_lists(source: Path, content: bytes) -> None:
+    """Raise DataError for a JSON list on each line, which would be cut at its commas like a CSV file."""
+    with suppress(ValueError):
+        if all(isinstance(json.loads(line), list) for line in content[:SAMPLE].strip().splitlines()[:2] or [b""]):
+            problem = "has a JSON list on each line, a form that is not read; expected a table or JSON records"
+            raise unread_form(source, problem, "table = pd.read_json(path, lines=True)  # then set table.columns")
 
 
 def _unwrapped(objects: list[dict[str, Any]], notes: list[str]) -> list[dict[str, Any]]:
