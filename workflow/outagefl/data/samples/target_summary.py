@@ -32,9 +32,9 @@ def number_warnings(data: ImageData) -> Iterator[str]:
         return
     if constant := list(compress(data.classes, data.y_train.min(axis=0) == data.y_train.max(axis=0))):
         yield f"targets that are constant in training: {format_names(constant)}"
-    if (size := float(np.abs(data.y_train).mean(dtype=np.float64))) > LARGE:
+    if (size := float(np.abs(data.y_train).mean(axis=0, dtype=np.float64).max())) > LARGE:
         yield (
-            f"the targets are not rescaled, and their mean size is {size:.3g}; if training diverges, lower the "
+            f"the targets are not rescaled, and one has the mean size {size:.3g}; if training diverges, lower the "
             "learning rate or give the targets in a larger unit"
         )
 
