@@ -240,6 +240,7 @@ def test_data_without_classes_are_described(tmp_path, arrays, targets):
         ("next_token", np.tile(TOKENS % 5, (9, 1)), None, "perplexity"),
     ],
 )
+@pytest.mark.filterwarnings("ignore:.*also among the training samples")
 def test_compare_learns_from_arrays_without_classes(objective, dataset, model, score):
     setting = {"objective": objective, "partition": "iid", "availability": "always", "clients": 2, "rounds": 8}
     found = outagefl.compare(

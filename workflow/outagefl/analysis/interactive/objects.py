@@ -227,12 +227,13 @@ def _evident_targets(dataset: Any) -> Targets:
 
 
 def _warn_of_doubts(images: Images) -> None:
+    """Warn before training. The summary of the data repeats these words later, which Python then does not show."""
     doubts = [note.text for note in images.notes if note.kind is NoteKind.DATA_LOSS]
     labels = [images.train[1], images.test[1]]
     if all(y.ndim == 1 and y.dtype == np.int64 and y.min(initial=0) >= 0 for y in labels):
         doubts += doubts_about_classes(images.classes, np.concatenate(labels), images.vocabulary)
     for doubt in doubts:
-        warnings.warn(f"dataset: {doubt}", stacklevel=4)
+        warnings.warn(f"given_data: {doubt}", stacklevel=4)
 
 
 def _as_images(dataset: Any, targets: Targets) -> Images:
