@@ -51,7 +51,7 @@ def remake(folder: Path, project: Path) -> list[str]:
         _write_experiments(results, root, stored.notes)
         findings = _write_theory_checks(results)
         with stub_plugins(results.plan):
-            _write_named_results(results, root)
+            _write_named_results(replace(results), root)  # a copy plans their cells again, now with the stubs
         results = replace(results, registry=claims_of(stored, results.full, findings))
         (step,) = _steps(results, "claims")
         with recording(step), stub_plugins(results.plan):
