@@ -33,6 +33,7 @@ ENGINES = {
 }
 FACTORS = {"training.learning_rate": [0.1, 0.2], "training.steps": [1, 2]}
 OPTIONS = {"level": "training.steps", "levels": list(FACTORS), "target": 20, "chance": 10, "control": "absent"}
+OPTIONS["equivalence_margin"] = 0.5
 OPTIONS["targets"] = {"digits": {"every": 7, "accuracy": [50]}}
 REFUSED_EVERYWHERE = {"accuracy_by_client", "window_ends", "sensitivity"}
 REFUSED_EVERYWHERE |= {"audit", "chosen_values", "fleet", "outage_cost", "rounds_to_target", "tuned_values"}
@@ -43,8 +44,9 @@ REFUSED = {
 }
 
 
-def checked_plan(engine, analysis):
+def checked_plan(engine, score, analysis):
     setting, rules = ENGINES[engine]
+    setting = setting | {"objective": {"kind": "classification", "score": score}}
     experiment = {"title": "Main", "methods": rules, "factors": FACTORS, "analysis": OPTIONS | analysis}
     study = {"title": "T", "engine": engine, "setting": SHARED | setting, "seeds": 2, "experiments": {"a": experiment}}
     project = own_study.project(yaml.safe_dump(study | {"methods": {rule: {"rule": rule} for rule in rules}}))
@@ -54,10 +56,10 @@ def checked_plan(engine, analysis):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("engine", ENGINES)
-def test_an_output_that_passes_the_check_can_be_made(engine, tmp_path, monkeypatch):
+@pytest.mark.parametrize(("engine", "score"), [*((engine, "accuracy") for engine in ENGINES), ("gossip", "loss")])
+def test_an_output_that_passes_the_check_can_be_made(engine, score, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    plan = checked_plan(engine, {})
+    plan = checked_plan(engine, score, {})
     make_inputs(plan, RESULTS, "cpu", {})
     train_missing(plan.runs, RESULTS, "cpu")
     [experiment] = plan.experiments.values()
@@ -67,7 +69,7 @@ def test_an_output_that_passes_the_check_can_be_made(engine, tmp_path, monkeypat
     for family in ("figure", "table"):
         for kind in components.signatures(family):
             try:
-                [asking] = checked_plan(engine, {f"{family}s": [kind]}).experiments.values()
+                [asking] = checked_plan(engine, score, {f"{family}s": [kind]}).experiments.values()
             except ConfigError:
                 refused.add(kind)
                 continue

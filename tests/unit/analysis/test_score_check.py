@@ -1,17 +1,22 @@
 """A study whose score is not in % is asked for its margin before training, and is then tuned and ranked by it."""
 
 import json
+from pathlib import Path
 
 import pandas as pd
 import pytest
 import yaml
 
 import outagefl
+from outagefl import plugins
 from outagefl.analysis.outputs import result_steps
+from outagefl.analysis.recorded.runs import record_scale
 from outagefl.analysis.stats import judge, ranking
+from outagefl.analysis.stored.remake import remake
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import RESULTS
 from outagefl.execution.orchestration.job_log import PROGRESS, logged_score, training_progress, training_scores
+from outagefl.execution.project import Project
 from outagefl.execution.training.train_job import make_inputs, train_missing
 from outagefl.files import checksum
 from outagefl.simulation.metric_info import MetricInfo
@@ -182,3 +187,36 @@ def test_a_progress_line_has_the_score_and_its_unit(metric, value, shown):
     line = PROGRESS % ("run", 3, 40, logged_score(value, metric), 12)
     assert list(training_scores(line)) == [("run", 3, metric.name, metric.unit, shown)]
     assert next(training_progress(line))[:3] == ("run", 3, 40)
+
+
+OWN_OBJECTIVE = """\
+from torch.nn.functional import cross_entropy
+
+from outagefl.api import Metric, Objective
+
+
+def objective():
+    return Objective(cross_entropy, {"surprise": Metric(cross_entropy, False, "nats")}, "surprise", "classes")
+"""
+
+
+@pytest.mark.slow
+def test_recorded_runs_give_their_report_without_the_plugin_of_their_objective(tmp_path, monkeypatch):
+    monkeypatch.setenv(plugins.VARIABLE, "")  # restored afterwards, so that other tests do not see the plug-in
+    file = tmp_path / "own/simulation/objectives/surprising.py"
+    file.parent.mkdir(parents=True)
+    file.write_text(OWN_OBJECTIVE)
+    table = {"title": "T", "experiment": "a", "table": {"rows": ["method"], "metrics": ["test"]}}
+    study = merge(STUDY, {"setting": {"objective": "surprising"}, "seeds": 2, "results": {"table_1": table}, **MARGIN})
+    own_study.write(yaml.safe_dump(study), f"plugins: [{tmp_path / 'own'}]")
+    project = Project.resolve({})
+    make_inputs(plan := project.plan(), RESULTS, "cpu", {})
+    train_missing(plan.runs, RESULTS, "cpu")
+    record_scale(project, Path("recorded"))
+    plugins.use([])
+    file.unlink()
+    Path("new").mkdir()
+    remake(Path("recorded/own"), Path("new"))
+    folder = Path("new/results/own/mine")
+    assert "surprise (nats)" in (folder / "a/comparison.html").read_text()
+    assert pd.read_csv(folder / "table_1.csv")["surprise"].between(1, 3).tolist() == [True, True]

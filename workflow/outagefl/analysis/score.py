@@ -20,7 +20,7 @@ LABELS = {"rmse": "RMSE", "mae": "MAE", "r2": "R²", "auc": "AUC", "macro_f1": "
 SHARES = ("accuracy", "error_rate", "macro_f1", "auc")  # these lie between 0 and 100 %, unlike a relative error
 COLUMNS = ("score_name", "score_unit", "higher_is_better")  # of a CSV file whose score is not the accuracy
 LARGEST_PLAIN = 1e7  # a larger number gets an exponent
-MOST_DECIMALS = 7  # so does one that would need more decimals
+LARGEST_PLAIN_SHIFT = 4  # so do all values of a score whose best is below 0.001
 MOST_DIGITS = 6  # significant ones
 
 
@@ -162,10 +162,12 @@ class Score(MetricInfo):
         """Format a score, or the size of a difference."""
         decimals = self.decimals(digits)
         if math.isfinite(value) and value:
-            if abs(value) >= LARGEST_PLAIN or decimals > MOST_DECIMALS:
+            if abs(value) >= LARGEST_PLAIN or self.shift > LARGEST_PLAIN_SHIFT:
                 return f"{value:.{digits + 1}e}".replace("-", "−")
             decimals = max(0, min(decimals, MOST_DIGITS - 1 - math.floor(math.log10(abs(value)))))
-        return f"{value:z.{min(decimals, MOST_DECIMALS)}f}".replace("-", "−")
+        elif self.shift > LARGEST_PLAIN_SHIFT:
+            decimals = 0
+        return f"{value:z.{decimals}f}".replace("-", "−")
 
     def signed(self, gain: float, digits: int = 2) -> str:
         """Format a gain with its sign. Zero has none."""

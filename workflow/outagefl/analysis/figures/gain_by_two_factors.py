@@ -91,7 +91,7 @@ def _heat_map(axes: Axes, mean: np.ndarray, half: np.ndarray, reach: float, scor
     for (row, column), value in np.ndenumerate(mean):
         text = score.signed(value, 1)
         if not np.isnan(half[row, column]):
-            text += f"\n±{score.number(half[row, column], 1)}"
+            text += f"\n±{score.number(float(half[row, column]), 1)}"
         axes.text(column + 0.5, row + 0.64, text, ha="center", va="center", fontsize=8, color=_ink(value, reach))
 
 

@@ -144,7 +144,7 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
     score = runs.score_of(index, root)
     diverged = index["run"].map(lambda run: runs.diverged(Path(root) / run)).groupby(index["method"]).sum()
     if not score.counts_hits:  # a diverged method may tie with the worst other one, and must then follow it
-        scores = scores[sorted(scores, key=diverged.__getitem__)]
+        scores = scores[diverged[scores.columns].sort_values(kind="stable").index]
     table = against_best(scores, margin, score)
     tunings = judge.tuning_by_method(index, root)
     if target is None:

@@ -193,8 +193,8 @@ def _shown(tidy: pd.DataFrame, methods: Sequence[str]) -> pd.DataFrame:
         for heading in ("value", *(f"Δ to {printed[each]}" for each in baselines if each != method))
     ]
     texts = [[cells.get(column, DASH) for column in columns] for cells in rows.values()]
-    shown = pd.DataFrame(texts, pd.MultiIndex.from_tuples(list(rows)), pd.MultiIndex.from_tuples(columns))
-    return shown if tidy["setting"].nunique() > 1 else shown.droplevel(0)
+    table = pd.DataFrame(texts, pd.MultiIndex.from_tuples(list(rows)), pd.MultiIndex.from_tuples(columns))
+    return table if tidy["setting"].nunique() > 1 else table.droplevel(0)
 
 
 def _format_of(entries: pd.DataFrame) -> tuple[str, float, Score]:
