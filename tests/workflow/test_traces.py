@@ -91,6 +91,7 @@ def test_what_the_docs_say_of_a_trace_of_ones_own_leads_from_the_table_to_the_re
     for said in ("2 devices over 2 days (288 slots of 10 minutes), online 7.29 %", "columns that are not read"):
         assert output.index(f"my_trace.csv: {said}") < output.index("rule train:")
         assert f"my_trace.csv: {said}" in page
+    assert "In my_trace.csv, rows are read as the times when a device is online" in page
     assert "my_trace.csv: columns that are not read" in outagefl(project, "results", "results/tiny").stdout
     folder = project.root / "results" / "tiny" / "sfg" / "outages"
     assert {path.stem for path in (folder / "figures").glob("*.png")} >= {"self_weight", "effective_lag"}

@@ -5,6 +5,7 @@ import pyarrow as pa
 import pytest
 from pyarrow import parquet
 
+from outagefl import components
 from outagefl.data import device_table
 from outagefl.data.device_tables.device_table import read
 from outagefl.errors import DataError
@@ -50,6 +51,55 @@ def test_a_table_is_read_by_the_names_of_its_columns(content, tmp_path):
 def test_a_bad_table_is_refused_with_its_place(content, message, tmp_path):
     with pytest.raises(DataError, match=f"phones.csv.*{message}"):
         prepared(tmp_path, content)
+
+
+@pytest.mark.parametrize(
+    ("name", "values", "is_harmless"),
+    [
+        ("count", "990 10", False),
+        ("share", "99% 1%", False),
+        ("unit", "kbps kbps", False),
+        ("device", "a a", False),
+        ("device", "7 8", True),
+        ("model", "Pixel Pixel", True),
+        ("Gerät", "a b", True),
+    ],
+)
+def test_a_further_column_gets_a_warning_unless_it_names_the_rows_or_is_ignored(name, values, is_harmless, tmp_path):
+    content = f"{name},{HEADER}" + "".join(f"{value},1,2,3\n" for value in values.split())
+    warnings = device_table.summarise(prepared(tmp_path, content)).warnings
+    assert [text.partition(" (")[0] for text in warnings] == [f"columns that are not read: {name!r}"][is_harmless:]
+    assert not device_table.summarise(prepared(tmp_path, content, ignore_columns=[name])).warnings
+
+
+def test_a_misspelt_column_to_ignore_is_refused(tmp_path):
+    with pytest.raises(DataError, match=r"ignore_columns: .*'cuont'.*count"):
+        prepared(tmp_path, f"count,{HEADER}5,1,2,3\n", ignore_columns=["cuont"])
+
+
+def test_what_was_converted_or_skipped_is_in_the_summary(tmp_path):
+    file = prepared(tmp_path, HEADER + '"1,125",2,3\n5,2,3\nTotal,4,6\n')
+    assert device_table.load(file).tolist() == [[1125, 2, 3], [5, 2, 3]]
+    totals, number = device_table.summarise(file).notes
+    assert "row of totals" in totals
+    assert number.startswith("'1,125' is read as 1125")
+
+
+def test_the_speeds_of_a_plug_in_pass_the_checks_of_a_file(tmp_path, monkeypatch):
+    def returning(rows):
+        monkeypatch.setattr(components, "load", lambda *_: (lambda _: rows, {}))
+        return prepared(tmp_path, "")
+
+    [warning] = device_table.summarise(returning([[5, 20_000_000, 3]])).warnings
+    assert "download_mbps of 20,000,000 or more; check that the unit is Mbit/s" in warning
+    for rows, message in [
+        (np.ones((3, 5)), r"the shape \(3, 5\)"),
+        (np.ones((0, 3)), "the shape"),
+        ([[1, 2, 3], [1, np.nan, 3]], "download_mbps nan for device 1"),
+        ([[0, 2, 3]], "samples_per_second 0 for device 0"),
+    ]:
+        with pytest.raises(DataError, match=f"phones.csv: the reader 'device_table' returned {message}"):
+            returning(rows)
 
 
 @pytest.mark.parametrize(("clients", "counts"), [(2, [0, 1, 1]), (3, [1, 1, 1]), (7, [2, 2, 3])])

@@ -31,7 +31,7 @@ from outagefl.execution.cache.plan import Experiment, Plan
 from outagefl.execution.project import SNAPSHOTS, Project, main_settings
 from outagefl.execution.provenance import input_summaries
 from outagefl.execution.provenance.records import require_readable
-from outagefl.execution.provenance.warnings import warning_lines
+from outagefl.execution.provenance.warnings import closing_lines
 from outagefl.execution.rank import always_online
 from outagefl.execution.rank.description import describe_fleet
 from outagefl.execution.rank.fleet import read_fleet
@@ -97,7 +97,7 @@ def execute(arguments: argparse.Namespace) -> int:
         show(f"\n{experiment.title} ({describe_experiment(experiment)})\n\n{for_readers(tidy).to_string()}\n")
         _show_paragraphs(ranking.describe_ranking(tidy))
     show(f"\n{project.results / 'report.html'}: the advice, ranking, learning curves and tuning on one page")
-    for warning in warning_lines(plan, RESULTS):
+    for warning in closing_lines(plan, RESULTS):
         show(warning)
     for name, experiment in rankings.items():
         has_cost = always_online.TABLE in experiment.analysis_settings.tables

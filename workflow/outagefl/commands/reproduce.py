@@ -37,7 +37,7 @@ from outagefl.execution.cache.plan import Plan, is_finished
 from outagefl.execution.project import Project
 from outagefl.execution.provenance.records import require_readable
 from outagefl.execution.provenance.steps import Step, write_record
-from outagefl.execution.provenance.warnings import warning_lines
+from outagefl.execution.provenance.warnings import closing_lines
 from outagefl.execution.selection.budget import hours_unit
 from outagefl.files import write_json
 from outagefl.study.formats.claim import HEADLINE, Claim
@@ -103,7 +103,7 @@ def _train_and_report(launch: Launch, plan: Plan, arguments: argparse.Namespace)
         plan = following
     if not status:
         show_results(project.results)
-        for warning in (*warning_lines(plan, RESULTS), *_runs_without_updates(plan)):
+        for warning in (*closing_lines(plan, RESULTS), *_runs_without_updates(plan)):
             show(warning)
     return status
 

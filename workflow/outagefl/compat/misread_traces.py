@@ -50,7 +50,7 @@ def misread(settings: Mapping[str, Any], source: Path) -> bool:
             trace = custom.read(source, slot_minutes=slot_minutes, days=days)
     except REFUSED:
         trace = None
-    if trace and not trace.notes:  # nothing was converted
+    if trace and not trace.notes and not trace.warnings:  # nothing was converted
         return False
     try:
         before = as_released(source, slot_minutes, days)

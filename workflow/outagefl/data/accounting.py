@@ -83,6 +83,11 @@ def audit(accounts: Iterable[Account]) -> list[Note]:
     return notes
 
 
+def loss_if_many(count: int, total: int) -> NoteKind:
+    """Return the kind for skipping things of which every real recording has a few, such as malformed lines."""
+    return NoteKind.DATA_LOSS if count > max(1, total / 4) else NoteKind.INFO
+
+
 def notes_and_warnings(notes: Iterable[Note]) -> tuple[tuple[str, ...], tuple[str, ...]]:
     """Divide notes into the texts that an input summary shows as notes, and those that it shows as warnings."""
     notes = list(notes)

@@ -72,6 +72,23 @@ class JoinedNotes(str):
         return type(self), (self.notes,)
 
 
+class Inference(str):
+    """The text of a note on something that was inferred, with the ``options`` that would have stated it."""
+
+    options: dict[str, str]
+
+    def __new__(cls, text: str, **options: str) -> Self:
+        """Create the string."""
+        note = super().__new__(cls, text)
+        note.options = options
+        return note
+
+
+def inferred_options(notes: Iterable[str]) -> dict[str, str]:
+    """Return the options of the inferences among some notes."""
+    return {key: value for note in notes if isinstance(note, Inference) for key, value in note.options.items()}
+
+
 def joined(notes: Iterable[str]) -> JoinedNotes:
     """Join notes for ``Images.note``, keeping their kinds.
 

@@ -7,8 +7,9 @@ import logging
 from array import array
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from math import inf, isfinite, nan
+from numbers import Real
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +18,7 @@ from numpy.typing import NDArray
 
 from outagefl import components
 from outagefl.data import storage
+from outagefl.data.recipes import unread_folder
 from outagefl.errors import DataError, InputError, faults_named
 
 log = logging.getLogger(__name__)
@@ -26,7 +28,7 @@ UNKNOWN, OFFLINE, ONLINE = -1, 0, 1
 DAY = 86_400  # seconds
 MOST_SLOTS = 10_000_000  # ten years by the minute are 5,270,400
 MOST_STATES = 1_000_000_000  # devices × slots, a byte each; FedScale by half-hours has 31 million
-REMARKS = ("notes", "warnings")
+REMARKS = ("notes", "warnings", "assumptions")
 
 Seconds = NDArray[np.float64]  # from the start of the trace
 States = NDArray[np.int8]
@@ -46,24 +48,48 @@ class Trace:
     counts: Mapping[str, int]  # of peculiarities in its source, e.g. malformed lines
     notes: tuple[str, ...] = ()  # what its reader converted or assumed
     warnings: tuple[str, ...] = ()  # what looked wrong to it
+    assumptions: tuple[str, ...] = ()  # as in ``InputSummary``
+    options: Mapping[str, Any] = field(default_factory=dict)  # as in ``InputSummary``
+    has_gaps: bool = False  # whether it is normal for its format that most states are unknown
 
 
 def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> None:
     """Read the trace of ``spec`` (trace) from the ``source`` it needs, log its counts and write it to ``target``."""
     source = needs["source"]
     if source.is_dir() and not (spec["trace"]["kind"] == "custom" and is_parquet_folder(source)):
-        raise DataError(f"{source}: a folder; expected a file")
-    read, options = components.load("trace", spec["trace"])
-    with faults_named(source):
-        trace = read(source, **options)
-    if not trace.state.size:
-        raise DataError(f"{source}: holds no device or no slot")
+        raise unread_folder(source, "a folder; expected a file")
+    trace = read_checked(source, spec["trace"])
     log.info("%s: %d slots, %d devices", source, *trace.state.shape)
     for what, count in trace.counts.items():
         log.info("%s: %d %s", source, count, what)
-    for remark in (*trace.notes, *trace.warnings):
+    for remark in (*trace.notes, *trace.assumptions, *trace.warnings):
         log.info("%s: %s", source, remark)
     save(target, trace)
+
+
+def read_checked(source: Path, settings: Mapping[str, Any]) -> Trace:
+    """Read a trace with the reader that the settings name, ours or a plug-in's. Raises DataError if it is not valid."""
+    read, options = components.load("trace", settings)
+    with faults_named(source):
+        trace = read(source, **options)
+    where = f"{source}: the reader {settings['kind']!r} returned"
+    if not isinstance(trace, Trace):
+        raise DataError(f"{where} a {type(trace).__name__}; expected an outagefl.api.Trace")
+    state = np.asarray(trace.state)
+    if not state.size:
+        raise DataError(f"{source}: holds no device or no slot")
+    if state.ndim != 2 or state.dtype.kind not in "biuf":
+        raise DataError(f"{where} states of {state.dtype} {state.shape}; expected numbers of shape (slots, devices)")
+    is_valid = state.dtype == np.int8 and state.min() >= UNKNOWN and state.max() <= ONLINE  # which needs no copy
+    if not is_valid and len(wrong := np.argwhere(~np.isin(state, (UNKNOWN, OFFLINE, ONLINE)))):
+        slot, device = wrong[0]
+        expected = "expected 1 for online, 0 for offline or -1 for unknown"
+        raise DataError(f"{where} the state {state[slot, device]} in slot {slot} of device {device}; {expected}")
+    if not (isinstance(trace.slot_minutes, Real) and 0 < trace.slot_minutes < inf):
+        raise DataError(f"{where} slot_minutes {trace.slot_minutes!r}; expected a number above 0")
+    counts = {what: int(count) for what, count in trace.counts.items()}
+    stated = {**settings, **trace.options, **settings} if trace.options else {}
+    return replace(trace, state=state.astype(np.int8, copy=False), counts=counts, options=stated)
 
 
 def is_parquet_folder(path: Path) -> bool:
@@ -73,6 +99,7 @@ def is_parquet_folder(path: Path) -> bool:
 
 def save(path: Path | str, trace: Trace) -> None:
     """Write a trace as one ``.npz``."""
+    reading = {name: getattr(trace, name) for name in ("options", "has_gaps") if getattr(trace, name)}
     storage.write(
         path,
         state=trace.state,
@@ -80,6 +107,7 @@ def save(path: Path | str, trace: Trace) -> None:
         start=np.array(trace.start or ""),
         counts=np.array(json.dumps(dict(trace.counts))),
         **{name: np.array(getattr(trace, name)) for name in REMARKS if getattr(trace, name)},
+        **({"reading": np.array(json.dumps(reading))} if reading else {}),
     )
 
 
@@ -89,7 +117,8 @@ def load(path: Path | str) -> Trace:
     if state.dtype != np.int8 or state.ndim != 2 or not state.size or state.min() < UNKNOWN or state.max() > ONLINE:
         raise DataError(f"{path}: a trace holds 8-bit states -1, 0 or 1 of slots by devices")
     with faults_named(path), np.load(path) as archive:
-        remarks = {name: tuple(archive[name].tolist()) for name in REMARKS if name in archive}
+        remarks: dict[str, Any] = {name: tuple(archive[name].tolist()) for name in REMARKS if name in archive}
+        remarks |= json.loads(str(archive.get("reading", "{}")))
     return Trace(state, float(slot_minutes), str(start) or None, json.loads(str(counts)), **remarks)
 
 

@@ -35,6 +35,10 @@ def summarise(trace: Trace) -> InputSummary:
         )
     elif never_online > devices / 2:
         warnings.append(f"{never_online:,} of {devices:,} devices are never online")
-    if unknown > 0.5:
+    if unknown > 0.5 and not trace.has_gaps:
         warnings.append("most states are unknown; availability.unknown says what they count as")
-    return InputSummary(summary, trace.notes, tuple(warnings))
+    notes = trace.notes
+    counted = [f"{count:,} {what}" for what, count in trace.counts.items() if count]
+    if counted and not trace.options.get("layout"):  # the reader of tables words its counts itself
+        notes = (*notes, f"the reader counted {', '.join(counted)}")
+    return InputSummary(summary, tuple(notes), tuple(warnings), trace.assumptions, trace.options)

@@ -434,6 +434,8 @@ class DeviceTable(_Component, total=False):
     """encoding of a text file, such as `cp1252`, if it is not detected"""
     sheet: str | int
     """name of the sheet to read in a workbook"""
+    ignore_columns: list[str]
+    """further columns that have no bearing on the speeds"""
 
 
 @options

@@ -19,6 +19,7 @@ from outagefl.data.trace_summary import summarise
 from outagefl.errors import DataError, OutageflError
 from outagefl.execution.rank.fleet import read_trace
 from outagefl.packaged import ROOT
+from outagefl.study.yaml_text import parse
 from tests import capped
 from tests.support.trace_files import FORMATS, LAYOUTS, TIMES, written, zipped
 
@@ -159,7 +160,7 @@ CONVERTED = {
     "archive with metadata": (zipped({"a.csv": PLAIN, "dataset-metadata.json": "{}"}), ""),
     "merged cells": (
         written(pd.DataFrame([["a", 9, 9], *ROWS[1:]], columns=ROWS[0]).set_index(["device", "start"]).to_excel),
-        "",
+        "end when they start",
     ),
     "numbers as names": ("device,start,end\n1,0,3600\n1.0,3600,7200\n2,3600,14400\n", "are one device"),
     "rounded days": ("device,start_day,end_day\na,0,0.083333\nb,0.041667,0.166667\n", "read as days"),
@@ -178,6 +179,9 @@ def test_what_is_converted_is_noted(read, content, note):
     assert note in "; ".join(trace.notes)
     assert bool(note) == bool(trace.notes)
     assert not [warning for warning in trace.warnings if "the rows cover" not in warning]
+    pasted = read(content, **parse(summarise(trace).lines("")[-1 - len(trace.warnings)].partition("study: ")[2], ""))
+    assert (drawn(pasted), pasted.start, pasted.assumptions) == (STATES, trace.start, ())
+    assert set(pasted.warnings) <= set(trace.warnings)
 
 
 # Each is refused with these words, and has the STATES with these options.
@@ -504,8 +508,10 @@ def test_no_part_of_a_folder_is_left_out_in_silence(partitioned, name, content, 
         read_trace(partitioned, {})
 
 
-def test_a_plain_table_gets_a_summary_and_nothing_else(read):
-    [line] = summarise(read(PLAIN)).lines("my.csv")
+def test_a_plain_table_gets_a_summary_its_reading_and_its_options_but_no_warning(read):
+    line, reading, options = summarise(read(PLAIN)).lines("my.csv")
+    assert reading.startswith("note: my.csv: rows are read as the times when a device is online")
+    assert options.startswith("note: my.csv: options to paste")
     assert line.startswith("note: my.csv: ")
     for fact in ("2 devices", "4 hours", "4 slots of 1 hour", "online 62.5 %"):
         assert fact in line

@@ -11,23 +11,24 @@ from outagefl.execution.provenance.records import RUNS, Record, Records
 from outagefl.execution.provenance.warnings import of_records
 from outagefl.study.settings import RecordedSettings
 
-PREPARED = ("results/inputs/dataset/", "results/inputs/trace/")
+PREPARED = ("results/inputs/dataset/", "results/inputs/trace/", "results/inputs/device_table/")
 
 
 @accepts_mappings(configuration=RecordedSettings)
 def what_was_read(
     tree: Records, records: Mapping[str, Record | None], configuration: RecordedSettings
 ) -> tuple[list[str], list[str]]:
-    """Return a line for each source, and one for each warning about the user's own sources and networks."""
+    """Return a line for each source, and the warnings and assumptions about the user's own sources and networks."""
     local = configuration.local
     files = configuration.local_names
     lines = []
     warnings = []
     for what, name, reading in _readings(tree, records, local):
-        notes = reading.notes if what == "trace" else ()  # runs carry those of their data set
+        notes = reading.notes if what != "dataset" else ()  # runs carry those of their data set
         shown = files.get(name, name)
         lines.append(f"{shown}: {'; '.join([reading.summary, *notes])}")
         if name in local or not has_packaged_reader(what, name):
+            warnings += [f"In {shown}, {assumption}." for assumption in reading.assumptions]
             warnings += [f"Check the source {shown}: {warning}." for warning in reading.warnings]
     runs = (record.content for path, record in records.items() if record and path.startswith(RUNS))
     warnings += [f"Check the {warning}." for warning in of_records(runs)]

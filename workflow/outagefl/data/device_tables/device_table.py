@@ -3,22 +3,25 @@
 from collections.abc import Sequence
 from pathlib import Path
 
-import numpy as np
-from numpy.typing import NDArray
-
-from outagefl.data.device_table import COLUMNS
+from outagefl.data.accounting import Account
+from outagefl.data.device_table import COLUMNS, FASTEST, SLOWEST, Speeds
+from outagefl.data.notes import NoteKind
 from outagefl.data.tables.cells import numbers
-from outagefl.data.tables.table import read_table
-from outagefl.errors import DataError
+from outagefl.data.tables.table import Table, read_table
+from outagefl.data.trace_tables.names import identifies, is_index, words
+from outagefl.errors import DataError, unknown
 
 SECTION = "devices.device_table"  # where the options are set, for messages
-SLOWEST = 1e-6  # this and the next are also the limits on the speeds in a study's settings
-FASTEST = 1e12
 
 
 def read(
-    source: Path, *, decimal: str | None = None, encoding: str | None = None, sheet: str | int | None = None
-) -> NDArray[np.float64]:
+    source: Path,
+    *,
+    decimal: str | None = None,
+    encoding: str | None = None,
+    sheet: str | int | None = None,
+    ignore_columns: Sequence[str] = (),
+) -> Speeds:
     """Read the ``COLUMNS`` of a table, (devices, 3). Their names must be exact, because they state the units.
 
     Raises:
@@ -43,7 +46,43 @@ def read(
     cells.refuse(values <= 0, "is not a speed; expected a number above 0")
     is_extreme = (values < SLOWEST) | (values > FASTEST)
     cells.refuse(is_extreme, f"is past the limit; expected a speed from {SLOWEST:g} to {FASTEST:g}")
-    return values.reshape(-1, len(COLUMNS))
+    table.report(_account(table, columns, ignore_columns))
+    speeds = values.reshape(-1, len(COLUMNS)).view(Speeds)
+    speeds.notes, speeds.warnings = tuple(table.notes), tuple(table.warnings)
+    return speeds
+
+
+def _account(table: Table, taken: Sequence[int], ignored: Sequence[str]) -> Account:
+    """Account for the columns. One that only labels the rows is harmless, but any other may weigh or group them."""
+    labels = list(map(table.label, range(len(table.names))))
+    for name in ignored:
+        if name not in labels:
+            raise DataError(f"{table.source}: {SECTION}.ignore_columns: {unknown('column', name, labels)}")
+    account = Account("column", len(labels))
+    account.use("speeds", len(taken))
+    unread = []
+    for column in sorted(set(range(len(labels))) - set(taken)):
+        if labels[column] in ignored or table.cells(column).missing().all():
+            account.skip("that are ignored or empty", 1, kind=None)
+        elif _names_rows(table, column):
+            account.use("names")
+        else:
+            unread.append(table.sample_of(column))
+    advice = (
+        "Each row is one device, so repeat a row that stands for several, and merge the rows of one device; "
+        f"else list them in {SECTION}.ignore_columns"
+    )
+    account.skip("that are not read", unread, NoteKind.DATA_LOSS, advice)
+    return account
+
+
+def _names_rows(table: Table, column: int) -> bool:
+    name = table.names[column]
+    cells = table.cells(column)
+    is_text = not cells.match(r"[-+.,]?\d.*").all()
+    if is_text and "model" in words(name):  # many devices may share one
+        return True
+    return cells.text.is_unique and (identifies(name) or is_index(name) or (is_text and len(cells.text) > 1))
 
 
 def _header_score(row: Sequence[str]) -> int:

@@ -13,6 +13,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 from numpy.typing import ArrayLike, NDArray
 
+from outagefl.data.notes import Inference
 from outagefl.data.tables.grid import Mask
 from outagefl.errors import DataError
 
@@ -104,6 +105,7 @@ def _written_by_people(cells: Cells, decimal: str | None, usual: str | None, not
     cells.refuse(~np.any(list(fits.values()), axis=0), "is not a finite number")
     cells.refuse(~fits[mark], f"does not have the decimal mark {mark!r} of the other numbers")
     is_marked = cells.text.str.contains("[.,]").to_numpy(bool)
+    text = cells.text.str.replace(GROUPING[mark], "", regex=True).str.replace(",", ".", regex=False)
     if not decimal and is_marked.any():
         if not usual and all(fit.all() for fit in fits.values()):
             cells.refuse(
@@ -111,6 +113,6 @@ def _written_by_people(cells: Cells, decimal: str | None, usual: str | None, not
                 f"is ambiguous, since its separator may mark decimals or thousands; set {section}.decimal to '.' or "
                 "','",
             )
-        notes.append(f"{cells.text[is_marked].iloc[0]!r} is read with the decimal mark {mark!r} ({section}.decimal)")
-    text = cells.text.str.replace(GROUPING[mark], "", regex=True).str.replace(",", ".", regex=False)
+        example = f"{cells.text[is_marked].iloc[0]!r} is read as {text[is_marked].iloc[0]}"
+        notes.append(Inference(f"{example}, with the decimal mark {mark!r} ({section}.decimal)", decimal=mark))
     return np.asarray(pa.array(text).cast(pa.float64()))

@@ -16,6 +16,8 @@ from pathlib import Path
 
 from charset_normalizer import from_bytes
 
+from outagefl.data.notes import Inference
+from outagefl.data.recipes import unread_form
 from outagefl.data.tables.grid import Grid, require_cells
 from outagefl.errors import DataError, InputError
 
@@ -59,12 +61,14 @@ def in_utf8(
             )
             text = _by_lines(content, guess)
         else:
-            notes.append(f"not UTF-8, so read as {guess} ({section}.encoding)")
+            notes.append(Inference(f"not UTF-8, so read as {guess} ({section}.encoding)", encoding=guess))
             text = content.decode(guess, "backslashreplace")
     if len(re.findall(r"[\x01-\x08\x0e-\x19]", text[:1000])) > 3 or text.startswith("%PDF-"):
-        raise DataError(f"{source}: holds no text; expected a table such as CSV, xlsx or Parquet")
+        step = "table = pd.read_pickle(path)  # if you trust the file; or read_hdf, read_sql, read_stata"
+        raise unread_form(source, "holds no text; expected a table such as CSV, xlsx or Parquet", step)
     if re.match(r"\W*<(!doctype|html|table|\?xml)", text[:1000], re.IGNORECASE):
-        raise DataError(f"{source}: holds HTML or XML; expected a table, so save it as CSV or xlsx")
+        step = "table = pd.read_html(path)[0]  # or pd.read_xml(path); both need lxml"
+        raise unread_form(source, "holds HTML or XML; expected a table, so save it as CSV or xlsx", step)
     return text.replace("\ufeff", "").replace("\0", "").removesuffix("\x1a").encode()
 
 

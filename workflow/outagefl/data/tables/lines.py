@@ -38,5 +38,11 @@ def account_of_text(content: bytes, separator: str, grid: Grid) -> Account:
 
 def are_alike(row: Sequence[str], other: Sequence[str]) -> bool:
     """Return whether two rows have numbers or dates, and text, in the same places, as rows of one table do."""
-    first, second = ([bool(re.match(r"[-+]?\.?\d", cell)) for cell in each if cell] for each in (row, other))
-    return first == second and len(first) > 1 and any(first) and not re.match(r"#|.*:$", row[0])
+    first, second = ([_sort(cell) for cell in each if cell] for each in (row, other))
+    return first == second and len(first) > 1 and set(first) != {"text"} and not re.match(r"#|.*:$", row[0])
+
+
+def _sort(cell: str) -> str:
+    if re.fullmatch(r"[-+]?[.,]?\d[\d.,]*([eE][-+]?\d+)?", cell):
+        return "number"
+    return "time" if re.match(r"\d+[-/:.]\d", cell) else "text"

@@ -11,7 +11,7 @@ import pandas as pd
 import pyarrow.compute as pc
 
 from outagefl.data.accounting import Account, audit, notes_and_warnings
-from outagefl.data.notes import NoteKind
+from outagefl.data.notes import Note, NoteKind
 from outagefl.data.tables import delimited, parquet_folder, typed
 from outagefl.data.tables.cells import Cells, plain
 from outagefl.data.tables.delimited import TOP, Score
@@ -43,7 +43,7 @@ class Table:
     names: list[str]
     rows: Grid
     decimal: str | None
-    titles: list[str]  # of the file, of the sheet, and above the header
+    titles: list[str]  # of the file, of the sheet, above the header and in comments
     notes: list[str]
     warnings: list[str]
     counts: dict[str, int] = field(default_factory=dict)
@@ -61,6 +61,13 @@ class Table:
     def label(self, column: int) -> str:
         """The name of a column, or else its number."""
         return self.names[column] or f"column {column + 1}"
+
+    def sample_of(self, column: int) -> str:
+        """Return the name of a column with its first distinct values, for a message."""
+        cells = self.cells(column)
+        values = cells[~cells.missing()].text.unique()
+        shown = ", ".join(plain(value)[:20] for value in values[:3]) + (", …" if len(values) > 3 else "")
+        return f"{self.label(column)!r} ({shown or 'empty'})"
 
     def cells(self, *columns: int) -> Cells:
         """The cells of some columns, row after row."""
@@ -143,10 +150,12 @@ def read_table(
     # A number in a workbook never ends in a decimal 0, so 14.400 was typed as text.
     has_typed_points = grid.counts == "row" and np.any(pc.match_substring_regex(grid.cells, r"^\d+\.\d\d0$"))
     decimal = "." if separator == "," and not has_typed_points else None
-    rows = _data(rows, names, lines)
-    lines.use("rows", len(rows))
     titles = [source.name, grid.title, *above]
-    table = Table(source, list(map(plain, names)), rows, decimal, titles, notes, warnings, counts)
+    rows = _data(rows, names, lines, titles)
+    lines.use("rows", len(rows))
+    losses = [note for note in notes if isinstance(note, Note) and note.kind is NoteKind.DATA_LOSS]
+    notes = [note for note in notes if note not in losses]
+    table = Table(source, list(map(plain, names)), rows, decimal, titles, notes, [*warnings, *map(str, losses)], counts)
     table.report(lines)
     return table
 
@@ -201,25 +210,32 @@ def _is_data(row: Sequence[str]) -> bool:
     return not are_names and all(map(NUMBER.fullmatch, row))
 
 
-def _data(rows: Grid, names: Sequence[str], lines: Account) -> Grid:
-    """The rows without comments, repeated headers and the last ones of totals."""
+def _data(rows: Grid, names: Sequence[str], lines: Account, titles: list[str]) -> Grid:
+    """The rows without comments, repeated headers and the last ones of totals. Comments are added to ``titles``."""
     if len(rows) and all(map(RULE.fullmatch, rows.row(0))):
         lines.use("header")
         rows = rows[1:]
     column = next((place for place, name in enumerate(names) if name), 0)
     leading = rows.block([column])
     is_skipped = np.array(pc.match_substring_regex(rows.block([0]), COMMENT))
+    footers = []
     for row in range(len(rows) - 1, 0, -1):  # a footer is a phrase on its own
         phrase, *others = rows.row(row)
         if any(others) or not re.search(r" \S+ |: | rows?\b", phrase):
             break
+        footers += [] if is_skipped[row] else [row]
         is_skipped[row] = True
     if is_skipped.any():
         is_skipped &= rows.filled() == 1  # a device may be called #1
+        titles += rows[is_skipped][:TOP].block([0]).to_pylist()
     for row in map(int, np.flatnonzero(pc.equal(leading, names[column]))):
         is_skipped[row] |= rows.row(row) == names
     if is_skipped.any():
-        lines.skip("with comments, footers and repeated headers that are skipped", int(is_skipped.sum()))
+        usual = list(filter(None, rows.row(int(is_skipped.argmin()))))
+        split = {row: re.split(r"\s*[;|\s]\s*|, ?", rows.row(row)[0]) for row in reversed(footers)}
+        lost = [str(rows.number[row]) for row, cells in split.items() if are_alike(cells[-len(usual) :], usual)]
+        lines.skip("that look like rows with another separator, but are skipped", lost, NoteKind.DATA_LOSS)
+        lines.skip("with comments, footers and repeated headers that are skipped", int(is_skipped.sum()) - len(lost))
         rows = rows[~is_skipped]
     while len(rows) > 1:
         column, label = next((place, cell) for place, cell in enumerate(rows.row(-1)) if cell)

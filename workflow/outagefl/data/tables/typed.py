@@ -16,10 +16,13 @@ import pyarrow as pa
 from numpy.typing import NDArray
 from pyarrow import feather, parquet
 
+from outagefl.data.accounting import Account, audit
 from outagefl.data.archives import ZIP, check_table_size
+from outagefl.data.notes import Inference, NoteKind
 from outagefl.data.recipes import unread_form
 from outagefl.data.tables.delimited import SAMPLE, TOP, Score
 from outagefl.data.tables.grid import TEXT, Grid, require_cells
+from outagefl.data.tables.lines import are_alike
 from outagefl.data.tables.parquet_folder import text_bytes
 from outagefl.data.tables.unpacking import WORKBOOK_MEMBERS
 from outagefl.errors import DataError, unknown
@@ -69,6 +72,7 @@ def of_json(source: Path, content: bytes, score: Score, notes: list[str]) -> Gri
         require_cells(source, len(records), sum(map(len, records)))
         return Grid.of_rows(enumerate(_texts(row).to_pylist() for row in records), "entry")
     named = score(list(records[0]))
+    first = records[0]
     if not named or named == len(records) == 1:  # else values would be lost, such as the device beside each list
         records = _unwrapped(records, notes)
     nested = [name for name, value in records[0].items() if isinstance(value, dict | list)]
@@ -85,7 +89,10 @@ def of_json(source: Path, content: bytes, score: Score, notes: list[str]) -> Gri
         records = pd.DataFrame(records[0], dtype=object).to_dict("records")  # by columns, as pandas writes it
     names = list({name: None for record in records for name in record})
     require_cells(source, len(records), len(records) * len(names))
-    return Grid.of_columns(names, [_texts([record.get(name) for record in records]) for name in names])
+    grid = Grid.of_columns(names, [_texts([record.get(name) for record in records]) for name in names])
+    # What wraps the records may state their unit or meaning, as a title does.
+    stated = [f"{key}: {value}" for key, value in first.items() if isinstance(value, str) and key not in names]
+    return replace(grid, title=", ".join([*(key for key, _ in _lists_of_records(first) if key not in names), *stated]))
 
 
 def _refuse_json_lists(source: Path, content: bytes) -> None:
@@ -137,8 +144,17 @@ def _of_workbook(source: Path, content: bytes, sheet: str | None, score: Score, 
     fitting = [name for name in scores if scores[name] >= min(2, max(scores.values()))]
     if len(fitting) > 1:
         raise DataError(f"{source}: has the sheets {', '.join(fitting)}; set {section}.sheet to the one to read")
-    notes.append(f"of the sheets {', '.join(grids)}, only {fitting[0]} is read ({section}.sheet)")
-    return grids[fitting[0]]
+    [chosen] = fitting
+    notes.append(Inference(f"of the sheets {', '.join(grids)}, only {chosen} is read ({section}.sheet)", sheet=chosen))
+    others = [name for name in grids if name != chosen]
+    alike = [name for name in others if are_alike(grids[name].row(-1), grids[chosen].row(-1))]
+    sheets = Account("sheet", len(grids))
+    sheets.use("table")
+    sheets.skip("with something else", len(others) - len(alike), kind=None)
+    advice = f"Add their rows to {chosen}, or set {section}.sheet: {chosen} to leave them out"
+    sheets.skip("that seem to continue the table, but are not read", alike, NoteKind.DATA_LOSS, advice)
+    notes += audit([sheets])
+    return grids[chosen]
 
 
 def _fill_merged(rows: NDArray[Any], book: Any, sheet: str) -> None:

@@ -1,5 +1,6 @@
 """Unpacks a table that is compressed or is the only table in an archive. The format is recognised by content."""
 
+import re
 import tarfile
 from collections.abc import Sequence
 from io import BytesIO
@@ -8,6 +9,7 @@ from typing import IO
 from zipfile import ZipFile
 
 from outagefl.data import archives
+from outagefl.data.recipes import unread_form
 from outagefl.errors import DataError
 
 MOST_LAYERS = 4  # a file with this many nested layers is refused
@@ -72,10 +74,19 @@ def _only_table(source: Path, names: Sequence[str]) -> str:
     """Return the name of the only table among an archive's files. Raises DataError unless there is exactly one."""
     tables = [name for name in names if not any(map(is_auxiliary_file, PurePosixPath(name).parts))]
     if len(tables) != 1:
-        raise DataError(f"{source}: an archive of {len(tables)} files ({', '.join(tables):.200}); expected one table")
+        raise unread_form(
+            source,
+            f"an archive of {len(tables)} files ({', '.join(tables):.200}); expected one table",
+            "import pathlib, shutil",
+            "shutil.unpack_archive(path, 'unpacked')",
+            "files = sorted(pathlib.Path('unpacked').rglob('[!.]*.csv'))",
+            "table = pd.concat(pd.read_csv(file).assign(file=file.stem) for file in files)",
+        )
     return tables[0]
 
 
 def is_auxiliary_file(name: str) -> bool:
     """Return whether a file or folder is hidden, or is documentation or metadata that accompanies a table."""
+    if re.fullmatch(r"licen[sc]e.+\.(csv|tsv|parquet|xlsx)", name.lower()):  # such as licensed_phones.csv
+        return False
     return name.lower().startswith(NO_TABLES) or name.lower().endswith(("metadata.json", ".pdf"))

@@ -1,12 +1,15 @@
 """Which column of a table holds what."""
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import replace
+from typing import Any
 
 import numpy as np
 
+from outagefl.data.accounting import Account
+from outagefl.data.notes import NoteKind
 from outagefl.data.tables.cells import plain
 from outagefl.data.tables.table import Table
 from outagefl.data.trace import OFFLINE, ONLINE
@@ -22,7 +25,7 @@ OF_HEADERS = {"device", "start", "end", "duration", "time", "date"}  # the names
 EARLIER = {"previous", "prev", "prior", "former", "old", "before", "from"}  # the state that an event ends
 LATER = {"new", "next", "current", "after", "to"}
 PARTS = ("date", "year", "month", "day", "minute")  # the roles that complete a time
-MOST_NAMED = 8  # unread columns in a warning
+MOST_NAMED = 8  # columns in a message
 
 
 def header_score(row: Sequence[str], options: Options) -> int:
@@ -46,17 +49,28 @@ def with_units(table: Table) -> Table:
 
 
 class Columns:
-    """The columns of a table by role. It keeps count of those that were taken, so that none is ignored in silence."""
+    """The columns of a table by role, and the decisions that were taken about the table.
+
+    Attributes:
+        candidates: The columns that may have each role.
+        left: The columns that are neither taken, nor ignored, nor without name and values.
+        roles: The role of each column that was taken.
+        inferred: The options that would state what was decided, apart from the columns.
+        assumptions: As in ``InputSummary``.
+    """
 
     def __init__(self, table: Table, options: Options) -> None:
         self.table = table
         self.options = options
         self._found_states = False
-        ignored = {column for name in options.ignore_columns for column in self._named("ignore_columns", name)}
+        self.roles: dict[int, str] = {}
+        self.inferred: dict[str, Any] = {}
+        self.assumptions: list[str] = []
+        self._ignored = {column for name in options.ignore_columns for column in self._named("ignore_columns", name)}
         self.left = {
             column
             for column, name in enumerate(table.names)
-            if column not in ignored and (name or not table.cells(column).missing().all())
+            if column not in self._ignored and (name or not table.cells(column).missing().all())
         }
         given = {role: self._given(role, name) for role, name in options.columns.items()}
         ranked: Ranked = defaultdict(lambda: defaultdict(list))
@@ -91,17 +105,19 @@ class Columns:
             )
         if role in TIME_ROLES:
             self._require_header(column)
-        self.table.require_width(column)
-        self.left.discard(column)
+        self.take_all(role, [column])
         return column
+
+    def take_all(self, role: str, columns: list[int]) -> list[int]:
+        """Give some columns a role, and return them. Raises DataError for a row that is too short for them."""
+        self.table.require_width(max(columns))
+        self.left.difference_update(columns)
+        self.roles |= dict.fromkeys(columns, role)
+        return columns
 
     def take_devices(self) -> list[int]:
         """The column of devices, or all that ``device_column`` joins by ``+``."""
-        if not self._is_joined:
-            return [self.take("device")]
-        self.table.require_width(max(self.candidates["device"]))
-        self.left.difference_update(self.candidates["device"])
-        return self.candidates["device"]
+        return self.take_all("device", self.candidates["device"]) if self._is_joined else [self.take("device")]
 
     def of_roles(self, *roles: str) -> set[int]:
         """The candidates for any of these roles."""
@@ -128,26 +144,45 @@ class Columns:
         """Whether some value of a column means online or offline."""
         return bool(np.isin(states.looked_up(self.table.cells(column), self.options), (ONLINE, OFFLINE)).any())
 
-    def warn_of_the_rest(self) -> None:
-        """Name the columns that hold something and were not taken, each with some of its values."""
-        told = []
-        for column in sorted(self.left):
-            cells = self.table.cells(column)
-            values = cells[~cells.missing()].text.unique()
-            if is_index(self.table.names[column]) and len(values) == len(cells.text) and cells.match(r"\d+").all():
-                continue  # the numbers of rows
-            if len(values) or column in self.candidates.get("state", []):
-                shown = ", ".join(plain(value)[:20] for value in values[:3]) + (", …" if len(values) > 3 else "")
-                told.append(f"{self.table.label(column)!r} ({shown or 'empty'})")
-        if told:
-            events = ", and trace.time_column if rows are events" if "time" in self and "start" in self else ""
-            days = self.left & self.of_roles("date", "day")
-            midnight = "if times are numbers that count from the midnight of its day, trace.unit; " if days else ""
-            self.table.warnings.append(
-                f"columns that are not read: {some(told)}. If one says whether a device is online, set "
-                f"trace.state_column{events}; if it tells devices apart, trace.device_column, as in site+device; "
-                f"{midnight}else list them in trace.ignore_columns"
-            )
+    def account(self) -> Account:
+        """Account for all columns. Those that hold something and were not taken are named with some values."""
+        table = self.table
+        account = Account("column", len(table.names), Counter(self.roles.values()))
+        account.skip("that are ignored", len(self._ignored - self.roles.keys()), kind=None)
+        unread = []
+        for column in sorted(set(range(len(table.names))) - self._ignored - self.roles.keys()):
+            cells = table.cells(column)
+            if is_index(table.names[column]) and cells.match(r"\d+").all() and cells.text.is_unique:
+                account.use("numbers of rows")
+            elif not cells.missing().all() or column in self.candidates.get("state", []):
+                unread.append(table.sample_of(column))
+            else:
+                account.skip("that are empty", 1, kind=None)
+        events = ", and trace.time_column if rows are events" if "time" in self and "start" in self else ""
+        days = self.left & self.of_roles("date", "day")
+        midnight = "if times are numbers that count from the midnight of its day, trace.unit; " if days else ""
+        advice = (
+            f"If one says whether a device is online, set trace.state_column{events}; if it tells devices apart, "
+            f"trace.device_column, as in site+device; {midnight}else list them in trace.ignore_columns"
+        )
+        account.skip("that are not read", unread, NoteKind.DATA_LOSS, advice)
+        return account
+
+    def as_options(self, unit: str | None) -> dict[str, Any]:
+        """Return the options that state what was decided, given the ``unit`` in which times were read.
+
+        There is none for what several columns say together, since the option would override all but one of them.
+        """
+        taken = {role: column for column, role in self.roles.items()}
+        roles = [role for role in ("device", *TIME_ROLES, "state") if role in taken]
+        options = {f"{role}_column": self.table.label(taken[role]) for role in roles} | {"unit": unit} | self.inferred
+        if self.of_roles(*PARTS, "start date", "end date"):
+            options |= dict.fromkeys(("start_column", "end_column", "time_column", "unit"))
+        if "unit" in taken:
+            options |= dict.fromkeys(("unit", "duration_unit"))
+        if "earlier state" in taken:
+            options["state_column"] = None
+        return {key: value for key, value in {"layout": None, **options}.items() if value}
 
     def _missing(self, role: str) -> DataError:
         """Return the error for a role without a column. It names the options for all that the table still lacks."""
@@ -255,6 +290,7 @@ class Columns:
         if lateness[old] == lateness[new]:
             return []
         self.left.discard(old)
+        self.roles[old] = "earlier state"
         self.table.notes.append(f"the column {self.table.label(old)!r} is taken for the state before each event")
         return [new]
 

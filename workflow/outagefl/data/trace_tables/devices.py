@@ -8,12 +8,19 @@ import unicodedata
 import numpy as np
 import pandas as pd
 
-from outagefl.data.tables.cells import Cells, plain
+from outagefl.data.tables.cells import MISSING, Cells, plain
 from outagefl.data.tables.grid import Indices
 from outagefl.data.tables.table import TOTAL, Table
 from outagefl.data.trace_tables.columns import Columns
 
 SUMMARY = f"(.* )?(?:{TOTAL.pattern})|(totals?|all|any|overall)([ _].*)?"
+# Patterns of names that rather stand for something else, and the advice for each.
+DOUBTFUL = {
+    "#.*": "delete its rows if they are comments",
+    f"(?:{SUMMARY})": "delete it if it sums up others",
+    f"(?:{'|'.join(map(re.escape, MISSING))})": "if it stands for missing names, the rows of several have become one",
+}
+ROUNDED = r"\d[.,]\d{1,5}E\+\d\d"
 LOOK_ALIKES = "names that differ only in punctuation or letters that look alike"  # a key of Trace.counts
 # A character, and those that look like it. Phones and word processors put in the punctuation unasked.
 ALIKE = {
@@ -46,15 +53,19 @@ def devices(cells: Cells, table: Table) -> Indices:
     if pair := _two_alike(names, number):
         table.notes.append(f"names that look alike are one device, such as {pair[0]!a} and {pair[1]!a}")
         looks = looks[~pd.Series(number).duplicated()]
-    commented = looks[looks.str.startswith("#")]
-    if 0 < len(commented) < len(looks):
-        table.warnings.append(f"{commented.iloc[0]!r} is read as a device; delete its rows if they are comments")
-    lower = looks.str.lower()
-    summaries = looks[lower.str.fullmatch(SUMMARY)]
-    if 0 < len(summaries) < len(looks):
-        table.warnings.append(f"{summaries.iloc[0]!r} is read as a device; delete it if it sums up others")
-    if not lower.equals(looks) and (pair := _two_alike(looks, pd.factorize(lower)[0])):
-        table.warnings.append(f"names that differ only in case are two devices, such as {pair[0]!r} and {pair[1]!r}")
+    for pattern, advice in DOUBTFUL.items():
+        if 0 < len(doubtful := looks[looks.str.fullmatch(pattern, case=False)]) < len(looks):
+            table.warnings.append(f"{doubtful.iloc[0]!r} is read as a device; {advice}")
+    if len(rounded := looks[looks.str.fullmatch(ROUNDED)]):
+        advice = "devices with similar numbers have become one, so export the column as text"
+        table.warnings.append(f"the name {rounded.iloc[0]!r} has lost its last digits in a spreadsheet; {advice}")
+    spellings = {"case": looks.str.lower()}
+    if looks.str.match(r"0\d+$").any():
+        spellings["leading zeros"] = looks.str.replace(r"^0+(\d+)$", r"\1", regex=True)
+    for difference, spelt in spellings.items():
+        if not spelt.equals(looks) and (pair := _two_alike(looks, pd.factorize(spelt)[0])):
+            example = f"such as {pair[0]!r} and {pair[1]!r}"
+            table.warnings.append(f"names that differ only in {difference} are two devices, {example}")
     return np.asarray(number[codes], dtype=np.int64)
 
 

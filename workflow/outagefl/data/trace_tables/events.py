@@ -7,6 +7,7 @@ from dataclasses import replace
 import numpy as np
 
 from outagefl.data.input_summary import format_duration
+from outagefl.data.recipes import unread_form
 from outagefl.data.tables.grid import Indices, Mask
 from outagefl.data.tables.table import Table
 from outagefl.data.trace import OFFLINE, ONLINE, UNKNOWN, Seconds, States
@@ -14,7 +15,7 @@ from outagefl.data.trace_tables import devices, doubts, logs, times
 from outagefl.data.trace_tables.columns import Columns, some
 from outagefl.data.trace_tables.options import Options
 from outagefl.data.trace_tables.spans import Spans
-from outagefl.data.trace_tables.states import are_bounds, is_of_outages, of_column, warn_of_outages
+from outagefl.data.trace_tables.states import are_bounds, assume_online, is_of_outages, of_column
 from outagefl.data.trace_tables.steps import skips_empty_cells
 from outagefl.errors import DataError
 
@@ -68,6 +69,10 @@ def spans_of(log: logs.Log, longest: float, told: times.Times, quote: Callable[[
     options = columns.options
     log_as_written = log
     log, is_sampled = logs.interpreted(log, table, options)
+    if log.cells is not None:
+        columns.inferred["rows"] = (
+            "samples" if is_sampled else "overlapping" if logs.OVERLAPS in table.counts else "changes"
+        )
     if not is_sampled:
         logs.require_state_before(log_as_written, table, options)
     device, start, state = log.device, log.start, log.state
@@ -132,13 +137,16 @@ def _states(columns: Columns, told: times.Times, device: Indices) -> tuple[State
     if columns.has_states() or "state" in columns:
         column = columns.take("state")
         if are_bounds(table.cells(column)) and not is_of_outages(table.names[column]):
-            warn_of_outages(table, options)
+            columns.assumptions += assume_online(table, options)
         return of_column(table, column, options), longest
     times_of_day = [column for column in columns.left if re.fullmatch(r"\d\d?(:\d\d)*", table.names[column])]
     if len(times_of_day) > 2:
-        raise DataError(
-            f"{table.source}: a matrix with a row for each device and day; expected one for each device, or the "
-            "columns device,date,time,state, which pandas.melt and a spreadsheet's Unpivot make"
+        labels = [name for column, name in enumerate(table.names) if column not in times_of_day]
+        raise unread_form(
+            table.source,
+            "a matrix with a row for each device and day; expected one for each device, or the columns "
+            "device,date,time,state",
+            f"table = pd.read_csv(path).melt({labels}, var_name='time', value_name='state')",
         )
     doubts.require_no_unread_states(columns, device)
     if not longest and (told.unit != "slots" or columns.left):
@@ -149,9 +157,15 @@ def _states(columns: Columns, told: times.Times, device: Indices) -> tuple[State
             "trace.duration_column; or, if each row is a sign of life, trace.longest_gap_minutes"
         )
     names = table.cells(*columns.take_devices())
-    names.refuse(names.match(SEVERAL), "seems to be a list; expected a row for each device")
+    if (is_list := names.match(SEVERAL)).any():
+        name = table.label(columns.take_devices()[-1])
+        first = int(is_list.argmax())
+        problem = f"{names.text.iloc[first][:80]!r} seems to be a list; expected a row for each device"
+        split = f"table[{name!r}] = table[{name!r}].str.findall(r'[\\w.-]+')"
+        steps = ("table = pd.read_csv(path, dtype=str)", split, f"table = table.explode({name!r}).dropna()")
+        raise unread_form(table.source, problem, *steps, place=names.place(first))
     longest = longest or 60 * options.slot_minutes
-    warn_of_outages(table, options)
-    meaning = options.intervals or "online"
+    columns.assumptions += assume_online(table, options)
+    meaning = columns.inferred["intervals"] = options.intervals or "online"
     table.notes.append(f"a device is {meaning} for {format_duration(longest)} after each of its rows")
     return np.full(len(table.rows), ONLINE if meaning == "online" else OFFLINE, dtype=np.int8), longest

@@ -4,11 +4,11 @@ import re
 from collections import Counter
 from collections.abc import Sequence
 
+from outagefl.data.recipes import unread_form
 from outagefl.data.tables.delimited import TOP
 from outagefl.data.tables.table import Table
 from outagefl.data.trace_tables.names import role_of
 from outagefl.data.trace_tables.options import Options
-from outagefl.errors import DataError
 
 TIME_ROLES = ("start", "end", "duration", "time")
 _DAY_OR_MONTH = "mon|tue|wed|thu|fri|sat|sun|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec"
@@ -36,9 +36,13 @@ def holds_values(row: Sequence[str], options: Options) -> bool:
 def require_row_per_session(table: Table, options: Options) -> None:
     """Raise DataError for a table in which one row lists several sessions of a device."""
     if _repeats_starts_and_ends(table, options) or _lists_times_without_names(table, options):
-        raise DataError(
-            f"{table.source}: a row seems to list several sessions of a device; each session needs a row of its own, "
-            "under the header device,start,end"
+        raise unread_form(
+            table.source,
+            "a row seems to list several sessions of a device; each session needs a row of its own, under the header "
+            "device,start,end",
+            "rows = [line.strip().split(',') for line in open(path)][1:]  # without the header",
+            "sessions = [(row[0], start, end) for row in rows for start, end in zip(row[1::2], row[2::2]) if start]",
+            "table = pd.DataFrame(sessions, columns=['device', 'start', 'end'])",
         )
 
 

@@ -4,13 +4,15 @@ from dataclasses import replace
 
 import numpy as np
 
+from outagefl.data.accounting import Account, loss_if_many
+from outagefl.data.notes import NoteKind
 from outagefl.data.tables.grid import Indices
 from outagefl.data.tables.table import Table
-from outagefl.data.trace import OFFLINE, ONLINE, Seconds, States
+from outagefl.data.trace import DAY, OFFLINE, ONLINE, Seconds, States
 from outagefl.data.trace_tables import devices, doubts, events, times
 from outagefl.data.trace_tables.columns import Columns
 from outagefl.data.trace_tables.spans import Spans
-from outagefl.data.trace_tables.states import is_of_outages, of_column, speaks_of_failure, warn_of_outages
+from outagefl.data.trace_tables.states import assume_online, is_of_outages, of_column, speaks_of_failure
 from outagefl.errors import DataError
 
 DURATIONS_OF_SAMPLES = "durations that are the time since the last sample"  # a key of Trace.counts
@@ -49,6 +51,7 @@ def read(columns: Columns) -> Spans:
         ]
         table.warnings[:] = warnings
         table.counts[DURATIONS_OF_SAMPLES] = len(start)
+        columns.inferred = {"layout": "events", "duration_column": None, "ignore_columns": [table.label(taken[1])]}
         return events.read(columns)
     doubts.require_several_devices(columns, start, end)
     counts = {"intervals": len(start)}
@@ -56,15 +59,32 @@ def read(columns: Columns) -> Spans:
     if (is_blank := np.isnan(start)).any():
         reason = f"is not a time; expected one in every row that has an end{advice}"
         table.cells(taken[0]).refuse(is_blank & ~table.cells(taken[1]).missing(), reason)
-        table.notes.append(f"rows without any time, which only name a device: {is_blank.sum():,}")
         start[is_blank] = end[is_blank] = 0
     if (is_backward := end < start).any():
         raise DataError(f"{quote(int(is_backward.argmax()))}; expected an end that is not before the start{advice}")
     if np.isnan(end).any():
         counts["intervals without an end"] = _leave_open(table, taken[1], device, start, end)
+    table.report(_account(told))
     state = _states(columns, taken, device)
     otherwise = ONLINE if columns.options.intervals == "offline" else OFFLINE
     return Spans(device, start, end, state, told, quote, counts, otherwise)
+
+
+def _account(told: times.Times) -> Account:
+    """Account for the rows. Many that last no time suggest that ends are inclusive, or rounded too coarsely."""
+    start, end = told.seconds.T
+    rows = Account("row", len(start))
+    rows.use("intervals", np.count_nonzero((start < end) | (np.isfinite(start) & np.isnan(end))))
+    rows.skip("without any time, which only name a device", np.count_nonzero(np.isnan(start)))
+    is_instant = start == end
+    placeholders = 0 if told.start else np.count_nonzero(is_instant & (start == 0))  # 0,0 lists a device never online
+    rows.skip("from 0 to 0", placeholders, kind=None)
+    if instants := np.count_nonzero(is_instant) - placeholders:
+        are_counted = told.unit == "slots" or not np.nansum(told.seconds % DAY)
+        kind = NoteKind.DATA_LOSS if are_counted else loss_if_many(instants, rows.total)
+        advice = "An interval excludes its end, so if yours include it, add one slot, day or other step to each end"
+        rows.skip("that end when they start, and count nowhere", instants, kind, advice)
+    return rows
 
 
 def _are_samples(columns: Columns, device: Indices, start: Seconds, end: Seconds) -> bool:
@@ -115,5 +135,6 @@ def _states(columns: Columns, taken: list[int], device: Indices) -> States:
             )
     doubts.require_no_unread_states(columns, device)
     doubts.require_meaning_of_intervals(columns)
-    warn_of_outages(table, columns.options)
+    columns.assumptions += assume_online(table, columns.options)
+    columns.inferred["intervals"] = meaning or "online"
     return np.full(len(table.rows), OFFLINE if meaning == "offline" else ONLINE, dtype=np.int8)

@@ -37,13 +37,14 @@ def read_spans(columns: Columns) -> Spans:
         raise _unused(columns, layout, "empty_cells", options.empty_cells)
     if layout not in LABELS:
         doubts.require_device_column(columns, layout)
+    columns.inferred["layout"] = layout
     spans = READERS[layout](columns)
     if layout == "intervals" and options.longest_gap_minutes:
         raise _unused(columns, layout, "longest_gap_minutes", options.longest_gap_minutes)
     for role, name in options.columns.items():
         if columns.left & columns.of_roles(role):
             raise _unused(columns, layout, f"{role}_column", name)
-    columns.warn_of_the_rest()
+    columns.table.report(columns.account())
     return spans
 
 

@@ -67,8 +67,7 @@ def _matrix(columns: Columns) -> tuple[list[int], States, Mask]:
     taken = columns.of_matrix()
     if not taken:
         raise DataError(f"{table.source}: no column of states in {','.join(table.names)[:200]!r}")
-    columns.left.difference_update(taken)
-    table.require_width(taken[-1])
+    columns.take_all("states", taken)
     names = [table.names[column] for column in taken]
     _require_header(columns, taken)
     question = names[0] if all(map(is_of_outages, names)) else ""

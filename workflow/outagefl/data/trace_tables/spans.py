@@ -15,6 +15,7 @@ from outagefl.data.trace_tables.times import Times
 from outagefl.errors import DataError
 
 WIDE = 200  # devices from which adding rows beats cumsum, which walks down each column
+FACTOR = 1.25  # by which the time online, or the rest of the time, may differ between rows and slots
 MOST_DAYS = 366  # where the file alone says how long the trace is: later times are rather in another unit
 
 
@@ -51,12 +52,7 @@ def in_slots(spans: Spans, table: Table, options: Options) -> Trace:
         table.warnings.append(
             f"the last day has no row, only the rest of an earlier sample; trace.days: {days - 1} leaves it out"
         )
-    is_online = (spans.state == ONLINE) & (spans.start < spans.end) & (spans.end > 0) & (spans.start < days * DAY)
-    if is_online.any() and (unseen := np.mean(first[is_online] == after[is_online])) > 0.75:
-        table.warnings.append(
-            f"{100 * unseen:.0f} % of the times online lie between the starts of two slots, and count nowhere; "
-            f"check their unit, or lower trace.slot_minutes from {options.slot_minutes:g}"
-        )
+    table.warnings.extend(_rounding_warnings(spans, state, first, after, options.slot_minutes))
     notes = tuple(dict.fromkeys(table.notes))
     counts = spans.counts | table.counts
     return Trace(state, options.slot_minutes, spans.times.start, counts, notes, tuple(table.warnings))
@@ -90,7 +86,8 @@ def _require_window(spans: Spans, table: Table, options: Options) -> None:
     if not is_outside.any():
         return
     if options.crop or options.start:
-        table.notes.append(f"rows that are cut, since they reach outside the days that are read: {is_outside.sum():,}")
+        count = f"{is_outside.sum():,} of {len(is_outside):,}"
+        table.notes.append(f"rows that are cut, since they reach outside the days that are read: {count}")
         return
     row = int(is_outside.argmax())
     if seconds[row, 0] < 0:
@@ -113,6 +110,46 @@ def _warn_of_extent(spans: Spans, table: Table, last: float, days: float) -> Non
     if spans.times.unit and not spans.times.start:
         advice = f"times are read as {spans.times.unit}, so check trace.unit and trace.days"
     table.warnings.append(f"the rows cover {format_duration(end - begin)} of {format_duration(length)}; {advice}")
+
+
+def _rounding_warnings(spans: Spans, state: States, first: Indices, after: Indices, slot_minutes: float) -> list[str]:
+    """Return a warning if the slots give another picture than the rows, since each takes the state of an instant."""
+    slot = 60 * slot_minutes
+    length = len(state) * slot
+    is_online = (spans.state == ONLINE) & (spans.start < spans.end) & (spans.end > 0) & (spans.start < length)
+    if is_online.any() and (unseen := np.mean(first[is_online] == after[is_online])) > 0.75:
+        return [
+            f"{100 * unseen:.0f} % of the times online lie between the starts of two slots, and count nowhere; "
+            f"check their unit, or lower trace.slot_minutes from {slot_minutes:g}"
+        ]
+    is_offline = (spans.state == OFFLINE) & (spans.start < spans.end)
+    seconds = _seconds(spans, is_online | is_offline, length) - _seconds(spans, is_offline, length)
+    if spans.otherwise == ONLINE:
+        seconds += state.shape[1] * length - _seconds(spans, spans.start < spans.end, length)
+    in_rows = seconds / slot
+    in_slots = np.count_nonzero(state) - (np.count_nonzero(state == UNKNOWN) if UNKNOWN in spans.state else 0)
+    matters = abs(in_rows - in_slots) > state.size / 100
+    if not _differ(in_rows, in_slots) and not (matters and _differ(state.size - in_rows, state.size - in_slots)):
+        return []
+    return [
+        f"devices are online {100 * in_rows / state.size:.3g} % of the time in the rows, but in "
+        f"{100 * in_slots / state.size:.3g} % of the slots, since a slot takes the state of its first instant; "
+        f"lower trace.slot_minutes from {slot_minutes:g}"
+    ]
+
+
+def _differ(slots: float, other: float) -> bool:
+    """Return whether two numbers of slots differ by more than FACTOR, and by more than a small count does by chance."""
+    low, high = sorted((max(slots, 0), max(other, 0)))
+    return high > FACTOR * low and high - low > 3 * math.sqrt(high)
+
+
+def _seconds(spans: Spans, chosen: Mask, length: float) -> float:
+    """Return the time that the chosen spans cover within the trace, summed over devices. Overlaps count once."""
+    offset = spans.device[chosen] * length
+    starts, ends = (np.sort(np.clip(times[chosen], 0, length) + offset) for times in (spans.start, spans.end))
+    np.maximum(starts[1:], ends[:-1], out=starts[1:])
+    return float((ends - starts).sum())
 
 
 def _covered(device: Indices, first: Indices, after: Indices, shape: tuple[int, int]) -> Mask:

@@ -151,13 +151,20 @@ def _is_negative(column: str) -> bool:
     return is_of_outages(column) or bool(FAULTS.intersection(told))
 
 
-def warn_of_outages(table: Table, options: Options) -> None:
-    """For rows that do not say their state, and so count as online: whether a title suggests otherwise."""
-    if not options.intervals and (title := next(filter(is_of_outages, table.titles), None)):
+def assume_online(table: Table, options: Options) -> list[str]:
+    """Return the assumption that rows without a state are times online, or warn if a title suggests otherwise."""
+    if options.intervals:
+        return []
+    if title := next(filter(is_of_outages, table.titles), None):
         table.warnings.append(
             f"rows are read as times online, though {title[:80]!r} suggests outages; set trace.intervals to offline "
             "or online"
         )
+        return []
+    return [
+        "rows are read as the times when a device is online; if they are outages, set trace.intervals: offline, "
+        "or pass --trace-option intervals=offline"
+    ]
 
 
 def _spellings(value: Value) -> list[str]:

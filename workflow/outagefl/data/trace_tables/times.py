@@ -190,7 +190,7 @@ def durations(columns: Columns, starts: Times) -> Floats:
             "set trace.duration_unit"
         )
     is_assumed = not unit
-    unit = unit or starts.unit or "seconds"
+    unit = columns.inferred["duration_unit"] = unit or starts.unit or "seconds"
     table.notes.append(f"durations are read as {unit} (trace.duration_unit)")
     if not starts.start and starts.unit == "seconds" != unit:
         table.notes.append("starts are read as seconds (trace.unit)")

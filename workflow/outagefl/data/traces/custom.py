@@ -5,9 +5,11 @@ before ``end``, in seconds from the start of the trace. ``docs/how_to/own_traces
 """
 
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
+from outagefl.data.notes import inferred_options
 from outagefl.data.tables.table import read_table
 from outagefl.data.trace import Trace
 from outagefl.data.trace_tables.columns import Columns, header_score, with_units
@@ -89,4 +91,8 @@ def read(
     require_row_per_session(table, options)
     if not len(table.rows):
         raise DataError(f"{source}: holds no device or no slot: no row follows {','.join(table.names)[:200]!r}")
-    return in_slots(read_spans(Columns(table, options)), table, options)
+    columns = Columns(table, options)
+    spans = read_spans(columns)
+    trace = in_slots(spans, table, options)
+    stated = columns.as_options(spans.times.unit) | inferred_options(table.notes)
+    return replace(trace, assumptions=tuple(columns.assumptions), options=stated)

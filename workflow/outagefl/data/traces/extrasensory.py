@@ -15,6 +15,7 @@ from zoneinfo import ZoneInfo
 import numpy as np
 import pandas as pd
 
+from outagefl.data.accounting import Account, loss_if_many
 from outagefl.data.tables.cells import numbers
 from outagefl.data.tables.dates import zone_named
 from outagefl.data.tables.grid import Indices
@@ -63,7 +64,15 @@ def read(source: Path, *, slot_minutes: float, days: float, longest_gap_minutes:
         counts["records with an unknown state"] += int((states == UNKNOWN).sum())
         differing = (np.diff(times) == 0) & (np.diff(states) != 0)
         counts["records with another state than one at the same time"] += int(differing.sum())
-    return Trace(state, slot_minutes, "00:00", counts, tuple(table.notes))
+    late = counts["records after the last slot"]
+    records = Account("record", len(table.rows))
+    records.use("states", counts["records"] - late)
+    records.skip("after the last slot", late, loss_if_many(late, records.total), "A larger trace.days includes them")
+    columns = Account("column", len(table.names), Counter(COLUMNS))
+    columns.skip("that this format does not use", [name for name in table.names if name.lower() not in COLUMNS])
+    table.report(records)
+    table.report(columns)
+    return Trace(state, slot_minutes, "00:00", counts, tuple(table.notes), tuple(table.warnings), has_gaps=True)
 
 
 def named_columns(row: Sequence[str]) -> int:

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import numpy as np
 
+from outagefl.data.accounting import Account, audit, loss_if_many, notes_and_warnings
 from outagefl.data.readers import unpickle
 from outagefl.data.trace import Trace, first_instants, require_room
 
@@ -25,13 +26,16 @@ def read(source: Path, *, slot_minutes: float) -> Trace:
     require_room(len(at), len(clients), slot_minutes)
     state = np.empty((len(at), len(clients)), dtype=np.int8)
     counts: Counter[str] = Counter()
+    intervals = Account("interval", sum(len(client["active"]) for client in clients.values()))
     for column, client in enumerate(clients.values()):
         active, inactive = (np.array(client[key], dtype=np.float64) for key in ("active", "inactive"))
         forward = active <= inactive
         counts["intervals that end before they begin"] += int((~forward).sum())
         counts["intervals that begin after finish_time"] += int((active[forward] >= client["finish_time"]).sum())
+        intervals.use("times online", np.count_nonzero(active[forward] < client["finish_time"]))
         now = at % client["finish_time"]
         begun = np.searchsorted(np.sort(active[forward]), now, side="right")
         ended = np.searchsorted(np.sort(inactive[forward]), now, side="left")
         state[:, column] = begun > ended
-    return Trace(state, slot_minutes, None, counts)
+    intervals.skip("that hold no instant", counts.total(), loss_if_many(counts.total(), intervals.total))
+    return Trace(state, slot_minutes, None, counts, *notes_and_warnings(audit([intervals])))

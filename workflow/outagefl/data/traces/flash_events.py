@@ -15,7 +15,9 @@ from pathlib import Path
 
 import numpy as np
 
+from outagefl.data.accounting import Account, audit, loss_if_many, notes_and_warnings
 from outagefl.data.trace import (
+    DAY,
     OFFLINE,
     ONLINE,
     UNKNOWN,
@@ -28,6 +30,7 @@ from outagefl.data.trace import (
 )
 from outagefl.errors import DataError
 
+FORM = "a time such as 2020-01-29 08:00:00, a tab and a state"
 STAMP = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d")
 IDLE = {
     "screen_off": {"screen_off": ONLINE, "screen_on": OFFLINE},
@@ -54,10 +57,20 @@ def read(
     devices, counts = json.loads(source.read_bytes()), Counter(dict.fromkeys(COUNTED, 0))
     require_room(len(at), len(devices), slot_minutes, days)
     state = np.empty((len(at), len(devices)), dtype=np.int8)
+    lines = Account("line", 0)
+    late = 0
     for column, (device, record) in enumerate(devices.items()):
         events = _events(record["messages"], f"{source}: device {device}", begin, clock_tolerance_seconds, counts)
         state[:, column] = _states(events, IDLE[idle], at)
-    return Trace(state, slot_minutes, begin.isoformat(timespec="minutes"), counts)
+        lines.total += sum(bool(line.strip()) for line in record["messages"].split("\n"))
+        within = sum(time < days * DAY for time, _ in events)
+        lines.use("events", within)
+        late += len(events) - within
+    malformed = counts["malformed lines"]
+    lines.skip("after the last slot (trace.start, trace.days)", late)
+    lines.skip("that are malformed", malformed, loss_if_many(malformed, lines.total), f"Expected {FORM}")
+    notes, warnings = notes_and_warnings(audit([lines]))
+    return Trace(state, slot_minutes, begin.isoformat(timespec="minutes"), counts, notes, warnings, has_gaps=True)
 
 
 def _events(messages: str, where: str, begin: datetime, tolerance: float, counts: Counter[str]) -> list[Event]:

@@ -104,6 +104,13 @@ def warnings(plan: Plan, root: Path) -> Iterator[str]:
             yield from summary.warning_lines(name_of(plan, path))
 
 
+def assumptions(plan: Plan, root: Path) -> Iterator[str]:
+    """Yield a line for each assumption about the user's sources, so that it can be repeated below the results."""
+    for path in own_inputs(plan):
+        if summary := stored_summary(plan, path, root):
+            yield from (f"note: {name_of(plan, path)}: {text}" for text in summary.assumptions)
+
+
 def name_of(plan: Plan, path: str) -> str:
     """Return the name of an input's source for messages: that of the user's file, or else that in the catalog."""
     source = plan.sources[str(plan.inputs[path].source)]

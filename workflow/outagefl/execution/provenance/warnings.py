@@ -16,6 +16,11 @@ def warning_lines(plan: Plan, root: Path) -> list[str]:
     return list(dict.fromkeys([*input_summaries.warnings(plan, root), *of_runs]))
 
 
+def closing_lines(plan: Plan, root: Path) -> list[str]:
+    """Return the lines that follow the results in a terminal: the assumptions about inputs, then the warnings."""
+    return [*dict.fromkeys(input_summaries.assumptions(plan, root)), *warning_lines(plan, root)]
+
+
 def of_records(records: Iterable[Mapping[str, Any]]) -> list[str]:
     """Return each different warning in the records of runs, with the network and data set that it is about."""
     texts = (

@@ -3,15 +3,16 @@
 import math
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
 import numpy as np
 
 from outagefl import components
+from outagefl.data.recipes import unread_folder
 from outagefl.data.tables.unpacking import unpacked
-from outagefl.data.trace import DAY, ONLINE, Trace, is_parquet_folder
+from outagefl.data.trace import DAY, ONLINE, Trace, is_parquet_folder, read_checked
 from outagefl.data.traces import extrasensory, flash_matrix
 from outagefl.errors import ConfigError, DataError, faults_named
 from outagefl.study.resolve import component
@@ -57,17 +58,19 @@ def read_trace(file: Path, options: Mapping[str, Any]) -> tuple[dict[str, Any], 
             custom table.
     """
     if not file.is_file() and not is_parquet_folder(file):
+        if any(file.glob("*.csv")):
+            raise unread_folder(file, "a folder of CSV files; expected one table, or Parquet files")
         found = "a folder without .parquet files" if file.is_dir() else "no such file"
         raise ConfigError(f"{file}: {found}; expected a trace, such as a CSV file of device, start and end")
     with faults_named(file):
         kind = options.get("kind") or _detect_kind(file, options)
         settings = component({**options, "kind": kind}, "trace", {}, str(file))
         check(settings, "Trace", f"{file}: trace")
-        read, full = components.load("trace", settings)
-        if kind != "custom" or "days" in options:
-            return settings, read(file, **full)
-        trace = read(file, **full | {"days": None})
-    return settings | {"days": math.ceil(len(trace.state) * trace.slot_minutes * 60 / DAY - 1e-9)}, trace
+    is_whole = kind == "custom" and "days" not in options
+    trace = read_checked(file, settings | {"days": None} if is_whole else settings)
+    if is_whole:
+        settings |= {"days": math.ceil(len(trace.state) * trace.slot_minutes * 60 / DAY - 1e-9)}
+    return settings, replace(trace, options={**trace.options, **settings})
 
 
 def read_fleet(
