@@ -38,4 +38,8 @@ experiments:
   main:
     title: FedAvg against FedVARP under the outages of phones
     methods: [fedavg, fedvarp]
-    tune: {space: {training.learning_rate: [0.001, 0.003, 0.01, 0.03, 0.1]}}
+    tune:
+      space:
+        training.learning_rate: {low: 0.01, high: 0.32}
+        server_learning_rate: {low: 0.5, high: 2}
+      trials: 30

@@ -36,7 +36,7 @@ def test_forecasting_is_tuned_and_reported_by_its_error(tmp_path):
     scale = """
     setting: {clients: 8, rounds: 8, evaluation: {every: 2}}
     seeds: 2
-    experiments: {main: {tune: {space: {training.learning_rate: [0.01, 0.03]}}}}
+    experiments: {main: {tune: {space: {training.learning_rate: [0.01, 0.03], server_learning_rate: [1]}, trials: 2}}}
     """
     report, curves = reproduced(tmp_path, "forecasting", scale, "--local", "flash_matrix=phones.npy")
     errors = curves["rmse"].dropna()
