@@ -304,6 +304,7 @@ MOVED = {
     "data.tables.unpacking.ZIP": "data.archives.ZIP",
     "data.tables.unpacking.is_no_table": "data.tables.unpacking.is_auxiliary_file",
     "data.tables.unpacking.require_size": "data.archives.check_table_size",
+    "data.trace_tables.states.warn_of_outages": "data.trace_tables.states.assume_online",
     "execution.announcer": "execution.orchestration.input_summary_logger",
     "execution.announcer.Announcer": "execution.orchestration.input_summary_logger.InputSummaryLogger",
     **_moved("execution.cache", "execution.cache.fill", "log ROOT make_inputs make_choices train"),

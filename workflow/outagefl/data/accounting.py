@@ -7,6 +7,7 @@ used and what it skipped. ``audit`` checks the sums and words the result.
 from collections import Counter
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
+from typing import SupportsInt
 
 from outagefl.data.notes import Note, NoteKind, format_count, format_names
 
@@ -40,12 +41,12 @@ class Account:
     used: Counter[str] = field(default_factory=Counter)
     skipped: list[Skipped] = field(default_factory=list)
 
-    def use(self, role: str, count: int = 1) -> None:
+    def use(self, role: str, count: SupportsInt = 1) -> None:
         """Enter things that were used in a role, such as ``header``, ``label`` or ``features``."""
         self.used[role] += int(count)
 
     def skip(
-        self, reason: str, which: int | Collection[str], kind: NoteKind | None = NoteKind.INFO, advice: str = ""
+        self, reason: str, which: SupportsInt | Collection[str], kind: NoteKind | None = NoteKind.INFO, advice: str = ""
     ) -> None:
         """Enter things that were left out. Nothing is entered if there are none.
 

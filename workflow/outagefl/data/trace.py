@@ -9,7 +9,6 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from math import inf, isfinite, nan
-from numbers import Real
 from pathlib import Path
 from typing import Any
 
@@ -85,7 +84,7 @@ def read_checked(source: Path, settings: Mapping[str, Any]) -> Trace:
         slot, device = wrong[0]
         expected = "expected 1 for online, 0 for offline or -1 for unknown"
         raise DataError(f"{where} the state {state[slot, device]} in slot {slot} of device {device}; {expected}")
-    if not (isinstance(trace.slot_minutes, Real) and 0 < trace.slot_minutes < inf):
+    if not (isinstance(trace.slot_minutes, int | float | np.number) and 0 < trace.slot_minutes < inf):
         raise DataError(f"{where} slot_minutes {trace.slot_minutes!r}; expected a number above 0")
     counts = {what: int(count) for what, count in trace.counts.items()}
     stated = {**settings, **trace.options, **settings} if trace.options else {}

@@ -20,7 +20,7 @@ def account_of_text(content: bytes, separator: str, grid: Grid) -> Account:
     # In prose a blank follows each comma, which tells it from rows unless the table is spaced likewise.
     mark = separator.encode()
     separators = re.compile(re.escape(mark) + (b"" if mark + b" " in texts[grid.number[0] - 1] else b"(?! )"))
-    usual = max(np.bincount(grid.width).argmax() - 1, 1)
+    usual = max(int(np.bincount(grid.width).argmax()) - 1, 1)
     edges = np.concatenate([[0], grid.number, [lines.total + 1]])
     swallowed: list[str] = []
     for gap in np.flatnonzero(np.diff(edges) > 1):

@@ -144,7 +144,7 @@ class Columns:
         """Whether some value of a column means online or offline."""
         return bool(np.isin(states.looked_up(self.table.cells(column), self.options), (ONLINE, OFFLINE)).any())
 
-    def account(self) -> Account:
+    def warn_of_the_rest(self) -> None:
         """Account for all columns. Those that hold something and were not taken are named with some values."""
         table = self.table
         account = Account("column", len(table.names), Counter(self.roles.values()))
@@ -166,7 +166,7 @@ class Columns:
             f"trace.device_column, as in site+device; {midnight}else list them in trace.ignore_columns"
         )
         account.skip("that are not read", unread, NoteKind.DATA_LOSS, advice)
-        return account
+        table.report(account)
 
     def as_options(self, unit: str | None) -> dict[str, Any]:
         """Return the options that state what was decided, given the ``unit`` in which times were read.

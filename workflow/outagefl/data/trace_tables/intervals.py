@@ -79,7 +79,7 @@ def _account(told: times.Times) -> Account:
     is_instant = start == end
     placeholders = 0 if told.start else np.count_nonzero(is_instant & (start == 0))  # 0,0 lists a device never online
     rows.skip("from 0 to 0", placeholders, kind=None)
-    if instants := np.count_nonzero(is_instant) - placeholders:
+    if instants := int(np.count_nonzero(is_instant) - placeholders):
         are_counted = told.unit == "slots" or not np.nansum(told.seconds % DAY)
         kind = NoteKind.DATA_LOSS if are_counted else loss_if_many(instants, rows.total)
         advice = "An interval excludes its end, so if yours include it, add one slot, day or other step to each end"

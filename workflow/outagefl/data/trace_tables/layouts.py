@@ -44,7 +44,7 @@ def read_spans(columns: Columns) -> Spans:
     for role, name in options.columns.items():
         if columns.left & columns.of_roles(role):
             raise _unused(columns, layout, f"{role}_column", name)
-    columns.table.report(columns.account())
+    columns.warn_of_the_rest()
     return spans
 
 

@@ -86,7 +86,7 @@ def _require_window(spans: Spans, table: Table, options: Options) -> None:
     if not is_outside.any():
         return
     if options.crop or options.start:
-        count = f"{is_outside.sum():,} of {len(is_outside):,}"
+        count = f"{is_outside.sum():,} of {len(seconds):,}"
         table.notes.append(f"rows that are cut, since they reach outside the days that are read: {count}")
         return
     row = int(is_outside.argmax())
@@ -127,7 +127,7 @@ def _rounding_warnings(spans: Spans, state: States, first: Indices, after: Indic
     if spans.otherwise == ONLINE:
         seconds += state.shape[1] * length - _seconds(spans, spans.start < spans.end, length)
     in_rows = seconds / slot
-    in_slots = np.count_nonzero(state) - (np.count_nonzero(state == UNKNOWN) if UNKNOWN in spans.state else 0)
+    in_slots = int(np.count_nonzero(state == ONLINE if UNKNOWN in spans.state else state))  # OFFLINE is 0
     matters = abs(in_rows - in_slots) > state.size / 100
     if not _differ(in_rows, in_slots) and not (matters and _differ(state.size - in_rows, state.size - in_slots)):
         return []
