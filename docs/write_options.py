@@ -185,7 +185,7 @@ def _kind_table(family: str) -> Iterator[str]:
         docstring = (module if has_own_module else getattr(module, kind)).__doc__
         summary = (docstring or "").split("\n")[0]
         own = {option: required for option, required in options.items() if option not in common}
-        defaults = _defaults(getattr(module, function if has_own_module else kind))
+        defaults = _defaults(getattr(module, str(function) if has_own_module else kind))
         yield f"| `{kind}` | {summary} | {_option_list(own, defaults)} |"
     yield ""
 

@@ -81,8 +81,12 @@ def test_the_recorded_curves_give_the_scores_within_the_stated_difference():
 
 
 def test_the_page_says_how_many_claims_were_not_run():
-    verdicts = pd.read_csv(SHIPPED / "full_cpu" / "claims.csv")["verdict"]
-    stated = f"leaves {(verdicts == NOT_RUN).sum()} of the {len(verdicts)} claims untested"
+    claims = pd.read_csv(SHIPPED / "full_cpu" / "claims.csv")
+    trained, untested = (claims["n"] > 0).sum(), (claims["verdict"] == NOT_RUN).sum()
+    stated = (
+        f"Of the {trained + untested} claims that need training, scale `full_cpu` tests {trained}. "
+        f"The other {len(claims) - trained - untested} claims are checked by computation."
+    )
     assert stated in (SHIPPED / "README.md").read_text()
 
 

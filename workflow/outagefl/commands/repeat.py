@@ -30,7 +30,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("run", type=Path, metavar="RUN", help="the run's folder, such as recorded/runs/sfg/<name>")
     what = "the folder for repetitions and their inputs; default: %(default)s"
     parser.add_argument("--output", type=Path, default=Path("repeated"), help=what)
-    what = "the largest difference in final score that agrees; default: 1 point, or 1 % of a score with another unit"
+    what = "the largest difference in final score that agrees; default: 1 point, or 1 %% of a score with another unit"
     parser.add_argument("--tolerance", type=float, metavar="POINTS", help=what)
     add_config(parser)
 

@@ -82,6 +82,7 @@ def compare(
     model: Any = None,
     dataset: Any = None,
     objective: Any = None,
+    equivalence_margin: float | None = None,
     cores: int | None = None,
     **setting: Any,
 ) -> CompareResult:
@@ -114,11 +115,12 @@ def compare(
         objective: The loss and the score, in place of classification by accuracy. Besides a name or mapping as in a
             study, it may be an ``Objective``, a function without arguments that returns one, or a loss
             ``loss(outputs, targets)``, which is then the score too.
+        equivalence_margin: The largest difference in the score that counts as none. Tuning needs it unless the score is
+            in %.
         cores: The most cores to use. The default is all that this process may use. With 1, every run trains in this
             process, where a debugger can stop in your rule.
         **setting: Fields of a run that replace the study's, such as ``rounds=50``. With
-            ``keep=["model", "predictions"]`` the result has the final models and their predictions. Tuning
-            with a score that is not in % needs ``equivalence_margin``, the largest difference that counts as none.
+            ``keep=["model", "predictions"]`` the result has the final models and their predictions.
 
     Raises:
         ConfigError: For an invalid name or value, before anything is trained.
@@ -143,7 +145,7 @@ def compare(
         methods = [methods]
     own_methods = {rule.__name__: {"rule": {"kind": rule.__name__}} for rule in rules}
     names = [*(METHODS.get(name, declared.methods) if methods is None else methods), *own_methods]
-    margin = {MARGIN: setting.pop(MARGIN)} if MARGIN in setting else {}
+    margin = {} if equivalence_margin is None else {MARGIN: equivalence_margin}
     experiment = {"title": "Trial", "methods": names, "seeds": seeds, "analysis": {"baseline": names[:1], **margin}}
     if tune is True:
         experiment["tune"] = {"space": judge.step_sizes(declared.engine)}
