@@ -72,6 +72,20 @@ def test_a_further_column_gets_a_warning_unless_it_names_the_rows_or_is_ignored(
     assert not device_table.summarise(prepared(tmp_path, content, ignore_columns=[name])).warnings
 
 
+@pytest.mark.parametrize(
+    ("content", "expected"),
+    [
+        (f"# bandwidths in kbit/s\n{HEADER}1,2,3\n", ["speaks of kbit/s"]),
+        (f"{HEADER}1,2,3\n# MB/s\n", ["speaks of MB/s"]),
+        (f"# bandwidths in Mbit/s (Mbps)\n{HEADER}1,2,3\n", []),
+        (f"model,{HEADER}Average,2,2,3\nA,1,2,3\nB,3,2,3\n", ["'Average' is read as a device"]),
+    ],
+)
+def test_another_unit_in_a_comment_or_a_summary_among_the_rows_gets_a_warning(content, expected, tmp_path):
+    warnings = device_table.summarise(prepared(tmp_path, content)).warnings
+    assert all(words in warning for words, warning in zip(expected, warnings, strict=True))
+
+
 def test_a_misspelt_column_to_ignore_is_refused(tmp_path):
     with pytest.raises(DataError, match=r"ignore_columns: .*'cuont'.*count"):
         prepared(tmp_path, f"count,{HEADER}5,1,2,3\n", ignore_columns=["cuont"])

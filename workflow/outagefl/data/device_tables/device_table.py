@@ -1,5 +1,6 @@
 """A table of your own with a row for each device, and columns for its compute speed and bandwidths."""
 
+import re
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -7,11 +8,12 @@ from outagefl.data.accounting import Account
 from outagefl.data.device_table import COLUMNS, FASTEST, SLOWEST, Speeds
 from outagefl.data.notes import NoteKind
 from outagefl.data.tables.cells import numbers
-from outagefl.data.tables.table import Table, read_table
+from outagefl.data.tables.table import TOTAL, Table, read_table
 from outagefl.data.trace_tables.names import identifies, is_index, words
 from outagefl.errors import DataError, unknown
 
 SECTION = "devices.device_table"  # where the options are set, for messages
+OTHER_UNIT = re.compile(r"\b([kKgG][bB](ps|it/s|/s)|MB(ps|/s)|b(ps|it/s)|[bB]ytes?/s)\b")
 
 
 def read(
@@ -47,6 +49,9 @@ def read(
     is_extreme = (values < SLOWEST) | (values > FASTEST)
     cells.refuse(is_extreme, f"is past the limit; expected a speed from {SLOWEST:g} to {FASTEST:g}")
     table.report(_account(table, columns, ignore_columns))
+    for title in table.titles:
+        if unit := OTHER_UNIT.search(title):
+            table.warnings.append(f"{title[:80]!r} speaks of {unit[0]}, but bandwidths are read as Mbit/s")
     speeds = values.reshape(-1, len(COLUMNS)).view(Speeds)
     speeds.notes, speeds.warnings = tuple(table.notes), tuple(table.warnings)
     return speeds
@@ -66,6 +71,9 @@ def _account(table: Table, taken: Sequence[int], ignored: Sequence[str]) -> Acco
             account.skip("that are ignored or empty", 1, kind=None)
         elif _names_rows(table, column):
             account.use("names")
+            names = table.cells(column).text
+            if len(totals := names[names.str.fullmatch(TOTAL.pattern, case=False)]):
+                table.warnings.append(f"{totals.iloc[0]!r} is read as a device; delete its row if it sums up others")
         else:
             unread.append(table.sample_of(column))
     advice = (
