@@ -6,7 +6,8 @@ A folder holds these files:
   float32 (n, …), which networks get as they are; or sequences of tokens, int32 (n, steps).
 - ``y_train.npy`` and ``y_test.npy``: the labels, int64 (n,); or k numbers for each sample, float32 (n, k); or the
   token after each position, int64 (n, steps). ``classes`` then names the numbers or the tokens.
-- ``info.json``: ``name``, ``classes``, ``mean``, ``std``, ``note`` and ``notes``, and for tokens ``vocabulary``.
+- ``info.json``: ``name``, ``classes``, ``mean``, ``std``, ``note`` and ``notes``; for tokens ``vocabulary``;
+  and ``features``, if their names are known.
 - ``w_train.npy`` and ``w_test.npy``, if the writer of every image is known: int64 (n,), indices into the names under
   ``writers`` in ``info.json``.
 
@@ -89,6 +90,7 @@ class Images:
             marks the data as a stand-in.
         writers: The writer of each image, if it is known.
         vocabulary: For sequences of tokens, the number of different tokens, which count from 0.
+        features: The name of each feature, if the samples are rows of a table. Warnings use these names.
     """
 
     name: str
@@ -98,6 +100,7 @@ class Images:
     note: str = ""
     writers: Writers | None = None
     vocabulary: int = 0
+    features: Sequence[str] = ()
 
     @property
     def notes(self) -> tuple[Note, ...]:
@@ -119,6 +122,7 @@ class ImageData:
     note: str
     writers: Writers | None = None
     vocabulary: int = 0
+    features: tuple[str, ...] = ()
 
     @property
     def targets(self) -> Targets:
@@ -266,6 +270,8 @@ def save(folder: Path, images: Images) -> None:
     content = dict(zip(ARRAYS, (*images.train, *images.test), strict=True))
     if images.vocabulary:
         info["vocabulary"] = images.vocabulary
+    if images.train[0].shape[1:] == (len(images.features),):  # a plug-in may have changed the columns since
+        info["features"] = list(images.features)
     if images.writers:
         info["writers"] = list(images.writers.names)
         content |= zip(WRITERS, (images.writers.train, images.writers.test), strict=True)
@@ -293,6 +299,7 @@ def load(folder: Path) -> ImageData:
             note=JoinedNotes(notes_from_record(info.get("notes"), info["note"])),
             writers=Writers(tuple(info["writers"]), *writers) if writers else None,
             vocabulary=info.get("vocabulary", 0),
+            features=tuple(info.get("features", ())),
         )
     except (OSError, ValueError, EOFError, KeyError) as error:
         raise DataError(f"{folder}: not a prepared data set ({type(error).__name__}: {error})") from error

@@ -41,12 +41,6 @@ def test_other_whole_numbers_stay_features_and_keep_their_runs(tmp_path, name, v
     assert not misread("own_data", source, {"kind": "own_data"})
 
 
-def test_a_feature_that_is_named_like_a_user_gets_a_warning(tmp_path):
-    source = written(tmp_path / "t.csv", sensors().drop(columns="user").assign(subject=ROWS // 20))
-    assert "dataset.user_column" in prepared(source).note
-    assert "dataset.user_column" not in prepared(source, user_column="subject").note
-
-
 def test_a_row_number_is_not_taken_for_the_user(tmp_path):
     source = written(tmp_path / "t.csv", sensors().rename(columns={"user": "owner"}).assign(user=ROWS))
     assert_refused(source, "'user'", "every row", "dataset.ignore_columns", "dataset.user_column")

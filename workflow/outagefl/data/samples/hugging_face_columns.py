@@ -12,7 +12,6 @@ from numpy.typing import NDArray
 from outagefl.data.images import limits
 from outagefl.data.images.folder_layout import ROLES
 from outagefl.data.notes import Note, NoteKind, format_names
-from outagefl.data.samples.column_names import suggests_identifier, suggests_user
 from outagefl.data.samples.options import Options
 from outagefl.data.samples.samples import PARTS, Place, Samples, encode_classes, encode_numbers, require_finite
 from outagefl.data.samples.torch_dataset import stack_samples
@@ -82,7 +81,7 @@ class Reader:
         names: list[str] = []
         vocabulary = 0
         if self._sample is None:
-            values = self._numeric_features(rows, place, notes)
+            values = self._numeric_features(rows, place)
         elif self._is_text(self._sample):
             options.allow_only(self._where, "a column of texts", *ROLE_OPTIONS, "text_column", "length")
             values = self._column(rows, self._sample, place).astype(object)
@@ -94,7 +93,8 @@ class Reader:
             labels, names = self._targets(rows, place)
         users = self._names(rows, self._user, place) if self._user else None
         parts = self._parts(rows, options.split_column, place) if options.split_column else None
-        return Samples(values, labels, names, users, parts, notes, self._sample is None, vocabulary)
+        features = self._free if self._sample is None else []
+        return Samples(values, labels, names, users, parts, notes, bool(features), vocabulary, features)
 
     def _take(self, *names: str) -> str | None:
         """Return the first of these columns that has no role yet, and give it one."""
@@ -164,7 +164,7 @@ class Reader:
             raise DataError(f"{place(row)}: the label is {labels[row]}; expected 0 to {len(names) - 1}")
         return labels.astype(np.int64), names
 
-    def _numeric_features(self, rows: Any, place: Place, notes: list[Note]) -> NDArray[np.float64]:
+    def _numeric_features(self, rows: Any, place: Place) -> NDArray[np.float64]:
         self._options.allow_only(self._where, "columns of numeric features", *ROLE_OPTIONS, "standardise")
         others = [name for name in self._free if not _is_number(self._types[name])]
         if others or not self._free:
@@ -175,10 +175,6 @@ class Reader:
             )
         values = np.column_stack([self._column(rows, name, place).astype(np.float64) for name in self._free])
         require_finite(values, place)
-        notes.append(Note(NoteKind.INFO, f"features: {format_names(self._free, 6)}"))
-        if doubted := [name for name in self._free if suggests_user(name) or suggests_identifier(name)]:
-            text = f"features that are named like identifiers: {format_names(doubted)} (ignore_columns leaves them out)"
-            notes.append(Note(NoteKind.DATA_LOSS, text))
         return values
 
     def _arrays(self, rows: Any, name: str, place: Place) -> tuple[NDArray[Any], NDArray[Any] | None, int, list[Note]]:

@@ -64,7 +64,8 @@ def prepare(source: Path | str, samples: Samples, options: Options) -> Images:
             parts.append((x, given))
     classes = token_names(vocabulary, source) if options.targets == "tokens" else tuple(samples.classes)
     writers = None if users is None else Writers(tuple(user_names), users[masks[0]], users[masks[1]])
-    return Images(NAME, classes, parts[0], parts[1], joined(dict.fromkeys(notes)), writers, vocabulary)
+    note = joined(dict.fromkeys(notes))
+    return Images(NAME, classes, parts[0], parts[1], note, writers, vocabulary, samples.features)
 
 
 def _split(

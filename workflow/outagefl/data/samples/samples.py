@@ -37,6 +37,7 @@ class Samples:
         notes: What was converted, assumed or skipped.
         standardise: Whether floats are standardised unless the user says otherwise.
         vocabulary: For tokens, the number of different tokens.
+        features: The name of each feature, if the source names them.
     """
 
     values: NDArray[Any]
@@ -47,6 +48,7 @@ class Samples:
     notes: list[Note] = field(default_factory=list)
     standardise: bool = False
     vocabulary: int = 0
+    features: Sequence[str] = ()
 
 
 def numbered(values: NDArray[Any]) -> tuple[NDArray[np.int64], list[str]]:

@@ -1,8 +1,9 @@
 """Summarises a prepared data set with any kind of sample, and warns of what looks wrong in it."""
 
-from collections.abc import Iterator
+import re
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import compress
+from itertools import compress, groupby
 from pathlib import Path
 
 import numpy as np
@@ -13,9 +14,12 @@ from outagefl.data.images import summary as image_summary
 from outagefl.data.images.duplicates import Duplicates
 from outagefl.data.input_summary import InputSummary
 from outagefl.data.notes import NoteKind, format_count, format_names
+from outagefl.data.samples import leaks
 
 UNLIKE = 1000  # features whose standard deviations differ by a larger factor get a warning
 INSPECTED = 1 << 22  # about how many values are inspected for that warning
+SERIES = 8  # more features than this, named alike but for their numbers, are listed as a range
+LISTED = 200  # the most features or ranges that are listed
 
 
 def summarise(folder: Path) -> InputSummary:
@@ -28,11 +32,21 @@ def summarise(folder: Path) -> InputSummary:
 def _of_samples(data: ImageData) -> InputSummary:
     duplicates = Duplicates.of((data.x_train, data.y_train), (data.x_test, data.y_test), data.noun)
     losses = [note.text for note in data.notes if note.kind is NoteKind.DATA_LOSS]
-    notes = [note.text for note in data.notes if note.kind is not NoteKind.DATA_LOSS]
+    notes = [_list_features(data.features), *(note.text for note in data.notes if note.kind is not NoteKind.DATA_LOSS)]
     notes += [duplicates.repeated, duplicates.conflicting]  # both are normal among short texts and discrete features
-    warnings = [duplicates.leaked, *losses, *image_summary.class_warnings(data), *_scale_warnings(data)]
+    warnings = [duplicates.leaked, *leaks.warnings(data), *losses]
+    warnings += [*image_summary.class_warnings(data), *_scale_warnings(data)]
     text = f"{image_summary.describe_counts(data)} of {_describe_sample(data)}"
     return InputSummary(text, tuple(filter(None, notes)), tuple(filter(None, warnings)))
+
+
+def _list_features(names: Sequence[str]) -> str:
+    """Return a note that names every feature, with series such as ``pixel0 to pixel783 (784)`` as ranges."""
+    listed = []
+    for _, group in groupby(names, lambda name: re.sub(r"\d+", "0", name)):
+        series = list(group)
+        listed += [f"{series[0]} to {series[-1]} ({len(series):,})"] if len(series) > SERIES else series
+    return f"features: {format_names(listed, LISTED)}" if names else ""
 
 
 def _describe_sample(data: ImageData) -> str:

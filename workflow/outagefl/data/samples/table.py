@@ -8,7 +8,7 @@ from numpy.typing import NDArray
 
 from outagefl.data.images.folder_layout import is_picture
 from outagefl.data.notes import Note, NoteKind, format_names
-from outagefl.data.samples.column_names import suggests_identifier, suggests_user, words_of
+from outagefl.data.samples.column_names import suggests_identifier, suggests_user
 from outagefl.data.samples.columns import FEW_ROWS, Columns
 from outagefl.data.samples.options import OF_FEATURES, OF_TABLES, OF_TEXTS, Options
 from outagefl.data.samples.samples import Samples, require_finite
@@ -40,7 +40,9 @@ def read(source: Path, options: Options, content: bytes | None = None) -> Sample
     columns = Columns(source, options, content)
     labels, classes = columns.labels()
     values = _texts(columns) if options.text_column else _features(columns, options.decimal)
-    return Samples(values, labels, classes, columns.users(), columns.parts(), columns.notes, standardise=True)
+    names = [] if options.text_column else [columns.table.names[column] for column in columns.others]
+    users, parts = columns.users(), columns.parts()
+    return Samples(values, labels, classes, users, parts, columns.notes, standardise=True, features=names)
 
 
 def _texts(columns: Columns) -> NDArray[Any]:
@@ -76,15 +78,7 @@ def _features(columns: Columns, decimal: str | None) -> NDArray[np.float64]:
         _refuse_text(cells)
         feature[:] = numbers(cells, decimal, table.decimal, conversions, section="dataset")
         require_finite(feature, cells.place)
-    names = format_names([table.names[column] for column in columns.others], 6)
-    columns.notes += [Note(NoteKind.INFO, text) for text in (f"features: {names}", *conversions[:1])]
-    for name in (table.names[column] for column in columns.others):
-        if suggests_user(name) or "id" in words_of(name):
-            text = (
-                f"the column {name!r} is read as a feature, but is named like an identifier; if it is one, name it as "
-                "dataset.user_column or list it in dataset.ignore_columns"
-            )
-            columns.notes.append(Note(NoteKind.DATA_LOSS, text))
+    columns.notes += [Note(NoteKind.INFO, text) for text in conversions[:1]]
     return features.T
 
 

@@ -1,0 +1,115 @@
+"""Finds features that alone give away the target, by their values in a bounded sample of the training rows.
+
+There are two signs. Rows that are neighbours in the feature have the same target, as with a timestamp in a table that
+is sorted by class. Or the feature follows from the target, as a one-hot code of the label or a price band does.
+"""
+
+from collections.abc import Iterator
+from math import prod
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from outagefl.data.image_data import ImageData
+from outagefl.data.images.duplicates import first_equal
+from outagefl.data.notes import format_names
+
+Mask = NDArray[np.bool_]
+
+INSPECTED = 1 << 17  # about how many values are inspected, within the next two limits on the rows
+FEWEST_ROWS, MOST_ROWS = 128, 4096
+ROWS_PER_CLASS = 4  # are inspected at least, however many classes there are
+MOST_TARGETS = 16  # how many numeric targets are inspected
+EVIDENCE = 12  # a pattern among fewer rows may be chance
+# The share of a random order's changes of class that may remain in the order of a leaking feature. The best feature of
+# Fisher's irises leaves more. A feature that grows from row to row is a clock or a counter, so it needs less proof.
+MIXED, MIXED_IF_GROWING = 0.05, 0.3
+UNEXPLAINED = 1e-4  # likewise for the variance of a numeric target's ranks
+
+
+def warnings(data: ImageData) -> Iterator[str]:
+    """Yield a warning for each target that single features give away. Images and tokens are not inspected."""
+    if data.x_train.dtype.kind != "f" or data.x_train.ndim > 3:
+        return
+    rows = _sampled_rows(data)
+    x, y = np.asarray(data.x_train[rows]).reshape(len(rows), -1), data.y_train[rows]
+    is_growing = (x[1:] >= x[:-1]).all(axis=0) & (np.count_nonzero(x[1:] > x[:-1], axis=0) > len(x) / 2)
+    shuffled = np.random.default_rng(0).permutation(len(rows))  # or ties would keep the order of a sorted table
+    x, y = x[shuffled], y[shuffled]
+    is_distinct = first_equal(x) == np.arange(len(x))  # copies of a row are neighbours in every feature
+    order = np.argsort(x[is_distinct].T, axis=1)
+    if data.targets == "classes":
+        mixed = np.where(is_growing, MIXED_IF_GROWING, MIXED)
+        found = {"the label": _separates_classes(y[is_distinct], order, mixed) | _follows_from(x, y, is_class=True)}
+    else:
+        found = {
+            f"the target {name!r}": _orders_numbers(target[is_distinct], order) | _follows_from(x, target)
+            for name, target in zip(data.classes[:MOST_TARGETS], y.T, strict=False)
+        }
+    for target, is_leak in found.items():
+        if is_leak.any():
+            names = [_name(data, feature) for feature in np.flatnonzero(is_leak).tolist()]
+            cure = "list it in dataset.ignore_columns" if data.features else "remove it from the samples"
+            yield (
+                f"features that alone give away {target}: {format_names(names)}; if one is derived from {target}, or "
+                f"is a time or an identifier, {cure}"
+            )
+
+
+def _sampled_rows(data: ImageData) -> NDArray[np.intp]:
+    """Return random rows in ascending order. Each class gets an equal share, so that rare classes are seen."""
+    wanted = np.clip(INSPECTED // max(1, prod(data.sample_shape)), FEWEST_ROWS, MOST_ROWS)
+    draws = np.random.default_rng(0).random(len(data.y_train), np.float32)
+    if len(draws) <= wanted:
+        return np.arange(len(draws))
+    if data.targets != "classes":
+        return np.flatnonzero(draws < wanted / len(draws))
+    sizes = np.bincount(data.y_train)
+    chances = max(wanted / np.count_nonzero(sizes), ROWS_PER_CLASS) / sizes.clip(min=1)
+    return np.flatnonzero(draws < chances[data.y_train])
+
+
+def _separates_classes(labels: NDArray[Any], order: NDArray[np.intp], mixed: NDArray[Any]) -> Mask:
+    """Return for each feature whether the class hardly ever changes along its ``order``, (features, rows)."""
+    sizes = np.bincount(labels)
+    unavoidable = np.count_nonzero(sizes) - 1
+    by_chance = len(labels) - (sizes**2).sum() / len(labels) - unavoidable
+    changes = np.count_nonzero(np.diff(labels[order], axis=1), axis=1) - unavoidable
+    # Two standard errors are added, so that a strong feature does not pass by luck in a small sample.
+    return np.asarray((changes + 2 * np.sqrt(changes) <= mixed * by_chance) & (by_chance >= EVIDENCE))
+
+
+def _orders_numbers(target: NDArray[Any], order: NDArray[np.intp]) -> Mask:
+    """Return for each feature whether the target's rank hardly ever jumps along its ``order``, (features, rows)."""
+    ascending = np.sort(target)
+    ranks = np.searchsorted(ascending, target).astype(np.float64)
+    unavoidable = np.square(np.diff(np.sort(ranks))).sum()
+    by_chance = 2 * len(ranks) * ranks.var() - unavoidable
+    jumps = np.square(np.diff(ranks[order], axis=1)).sum(axis=1) - unavoidable
+    return np.asarray((jumps <= UNEXPLAINED * by_chance) & _varies(target))
+
+
+def _follows_from(x: NDArray[Any], target: NDArray[Any], is_class: bool = False) -> Mask:
+    """Return for each feature whether it is constant within each class, or else only rises or falls with the target."""
+    order = np.argsort(target)
+    before, after = x[order[:-1]], x[order[1:]]
+    is_tie = np.diff(target[order]) == 0
+    follows = (before[is_tie] == after[is_tie]).all(axis=0)
+    if is_class:
+        follows &= np.count_nonzero(is_tie) >= EVIDENCE
+    else:
+        follows &= (before <= after).all(axis=0) | (before >= after).all(axis=0)
+    return np.asarray(follows & _varies(x))
+
+
+def _varies(values: NDArray[Any]) -> Mask:
+    """Return whether enough rows lie above the least value, and enough below the greatest."""
+    above, below = (np.count_nonzero(values != end, axis=0) for end in (values.min(axis=0), values.max(axis=0)))
+    return np.asarray(np.minimum(above, below) >= EVIDENCE)
+
+
+def _name(data: ImageData, feature: int) -> str:
+    if data.features:
+        return data.features[feature]
+    return f"x[:, {', '.join(map(str, np.unravel_index(feature, data.sample_shape)))}]"
