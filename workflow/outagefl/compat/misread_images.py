@@ -15,11 +15,13 @@ from outagefl.data.image_sources import PARTS, Published, is_image
 from outagefl.data.images import arrays, decoding, limits
 from outagefl.data.images.folder_layout import is_picture, layout_of
 from outagefl.data.images.masks import masks_among
+from outagefl.data.samples import leaf, stated_split
 from outagefl.data.samples.columns import Columns
 from outagefl.data.samples.folder_classes import require_class_folders
 from outagefl.data.samples.formats import TABLE_NAME
 from outagefl.data.samples.options import Options
 from outagefl.data.samples.table import row_number_columns
+from outagefl.data.tables.unpacking import is_auxiliary_file
 from outagefl.errors import DataError, OutageflError, faults_named
 
 ORIENTED = (b"Exif", b"eXIf", b"exif", b"Orientation", b"adobe.xmp")  # a file without any has no orientation
@@ -73,8 +75,22 @@ def _has_rival_labels(source: Path, names: Sequence[str]) -> bool:
     return False
 
 
+def _lost_split(names: Sequence[str]) -> bool:
+    """Return whether Parquet or LEAF files were joined and split at random, although their names state a split."""
+    if any(map(is_picture, names)) or arrays.keys_of(names):
+        return False
+    visible = [name for name in names if not any(map(is_auxiliary_file, name.split("/")))]
+    if tables := list(filter(TABLE_NAME.search, visible)):
+        return len(stated_split.by_split(name for name in tables if name.endswith(".parquet"))) > 1
+    documents = list(filter(leaf.FILE_NAME.search, visible))
+    is_unsplit = all(leaf.part_of(name) is None for name in documents)
+    return is_unsplit and bool(stated_split.examples(documents))
+
+
 def _misread_table(source: Path, settings: Mapping[str, Any]) -> bool:
-    """Return whether a table had row numbers among its features, or a first row of values as its header."""
+    """Return whether a table had row numbers as features or values as its header, or a folder lost its split."""
+    if source.is_dir():
+        return not settings.get("split_column") and _lost_split(readers.names(source))
     if not source.is_file() or not TABLE_NAME.search(source.name):
         return False
     options = Options(**{key: value for key, value in settings.items() if key != "kind"})

@@ -215,8 +215,20 @@ def _check(images: Images, where: object) -> None:
         _check_targets(y, len(images.classes), f"{where}: {part}")
         if not is_images:
             _check_values(x, images.vocabulary if is_tokens else 0, f"{where}: {part} sample")
+    _require_test_labels(images, where)
     if images.writers:
         _check_writers(images, images.writers, where)
+
+
+def _require_test_labels(images: Images, where: object) -> None:
+    """Raise DataError if the test part hides its targets behind −1, as many benchmarks do."""
+    train, test = images.train[1], images.test[1]
+    unknown = -1 if train.dtype.kind == "f" else list(images.classes).index("-1") if "-1" in images.classes else None
+    if len(test) > 1 and (test == unknown).all() and not (train == unknown).any():
+        raise DataError(
+            f"{where}: the target of every test sample is -1, which no training sample has, so it seems to mean "
+            "unknown; remove the test part, so that a validation part or a share of the training part takes its place"
+        )
 
 
 def _check_targets(y: NDArray[Any], classes: int, where: str) -> None:

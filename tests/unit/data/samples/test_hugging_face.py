@@ -112,13 +112,6 @@ def test_the_missing_library_is_named(tmp_path, monkeypatch):
     assert prepared(tmp_path / "a.parquet", ignore_columns=["input_ids"]).sample_shape == (2,)
 
 
-def test_plain_tables_warn_that_they_lose_the_split_of_their_file_names(tmp_path):
-    (tmp_path / "hub").mkdir()
-    for split in ("train", "test"):
-        sensors().to_parquet(tmp_path / "hub" / f"{split}-0.parquet")
-    assert "the split that the file names state is not kept" in prepared(tmp_path / "hub").note
-
-
 def test_the_mask_and_the_labels_of_a_tokenizer_say_what_counts(hf):
     columns = {"input_ids": [[50, 7, 8, 9]], "attention_mask": [[0, 1, 1, 1]], "text": ["abc"]}
     for more, expected in [({}, [8, 9, N]), ({"labels": [[50, N, N, 9]]}, [N, 9, N])]:

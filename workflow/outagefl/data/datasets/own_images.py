@@ -27,6 +27,7 @@ from outagefl.data.images.packed import advice_on_archives
 from outagefl.data.images.resize import downsample, resizing_notes
 from outagefl.data.images.stacking import Decoding
 from outagefl.data.notes import Note, NoteKind, format_names, joined, not_read, notes_added_to_errors
+from outagefl.data.samples import stated_split
 from outagefl.data.samples.folder_classes import advice_on_labels, require_class_folders
 from outagefl.data.symlinks import Listing
 from outagefl.errors import DataError
@@ -73,6 +74,9 @@ def read(
             parts = _draw_test_part(source, parts[0], classes, share)
             text = f"{100 * share:g} % of each class drawn as the test part (dataset.test_share)"
             notes.append(Note(NoteKind.INFO, text))
+            # Folders are left out, since those that state a split are read, and a class may be called train.
+            file_names = (name.rpartition("/")[2] for name in listing.names)
+            notes += stated_split.notes_if_lost(file_names, "sort the images into train/<class>/ and test/<class>/")
         elif test_share:
             notes.append(Note(NoteKind.INFO, "dataset.test_share has no effect, since there is a test part"))
         train, test = parts

@@ -155,7 +155,7 @@ def _values(source: Path, arrays: Arrays, options: Options, notes: list[Note]) -
             padding = ["padding"] if options.targets == "tokens" else []
             content = f"arrays of tokens with {options.targets} as targets"
             options.allow_only(source, content, "integers", "vocabulary", *padding)
-            return _tokens(values, options, where, place)
+            return as_tokens(values, options, where, place)
         if values.ndim == 2:
             raise DataError(
                 f"{where}: integers of shape {values.shape} could be sequences of tokens or numeric features; "
@@ -171,7 +171,8 @@ def _values(source: Path, arrays: Arrays, options: Options, notes: list[Note]) -
     return values[:, np.newaxis] if values.ndim == 1 else values, 0
 
 
-def _tokens(values: NDArray[Any], options: Options, where: str, place: Place) -> tuple[NDArray[np.int32], int]:
+def as_tokens(values: NDArray[Any], options: Options, where: str, place: Place) -> tuple[NDArray[np.int32], int]:
+    """Return integers (n, steps) as tokens, and the size of the vocabulary. Raises DataError for any outside it."""
     vocabulary = options.vocabulary
     if values.ndim != 2:
         raise DataError(f"{where}: tokens of shape {values.shape}; expected (samples, steps)")
@@ -199,7 +200,7 @@ def _next_tokens(source: Path, arrays: Arrays, shape: tuple[int, ...], options: 
             f"{where}: {targets.dtype} {targets.shape}; expected integer tokens of shape {shape} or {shape[:1]}, or no "
             "such array to predict the next token at every position"
         )
-    return _tokens(targets.reshape(len(targets), -1), options, where, place)[0].reshape(targets.shape)
+    return as_tokens(targets.reshape(len(targets), -1), options, where, place)[0].reshape(targets.shape)
 
 
 def _numbers(source: Path, arrays: Arrays, names: NDArray[Any] | None) -> tuple[NDArray[Any], Sequence[str]]:

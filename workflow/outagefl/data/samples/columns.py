@@ -3,17 +3,22 @@
 import re
 from collections import Counter
 from collections.abc import Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
+from pyarrow import parquet
 
+from outagefl.data.accounting import Account, audit
 from outagefl.data.images.folder_layout import ROLES
 from outagefl.data.notes import Note, NoteKind, format_names
+from outagefl.data.samples import stated_split
 from outagefl.data.samples.header import first_row_is_values
 from outagefl.data.samples.options import Options
-from outagefl.data.samples.samples import FOR_NUMBERS, PARTS, encode_classes, require_finite
+from outagefl.data.samples.samples import FOR_NUMBERS, PARTS, TEST, TRAIN, encode_classes, require_finite
+from outagefl.data.tables import parquet_folder
 from outagefl.data.tables.cells import Cells, numbers, plain
 from outagefl.data.tables.table import read_table
 from outagefl.errors import DataError, unknown
@@ -81,6 +86,9 @@ class Columns:
         unavailable = {*targets, *given.values(), *ignored, ""}
         self.others = [column for column, name in enumerate(names) if name not in unavailable]
         self._skip_unnamed()
+        self._stated_parts: NDArray[np.int64] | None = None
+        if source.is_dir():
+            self._use_file_names(source)
         if "user" in self.roles and not options.user_column:
             self._require_repeated_users()
 
@@ -133,9 +141,9 @@ class Columns:
         return self._names("user", self.roles["user"]).text.to_numpy(object) if "user" in self.roles else None
 
     def parts(self) -> NDArray[np.int64] | None:
-        """Return each row's index into ``samples.PARTS``, or None if the table has no split column."""
+        """Return each row's index into ``samples.PARTS``, or None if neither a column nor file names state it."""
         if "split" not in self.roles:
-            return None
+            return self._stated_parts
         cells = self.table.cells(self.roles["split"])
         parts = cells.text.str.lower().map({word: PARTS.index(role) for word, role in ROLES.items()})
         cells.refuse(parts.isna(), "is not the name of a split; expected train, test or validation")
@@ -146,6 +154,44 @@ class Columns:
         if self.others:
             names = format_names([self.table.names[column] for column in self.others], 5)
             self.notes.append(Note(NoteKind.INFO, f"columns not read {reason}: {names}"))
+        for column in self.others if self.parts() is None else ():
+            if self.table.rows.row(0)[column].lower() in ROLES:
+                self.notes += stated_split.notes_on_column(
+                    self.table.names[column], self.table.cells(column).text.unique()
+                )
+
+    def _use_file_names(self, folder: Path) -> None:
+        """Take the split of a folder of Parquet files from their paths, unless a column states it."""
+        files = parquet_folder.files(folder)
+        splits = list(map(stated_split.split_of, files))
+        if len(set(splits)) > 1 and "split" not in self.roles:
+            stated_split.require_complete(folder, files)
+            sizes = [parquet.read_metadata(folder / name).num_rows for name in files]
+            self._stated_parts = np.repeat(list(map(PARTS.index, splits)), sizes)[self.table.rows.number]
+            self.notes.append(Note(NoteKind.INFO, "the split is taken from the names of the files"))
+            self._skip_unlabelled_test_rows(self._stated_parts)
+        # The table has a column for the names of folders. It says nothing more if each split has one folder.
+        places = {(split, name.rpartition("/")[0]) for split, name in zip(splits, files, strict=True)}
+        if len(places) == len(set(splits)) and "folder" not in parquet.read_schema(folder / files[0]).names:
+            for column in [column for column in self.others if self.table.names[column] == "folder"]:
+                if not self.table.cells(column).match(NUMBER).all():
+                    self.others.remove(column)
+
+    def _skip_unlabelled_test_rows(self, parts: NDArray[np.int64]) -> None:
+        """Leave out a test part that hides its labels behind −1, as many benchmarks do."""
+        if not self.label_columns:
+            return
+        cells = self.table.cells(self.label_columns[0])
+        is_hidden = np.asarray(cells.match(r"-1(\.0*)?") | (cells.text == ""))
+        if is_hidden[parts == TEST].all() and not is_hidden[parts == TRAIN].any():
+            rows = Account("row", len(parts))
+            rows.use("samples", np.count_nonzero(parts != TEST))
+            rows.skip(
+                "of the test files that are not read, as their labels are all -1 or missing", (parts == TEST).sum()
+            )
+            self.notes += audit([rows])
+            self.table = replace(self.table, rows=self.table.rows[parts != TEST])
+            self._stated_parts = parts[parts != TEST]
 
     def _names(self, role: str, column: int) -> Cells:
         cells = self.table.cells(column)

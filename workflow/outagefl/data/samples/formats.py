@@ -9,7 +9,7 @@ from outagefl.data.images.arrays import keys_of
 from outagefl.data.images.folder_layout import SYSTEM_NAMES, is_picture
 from outagefl.data.images.packed import advice_on_archives
 from outagefl.data.notes import format_names, notes_added_to_errors
-from outagefl.data.samples import arrays, hugging_face_files, labelled_images, leaf, table
+from outagefl.data.samples import arrays, hugging_face_files, labelled_images, leaf, stated_split, table
 from outagefl.data.samples.label_files import candidates_among
 from outagefl.data.samples.options import Options
 from outagefl.data.samples.samples import Samples
@@ -17,6 +17,7 @@ from outagefl.data.tables.unpacking import WORKBOOK_MEMBERS, is_auxiliary_file, 
 from outagefl.errors import DataError, unknown
 
 TABLE_NAME = re.compile(r"\.(csv|tsv|parquet|feather|xlsx?|ods|jsonl)(\.(gz|bz2|xz|zst|lz4))?$", re.IGNORECASE)
+SPLIT_CURE = "save the arrays x_train, y_train, x_test and y_test, or one table with a dataset.split_column"
 EXPECTED = "expected a table, arrays x and y, LEAF's JSON, or images beside a table of labels"
 
 
@@ -31,8 +32,12 @@ def read_samples(source: Path, options: Options) -> Samples:
         return hugging_face_files.read_saved(source, options)
     if not WORKBOOK_MEMBERS.isdisjoint(listing.names):
         return table.read(source, options)
+    names = list(filter(_is_visible, listing.names))
     with notes_added_to_errors([*listing.notes, *advice_on_archives(listing.names)]):
-        samples = _read_collection(source, list(filter(_is_visible, listing.names)), options)
+        samples = _read_collection(source, names, options)
+    if samples.parts is None:
+        others = [name for name in names if not is_picture(name)]
+        samples.notes.extend(stated_split.notes_if_lost(others, SPLIT_CURE))
     samples.notes.extend(listing.notes)
     return samples
 
@@ -79,9 +84,7 @@ def _read_collection(source: Path, names: Sequence[str], options: Options) -> Sa
 def _read_parquet_folder(source: Path, names: Sequence[str], options: Options) -> Samples:
     if hugging_face_files.has_nested_samples(source / names[0], options):
         return hugging_face_files.read_parquet(source, names, options)
-    samples = table.read(source, options)
-    samples.notes.extend(hugging_face_files.notes_on_lost_split(names, options))
-    return samples
+    return table.read(source, options)
 
 
 def _holds_leaf(source: Path, documents: Sequence[str]) -> bool:

@@ -12,6 +12,7 @@ from numpy.typing import NDArray
 from outagefl.data.images import limits
 from outagefl.data.images.folder_layout import ROLES
 from outagefl.data.notes import Note, NoteKind, format_names
+from outagefl.data.samples import stated_split
 from outagefl.data.samples.options import Options
 from outagefl.data.samples.samples import PARTS, Place, Samples, encode_classes, encode_numbers, require_finite
 from outagefl.data.samples.torch_dataset import stack_samples
@@ -89,6 +90,9 @@ class Reader:
             values, labels, vocabulary, notes = self._arrays(rows, self._sample, place)
         if self._sample is not None and self._free:
             notes.append(Note(NoteKind.INFO, f"columns not read beside {self._sample}: {format_names(self._free, 5)}"))
+            for name in self._free if not options.split_column else ():
+                if pa.types.is_string(self._types[name]) and str(rows.select_columns(name)[0][name]).lower() in ROLES:
+                    notes += stated_split.notes_on_column(name, rows.unique(name))
         if options.targets != "tokens":
             labels, names = self._targets(rows, place)
         users = self._names(rows, self._user, place) if self._user else None

@@ -1,7 +1,5 @@
 """Finds Hugging Face data among a user's files: Parquet with images or lists, or what ``save_to_disk`` wrote."""
 
-import re
-from collections import defaultdict
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
@@ -10,9 +8,8 @@ import pyarrow as pa
 from pyarrow import parquet
 
 from outagefl.data.images import limits
-from outagefl.data.images.folder_layout import ROLES
-from outagefl.data.notes import Note, NoteKind, format_names, not_read
-from outagefl.data.samples import hugging_face
+from outagefl.data.notes import NoteKind, format_names, not_read
+from outagefl.data.samples import hugging_face, stated_split
 from outagefl.data.samples.hugging_face_columns import element_type, import_datasets, is_image
 from outagefl.data.samples.options import Options
 from outagefl.data.samples.samples import ADVICE, Samples
@@ -52,7 +49,7 @@ def read_saved(source: Path, options: Options) -> Samples:
 def read_parquet(source: Path, names: Sequence[str], options: Options) -> Samples:
     """Read the Parquet files with these names in a folder, or ``source`` itself if the only name is empty."""
     library = import_datasets(source)
-    by_split = _by_split(names)
+    by_split = stated_split.by_split(names)
     skipped = by_split.pop("", []) if len(by_split) > 1 else []
     splits: dict[str, Any] = {}
     size = 0
@@ -74,23 +71,6 @@ def read_parquet(source: Path, names: Sequence[str], options: Options) -> Sample
     samples = hugging_face.read(splits, None, str(source), options)
     samples.notes.extend(not_read(skipped, "file", "of other splits", NoteKind.DATA_LOSS))
     return samples
-
-
-def notes_on_lost_split(names: Sequence[str], options: Options) -> list[Note]:
-    """Return a warning if files that are named after their splits are read as one table."""
-    if options.split_column or len(_by_split(names).keys() - {""}) < 2:
-        return []
-    text = "the split that the file names state is not kept; to keep it, add a column for it (dataset.split_column)"
-    return [Note(NoteKind.DATA_LOSS, text)]
-
-
-def _by_split(names: Sequence[str]) -> dict[str, list[str]]:
-    """Group files such as ``data/test-00000-of-00001.parquet`` by the last split in their path, or under ``""``."""
-    groups = defaultdict(list)
-    for name in names:
-        words = reversed(re.split(r"[^a-z]+", name.lower()))
-        groups[next((ROLES[word] for word in words if word in ROLES), "")].append(name)
-    return dict(groups)
 
 
 def _require_embedded_images(file: Path, table: pa.Table) -> None:

@@ -12,6 +12,7 @@ from outagefl.data.images.depth import window_of
 from outagefl.data.images.folder_layout import ROLES
 from outagefl.data.images.name_index import Index, images_named, index_images
 from outagefl.data.notes import Note, NoteKind, format_names, not_read
+from outagefl.data.samples import stated_split
 from outagefl.data.samples.columns import Columns
 from outagefl.data.samples.label_files import as_records
 from outagefl.data.samples.options import OF_IMAGE_FILES, OF_IMAGES, OF_TABLES, Options
@@ -45,6 +46,8 @@ def read(source: Path, pictures: Sequence[str], table: str, content: bytes, opti
     notes = columns.notes + not_read(set(pictures) - set(files), "image", f"missing from {table}", NoteKind.DATA_LOSS)
     if parts is None and (parts := _parts_by_folder(files)) is not None:
         notes.append(Note(NoteKind.INFO, "training and test part taken from the names of the folders"))
+    if parts is None:
+        notes += stated_split.notes_if_lost(files, f"add a column for it to {table} (dataset.split_column)")
     window = window_of(source, options.pixel_min, options.pixel_max)
     decoding = stacking.Decoding(options.alpha_channel, options.channel_axis, window)
     with limits.within_memory(source):

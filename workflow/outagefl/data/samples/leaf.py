@@ -1,4 +1,4 @@
-"""Reads the JSON files of LEAF (Caldas et al. 2018), whose samples are vectors of numbers or strings of characters.
+"""Reads the JSON files of LEAF (Caldas et al. 2018), whose samples are rows of numbers or tokens, or strings.
 
 A file holds ``users``, a list of names; ``num_samples``, a count for each; and ``user_data``, which maps each name to
 its samples ``x`` and labels ``y``.
@@ -10,6 +10,7 @@ from bisect import bisect_right
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from itertools import accumulate
 from pathlib import Path
 from typing import Any
@@ -20,8 +21,10 @@ from numpy.typing import NDArray
 from outagefl.data.images import limits
 from outagefl.data.images.folder_layout import ROLES, is_picture
 from outagefl.data.notes import NoteKind, not_read
+from outagefl.data.samples import stated_split
+from outagefl.data.samples.arrays import as_tokens
 from outagefl.data.samples.options import OF_FEATURES, OF_TEXTS, Options
-from outagefl.data.samples.samples import ADVICE, PARTS, Samples, encode_classes, encode_numbers, require_finite
+from outagefl.data.samples.samples import ADVICE, PARTS, Place, Samples, encode_classes, encode_numbers, require_finite
 from outagefl.errors import DataError
 
 FILE_NAME = re.compile(r"\.json(\.(gz|bz2|xz|zst|lz4))?$", re.IGNORECASE)
@@ -37,6 +40,7 @@ class _User:
     part: int | None
     x: NDArray[Any]
     y: list[Any]
+    has_integers: bool  # x is written without decimal points
 
     @property
     def where(self) -> str:
@@ -59,7 +63,7 @@ def read(source: Path, files: Iterable[tuple[str, bytes]], options: Options) -> 
     users: list[_User] = []
     size = 0
     for name, content in files:
-        of_file = list(_users_in(source / name, _part_of(name), content))
+        of_file = list(_users_in(source / name, part_of(name), content))
         size += sum(user.x.nbytes for user in of_file)
         limits.check_bytes(source, "the samples", size, ADVICE)
         users += of_file
@@ -69,17 +73,16 @@ def read(source: Path, files: Iterable[tuple[str, bytes]], options: Options) -> 
     if not users:
         raise DataError(f"{source}: holds no samples; {EXPECTED}")
     _check_alike(users)
-    if users[0].x.dtype == object:
-        options.allow_only(source, "LEAF's JSON with texts", *OF_TEXTS)
-    else:
-        options.allow_only(source, "LEAF's JSON with numbers", *OF_FEATURES)
+    if users[0].part is None and (named := stated_split.examples(str(user.file.relative_to(source)) for user in users)):
+        raise DataError(f"{source}: the names {named} state a split; expected such files in train/ and test/")
     counts = [len(user.y) for user in users]
     starts = [0, *accumulate(counts)]
 
-    def place(sample: int) -> str:
+    def place(sample: int, key: str = "y") -> str:
         index = bisect_right(starts, sample) - 1
-        return f"{users[index].where}: y[{sample - starts[index]}]"
+        return f"{users[index].where}: {key}[{sample - starts[index]}]"
 
+    values, vocabulary = _values(source, users, options, partial(place, key="x"))
     found = [label for user in users for label in user.y]
     has_names = isinstance(found[0], str) and options.targets != "numbers"
     for sample, label in enumerate(found):
@@ -89,16 +92,38 @@ def read(source: Path, files: Iterable[tuple[str, bytes]], options: Options) -> 
     encode = encode_numbers if options.targets == "numbers" else encode_classes
     labels, classes = encode(np.array(found, object if has_names else np.float64), f"{source}: y", place)
     return Samples(
-        np.concatenate([user.x for user in users]),
+        values,
         None if options.targets == "tokens" else labels,
         classes,
         users=np.repeat(np.array([user.name for user in users], object), counts),
         parts=None if users[0].part is None else np.repeat(np.array([user.part for user in users]), counts),
         notes=not_read(empty, "user", "without samples", NoteKind.INFO),
+        vocabulary=vocabulary,
     )
 
 
-def _part_of(name: str) -> int | None:
+def _values(source: Path, users: list[_User], options: Options, place: Place) -> tuple[NDArray[Any], int]:
+    """Return the samples of all users, and the size of the vocabulary or 0."""
+    values = np.concatenate([user.x for user in users])
+    if values.dtype == object:
+        options.allow_only(source, "LEAF's JSON with texts", *OF_TEXTS)
+        return values, 0
+    has_integers = all(user.has_integers for user in users)
+    if has_integers and options.integers != "features":
+        if "tokens" in (options.integers, options.targets) or options.vocabulary:
+            padding = ["padding"] if options.targets == "tokens" else []
+            options.allow_only(source, "LEAF's JSON with tokens", "integers", "vocabulary", *padding)
+            return as_tokens(values.astype(np.int64), options, f"{source}: x", place)
+        if values.ndim == 2 and values.shape[1] > 1 and values.min() >= 0 and values.max() > 1:
+            raise DataError(
+                f"{source}: x: rows of integers could be sequences of tokens or numeric features; "
+                "set dataset.integers to tokens or features"
+            )
+    options.allow_only(source, "LEAF's JSON with numbers", *OF_FEATURES, *(["integers"] if has_integers else []))
+    return values, 0
+
+
+def part_of(name: str) -> int | None:
     """Return the part that a file's folder names, or its whole name as in ``train.json``."""
     for word in reversed(FILE_NAME.sub("", name).lower().split("/")):
         if word in ROLES:
@@ -130,7 +155,9 @@ def _users_in(file: Path, part: int | None, content: bytes) -> Iterator[_User]:
                 f"{where}: {len(x):,} in x, {len(y):,} in y and {count} in num_samples; expected the same number in "
                 "all three"
             )
-        yield _User(file, name, part, _as_array(x, where), y)
+        values = _as_array(x, where)
+        has_integers = values.dtype != object and all(np.array(sample).dtype.kind == "i" for sample in x)
+        yield _User(file, name, part, values, y, has_integers)
 
 
 def _as_array(samples: list[Any], where: str) -> NDArray[Any]:

@@ -118,6 +118,7 @@ def _refuse_text(cells: Cells) -> None:
     if is_text.mean() > 0.5:
         advice = (
             "expected a numeric feature, so list the column in dataset.ignore_columns, or name it as "
-            "dataset.user_column, dataset.split_column or dataset.text_column"
+            "dataset.user_column, dataset.split_column or dataset.text_column; if it holds categories, encode them "
+            "first, as pandas.get_dummies(table, columns=[…]) does"
         )
         sample.refuse(is_text, f"is not a number; {WHOLE_FOLDER if is_picture(sample.text.iloc[0]) else advice}")

@@ -14,12 +14,13 @@ import numpy as np
 import torch
 from numpy.typing import NDArray
 from PIL import Image
-from torch.utils.data import IterableDataset, Subset
+from torch.utils.data import ConcatDataset, IterableDataset, Subset
 
 from outagefl.data.global_random import seeded
 from outagefl.data.holdout import held_out
 from outagefl.data.image_data import Images, Writers
 from outagefl.data.images import limits
+from outagefl.data.images.folder_layout import normalise_name
 from outagefl.data.images.resize import downsample, resizing_notes
 from outagefl.data.notes import Note, NoteKind, format_count, joined
 from outagefl.data.samples.arrays import MOST_TOKENS
@@ -95,6 +96,7 @@ def from_torch(
     if targets != "classes":
         options = Options(targets=targets, padding=padding, test_share=test_share if test is None else None)
         return replace(prepare(name, _samples(items, x, notes, classes, vocabulary), options), name=name)
+    _require_same_numbering(items, [train, test])
     names, y = _numbered_labels(items, classes or _declared_classes(train))
     user_names, users = np.unique(items.users, return_inverse=True)
     if test is None:
@@ -394,6 +396,31 @@ def _declared_classes(dataset: Any) -> Sequence[str] | None:
     if not isinstance(names, list | tuple) or getattr(dataset, "target_transform", None):
         return None
     return [str(name[0] if isinstance(name, tuple) else name) for name in names]  # ImageNet lists synonyms
+
+
+def _sources(dataset: Any) -> Iterator[Any]:
+    """Yield the data sets that a data set is cut from or joined of, or else the data set itself."""
+    if isinstance(dataset, Subset):
+        yield from _sources(dataset.dataset)
+    elif isinstance(dataset, ConcatDataset):
+        for each in dataset.datasets:
+            yield from _sources(each)
+    else:
+        yield dataset
+
+
+def _require_same_numbering(items: _Items, parts: Sequence[Any]) -> None:
+    """Raise DataError if two data sets give one label different names, as ``ImageFolder`` does if a class is absent."""
+    declared = [names for part in parts for each in _sources(part) if (names := _declared_classes(each))]
+    labels = set(items.labels)
+    for names in declared[1:]:
+        for label, (first, other) in enumerate(zip(declared[0], names, strict=False)):
+            if normalise_name(first) != normalise_name(other) and label in labels:
+                raise DataError(
+                    f"{items.name}: the label {label} means {first!r} in one data set and {other!r} in another (their "
+                    "attribute classes); expected one numbering, so renumber the labels, as in "
+                    "test.target_transform = lambda label: train.classes.index(test.classes[label])"
+                )
 
 
 def _numbered_labels(items: _Items, classes: Sequence[str] | None) -> tuple[tuple[str, ...], NDArray[np.int64]]:

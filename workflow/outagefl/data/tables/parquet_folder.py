@@ -28,7 +28,7 @@ def read(source: Path) -> pa.Table:
         raise DataError(
             f"{source}: is a Delta table, whose files also contain deleted rows; export it as plain Parquet"
         )
-    names = [name for name in in_folder(source).names if not any(map(_is_no_part, name.split("/")))]
+    names = files(source)
     check_table_size(source, sum((source / name).stat().st_size for name in names))
     rows = texts = 0
     parts: list[pa.Table] = []
@@ -45,6 +45,11 @@ def read(source: Path) -> pa.Table:
     if not parts:
         raise DataError(f"{source}: holds no table; expected Parquet files whose names begin with neither . nor _")
     return pa.concat_tables(parts, promote_options="permissive")
+
+
+def files(source: Path) -> list[str]:
+    """Return the names of the files that hold the table, in the order of their rows."""
+    return [name for name in in_folder(source).names if not any(map(_is_no_part, name.split("/")))]
 
 
 def text_bytes(file: Path | pa.BufferReader) -> int:

@@ -73,6 +73,8 @@ def was_misread(source: Source, what: str, settings: Mapping[str, Any]) -> bool:
         return False
     if what == "device_table" or source.name == "torchvision" or components.is_fallback(what, source.name):
         return False  # earlier releases did not have these readers, and asking would import PyTorch
+    if source.name == "own_data" and source.local.is_dir():  # the answers that this release cached missed lost splits
+        settings = {**settings, "release": "3a0e9c69"}
     return _was_guessed_wrongly(source, what, settings) or _cached_answer(source, what, settings)
 
 

@@ -1,0 +1,132 @@
+"""What the input states is kept, or the input is refused: a split, class names and token numbers."""
+
+import json
+
+import numpy as np
+import pytest
+import torch
+from PIL import Image
+from torch.utils.data import ConcatDataset, TensorDataset
+
+from outagefl.compat.misread_images import misread
+from outagefl.data.samples.torch_dataset import from_torch
+from outagefl.errors import DataError
+from outagefl.execution.provenance.input_summaries import summarise_source
+from tests.support.own_data import assert_refused, prepared, sensors, written
+
+TABLE = sensors(90).drop(columns="user").assign(label=np.arange(90) % 2)
+
+
+def parquet_folder(folder, tables):
+    for name, table in tables.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        table.to_parquet(folder / name, index=False)
+    return folder
+
+
+def warnings_of(source, kind="own_data", **options):
+    return summarise_source("dataset", {"kind": kind, **options}, source).warnings
+
+
+@pytest.mark.parametrize("pattern", ["{}-00000-of-00001", "data/{}-00000-of-00001", "{}/part-0", "my_{}Set"])
+def test_the_names_of_parquet_files_give_the_split_and_a_new_key(tmp_path, pattern):
+    train, test = (f"{pattern.format(split)}.parquet" for split in ("train", "test"))
+    source = parquet_folder(tmp_path / "hub", {train: TABLE[:50], test: TABLE[50:]})
+    written(source / "README.md", "A card.")
+    data = prepared(source, standardise=False)
+    assert data.features == ("tilt", "pressure")
+    assert np.array_equal(data.x_test, TABLE[50:][["tilt", "pressure"]].to_numpy(np.float32))
+    assert not warnings_of(source)
+    assert misread("own_data", source, {"kind": "own_data"})
+
+
+def test_parquet_files_without_a_split_in_their_names_keep_their_key(tmp_path):
+    source = parquet_folder(tmp_path / "hub", {"data/train-0.parquet": TABLE[:50], "data/train-1.parquet": TABLE[50:]})
+    assert len(prepared(source).y_test) == 18
+    assert not misread("own_data", source, {"kind": "own_data"})
+
+
+def test_a_file_that_belongs_to_no_split_is_refused(tmp_path):
+    source = parquet_folder(tmp_path / "hub", {"data.parquet": TABLE[:50], "test.parquet": TABLE[50:]})
+    assert_refused(source, "test.parquet is named after", "data.parquet after none")
+
+
+def test_validation_files_replace_test_files_with_unknown_labels(tmp_path):
+    tables = {
+        "train.parquet": TABLE[:50],
+        "validation.parquet": TABLE[50:60],
+        "test.parquet": TABLE[60:].assign(label=-1),
+    }
+    data = prepared(parquet_folder(tmp_path / "hub", tables))
+    assert (data.classes, len(data.y_train), len(data.y_test)) == (("0", "1"), 50, 10)
+    assert "all -1 or missing: 30 of 90" in data.note
+
+
+@pytest.mark.parametrize("targets", ["classes", "numbers"])
+def test_any_other_test_part_with_unknown_labels_is_refused(tmp_path, targets):
+    x, y = TABLE[["tilt"]].to_numpy(), TABLE["label"].to_numpy()
+    np.savez(tmp_path / "a.npz", x_train=x[:50], y_train=y[:50], x_test=x[50:], y_test=np.full(40, -1))
+    assert_refused(tmp_path / "a.npz", "every test sample is -1", "remove the test part", targets=targets)
+
+
+def test_a_split_that_is_not_read_gets_a_warning(tmp_path):
+    table = written(tmp_path / "t.csv", TABLE.assign(fold=["train"] * 60 + ["test"] * 30))
+    assert "'fold' states a split" in warnings_of(table, text_column="tilt")[0]
+    assert not warnings_of(table, text_column="tilt", split_column="fold")
+    np.savez(tmp_path / "a.npz", x=TABLE[["tilt"]], y=TABLE["label"], train_idx=[0, 1], test_idx=[2])
+    assert "test_idx.npy state a split" in warnings_of(tmp_path / "a.npz")[0]
+    for number in range(20):
+        file = tmp_path / "images" / "ab"[number % 2] / f"{'train' if number < 14 else 'test'}_{number}.png"
+        file.parent.mkdir(parents=True, exist_ok=True)
+        Image.new("L", (4, 4), 10 * number).save(file)
+    assert "test_14.png state a split" in warnings_of(tmp_path / "images", "own_images")[0]
+
+
+def leaf(x):
+    return json.dumps({"users": ["a"], "num_samples": [3], "user_data": {"a": {"x": x, "y": [0, 1, 1]}}})
+
+
+def test_leaf_files_whose_split_is_only_in_long_names_are_refused(tmp_path):
+    for split in ("train", "test"):
+        written(tmp_path / "leaf" / f"data_niid_0_{split}_9.json", leaf([[0.5], [1.5], [2.5]]))
+    assert_refused(tmp_path / "leaf", "state a split", "train/ and test/")
+    assert misread("own_data", tmp_path / "leaf", {"kind": "own_data"})
+
+
+def test_rows_of_integers_in_leaf_files_are_tokens_or_features_as_the_user_says(tmp_path):
+    rows = [[0, 0, 5], [7, 3, 6], [1, 2, 3]]
+    source = written(tmp_path / "a.json", leaf(rows))
+    assert_refused(source, "set dataset.integers to tokens or features")
+    for integers, dtype, vocabulary in [("tokens", np.int32, 8), ("features", np.float32, 0)]:
+        data = prepared(source, integers=integers)
+        assert (data.x_train.dtype, data.vocabulary) == (dtype, vocabulary)
+        assert sorted([*data.x_train.tolist(), *data.x_test.tolist()]) == sorted(rows)
+    assert_refused(source, "user a: x[1]", "token 7", vocabulary=7)
+    assert prepared(written(source, leaf([[0, 1], [1, 1], [0, 0]]))).x_train.dtype == np.float32
+
+
+def named(*classes):
+    dataset = TensorDataset(torch.rand(len(classes), 2), torch.arange(len(classes)))
+    dataset.classes = classes
+    return dataset
+
+
+def test_data_sets_that_number_their_classes_differently_are_refused():
+    train = named("ant", "bee", "cat")
+    for parts in [(train, named("bee", "cat")), (ConcatDataset([train, named("bee", "cat")]), train)]:
+        with pytest.raises(DataError, match=r"label 0 means 'ant' in one data set and 'bee'.*target_transform"):
+            from_torch(*parts)
+    assert from_torch(train, named("Ant", "bee")).test[1].tolist() == [0, 1]
+
+
+def test_a_quotation_mark_that_swallows_rows_gets_a_warning_with_their_lines(tmp_path):
+    texts = [f"message {number}" for number in range(30)]
+    texts[4], texts[7] = '"Hello', 'a 5" screen'
+    source = written(
+        tmp_path / "t.tsv", "label\ttext\n" + "".join(f"{n % 2}\t{text}\n" for n, text in enumerate(texts))
+    )
+    assert "opens a quotation: 7, 8, 9." in warnings_of(source, text_column="text")[0]
+
+
+def test_the_refusal_of_a_column_of_categories_says_how_to_encode_it(tmp_path):
+    assert_refused(written(tmp_path / "t.csv", TABLE.assign(sex=["m", "f"] * 45)), "sex", "pandas.get_dummies")
