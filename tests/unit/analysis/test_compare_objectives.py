@@ -28,7 +28,8 @@ def test_the_recorded_metrics_are_those_of_the_given_functions(objective):
     result = outagefl.compare(model=nn.Linear(3, 1), dataset=(X, Y), objective=objective, keep="predictions", **SETTING)
     kept = result.predictions["fedavg_active", 100]
     final = result.metrics.query("round == 4").set_index("metric")["value"]
-    assert final["loss"] == pytest.approx(huber_loss(*map(torch.tensor, (kept["output"], kept["target"]))), rel=1e-5)
+    loss = huber_loss(torch.tensor(kept["output"]), torch.tensor(kept["target"]))
+    assert final["loss"] == pytest.approx(loss.item(), rel=1e-5)
     assert "accuracy" not in final
     if objective is with_largest_error or isinstance(objective, Objective):
         assert final["largest"] == pytest.approx(np.abs(kept["output"] - kept["target"]).max())

@@ -55,7 +55,9 @@ class Trace:
 def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> None:
     """Read the trace of ``spec`` (trace) from the ``source`` it needs, log its counts and write it to ``target``."""
     source = needs["source"]
-    if source.is_dir() and not (spec["trace"]["kind"] == "custom" and is_parquet_folder(source)):
+    if source.is_dir() and spec["trace"]["kind"] != "custom":
+        raise DataError(f"{source}: a folder; expected a file")
+    if source.is_dir() and not is_parquet_folder(source):
         raise unread_folder(source, "a folder; expected a file")
     trace = read_checked(source, spec["trace"])
     log.info("%s: %d slots, %d devices", source, *trace.state.shape)

@@ -41,7 +41,7 @@ def backend_for(spec: AnyRun, backend: str) -> str:
     """Return the setting ``backend`` that a run trains with: ``autograd`` if only plain PyTorch can train it."""
     if backend != "auto":
         return backend
-    has_own_training = isinstance(spec, ServerRun) and trains_locally(spec.rule)
+    has_own_training = isinstance(spec, ServerRun) and hasattr(spec, "rule") and trains_locally(spec.rule)
     return backend if has_fast_loss(objective_of(spec.objective)) and not has_own_training else "autograd"
 
 
