@@ -7,7 +7,7 @@ A folder holds these files:
 - ``y_train.npy`` and ``y_test.npy``: the labels, int64 (n,); or k numbers for each sample, float32 (n, k); or the
   token after each position, int64 (n, steps). ``classes`` then names the numbers or the tokens.
 - ``info.json``: ``name``, ``classes``, ``mean``, ``std``, ``note`` and ``notes``; for tokens ``vocabulary``;
-  and ``features``, if their names are known.
+  ``features``, if their names are known; and ``options``, if the reader states them.
 - ``w_train.npy`` and ``w_test.npy``, if the writer of every image is known: int64 (n,), indices into the names under
   ``writers`` in ``info.json``.
 
@@ -22,7 +22,7 @@ same notes with their kinds; data sets of earlier releases lack it.
 import json
 import shutil
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any, Self
 
@@ -91,6 +91,7 @@ class Images:
         writers: The writer of each image, if it is known.
         vocabulary: For sequences of tokens, the number of different tokens, which count from 0.
         features: The name of each feature, if the samples are rows of a table. Warnings use these names.
+        options: The ``kind`` of the data set, and the options that state what its reader inferred.
     """
 
     name: str
@@ -101,6 +102,7 @@ class Images:
     writers: Writers | None = None
     vocabulary: int = 0
     features: Sequence[str] = ()
+    options: Mapping[str, Any] = field(default_factory=dict)
 
     @property
     def notes(self) -> tuple[Note, ...]:
@@ -123,6 +125,7 @@ class ImageData:
     writers: Writers | None = None
     vocabulary: int = 0
     features: tuple[str, ...] = ()
+    options: Mapping[str, Any] = field(default_factory=dict)
 
     @property
     def targets(self) -> Targets:
@@ -168,6 +171,10 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
     with faults_named(source or spec["dataset"]["kind"]):
         images = read(source, **options)
     _check(images, source or images.name)
+    given = {key: value for key, value in spec["dataset"].items() if value is not None}
+    if images.options:  # they do not apply to a plug-in that only calls one of our readers
+        inferred = {key: value for key, value in images.options.items() if key not in given or key == "ignore_columns"}
+        images = replace(images, options=given | inferred if images.options.get("kind") == given["kind"] else {})
     save(target, images if size is None else _downsampled(images, size, source or images.name))
 
 
@@ -284,6 +291,8 @@ def save(folder: Path, images: Images) -> None:
         info["vocabulary"] = images.vocabulary
     if images.train[0].shape[1:] == (len(images.features),):  # a plug-in may have changed the columns since
         info["features"] = list(images.features)
+    if images.options:
+        info["options"] = dict(images.options)
     if images.writers:
         info["writers"] = list(images.writers.names)
         content |= zip(WRITERS, (images.writers.train, images.writers.test), strict=True)
@@ -312,6 +321,7 @@ def load(folder: Path) -> ImageData:
             writers=Writers(tuple(info["writers"]), *writers) if writers else None,
             vocabulary=info.get("vocabulary", 0),
             features=tuple(info.get("features", ())),
+            options=info.get("options", {}),
         )
     except (OSError, ValueError, EOFError, KeyError) as error:
         raise DataError(f"{folder}: not a prepared data set ({type(error).__name__}: {error})") from error

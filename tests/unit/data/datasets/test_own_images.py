@@ -125,22 +125,26 @@ DRAWN = "20 % .*test part.*dataset.test_share"
         ("a/train/* b/train/* test/*", (20, 10), "in 2 places (a, b)"),
         ("train/* val/*", (10, 10), "val/ used as the test part"),
         ("train/* Validation/*", (10, 10), "Validation/ used as the test part"),
-        ("train/* valid/* test/*", (10, 10), "valid/ not read (10 images)"),
-        ("train/* train_old/* test/*", (10, 10), "train_old/ not read (10 images)"),
-        ("train/* val/* test/unknown", (10, 10), "5 images outside.* not read (test/unknown/0.png"),
-        ("train/* test", (8, 2), "5 images outside.* not read (test/0.png"),
+        ("train/* valid/* test/*", (10, 10), "in valid/ that are not read: 10 of 30"),
+        ("train/* train_old/* test/*", (10, 10), "in train_old/ that are not read: 10 of 30"),
+        ("train/* val/* test/unknown", (10, 10), "images outside.* not read: test/unknown/0.png"),
+        ("train/* test", (8, 2), "images outside.* not read: test/0.png"),
         ("train/* test/* train/cat/more", (15, 10), "5 images in subfolders of their class"),
-        ("train/* test/* train/.ipynb_checkpoints __MACOSX/train/cat", (10, 10), "10 images in hidden folders"),
-        ("* lost+found", (8, 2), "5 images in hidden folders"),
+        (
+            "train/* test/* train/.ipynb_checkpoints __MACOSX/train/cat",
+            (10, 10),
+            "images in hidden folders.* and 2 more",
+        ),
+        ("* lost+found", (8, 2), "images in hidden folders.*found/4.png"),
         ("train/*", (8, 2), DRAWN),
         ("train_* test_*", (10, 10), "train*/ .*training part; test*/ .*test part"),
         ("a/*-train a/*-val a/samples", (10, 10), "*val/ used as the test part"),
         ("train/* test/Cat test/DOG", (10, 10), "spelling of train/ (Cat, DOG)"),
-        ("train/*/images val/images test/images", (8, 2), "10 images outside"),
-        ("*/images */masks", (8, 2), "10 files named like masks not read (cat/masks/0.png"),
-        ("images/train/* images/test/* GT/train/*", (10, 10), "10 files named like masks"),
+        ("train/*/images val/images test/images", (8, 2), "images outside.* and 2 more"),
+        ("*/images */masks", (8, 2), "files named like masks that are not read: cat/masks/0.png"),
+        ("images/train/* images/test/* GT/train/*", (10, 10), "files named like masks.* and 2 more"),
         ("*", (8, 2), DRAWN),
-        ("pets/images/* pets", (8, 2), "5 images outside"),
+        ("pets/images/* pets", (8, 2), "images outside.*pets/4.png"),
         ("cat/tom cat/felix dog/rex", (12, 3), "15 images in subfolders"),
     ],
 )
@@ -183,7 +187,7 @@ def test_an_option_says_which_folder_is_the_class(tmp_path, which, classes):
 def test_other_files_and_an_idle_share_are_noted(tmp_path):
     more = {"README.md": b"", "labels.csv": b"", "train/cat/0.xml": b""}
     skipped, idle = read(tmp_path, filled("train/*", "test/*") | more, test_share=0.5).notes
-    assert re.match(r"2 files .*not read \(labels.csv, train/cat/0.xml\)", skipped)
+    assert skipped.endswith("that are not read: labels.csv, train/cat/0.xml")
     assert "dataset.test_share has no effect" in idle
 
 
@@ -307,4 +311,4 @@ def test_images_without_a_suffix(tmp_path, end):
     members = {name.replace(".png", end): content for name, content in filled("train/*", "test/*").items()}
     data = read(tmp_path, members | {"train/cat/notes": b"BMI of the cats"})
     assert len(data.y_train) == 10
-    assert data.note == "1 file other than images not read (train/cat/notes)"
+    assert data.note == "files other than images that are not read: train/cat/notes"

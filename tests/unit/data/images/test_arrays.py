@@ -37,7 +37,7 @@ def file(tmp_path, x=X, y=Y, keys=KERAS, **more):
         ({"x": X.astype(int)}, "(0..255 scaled"),
         ({"x": X.astype(np.int16) * 8 - 1000}, "(-1000..1040 scaled"),
         ({"x": X.transpose(0, 3, 1, 2)}, "from channels first"),
-        ({"keys": "train_images train_labels test_images test_labels", "val_images": X}, "not read (val_images)"),
+        ({"keys": "train_images train_labels test_images test_labels", "val_images": X}, "not read: val_images"),
     ],
 )
 def test_every_form_gives_the_same_data(tmp_path, kind, changes, note):
@@ -104,7 +104,7 @@ def test_digits_from_one_to_ten_are_not_shifted(tmp_path):
 def test_test_images_without_labels_are_left_out(tmp_path):
     data = prepared("own_images", npz_at(tmp_path / "a.npz", x_train=X, y_train=Y % 2, x_test=X), tmp_path / "p")
     assert len(data.y_test) == 4
-    assert "1 array without labels not read (x_test)" in data.note
+    assert "arrays without labels that are not read: x_test" in data.note
 
 
 def test_a_window_of_values(tmp_path):

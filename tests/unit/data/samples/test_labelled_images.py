@@ -39,7 +39,7 @@ def test_folders_named_like_parts_split_the_images_and_unlisted_images_are_noted
     names = ["train_images/i0.png", "train_images/i1.png", "test_images/i2.png", "test_images/i3.png"]
     data = prepared(folder(tmp_path, "id,label\ni0,x\ni1,y\ni2,x\n", names))
     assert data.x_test[:, 0, 0, 0].tolist() == [2]
-    assert "1 image missing from labels.csv" in data.note
+    assert "images missing from labels.csv that are not read" in data.note
 
 
 @pytest.mark.parametrize(

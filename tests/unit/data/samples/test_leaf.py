@@ -22,7 +22,7 @@ def test_a_compressed_file_is_split_by_user_and_not_standardised(tmp_path):
     data = prepared(tmp_path / "a.json.xz")
     assert (data.classes, data.writers.names, sorted(data.writers.test)) == (("0", "1"), ("a", "b"), [0, 1])
     assert all(sample in VECTORS["x"] for sample in data.x_train.tolist())
-    assert "1 user without samples" in data.note
+    assert "users without samples: c" in data.note
 
 
 @pytest.mark.parametrize("packed", [False, True])

@@ -74,7 +74,7 @@ def test_a_split_that_is_not_read_gets_a_warning(tmp_path):
     assert "'fold' states a split" in warnings_of(table, text_column="tilt")[0]
     assert not warnings_of(table, text_column="tilt", split_column="fold")
     np.savez(tmp_path / "a.npz", x=TABLE[["tilt"]], y=TABLE["label"], train_idx=[0, 1], test_idx=[2])
-    assert "test_idx.npy state a split" in warnings_of(tmp_path / "a.npz")[0]
+    assert "state a split, but are not read: test_idx" in warnings_of(tmp_path / "a.npz")[0]
     for number in range(20):
         file = tmp_path / "images" / "ab"[number % 2] / f"{'train' if number < 14 else 'test'}_{number}.png"
         file.parent.mkdir(parents=True, exist_ok=True)

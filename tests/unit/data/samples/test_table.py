@@ -34,7 +34,7 @@ def test_statistics_come_from_the_training_part_and_a_constant_feature_is_only_c
     data = prepared(written(tmp_path / "t.csv", text), **options)
     assert data.x_train.tolist() == [[-1, 0], [1, 0]]
     assert data.x_test.tolist() == [[100, 2]]
-    assert "1 validation sample not used" in data.note
+    assert "for validation that are not used, since tuning holds out training samples: 1 of 4" in data.note
     assert prepared(tmp_path / "t.csv", standardise=False, **options).x_test[0, 1] == np.float32(2.1)
 
 
@@ -107,12 +107,6 @@ def test_numeric_labels_are_ordered_by_value_and_names_alphabetically(tmp_path, 
 )
 def test_a_bad_table_is_refused_with_its_place_and_what_was_expected(tmp_path, text, options, facts):
     assert_refused(written(tmp_path / "t.csv", text), *facts, **options)
-
-
-def test_a_folder_of_several_tables_is_refused(tmp_path):
-    for name in ("train", "test"):
-        written(tmp_path / "tables" / f"{name}.csv", sensors())
-    assert_refused(tmp_path / "tables", "test.csv, train.csv", "split_column")
 
 
 TEXTS = 'text,label,part\nab,0,train\n"zzb,ca",1,train\naé,1,test\n'

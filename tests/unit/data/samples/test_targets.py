@@ -113,7 +113,7 @@ def test_parts_and_users_of_sequences_without_targets(tmp_path):
     arrays = {"x_train": x, "x_test": TOKENS[:1], "user_train": np.arange(10), "user_test": [4]}
     data = prepared(saved(tmp_path, **arrays), targets="tokens", vocabulary=600)
     assert data.writers.train.tolist() == [0, 1, 3, 4, 5, 6, 7, 8, 9]
-    assert "1 sequence without a target left out" in data.note
+    assert "without a target that are left out: 1 of 11" in data.note
     assert summarise(tmp_path / "prepared").summary.startswith("27 tokens to predict in training, 9 training samples")
 
 

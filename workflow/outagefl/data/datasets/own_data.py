@@ -1,13 +1,14 @@
 """Samples of one's own: a table of features or texts, arrays, LEAF's JSON, or images beside a table of labels."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from outagefl.data.image_data import Images
 from outagefl.data.images import limits
 from outagefl.data.samples.formats import read_samples
 from outagefl.data.samples.options import Options
-from outagefl.data.samples.preparation import prepare
+from outagefl.data.samples.preparation import options_taken, prepare
 from outagefl.data.samples.samples import ADVICE
 from outagefl.data.targets import Targets
 
@@ -68,4 +69,6 @@ def read(
         pixel_max=pixel_max,
     )
     with limits.within_memory(source, ADVICE, "samples"):
-        return prepare(source, read_samples(source, options), options)
+        samples = read_samples(source, options)
+        prepared = prepare(source, samples, options)
+    return replace(prepared, options={"kind": "own_data", **options_taken(samples, options, prepared)})

@@ -3,10 +3,12 @@
 import re
 from collections.abc import Mapping, Sequence
 from pathlib import Path
+from typing import Any
 
 import numpy as np
 
 from outagefl.data import readers
+from outagefl.data.accounting import Account, audit
 from outagefl.data.holdout import held_out
 from outagefl.data.image_data import Images, Split
 from outagefl.data.images import decoding, limits, stacking
@@ -20,6 +22,7 @@ from outagefl.data.images.folder_layout import (
     is_picture,
     layout_of,
     other_files,
+    skip_other_files,
     without_images,
 )
 from outagefl.data.images.masks import KEEP, masks_among
@@ -61,6 +64,7 @@ def read(
     with notes_added_to_errors([OTHER_SAMPLES] if source.is_file() and TABLE.search(source.name) else []):
         listing = readers.listing(source)
     pictures = list(filter(is_picture, listing.names))
+    options: dict[str, Any] = {"kind": "own_images"}
     with limits.within_memory(source), notes_added_to_errors([*listing.notes, *advice_on_archives(listing.names)]):
         if keys_of(listing.names) and not any("/" in name for name in pictures):
             classes, parts, notes = _read_arrays(source, listing.names, image_size, decoding)
@@ -69,20 +73,21 @@ def read(
             with notes_added_to_errors(note for note in left_out if note.kind is NoteKind.DATA_LOSS):
                 classes, parts, notes = _read_folders(source, layout, image_size, test_share, decoding)
             notes += left_out
+            if layout.train.nested or layout.test.nested:
+                options["class_folder"] = "outer"
         if len(parts) == 1:
-            share = test_share or TEST_SHARE
+            share = options["test_share"] = test_share or TEST_SHARE
             parts = _draw_test_part(source, parts[0], classes, share)
             text = f"{100 * share:g} % of each class drawn as the test part (dataset.test_share)"
             notes.append(Note(NoteKind.INFO, text))
             # Folders are left out, since those that state a split are read, and a class may be called train.
-            file_names = (name.rpartition("/")[2] for name in listing.names)
+            file_names = (name.rpartition("/")[2] for name in listing.names if not name.endswith(".npy"))
             notes += stated_split.notes_if_lost(file_names, "sort the images into train/<class>/ and test/<class>/")
         elif test_share:
             notes.append(Note(NoteKind.INFO, "dataset.test_share has no effect, since there is a test part"))
         train, test = parts
-        return Images(
-            NAME, tuple(classes), train, test, joined(notes + listing.notes + Duplicates.of(train, test).notes)
-        )
+        notes += listing.notes + Duplicates.of(train, test).notes
+        return Images(NAME, tuple(classes), train, test, joined(notes), options=options)
 
 
 def _images_without_suffix(source: Path, others: Sequence[str]) -> set[str]:
@@ -138,14 +143,15 @@ def _layout(source: Path, listing: Listing, class_folder: str | None, masks: str
             f"{source}: holds images and segmentation masks ({format_names(sorted(dropped), 2)}), but no classes; "
             f"{EXPECTED}, or {KEEP}"
         )
+    files = Account("file", len(names))
+    files.use("images", layout.images.total)
     if masks:
-        notes = not_read(dropped, "mask", "beside the images", NoteKind.INFO)
+        files.skip("with masks that are not read", sorted(dropped))
     else:
-        guessed = not_read(dropped, "file", "named like masks", NoteKind.DATA_LOSS)
-        notes = [Note(note.kind, f"{note.text}: {KEEP}") for note in guessed]
+        files.skip("named like masks that are not read", sorted(dropped), NoteKind.DATA_LOSS, f"Otherwise {KEEP}")
+    skip_other_files(files, set(names).difference(pictures), "other than images", lambda _: False)
     empty_folders = without_images(layout, listing.folders, names, pictures)
-    notes += not_read(empty_folders, "folder", "without images", NoteKind.DATA_LOSS)
-    return layout, notes + not_read(set(others) - unnamed, "file", "other than images", NoteKind.INFO)
+    return layout, audit([files]) + not_read(empty_folders, "folder", "without images", NoteKind.DATA_LOSS)
 
 
 def _read_folders(
@@ -172,6 +178,10 @@ def _read_folders(
 
 def _read_arrays(source: Path, names: Sequence[str], image_size: int | None, decoding: Decoding) -> Found:
     arrays = read_arrays(source, names, channel_axis=decoding.channel_axis, window=decoding.window)
+    files, used = Account("file", len(names)), {f"{key}.npy" for key in keys_of(names)}
+    files.use("arrays", len(used))
+    skip_other_files(files, set(names) - used, "beside the arrays", lambda name: name.endswith((".npy", ".npz")))
+    arrays.notes.extend(audit([files]))
     _require_two_classes(source, arrays.classes)
     for key in arrays.parts:
         if missing := arrays.lacking(key):

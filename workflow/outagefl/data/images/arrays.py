@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from math import isqrt, prod
 from pathlib import Path
@@ -12,13 +12,15 @@ import numpy as np
 from numpy.typing import NDArray
 
 from outagefl.data import storage
+from outagefl.data.accounting import Account, audit
 from outagefl.data.image_data import Split
 from outagefl.data.images import limits
 from outagefl.data.images.depth import Scales, Window
 from outagefl.data.images.folder_layout import ROLES
 from outagefl.data.images.labels import as_text, encode_labels
 from outagefl.data.images.resize import BLOCK
-from outagefl.data.notes import Note, NoteKind, format_names, not_read
+from outagefl.data.notes import Note, NoteKind, format_names
+from outagefl.data.samples.stated_split import split_of
 from outagefl.errors import DataError
 
 CONTENTS = {"x": "x|images?|imgs?|data|inputs?", "y": "y|labels?|targets?"}
@@ -97,7 +99,6 @@ def read_arrays(
     keys = keys_of(names)
     unlabelled = [] if classes else unlabelled_keys(keys)  # a published data set needs its own test part
     pairs, notes = find_parts(source, keys, unlabelled)
-    notes += not_read(unlabelled, "array", "without labels", NoteKind.DATA_LOSS)
     used = [key for pair in pairs for key in pair]
     arrays = dict(zip(used, read_limited(source, *used), strict=True))
     for (x, y), part in zip(pairs, ("training", "test"), strict=False):
@@ -121,10 +122,33 @@ def read_arrays(
         raise DataError(f"{source}: test images of shape {others[0]}, expected {first}")
     with limits.within_memory(source, SAVE_LESS):
         pixels = _to_uint8(source, images, window, notes)
-    unused = set(keys).difference(used, unlabelled, CLASS_NAMES)
-    notes += label_notes + not_read(unused, "array", "beside the parts", NoteKind.INFO)
+    roles = {"images and labels": used, "class names": [key for key in CLASS_NAMES if key in keys]}
+    notes += label_notes + account_for(keys, roles, unlabelled, is_split=len(pairs) > 1)
     parts = {key: (x, y) for (_, key), x, y in zip(pairs, pixels, labels, strict=True)}
     return Arrays(parts, classes, list(dict.fromkeys(notes)))
+
+
+def account_for(
+    keys: Sequence[str], roles: Mapping[str, Sequence[str]], unlabelled: Sequence[str], is_split: bool
+) -> list[Note]:
+    """Return notes on the arrays of a source that are not read.
+
+    Args:
+        keys: The names of all arrays.
+        roles: The names of those that are read, by role.
+        unlabelled: The names of those that hold samples without labels.
+        is_split: Whether a test part is read.
+    """
+    arrays = Account("array", len(keys))
+    for role, used in roles.items():
+        arrays.use(role, len(used))
+    arrays.skip("without labels that are not read", unlabelled, NoteKind.DATA_LOSS)
+    others = sorted(set(keys).difference(unlabelled, *roles.values()))
+    lost = [key for key in others if not is_split and (split_of(key) or "split" in key.lower())]
+    advice = "To keep a split, save x_train, y_train, x_test and y_test"
+    arrays.skip("that seem to state a split, but are not read", lost, NoteKind.DATA_LOSS, advice)
+    arrays.skip("that are not read", [key for key in others if key not in lost])
+    return audit([arrays])
 
 
 def unlabelled_keys(keys: Sequence[str]) -> list[str]:

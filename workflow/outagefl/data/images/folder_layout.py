@@ -2,8 +2,9 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
+from itertools import filterfalse
 from os.path import commonprefix
 from pathlib import Path
 from posixpath import basename, dirname
@@ -12,8 +13,9 @@ from unicodedata import normalize
 import numpy as np
 from numpy.typing import NDArray
 
+from outagefl.data.accounting import Account, audit
 from outagefl.data.images.decoding import READ, REFUSED
-from outagefl.data.notes import Note, NoteKind, format_count, format_names, not_read, printable
+from outagefl.data.notes import Note, NoteKind, format_count, format_names, printable
 from outagefl.errors import DataError, unknown
 
 ROLES = {
@@ -82,14 +84,19 @@ class Layout:
         test: The test part, which may be empty.
         outside: The images that belong neither to these two nor to another recognised part.
         notes: What was assumed.
-        omissions: Notes on the images that are skipped.
+        images: The account of the image files.
     """
 
     train: Part
     test: Part
     outside: list[str]
     notes: list[Note]
-    omissions: list[Note]
+    images: Account
+
+    @property
+    def omissions(self) -> list[Note]:
+        """Notes on the images that are skipped."""
+        return audit([self.images])
 
 
 def is_picture(name: str) -> bool:
@@ -106,6 +113,15 @@ def other_files(names: Iterable[str]) -> list[str]:
     """Return the files that are not images, not hidden, and not documentation such as a README."""
     others = (name for name in names if not is_picture(name) and not any(map(_is_hidden, name.split("/"))))
     return [name for name in others if not name.rpartition("/")[2].lower().startswith(DOCUMENTATION_PREFIXES)]
+
+
+def skip_other_files(files: Account, names: Collection[str], reason: str, is_data: Callable[[str], object]) -> None:
+    """Enter the files of a source that have no role. Those for which ``is_data`` is true get a warning."""
+    pictures = [name for name in names if is_picture(name) and not any(map(_is_hidden, name.split("/")))]
+    others = sorted([*other_files(names), *pictures])
+    files.skip("that are hidden or are documentation", len(names) - len(others), None)
+    files.skip("that look like data, but are not read", list(filter(is_data, others)), NoteKind.DATA_LOSS)
+    files.skip(f"{reason} that are not read", list(filterfalse(is_data, others)))
 
 
 def without_images(layout: Layout, folders: Iterable[str], names: Collection[str], pictures: Iterable[str]) -> set[str]:
@@ -144,7 +160,8 @@ def layout_of(
     Raises:
         DataError: If the layout is ambiguous or has no class folders.
     """
-    tree, hidden = _split_hidden([*filter(is_picture, names), *also])
+    pictures = [*filter(is_picture, names), *also]
+    tree, hidden = _split_hidden(pictures)
     trees = _group_by_part_folder(tree) or _group_by_affix(tree)
     first = (
         _folder_for_role(source, trees, "train")
@@ -170,15 +187,13 @@ def layout_of(
         notes.append(Note(NoteKind.INFO, f"{format_count(nested)} in subfolders of their class"))
     unused = {folder: _names(each) for folder, each in sorted(trees.items())}
     outside = sorted(set(_names(tree)).difference(used, *unused.values()))
-    omissions = [
-        *(
-            Note(NoteKind.INFO, f"{folder}/ not read ({format_count(len(images))})")
-            for folder, images in unused.items()
-        ),
-        *not_read(outside, "image", "outside the class folders", NoteKind.DATA_LOSS),
-        *not_read(hidden, "image", "in hidden folders", NoteKind.INFO),
-    ]
-    return Layout(train, test, outside, notes, omissions)
+    images = Account("image", len(pictures))
+    images.use("samples", len(used))
+    for folder, skipped in unused.items():
+        images.skip(f"in {folder}/ that are not read", len(skipped))
+    images.skip("outside the class folders that are not read", outside, NoteKind.DATA_LOSS)
+    images.skip("in hidden folders that are not read", hidden)
+    return Layout(train, test, outside, notes, images)
 
 
 def _match_class_spelling(train: Part, part: Part) -> tuple[Part, list[Note]]:

@@ -13,6 +13,7 @@ from outagefl.data import storage
 from outagefl.data.images import limits
 from outagefl.data.images.arrays import (
     CLASS_NAMES,
+    account_for,
     channels_last,
     find_parts,
     find_sequences,
@@ -22,7 +23,7 @@ from outagefl.data.images.arrays import (
 )
 from outagefl.data.images.labels import as_text, encode_labels
 from outagefl.data.images.resize import downsample, resizing_notes
-from outagefl.data.notes import Note, NoteKind, not_read, notes_added_to_errors
+from outagefl.data.notes import Note, notes_added_to_errors
 from outagefl.data.samples.options import OF_FEATURES, OF_IMAGES, OF_TEXTS, Options
 from outagefl.data.samples.samples import (
     ADVICE,
@@ -78,10 +79,8 @@ def read(source: Path, names: Collection[str], options: Options) -> Samples:
     elif y and vocabulary:
         labels = _next_tokens(source, y, values.shape, options)
         vocabulary = max(vocabulary, int(labels.max()) + 1)
-    elif y and values.dtype == object:
-        notes += not_read(y, "array", "of labels for texts whose next characters are predicted", NoteKind.INFO)
-    notes += not_read(unlabelled, "array", "without labels", NoteKind.DATA_LOSS)
-    notes += not_read(set(keys).difference(used, unlabelled), "array", "beside the parts", NoteKind.INFO)
+    roles = {"samples": x_keys, "targets": [] if labels is None else y_keys, "users": user_keys, "names": class_keys}
+    notes += account_for(keys, roles, unlabelled, is_split=len(x) > 1)
     parts = np.repeat([TRAIN, TEST], list(map(len, x.values()))) if len(x) > 1 else None
     return Samples(values, labels, classes, _users(source, users), parts, notes, vocabulary=vocabulary)
 

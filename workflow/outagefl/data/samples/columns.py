@@ -13,7 +13,7 @@ from pyarrow import parquet
 
 from outagefl.data.accounting import Account, audit
 from outagefl.data.images.folder_layout import ROLES
-from outagefl.data.notes import Note, NoteKind, format_names
+from outagefl.data.notes import Note, NoteKind, format_names, inferred_options
 from outagefl.data.samples import stated_split
 from outagefl.data.samples.header import first_row_is_values
 from outagefl.data.samples.options import Options
@@ -70,6 +70,9 @@ class Columns:
         self.notes += [Note(NoteKind.DATA_LOSS, text) for text in self.table.warnings]
         self._check_header()
         names = self.table.names
+        self._account = Account("column", len(names))
+        self._ignored = list(dict.fromkeys(ignored))
+        self._account.skip("that are ignored", self._ignored, None)
         # A column called label or user has this role, unless an option says otherwise.
         free = set(names) - self._check_options(targets, given, ignored)
         if "user" in free:
@@ -149,16 +152,38 @@ class Columns:
         cells.refuse(parts.isna(), "is not the name of a split; expected train, test or validation")
         return np.asarray(parts, dtype=np.int64)
 
-    def skip_others(self, reason: str) -> None:
-        """Add a note that the columns without a role are not read. ``reason`` ends the note."""
-        if self.others:
-            names = format_names([self.table.names[column] for column in self.others], 5)
-            self.notes.append(Note(NoteKind.INFO, f"columns not read {reason}: {names}"))
+    def ignore(self, columns: Sequence[int], reason: str, kind: NoteKind | None = NoteKind.INFO) -> None:
+        """Leave out some of the ``others``, as ``ignore_columns`` would. ``Account.skip`` explains the arguments."""
+        names = [self.table.names[column] for column in columns]
+        self.others = [column for column in self.others if column not in columns]
+        self._ignored += names
+        self._account.skip(reason, names, kind)
+
+    def skip_others(self, place: str) -> None:
+        """Leave out all columns without a role. ``place`` is a phrase such as ``beside the text``."""
+        first = self.table.rows.row(0)
         for column in self.others if self.parts() is None else ():
-            if self.table.rows.row(0)[column].lower() in ROLES:
-                self.notes += stated_split.notes_on_column(
-                    self.table.names[column], self.table.cells(column).text.unique()
-                )
+            if first[column].lower() in ROLES:
+                values = self.table.cells(column).text.unique()
+                self.notes += stated_split.notes_on_column(self.table.names[column], values)
+        self._account.skip(f"{place} that are not read", [self.table.names[column] for column in self.others])
+        self.others = []
+
+    def all_notes(self) -> list[Note]:
+        """Return the ``notes``, and those on skipped columns. The ``others`` that remain count as features."""
+        used = Counter({"targets": len(self.label_columns), "features": len(self.others)}) + Counter(list(self.roles))
+        return self.notes + audit([replace(self._account, used=used)])
+
+    def options(self) -> dict[str, Any]:
+        """Return the options that state the role of each column, and how the file was decoded."""
+        labels = [self.table.names[column] for column in self.label_columns]
+        options = {
+            "label_column": labels[0] if len(labels) == 1 else labels,
+            **{f"{role}_column": self.table.names[column] for role, column in self.roles.items()},
+            "ignore_columns": self._ignored,
+            **inferred_options(self.table.notes),
+        }
+        return {key: value for key, value in options.items() if value}
 
     def _use_file_names(self, folder: Path) -> None:
         """Take the split of a folder of Parquet files from their paths, unless a column states it."""
@@ -175,7 +200,7 @@ class Columns:
         if len(places) == len(set(splits)) and "folder" not in parquet.read_schema(folder / files[0]).names:
             for column in [column for column in self.others if self.table.names[column] == "folder"]:
                 if not self.table.cells(column).match(NUMBER).all():
-                    self.others.remove(column)
+                    self.ignore([column], "with the names of the folders", None)
 
     def _skip_unlabelled_test_rows(self, parts: NDArray[np.int64]) -> None:
         """Leave out a test part that hides its labels behind −1, as many benchmarks do."""
@@ -249,8 +274,10 @@ class Columns:
         names = self.table.names
         if names[0] in ("", "Unnamed: 0") and 0 not in (*self.roles.values(), *self.label_columns):
             self.others = [column for column in self.others if column]
-            self.notes.append(Note(NoteKind.INFO, "the first column has no name and is skipped as an index"))
+            if names[0] not in self._ignored:
+                self._account.skip("without a name that are skipped as an index", ["the first"])
         for column in range(1, len(names)):
             if not names[column]:
                 cells = self.table.cells(column)
                 cells.refuse(cells.text != "", "is in a column without a name; expected a name in the header")
+                self._account.skip("that are empty", 1, None)

@@ -5,20 +5,30 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from outagefl.data import archives, readers
+from outagefl.data.accounting import Account, audit
 from outagefl.data.images.arrays import keys_of
-from outagefl.data.images.folder_layout import SYSTEM_NAMES, is_picture
+from outagefl.data.images.folder_layout import SYSTEM_NAMES, is_picture, skip_other_files
 from outagefl.data.images.packed import advice_on_archives
 from outagefl.data.notes import format_names, notes_added_to_errors
+from outagefl.data.recipes import unread_folder, unread_form
 from outagefl.data.samples import arrays, hugging_face_files, labelled_images, leaf, stated_split, table
 from outagefl.data.samples.label_files import candidates_among
 from outagefl.data.samples.options import Options
 from outagefl.data.samples.samples import Samples
+from outagefl.data.tables import parquet_folder
 from outagefl.data.tables.unpacking import WORKBOOK_MEMBERS, is_auxiliary_file, unpacked
 from outagefl.errors import DataError, unknown
 
 TABLE_NAME = re.compile(r"\.(csv|tsv|parquet|feather|xlsx?|ods|jsonl)(\.(gz|bz2|xz|zst|lz4))?$", re.IGNORECASE)
-SPLIT_CURE = "save the arrays x_train, y_train, x_test and y_test, or one table with a dataset.split_column"
 EXPECTED = "expected a table, arrays x and y, LEAF's JSON, or images beside a table of labels"
+PLUG_IN = (
+    "To read another form, adapt these lines, save them as data/datasets/mine.py in your study's folder, and set "
+    "dataset: mine and --local mine=PATH:",
+    "from outagefl.api import from_torch",
+    "def read(source):",
+    "    x, y = ...  # load the samples and their labels from the path source",
+    "    return from_torch(list(zip(x, y)))",
+)
 
 
 def read_samples(source: Path, options: Options) -> Samples:
@@ -32,13 +42,15 @@ def read_samples(source: Path, options: Options) -> Samples:
         return hugging_face_files.read_saved(source, options)
     if not WORKBOOK_MEMBERS.isdisjoint(listing.names):
         return table.read(source, options)
-    names = list(filter(_is_visible, listing.names))
     with notes_added_to_errors([*listing.notes, *advice_on_archives(listing.names)]):
-        samples = _read_collection(source, names, options)
-    if samples.parts is None:
-        others = [name for name in names if not is_picture(name)]
-        samples.notes.extend(stated_split.notes_if_lost(others, SPLIT_CURE))
-    samples.notes.extend(listing.notes)
+        samples, used = _read_collection(source, list(filter(_is_visible, listing.names)), options)
+    files = Account("file", len(listing.names))
+    files.use("data", len(used))
+    is_chosen = options.label_file or any(map(leaf.FILE_NAME.search, used))  # LEAF leaves copies beside its parts
+    skip_other_files(
+        files, set(listing.names) - set(used), "beside the data", lambda name: not is_chosen and _is_data(name)
+    )
+    samples.notes.extend([*audit([files]), *listing.notes])
     return samples
 
 
@@ -50,41 +62,57 @@ def _read_file(file: Path, content: bytes, options: Options) -> Samples:
     return table.read(file, options, content)
 
 
-def _read_collection(source: Path, names: Sequence[str], options: Options) -> Samples:
+def _read_collection(source: Path, names: Sequence[str], options: Options) -> tuple[Samples, Sequence[str]]:
+    """Return the samples of a folder or archive, and the files that their reader accounts for."""
     pictures = list(filter(is_picture, names))
     tables = list(filter(TABLE_NAME.search, names))
     documents = [name for name in filter(leaf.FILE_NAME.search, names) if not is_auxiliary_file(Path(name).name)]
     if keys_of(names) and not (options.label_file or options.image_column):
-        return arrays.read(source, names, options)
+        return arrays.read(source, names, options), [f"{key}.npy" for key in keys_of(names)]
     # Lists in JSON or plain text count as tables of labels only if there is no other table.
     label_tables = tables or candidates_among(names)
     if pictures and (options.label_file or tables or (label_tables and not _holds_leaf(source, documents))):
         [(name, content)] = _contents(source, [_label_file(source, names, label_tables, options.label_file)])
-        return labelled_images.read(source, pictures, name, content, options)
+        return labelled_images.read(source, pictures, name, content, options), [name, *pictures]
     if source.is_dir() and tables and all(name.endswith(".parquet") for name in tables):
-        return _read_parquet_folder(source, tables, options)
+        if hugging_face_files.has_nested_samples(source / tables[0], options):
+            return hugging_face_files.read_parquet(source, tables, options), tables
+        return table.read(source, options), parquet_folder.files(source)
     if len(tables) > 1:
-        raise DataError(
-            f"{source}: holds the tables {format_names(sorted(tables), 3)}; expected one, so give its path, or join "
-            "them and name the column that tells train from test as dataset.split_column"
-        )
+        raise _several_tables(source, sorted(tables))
     if tables:
         [(name, content)] = _contents(source, tables)
-        return _read_file(source / name, content, options)
+        return _read_file(source / name, content, options), tables
     if documents:
-        return leaf.read(source, _contents(source, _split_files(documents)), options)
+        documents = list(_split_files(documents))
+        return leaf.read(source, _contents(source, documents), options), documents
     if pictures:
         raise DataError(
             f"{source}: holds images but no table of labels; expected the folder that holds both, "
             "or class folders with the data set own_images"
         )
-    raise DataError(f"{source}: holds {format_names(sorted(names), 3) or 'no files'}; {EXPECTED}")
+    problem = f"{source}: holds {format_names(sorted(names), 3) or 'no files'}; {EXPECTED}"
+    raise DataError("\n    ".join([f"{problem}. {PLUG_IN[0]}", *PLUG_IN[1:]]) if names else problem)
 
 
-def _read_parquet_folder(source: Path, names: Sequence[str], options: Options) -> Samples:
-    if hugging_face_files.has_nested_samples(source / names[0], options):
-        return hugging_face_files.read_parquet(source, names, options)
-    return table.read(source, options)
+def _several_tables(source: Path, tables: Sequence[str]) -> DataError:
+    """Return the error for several tables, with a program that joins them and keeps the split of their names."""
+    problem = f"holds the tables {format_names(tables, 3)}; expected one, so give its path, or join them"
+    splits = {name: stated_split.split_of(name) for name in tables}
+    if not all(splits.values()):
+        return unread_folder(source, f"{problem} and name any dataset.split_column or dataset.user_column")
+    suffix = Path(tables[0]).suffix
+    read = {".tsv": "table", ".parquet": "parquet", ".feather": "feather", ".xlsx": "excel"}.get(suffix, "csv")
+    return unread_form(
+        source,
+        f"{problem} and set dataset.split_column to split",
+        f"splits = {splits!r}" + ("" if source.is_dir() else "  # unpack the archive, and set path to its folder"),
+        f"table = pd.concat(pd.read_{read}(f'{{path}}/{{name}}').assign(split=splits[name]) for name in splits)",
+    )
+
+
+def _is_data(name: str) -> bool:
+    return bool(TABLE_NAME.search(name) or name.endswith((".npy", ".npz")) or stated_split.split_of(Path(name).name))
 
 
 def _holds_leaf(source: Path, documents: Sequence[str]) -> bool:

@@ -98,7 +98,9 @@ class Reader:
         users = self._names(rows, self._user, place) if self._user else None
         parts = self._parts(rows, options.split_column, place) if options.split_column else None
         features = self._free if self._sample is None else []
-        return Samples(values, labels, names, users, parts, notes, bool(features), vocabulary, features)
+        roles = {"label_column": self._labels[0] if len(self._labels) == 1 else self._labels, "user_column": self._user}
+        taken = {key: value for key, value in roles.items() if value}
+        return Samples(values, labels, names, users, parts, notes, bool(features), vocabulary, features, taken)
 
     def _take(self, *names: str) -> str | None:
         """Return the first of these columns that has no role yet, and give it one."""

@@ -7,11 +7,12 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
+from outagefl.data.accounting import Account, audit
 from outagefl.data.images import limits, stacking
 from outagefl.data.images.depth import window_of
 from outagefl.data.images.folder_layout import ROLES
 from outagefl.data.images.name_index import Index, images_named, index_images
-from outagefl.data.notes import Note, NoteKind, format_names, not_read
+from outagefl.data.notes import Note, NoteKind, format_names
 from outagefl.data.samples import stated_split
 from outagefl.data.samples.columns import Columns
 from outagefl.data.samples.label_files import as_records
@@ -43,7 +44,10 @@ def read(source: Path, pictures: Sequence[str], table: str, content: bytes, opti
         columns.others.remove(columns.roles["image"])
     files = _files(columns, index)
     columns.skip_others("beside the images")
-    notes = columns.notes + not_read(set(pictures) - set(files), "image", f"missing from {table}", NoteKind.DATA_LOSS)
+    account = Account("image", len(pictures))
+    account.use("samples", len(files))
+    account.skip(f"missing from {table} that are not read", sorted(set(pictures) - set(files)), NoteKind.DATA_LOSS)
+    notes = columns.all_notes() + audit([account])
     if parts is None and (parts := _parts_by_folder(files)) is not None:
         notes.append(Note(NoteKind.INFO, "training and test part taken from the names of the folders"))
     if parts is None:
@@ -53,7 +57,7 @@ def read(source: Path, pictures: Sequence[str], table: str, content: bytes, opti
     with limits.within_memory(source):
         shape, resized = stacking.common_shape(source, files, options.image_size, decoding)
         images, conversions = stacking.stack_images(source, files, shape, decoding=decoding)
-    return Samples(images, labels, classes, users, parts, [*notes, *conversions, *resized])
+    return Samples(images, labels, classes, users, parts, [*notes, *conversions, *resized], options=columns.options())
 
 
 def _find_column(columns: Columns, index: Index, example: str) -> int:

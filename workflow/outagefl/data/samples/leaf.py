@@ -18,9 +18,9 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from outagefl.data.accounting import Account, audit
 from outagefl.data.images import limits
 from outagefl.data.images.folder_layout import ROLES, is_picture
-from outagefl.data.notes import NoteKind, not_read
 from outagefl.data.samples import stated_split
 from outagefl.data.samples.arrays import as_tokens
 from outagefl.data.samples.options import OF_FEATURES, OF_TEXTS, Options
@@ -68,8 +68,11 @@ def read(source: Path, files: Iterable[tuple[str, bytes]], options: Options) -> 
         limits.check_bytes(source, "the samples", size, ADVICE)
         users += of_file
     users.sort(key=lambda user: user.file)  # an archive may list its files in any order
-    empty = {user.name for user in users} - {user.name for user in users if user.y}
+    names = {user.name for user in users}
     users = [user for user in users if user.y]
+    account = Account("user", len(names))
+    account.use("owners of samples", len({user.name for user in users}))
+    account.skip("without samples", sorted(names.difference(user.name for user in users)))
     if not users:
         raise DataError(f"{source}: holds no samples; {EXPECTED}")
     _check_alike(users)
@@ -97,7 +100,7 @@ def read(source: Path, files: Iterable[tuple[str, bytes]], options: Options) -> 
         classes,
         users=np.repeat(np.array([user.name for user in users], object), counts),
         parts=None if users[0].part is None else np.repeat(np.array([user.part for user in users]), counts),
-        notes=not_read(empty, "user", "without samples", NoteKind.INFO),
+        notes=audit([account]),
         vocabulary=vocabulary,
     )
 

@@ -6,10 +6,11 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from outagefl.data.accounting import Account, audit
 from outagefl.data.holdout import held_out
 from outagefl.data.image_data import Images, Split, Writers
 from outagefl.data.images.duplicates import first_equal
-from outagefl.data.notes import Note, NoteKind, format_count, joined
+from outagefl.data.notes import Note, NoteKind, joined
 from outagefl.data.samples.characters import PADDING, tokenise
 from outagefl.data.samples.options import Options
 from outagefl.data.samples.samples import TEST, TRAIN, VALIDATION, Samples, numbered
@@ -29,6 +30,10 @@ def prepare(source: Path | str, samples: Samples, options: Options) -> Images:
     users, user_names = (None, []) if samples.users is None else numbered(samples.users)
     labels = samples.labels if options.targets == "classes" else None
     masks = _split(source, samples, users, labels, options.test_share, notes)
+    account = Account("sample", len(samples.values))
+    if samples.parts is not None:
+        unused = np.count_nonzero((samples.parts == VALIDATION) & ~masks[1])
+        account.skip("for validation that are not used, since tuning holds out training samples", unused)
     if labels is not None and np.ptp(labels[masks[0]]) == 0:
         label = samples.classes[labels[masks[0]][0]]
         raise DataError(
@@ -51,21 +56,37 @@ def prepare(source: Path | str, samples: Samples, options: Options) -> Images:
             "objective predicts tokens; expected sequences of integer tokens, or texts (dataset.text_column)"
         )
     parts: list[Split] = []
+    without_target = 0
     for x, mask in zip((x_train, x_test), masks, strict=True):
         given = None if samples.labels is None else samples.labels[mask]
         if options.targets == "tokens" or given is None:
             inputs, y = with_next_tokens(x, given, padding, source, notes)
             is_kept = (y != NO_TARGET).any(axis=1)
-            if skipped := int((~is_kept).sum()):
-                notes.append(Note(NoteKind.INFO, f"{format_count(skipped, 'sequence')} without a target left out"))
+            without_target += int((~is_kept).sum())
             mask[mask.copy()] = is_kept
             parts.append((inputs[is_kept], y[is_kept]))
         else:
             parts.append((x, given))
     classes = token_names(vocabulary, source) if options.targets == "tokens" else tuple(samples.classes)
     writers = None if users is None else Writers(tuple(user_names), users[masks[0]], users[masks[1]])
-    note = joined(dict.fromkeys(notes))
+    account.skip("without a target that are left out", without_target)
+    account.use("training and test samples", sum(len(x) for x, _ in parts))
+    note = joined(dict.fromkeys(notes + audit([account])))
     return Images(NAME, classes, parts[0], parts[1], note, writers, vocabulary, samples.features)
+
+
+def options_taken(samples: Samples, options: Options, prepared: Images) -> dict[str, Any]:
+    """Return the options that state how the samples were read and prepared, as far as they were inferred."""
+    taken = dict(samples.options)
+    if samples.parts is None or not (samples.parts != TRAIN).any():
+        taken["test_share"] = TEST_SHARE
+    if samples.values.dtype.kind == "f":
+        taken["standardise"] = samples.standardise
+    elif samples.values.dtype == object and options.targets != "tokens":
+        taken["length"] = prepared.train[0].shape[1]
+    elif samples.vocabulary:
+        taken["vocabulary"] = samples.vocabulary
+    return taken
 
 
 def _split(
@@ -81,10 +102,7 @@ def _split(
     in_train, in_test, in_validation = (parts == part for part in (TRAIN, TEST, VALIDATION))
     if not in_train.any():
         raise DataError(f"{source}: has only test or validation samples; expected some in the part train")
-    if in_validation.any() and in_test.any():
-        count = format_count(int(in_validation.sum()), "validation sample")
-        notes.append(Note(NoteKind.INFO, f"{count} not used, since tuning holds out training samples"))
-    elif in_validation.any():
+    if in_validation.any() and not in_test.any():
         notes.append(Note(NoteKind.INFO, "validation samples used as the test part"))
         in_test = in_validation
     if in_test.any():

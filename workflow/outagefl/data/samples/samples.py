@@ -38,6 +38,7 @@ class Samples:
         standardise: Whether floats are standardised unless the user says otherwise.
         vocabulary: For tokens, the number of different tokens.
         features: The name of each feature, if the source names them.
+        options: The options of ``own_data`` that state what the reader inferred.
     """
 
     values: NDArray[Any]
@@ -49,6 +50,7 @@ class Samples:
     standardise: bool = False
     vocabulary: int = 0
     features: Sequence[str] = ()
+    options: dict[str, Any] = field(default_factory=dict)
 
 
 def numbered(values: NDArray[Any]) -> tuple[NDArray[np.int64], list[str]]:

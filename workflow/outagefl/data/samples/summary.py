@@ -26,6 +26,7 @@ def summarise(folder: Path) -> InputSummary:
     """Summarise the data set in ``folder``. Raises DataError if there is none."""
     data = image_data.load(folder)
     summary = image_summary.summarise(folder) if data.has_images else _of_samples(data)
+    summary = replace(summary, options=data.options)
     return _with_users(summary, data.writers, data.noun) if data.writers else summary
 
 

@@ -7,7 +7,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from outagefl.data.images.folder_layout import is_picture
-from outagefl.data.notes import Note, NoteKind, format_names
+from outagefl.data.notes import Note, NoteKind
 from outagefl.data.samples.column_names import suggests_identifier, suggests_user
 from outagefl.data.samples.columns import FEW_ROWS, Columns
 from outagefl.data.samples.options import OF_FEATURES, OF_TABLES, OF_TEXTS, Options
@@ -42,7 +42,8 @@ def read(source: Path, options: Options, content: bytes | None = None) -> Sample
     values = _texts(columns) if options.text_column else _features(columns, options.decimal)
     names = [] if options.text_column else [columns.table.names[column] for column in columns.others]
     users, parts = columns.users(), columns.parts()
-    return Samples(values, labels, classes, users, parts, columns.notes, standardise=True, features=names)
+    notes, taken = columns.all_notes(), columns.options()
+    return Samples(values, labels, classes, users, parts, notes, standardise=True, features=names, options=taken)
 
 
 def _texts(columns: Columns) -> NDArray[Any]:
@@ -55,10 +56,7 @@ def _texts(columns: Columns) -> NDArray[Any]:
 def _features(columns: Columns, decimal: str | None) -> NDArray[np.float64]:
     """Return the features in double precision, since a large offset would cost digits before they are centred."""
     table = columns.table
-    if numbering := row_number_columns(columns):
-        columns.others = [column for column in columns.others if column not in numbering]
-        skipped = format_names([table.names[column] for column in numbering])
-        columns.notes.append(Note(NoteKind.INFO, f"columns that only number the rows are not features: {skipped}"))
+    columns.ignore(row_number_columns(columns), "that only number the rows and are not features")
     if not columns.others:
         raise DataError(
             f"{table.source}: has no column of features; expected numeric columns beside the label and any row number"
