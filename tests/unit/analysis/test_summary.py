@@ -134,9 +134,20 @@ def test_a_claim_that_is_only_measured_is_not_compared_with_the_paper(changes, l
         ({}, "From 5 seeds on digits; the checked baselines match their published values."),
         ({"fidelity": "demonstration", "n": 1}, "A demonstration (1 seed on digits), not a test."),
         (
-            {"fidelity": "reduced", "data": "JPEG", "differences": "JPEG", "calibration": ""},
+            {"fidelity": "reduced", "data": "JPEG", "differences": "JPEG", "calibration": "", "stand_in": True},
             "From 5 seeds on stand-in digits.",
         ),
+        (
+            {
+                "fidelity": "reduced",
+                "data": "grey; JPEG",
+                "differences": "JPEG; grey",
+                "calibration": "",
+                "stand_in": True,
+            },
+            "From 5 seeds on stand-in digits.",
+        ),
+        ({"data": "features: a", "differences": "features: a", "calibration": ""}, "From 5 seeds on digits."),
         (
             {"fidelity": "reduced", "data": "3 duplicates", "differences": "network", "calibration": ""},
             "From 5 seeds on digits, in a reduced setting.",

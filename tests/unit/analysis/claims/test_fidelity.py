@@ -8,7 +8,7 @@ import numpy as np
 import pytest
 
 from outagefl.analysis.claims.fidelity import OWN_SETTINGS, FullExperiment, theory_check_fidelity
-from outagefl.data.notes import NoteKind
+from outagefl.data.notes import Note, NoteKind
 from outagefl.study.config import load, read_yaml
 from outagefl.study.expand import analysis_of, experiment_runs
 from outagefl.study.unpublished import without_mark
@@ -176,3 +176,8 @@ def test_stand_in_data_judge_a_comparison_at_the_full_setting_but_no_accuracy_of
     assert list(found.loc["Gain", ["fidelity", "verdict"]]) == ["reduced", "reproduced"]
     assert found.loc["Value", "verdict"] == "not run at this scale"
     assert "recompressed images" in found.loc["Value", "note"]
+
+
+@pytest.mark.parametrize("kind", NoteKind)
+def test_only_one_kind_of_note_makes_the_data_a_stand_in(kind):
+    assert fidelity("sfg", note=Note(kind, "features: a, b")).stand_in == (kind is NoteKind.STAND_IN)

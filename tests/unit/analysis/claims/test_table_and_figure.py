@@ -174,6 +174,13 @@ def test_a_table_of_an_earlier_release_gets_its_limits_from_the_stored_differenc
     assert [each.own_settings for each in (partial, unpublished, plain)] == [False, True, False]
 
 
+def test_a_table_of_an_earlier_release_has_stand_ins_only_where_the_notes_reduced_the_fidelity(tmp_path):
+    notes = ["images JPEG-recompressed", "features: a, b", "3 images converted to colour from grey"]
+    old = evaluated(3).drop(columns="stand_in").assign(data=notes, differences=notes)
+    write_csv(old.assign(fidelity=["reduced", "as published", "reduced"]), tmp_path / "old.csv")
+    assert [each.stand_in for each in from_table(read_claims(tmp_path / "old.csv"))] == [True, False, False]
+
+
 def test_the_limits_of_a_result_survive_the_file(tmp_path):
     written = [ClaimResult(id="A", own_settings=True), ClaimResult(id="B", settings_run=2, settings_claimed=8)]
     write_csv(to_table(written), tmp_path / "claims.csv")

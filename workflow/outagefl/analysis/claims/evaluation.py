@@ -150,6 +150,7 @@ def _with_fidelity(result: ClaimResult, fidelity: Fidelity) -> ClaimResult:
         settings_run=settings_run,
         settings_claimed=settings_claimed,
         own_settings=fidelity.own_settings,
+        stand_in=fidelity.stand_in,
     )
 
 

@@ -113,6 +113,7 @@ class Fidelity:
         coverage: If only some of a claim's settings were run, their number and the number of all its settings.
         own_settings: Whether the paper gives no settings. If so, that caveat is the last of the differences.
         full_settings: Whether the settings that were run are the paper's, apart from data that stand in for its own.
+        stand_in: Whether the data only stand in for the paper's.
     """
 
     level: str = ""
@@ -120,6 +121,7 @@ class Fidelity:
     coverage: tuple[int, int] | None = None
     own_settings: bool = False
     full_settings: bool = False
+    stand_in: bool = False
 
     @classmethod
     def of(cls, differences: Iterable[Difference]) -> "Fidelity":
@@ -131,6 +133,7 @@ class Fidelity:
             coverage=next((each.coverage for each in ordered if each.coverage), None),
             own_settings=any(each.own_settings for each in ordered),
             full_settings=all(each.level == AS_PUBLISHED or each.stand_in or each.coverage for each in ordered),
+            stand_in=any(each.stand_in for each in ordered),
         )
 
 

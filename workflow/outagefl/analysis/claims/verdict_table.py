@@ -10,11 +10,12 @@ import pandas as pd
 
 from outagefl.analysis.claims import outcomes, verdicts
 from outagefl.analysis.claims.answers import calibration, describe_basis, notices
-from outagefl.analysis.claims.fidelity import NOT_RECORDED, REDUCED
+from outagefl.analysis.claims.fidelity import AS_PUBLISHED, NOT_RECORDED, REDUCED
 from outagefl.analysis.claims.verdicts import COLUMNS, THEORY, ClaimResult
 from outagefl.analysis.runs import read_table
 from outagefl.analysis.stats.judge import CORRECTED
 from outagefl.analysis.writers import DASH, NO_BREAK, p_value
+from outagefl.data.notes import marks_stand_in, phrases
 from outagefl.errors import ConfigError
 from outagefl.study.formats.claim import ABOUT, AT_LEAST, AT_MOST, ERRATA, HEADLINE
 
@@ -51,7 +52,15 @@ def read_claims(path: Path) -> pd.DataFrame:
         table["calibration"] = [NOT_RECORDED if each else "" for each in had_verdict]
     if "own_settings" not in table and "differences" in table:
         table = _with_fields_from_old_differences(table)
+    if "stand_in" not in table:
+        texts = table.reindex(columns=["fidelity", "data", "differences"]).fillna("").astype(str)
+        table["stand_in"] = [_was_stand_in(*row) for row in texts.itertuples(index=False)]
     return table.reindex(columns=COLUMNS)
+
+
+def _was_stand_in(level: str, data: str, differences: str) -> bool:
+    """Infer whether the data of a row were a stand-in, for releases that stored the notes without their kinds."""
+    return level != AS_PUBLISHED and any(marks_stand_in(note) and note in differences for note in phrases(data))
 
 
 def _with_fields_from_old_differences(table: pd.DataFrame) -> pd.DataFrame:

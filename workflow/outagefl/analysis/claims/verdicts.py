@@ -111,6 +111,7 @@ class ClaimResult:
     settings_run: float = nan  # how many of the claim's settings were run, if not all were
     settings_claimed: float = nan  # how many settings the claim is about, if not all were run
     own_settings: bool = False  # whether the paper gives no settings, so that the study's full settings are our own
+    stand_in: bool = False  # whether the data only stand in for the paper's
 
     @property
     def is_theory(self) -> bool:

@@ -27,6 +27,7 @@ from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.styles import counted
 from outagefl.analysis.summary.tuning_effect import Lead, tuning_effect
 from outagefl.analysis.writers import DASH, NO_BREAK
+from outagefl.data.notes import phrases
 
 _CALIBRATION = {
     verdicts.CALIBRATED: "the checked baselines match their published values",
@@ -111,15 +112,14 @@ class Finding:
         lead = self.lead
         if not lead.n:
             return ""
-        is_stand_in = any(note and note in lead.differences for note in lead.data.split("; "))
-        data = ("stand-in " if is_stand_in else "") + lead.ran.partition("; ")[0]
+        data = ("stand-in " if lead.stand_in else "") + lead.ran.partition("; ")[0]
         runs = f"{counted(f'{lead.n:.0f}', 'seeds')} on {data}"
         if lead.fidelity == fidelity.DEMONSTRATION:
             return f"A demonstration ({runs}), not a test."
         text = f"From {runs}"
         if lead.own_settings and math.isnan(lead.published):  # a user's own question, with no paper to differ from
             return f"{text}."
-        if lead.fidelity == fidelity.REDUCED and lead.differences != lead.data:
+        if lead.fidelity == fidelity.REDUCED and not set(phrases(lead.differences)) <= set(phrases(lead.data)):
             text += ", in a reduced setting"
         if lead.own_settings:
             text += " of our own" if text.endswith("setting") else ", in a setting of our own"
