@@ -98,6 +98,10 @@ class InputError(OutageflError):
     """A partition, graph or availability matrix that cannot be generated with the given options."""
 
 
+class InfeasibleError(InputError):
+    """Settings that are each valid, but under which a round cannot end, such as a deadline that no device can meet."""
+
+
 class TrainingError(OutageflError):
     """Training cannot continue, for example because the loss is no longer a finite number."""
 

@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 
 from outagefl.errors import ConfigError
-from outagefl.simulation.range_search import Axis, search
+from outagefl.simulation.range_search import INFEASIBLE, Axis, search
 from tests.unit.study.test_tuning import members, study
 
 RATE = "training.learning_rate"
@@ -208,3 +208,33 @@ def test_the_search_makes_its_recorded_trials(rates):
         (4.0, 0.0625),
     ]
     assert result.best == {RATE: 0.5, SERVER: 0.5}
+
+
+def fleet_axis(key, values):
+    setting = {
+        "availability": "always",
+        "cohort": {"kind": "power_of_choice", "size": 1, "candidates": 4},
+        "devices": {"kind": "lognormal", "samples_per_second": 80, "download_mbps": 1, "upload_mbps": 1},
+        "clock": {"kind": "buffered", "buffer": 1} if key == "clock.buffer" else {"kind": "synchronous", "interval": 2},
+    }
+    if key == "clock.buffer":
+        setting["cohort"] = {"kind": "uniform", "size": 4}
+    settings = study({"space": {key: values}, "keep_untuned": False}, methods=["fast"], seeds=1, setting=setting)
+    return members(settings)[0].spec["tuning"]["axes"][key]
+
+
+@pytest.mark.parametrize(
+    ("key", "limits"), [("cohort.size", {}), ("cohort.candidates", {"max": 4}), ("clock.buffer", {"max": 4})]
+)
+def test_a_key_that_takes_only_whole_numbers_is_searched_in_them(key, limits):
+    assert repr(fleet_axis(key, {"low": 1, "high": 3, **limits})["values"]) == "[1, 2, 4]"
+
+
+def test_the_axes_of_a_fleet_that_may_be_cached_get_no_new_limits():
+    assert fleet_axis("clock.interval", {"low": 1, "high": 4})["values"][0] > 0
+    assert fleet_axis("cohort.size", {"low": 1, "high": 4, "max": 4, "integer": True})["limits"] == [False, True]
+
+
+def test_an_infeasible_trial_is_worse_than_a_diverged_one():
+    axes = axes_of({RATE: RATES[RATE]})
+    assert searched(axes, lambda trial: INFEASIBLE if trial[RATE] > 0.1 else None).best[RATE] <= 0.1

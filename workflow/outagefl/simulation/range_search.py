@@ -19,8 +19,11 @@ from outagefl.simulation.metric_info import MetricInfo
 
 Trial = dict[str, Any]  # dotted key → value
 Point = tuple[int, ...]  # an index into each axis, or a direction in these indexes
-# Returns the validation score of each trial, with the sign that makes higher better, or None for one that diverged.
+# Returns the validation score of each trial, with the sign that makes higher better, or None for one that diverged,
+# or INFEASIBLE for one whose setting cannot work.
 Objective = Callable[[list[Trial]], Sequence[float | None]]
+
+INFEASIBLE = -math.inf
 
 FIRST_KEY = "training.learning_rate"  # scanned first, because no other key matters until the clients learn
 SCAN_STRIDE = 3  # steps between the trials of a scan
@@ -121,7 +124,8 @@ class _PatternSearch:
         self.tolerance = tolerance
         self.metric = metric
         self.scores: dict[Point, float] = {}
-        self.diverged: set[Point] = set()
+        self.diverged: set[Point] = set()  # includes the infeasible trials
+        self.infeasible: set[Point] = set()
         self.best: Point = tuple(axis.start for axis in self.axes)
 
     def scan(self) -> None:
@@ -181,11 +185,14 @@ class _PatternSearch:
             scores = self.objective([self._trial(point) for point in affordable])
             for point, score in zip(affordable, scores, strict=True):
                 self.scores[point] = self._worst_score() if score is None else score
-                if score is None:
+                if score in (None, INFEASIBLE):
                     self.diverged.add(point)
-            leader = max(affordable, key=self.scores.__getitem__)
-            if self.scores[leader] > self.scores[self.best] + self.tolerance:
-                self.best = leader
+                if score == INFEASIBLE:
+                    self.infeasible.add(point)
+            if feasible := [point for point in affordable if point not in self.infeasible]:
+                leader = max(feasible, key=self.scores.__getitem__)
+                if self.best in self.infeasible or self.scores[leader] > self.scores[self.best] + self.tolerance:
+                    self.best = leader
         if len(affordable) < len(new):
             raise _BudgetSpentError
 

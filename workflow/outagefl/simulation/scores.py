@@ -39,6 +39,7 @@ class Choice(TypedDict):
     runs: NotRequired[list[str]]
     budget: NotRequired[int]
     open: NotRequired[Any]
+    infeasible: NotRequired[list[dict[str, Any]]]
 
 
 def metrics(folder: Path, names: Sequence[str], *, mean: bool) -> pd.DataFrame:

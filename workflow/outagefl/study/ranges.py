@@ -14,6 +14,7 @@ from outagefl.errors import ConfigError
 from outagefl.study.formats.descriptions import describe_values
 from outagefl.study.formats.json_schema import definitions
 from outagefl.study.formats.tune import Range
+from outagefl.study.resolve import COMPONENTS
 from outagefl.study.spec import RUNS
 from outagefl.study.validation import limits
 from outagefl.study.validation.options import option_schemas
@@ -48,7 +49,7 @@ def range_axis(key: str, given: Range, spec: Mapping[str, Any], own: Any, where:
     Raises:
         ConfigError: The key is not numeric, or the range contains values that the key does not allow.
     """
-    declared = _declaration(key, spec, where)
+    declared = _declaration(key, given, spec, where)
     is_integer = given.integer or declared.get("type") == "integer"
     _check_range(key, given, declared, where, is_integer=is_integer)
     lower = _limit(given.min, declared.get("minimum"), declared.get("exclusiveMinimum"), -math.inf)
@@ -74,7 +75,7 @@ def range_axis(key: str, given: Range, spec: Mapping[str, Any], own: Any, where:
     return {"values": values, "start": start, "low": low, "high": high, "limits": limited, "kind": "range"}
 
 
-def _declaration(key: str, spec: Mapping[str, Any], where: str) -> dict[str, Any]:
+def _declaration(key: str, given: Range, spec: Mapping[str, Any], where: str) -> dict[str, Any]:
     """The JSON schema of the numbers that a key admits. It is empty for an option that declares nothing."""
     field, _, option = key.partition(".")
     if not option:
@@ -83,9 +84,28 @@ def _declaration(key: str, spec: Mapping[str, Any], where: str) -> dict[str, Any
         declared = definitions()["Training"]["properties"]
     elif field == "model":
         declared = definitions()["Model"]["properties"] | option_schemas("model", spec["model"]["kind"])
-    else:
+    elif field == "rule":
         declared = option_schemas(f"{spec['engine']} rule", spec["rule"]["kind"])
-    schema = declared.get(option or field, {})
+    else:
+        return _declaration_in_component(key, given, spec, where)
+    return _numbers(key, declared.get(option or field, {}), where)
+
+
+def _declaration_in_component(key: str, given: Range, spec: Mapping[str, Any], where: str) -> dict[str, Any]:
+    """The same for an option of a cohort, a clock or an objective."""
+    field, _, option = key.partition(".")
+    declared = definitions().get(field.capitalize(), {}).get("properties", {})
+    if field in COMPONENTS:
+        declared = declared | option_schemas(field, spec[field]["kind"])
+    numbers = _numbers(key, declared.get(option, {}), where)
+    # Axes enter cache keys. Those of these ranges are cached without the declared limits, so they must stay without.
+    if numbers["type"] != "integer" or given.integer:
+        return {"type": "number"}
+    return {**numbers, "maximum": spec["clients"]} if key == "cohort.size" else numbers
+
+
+def _numbers(key: str, schema: Mapping[str, Any], where: str) -> dict[str, Any]:
+    """The numeric form in a key's schema. Raises ConfigError if it has none."""
     for form in schema.get("anyOf", [schema]):
         types = form.get("type", "number")
         for name in ("number", "integer"):

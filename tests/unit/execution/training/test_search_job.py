@@ -106,6 +106,47 @@ def test_a_failed_trial_is_named_with_its_values(tmp_path):
         run_search(search, tmp_path, fail)
 
 
+def deadline_search(root, deadline):
+    setting = {
+        "availability": "always",
+        "rounds": 2,
+        "model": {"kind": "mlp", "hidden": []},
+        "devices": {"kind": "lognormal", "samples_per_second": 80, "download_mbps": 1, "upload_mbps": 1},
+        "clock": {"kind": "synchronous", "deadline": 60},
+    }
+    tune = {"space": {"clock.deadline": deadline}, "seeds": [1000], "trials": 4, "keep_untuned": False}
+    plan = planned(study(tune, methods=["fast"], seeds=1, setting=setting))
+    for path, each in plan.inputs.items():
+        make_input(each.what, each.spec, {name: root / need for name, need in each.needs.items()}, root / path)
+    ((path, search),) = plan.searches.items()
+    return path, search, partial(train_missing, root=root, device="cpu")
+
+
+def test_a_search_goes_on_after_a_deadline_that_no_device_can_meet(tmp_path):
+    path, search, train = deadline_search(tmp_path, {"low": 0.0625, "high": 2})
+    choice = run_search(search, tmp_path, train)
+    assert choice["value"]["clock.deadline"] > 1
+    assert choice["infeasible"][0]["value"] == search.settings["trials"][0]
+    assert all("no device can meet" in each["reason"] for each in choice["infeasible"])
+    assert len(choice["candidates"]) + len(choice["infeasible"]) == 4
+    assert all(is_finished(tmp_path / run) for run in choice["runs"])
+    assert progress(path, search, tmp_path).left(tmp_path) == 0
+
+
+def test_a_fault_beside_an_infeasible_trial_ends_the_search(tmp_path, monkeypatch):
+    _, search, train = deadline_search(tmp_path, {"low": 0.0625, "high": 2})
+    monkeypatch.setattr("outagefl.simulation.engines.server._advance_fleet", lambda *_, **__: 1 / 0)
+    with pytest.raises(TrainingError, match="ZeroDivisionError"):
+        run_search(search, tmp_path, train)
+
+
+def test_a_search_in_which_no_trial_can_work_fails_with_the_cause(tmp_path):
+    path, search, train = deadline_search(tmp_path, {"low": 1e-4, "high": 1e-3, "max": 1e-3})
+    with pytest.raises(TrainingError, match=r"no setting that can work in 4 trials.*no device can meet"):
+        run_search(search, tmp_path, train)
+    assert progress(path, search, tmp_path).left(tmp_path) == 0
+
+
 def test_tuned_runs_wait_for_the_search_and_that_for_its_inputs(tmp_path):
     plan = planned(settings_for(0.125, 8))
     owner = {entry: job for job in plan_jobs(plan, tmp_path, 4).by_name.values() for entry in job.entries}

@@ -173,7 +173,7 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
                 "tuned": ", ".join(f"{key_name(key)} {value_name(value)}" for key, value in chosen.items()),
                 "edge": search_of[method].edges if search_of else "",
                 "enclosed": not search_of[method].edges if search_of else None,
-                "trials": len(search_of[method].trials) if search_of else math.nan,
+                "trials": search_of[method].spent if search_of else math.nan,
                 "budget": (search_of[method].budget or len(search_of[method].trials)) if search_of else math.nan,
                 "untuned": ", ".join(map(key_name, untuned)),
                 "options": len(options),

@@ -25,6 +25,7 @@ class Search:
         open_keys: For a search with ranges, the keys whose best value is not enclosed by worse trials, each with the
             reason. None for a grid.
         score: What the trials were scored by.
+        infeasible: The number of further trials that have no score, because their setting cannot work.
 
     """
 
@@ -35,6 +36,12 @@ class Search:
     budget: int | None = None
     open_keys: dict[str, str] | None = None
     score: Score = ACCURACY
+    infeasible: int = 0
+
+    @property
+    def spent(self) -> int:
+        """The number of trials that count against the budget."""
+        return len(self.trials) + self.infeasible
 
     def ranked(self) -> list[dict[str, Any]]:
         """Return the trials from best to worst. Diverged ones come last, unless the score ``counts_hits``."""
@@ -75,7 +82,7 @@ class Search:
     @property
     def used(self) -> str:
         """The number of trials as a text: ``23 of 60`` for a search with ranges, ``9`` for a grid."""
-        return f"{len(self.trials)} of {self.budget}" if self.budget else str(len(self.trials))
+        return f"{self.spent} of {self.budget}" if self.budget else str(len(self.trials))
 
     @property
     def resolution(self) -> float:
@@ -117,8 +124,8 @@ def searches(index: pd.DataFrame, root: Path) -> list[Search]:
     found = []
     for row in tuned.assign(setting=setting(tuned)).drop_duplicates(["setting", "method"]).to_dict("records"):
         record = read_record(Path(root) / row["run"], "choice")
-        range_fields = (record.get("budget"), record.get("open"))
-        found.append(Search(row["setting"], row["method"], record["value"], record["candidates"], *range_fields, score))
+        range_fields = (record.get("budget"), record.get("open"), score, len(record.get("infeasible", ())))
+        found.append(Search(row["setting"], row["method"], record["value"], record["candidates"], *range_fields))
     return found
 
 

@@ -30,7 +30,7 @@ def tabulate(index: pd.DataFrame, root: Path) -> Table:
             "n": len(trial["scores"]),
             "chosen": trial["value"] == search.chosen,
             "edge": search.edge(key) if trial["value"] == search.chosen else "",
-            "trials": len(search.trials),
+            "trials": search.spent,
             "budget": search.budget or len(search.trials),
             "enclosed": not search.edges,
             **search.score.columns,
@@ -70,6 +70,8 @@ def _caption(found: list[Search]) -> str:
             f" Each method had a budget of {budget} trials of {seeds}, and stopped early once its best trial was "
             "enclosed by worse ones."
         )
+        if infeasible := sum(search.infeasible for search in found):
+            text += f" In {counted(str(infeasible), 'trials')} no round could end, which counted as the worst result."
         if at_edge:
             text += (
                 f" Warning: the best values of {at_edge} are not enclosed by worse trials. Allow more trials, or "

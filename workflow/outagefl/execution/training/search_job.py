@@ -1,26 +1,63 @@
 """Run a hyperparameter search over ranges, or determine its progress from the run cache.
 
 A search keeps no state of its own. It is deterministic and its trials are cached runs, so after an interruption it
-starts again from the first trial and trains only the runs that are missing.
+starts again from the first trial and trains only the runs that are missing. A run whose setting cannot work leaves a
+note in place of its folder, so that it is not tried again.
 """
 
+import json
 import logging
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from statistics import fmean
+from typing import Any
 
 from outagefl.errors import DataError, TrainingError
 from outagefl.execution.cache.keys import Run
 from outagefl.execution.cache.plan import RangeSearch, is_finished
+from outagefl.files import write_json
 from outagefl.simulation.metric_info import MetricInfo, read_objective
-from outagefl.simulation.range_search import Axis, Trial, search
+from outagefl.simulation.range_search import INFEASIBLE, Axis, Trial, search
 from outagefl.simulation.scores import Candidate, Choice, diverged, merit, read_choice, score
 
 log = logging.getLogger(__name__)
 
 Trainer = Callable[[Mapping[str, Run]], None]  # trains the given runs that are not yet cached
+
+INFEASIBLE_RUNS = ".infeasible"  # the folder of these notes, below the results folder
+
+
+def note_infeasible(path: str, root: Path, reason: str) -> None:
+    """Record why the run at ``path``, relative to the results folder ``root``, cannot work."""
+    write_json(_note_file(path, root), reason)
+
+
+def _note_file(path: str, root: Path) -> Path:
+    return root / INFEASIBLE_RUNS / f"{Path(path).name}.json"
+
+
+def _why_infeasible(paths: Iterable[str], root: Path) -> str:
+    """Return the reason of the first of these runs that is known not to work, or an empty text."""
+    for path in paths:
+        with suppress(FileNotFoundError, ValueError):  # a damaged note is written again
+            return str(json.loads(_note_file(path, root).read_bytes()))
+    return ""
+
+
+def _train_trials(trials: list[Trial], planned: RangeSearch, root: Path, train: Trainer) -> None:
+    """Train the runs of some trials. Raise TrainingError if one fails for another reason than being infeasible."""
+    possible = [runs for runs in map(planned.runs, trials) if not _why_infeasible(runs, root)]
+    wanted = {path: run for runs in possible for path, run in runs.items()}
+    try:
+        train(wanted)
+    except TrainingError as error:
+        if not all(is_finished(root / path) or _why_infeasible([path], root) for path in wanted):
+            raise TrainingError(
+                f"tuning tried {' and '.join(map(str, trials))}. If the method cannot take such values, give the range "
+                f"a min or a max. {error}"
+            ) from None
 
 
 def run_search(planned: RangeSearch, root: Path, train: Trainer) -> Choice:
@@ -33,41 +70,49 @@ def run_search(planned: RangeSearch, root: Path, train: Trainer) -> Choice:
 
     Returns:
         The content of the choice file. It has the keys that a grid search writes (``simulation.scores.write_choice``),
-            plus ``budget`` and ``open``. The latter is ``open_keys`` of ``simulation.range_search.Result``.
+            plus ``budget`` and ``open``. The latter is ``open_keys`` of ``simulation.range_search.Result``. Trials
+            whose setting cannot work count as the worst. They have no scores, so they are not among the
+            ``candidates`` but under ``infeasible``, each with its ``value`` and ``reason``.
 
     Raises:
-        TrainingError: A trial has failed.
+        TrainingError: A trial has failed, or the setting of no trial can work.
     """
     settings = planned.settings
     candidates: list[Candidate] = []
+    infeasible: list[dict[str, Any]] = []
     paths: list[str] = []
 
     def metric() -> MetricInfo:
         return read_objective(root / paths[0]).score
 
     def objective(trials: list[Trial]) -> list[float | None]:
-        runs_of_trials = [planned.runs(trial) for trial in trials]
-        try:
-            train({path: run for runs in runs_of_trials for path, run in runs.items()})
-        except TrainingError as error:
-            raise TrainingError(
-                f"tuning tried {' and '.join(map(str, trials))}. If the method cannot take such values, give the range "
-                f"a min or a max. {error}"
-            ) from None
+        _train_trials(trials, planned, root, train)
         outcomes: list[float | None] = []
-        for trial, runs in zip(trials, runs_of_trials, strict=True):
+        for trial in trials:
+            runs = planned.runs(trial)
+            if reason := _why_infeasible(runs, root):
+                infeasible.append({"value": trial, "reason": reason})
+                outcomes.append(INFEASIBLE)
+                continue
             scores = [score(root / path, settings["tail"]) for path in runs]
             paths.extend(runs)
             has_diverged = (all if metric().counts_hits else any)(diverged(root / path) for path in runs)
             candidates.append({"value": trial, "mean": fmean(scores), "scores": scores, "diverged": has_diverged})
             outcomes.append(None if has_diverged else merit(fmean(scores), metric()))
             shown = f"{fmean(scores):.2f} %" if metric().is_percent else f"{fmean(scores):.4g} {metric().unit}".rstrip()
-            log.info("trial %d of at most %d: %s: %s", len(candidates), settings["budget"], trial, shown)
+            number = len(candidates) + len(infeasible)
+            log.info("trial %d of at most %d: %s: %s", number, settings["budget"], trial, shown)
         return outcomes
 
     axes = {key: Axis(**axis) for key, axis in settings["axes"].items()}
     result = search(axes, objective, settings["budget"], settings["tolerance"], metric)
-    return {
+    if not candidates:
+        first = infeasible[0]
+        raise TrainingError(
+            f"tuning found no setting that can work in {len(infeasible)} trials. The first was {first['value']}: "
+            f"{first['reason']}"
+        )
+    choice: Choice = {
         "value": result.best,
         "candidates": candidates,
         "seeds": settings["seeds"],
@@ -75,6 +120,9 @@ def run_search(planned: RangeSearch, root: Path, train: Trainer) -> Choice:
         "budget": settings["budget"],
         "open": result.open_keys,
     }
+    if infeasible:
+        choice["infeasible"] = infeasible
+    return choice
 
 
 @dataclass(frozen=True)
@@ -121,6 +169,8 @@ def progress(path: str, planned: RangeSearch, root: Path) -> Progress:
         run_search(planned, root, require_finished)
     except (_MissingRunError, DataError):
         return Progress(known, planned.most_runs - len(known))
+    except TrainingError:  # no trial can work, which the search's job reports
+        return Progress(known, 0)
     return Progress(known, 0)
 
 

@@ -21,7 +21,7 @@ import torch
 
 from outagefl.data import image_data
 from outagefl.data.notes import notes_to_json
-from outagefl.errors import DataError, OutageflError, TrainingError
+from outagefl.errors import DataError, InfeasibleError, OutageflError, TrainingError
 from outagefl.execution.cache.collisions import require_stored_as
 from outagefl.execution.cache.jobs import batching_key
 from outagefl.execution.cache.keys import Run, run_code, run_path, run_revision
@@ -36,7 +36,7 @@ from outagefl.execution.provenance.records import allocation, checksum, environm
 from outagefl.execution.training.checkpoints import RunCheckpoint, discard
 from outagefl.execution.training.final_models import FinalModels
 from outagefl.execution.training.interrupts import Interrupted, deferred
-from outagefl.execution.training.search_job import run_search
+from outagefl.execution.training.search_job import note_infeasible, run_search
 from outagefl.files import locked, replacing, write_json
 from outagefl.simulation.engines.common import Checkpoint
 from outagefl.simulation.metric_info import MetricInfo, ObjectiveInfo
@@ -159,6 +159,9 @@ def train_together(
             options = (root, device, checkpoint_minutes, read, len(missing), backend)
             calls = [partial(train, path, runs[path], *options) for path in missing]
             errors = _train_batch(calls) if len(calls) > 1 else [_error_of(call) for call in calls]
+            for path, error in zip(missing, errors, strict=True):
+                if isinstance(error, InfeasibleError):
+                    note_infeasible(path, root, str(error))
             return _failures(dict(zip(missing, errors, strict=True)))
 
 
@@ -218,6 +221,8 @@ def train(
             "data_note": data.note,
             "data_notes": notes_to_json(data.notes),
             "warnings": checkpoint.warnings,
+            "diverged": bool(metrics["value"][metrics["metric"] == "diverged"].any()),
+            "nobody_online": "availability" in inputs and not read("availability", inputs["availability"]).any(),
             "allocation": allocation(),
             "code": run_code(run.spec),
             "revision": run_revision(run.spec),
@@ -383,7 +388,9 @@ def _failures(errors: Mapping[str, BaseException | None]) -> dict[str, BaseExcep
         if isinstance(error, Interrupted):
             interrupted.append(str(error))
         elif isinstance(error, Exception | SystemExit):
-            if len(errors) == 1 or not is_out_of_memory(error):  # an oversized batch is not the fault of a run
+            if isinstance(error, InfeasibleError):  # a search goes on without the run, and any other caller reports it
+                log.info("%s cannot work: %s", path, error)
+            elif len(errors) == 1 or not is_out_of_memory(error):  # an oversized batch is not the fault of a run
                 log.error("%s failed: %s", path, _for_log(error))
             failures[path] = error
         elif error is not None:

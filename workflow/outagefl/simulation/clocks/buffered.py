@@ -1,6 +1,6 @@
 """An asynchronous server that steps whenever its buffer of updates is full (Nguyen et al., AISTATS 2022)."""
 
-from outagefl.errors import InputError
+from outagefl.errors import InfeasibleError
 from outagefl.simulation.fleet.fleet import Fleet
 
 MOST_EVENTS = 200_000  # slots and lost tasks in a row, after which the server is taken to be stuck
@@ -13,7 +13,7 @@ def play(fleet: Fleet, *, buffer: int) -> None:
     Clients whose updates are in the buffer are not selected again before the server's step.
 
     Raises:
-        InputError: The selected clients never stay online long enough to fill the buffer.
+        InfeasibleError: The selected clients never stay online long enough to fill the buffer.
     """
     state = fleet.state
     events = 0
@@ -23,7 +23,7 @@ def play(fleet: Fleet, *, buffer: int) -> None:
         fleet.run_until(state.running[0].end if is_full else fleet.next_change(), buffer)
         events = 0 if len(fleet.arrived) > arrived else events + 1
         if events > MOST_EVENTS:
-            raise InputError(
+            raise InfeasibleError(
                 f"clock.buffer: {buffer}: round {fleet.number + 1} has received {arrived} updates after "
                 f"{state.time:,.0f} simulated seconds, and no more will arrive; expected a cohort whose clients stay "
                 "online for a whole round"

@@ -5,7 +5,7 @@ from typing import Any
 
 import numpy as np
 
-from outagefl.errors import InputError
+from outagefl.errors import InfeasibleError
 from outagefl.simulation.fleet.timeline import TOLERANCE, Timeline
 from outagefl.simulation.fleet.workload import Workload
 
@@ -13,37 +13,37 @@ MOST_SLOTS_IN_ROUND = 100_000  # a clock may have to visit each of them
 
 
 def require_feasible(clock: Mapping[str, Any], timeline: Timeline, load: Workload) -> None:
-    """Raise InputError unless enough clients can finish a task before the deadline and before they go offline."""
+    """Raise InfeasibleError unless enough clients can finish a task before the deadline and before they go offline."""
     is_partial = clock.get("late") == "partial"
     compute = load.compute / load.steps if is_partial else load.compute
     seconds = load.download + compute + load.upload
     longest = timeline.longest_online()
     if not longest.any():
-        raise InputError(f"availability: no client is online in any of the {len(timeline.availability)} slots")
+        raise InfeasibleError(f"availability: no client is online in any of the {len(timeline.availability)} slots")
     stays_online = seconds <= longest * (1 + TOLERANCE)
     task = "a single step" if is_partial else "a round"
     if not stays_online.any():
         closest = int((longest / seconds).argmax())
-        raise InputError(
+        raise InfeasibleError(
             f"devices: no client stays online long enough for {task}; the closest needs {seconds[closest]:,.4g} s "
             f"and is online for {longest[closest]:,.0f} s at most (expected: faster devices, fewer training.steps or "
             "longer slot_minutes)"
         )
     if (able := int(stays_online.sum())) < clock.get("buffer", 1):
-        raise InputError(
+        raise InfeasibleError(
             f"clock.buffer: {clock['buffer']} (expected: at most {able}, the number of clients that stay online long "
             "enough for a round)"
         )
     deadline = clock.get("deadline")
     fastest = int(stays_online.nonzero()[0][seconds[stays_online].argmin()])
     if seconds[fastest] > MOST_SLOTS_IN_ROUND * timeline.slot_seconds:
-        raise InputError(
+        raise InfeasibleError(
             f"devices, slot_minutes: the fastest client needs {seconds[fastest]:,.4g} s for {task}, and a slot lasts "
             f"{timeline.slot_seconds:g} s, which is past the limit of {MOST_SLOTS_IN_ROUND:,} slots in a round "
             "(expected: faster devices, fewer training.steps or longer slot_minutes)"
         )
     if deadline is not None and clock.get("late") != "stale" and seconds[fastest] > deadline * (1 + TOLERANCE):
-        raise InputError(
+        raise InfeasibleError(
             f"clock.deadline: {deadline:g} s, which no device can meet (expected: at least {seconds[fastest]:.4g} s, "
             f"what the fastest needs for {task}: {load.download[fastest]:.3g} s to download, {compute[fastest]:.3g} s "
             f"to train and {load.upload[fastest]:.3g} s to upload)"
