@@ -1,4 +1,4 @@
-"""A warning about a plug-in's data or network reaches the person, whichever command asked."""
+"""A warning about a plug-in's data, network or published values reaches the person, whichever command asked."""
 
 import os
 import subprocess
@@ -29,7 +29,8 @@ STUDY = {
 FILES = {
     "study.yaml": yaml.safe_dump(STUDY),
     "sources.yaml": "leaky: {title: Leaky, bundled: true, licence: MIT, citation: none}\n",
-    "published/table.csv": "table,dataset.kind,method,metric,target,mean,sd\n1,leaky,base,test,,90,\n",
+    "published/table.csv": "table,dataset.kind,method,metric,target,mean,sd\n1,leaky,base,test,,90,\n"
+    "1,leeky,new,test,,91,\n",
     "data/datasets/leaky.py": """
 import numpy as np
 from outagefl.api import Images
@@ -45,7 +46,11 @@ def build(shape, classes):
     return nn.Sequential(nn.Linear(4, classes), nn.Softmax(dim=1))
 """,
 }
-WARNINGS = ("20 of 20 test samples also among the training samples", "the network returns probabilities")
+WARNINGS = (
+    "20 of 20 test samples also among the training samples",
+    "the network returns probabilities",
+    "table.csv: line 3 is not used: dataset.kind",
+)
 
 
 def test_check_reproduce_and_the_reports_show_the_warnings(tmp_path):
@@ -61,8 +66,8 @@ def test_check_reproduce_and_the_reports_show_the_warnings(tmp_path):
 
     write(tmp_path / "mine", FILES)
     checked = outagefl("check", "mine", "--offline")
-    assert checked.endswith("No mistakes, but 2 warnings.\n")
-    last_lines = "".join(outagefl("reproduce", "mine", "--offline").splitlines()[-2:])
+    assert checked.endswith("No mistakes, but 3 warnings.\n")
+    last_lines = "".join(outagefl("reproduce", "mine", "--offline").splitlines()[-3:])
     outagefl("archive", "mine", "--output", "mine.zip")
     assert "left out" not in outagefl("report", "mine.zip")
     reports = [tmp_path / folder / "results/quick/report.html" for folder in (".", "outagefl-report")]

@@ -42,6 +42,7 @@ from outagefl.study.folders import StudyLocator
 from outagefl.study.settings import Settings
 from outagefl.study.styles import Styles, styles_of
 from outagefl.study.theory_checks import declared_checks, theory_modules
+from outagefl.study.validation.published_values import published_warnings
 
 # The rule and script of each kind of step that provenance records know by another name.
 RULES = {"index": "analysis", "config": "resolved_config", "describe_report": "descriptions"}
@@ -104,7 +105,8 @@ def result_steps(settings: Settings, plan: Plan, folder: Path, targets: Collecti
         for name, result in declared.results.items():
             check_result(result, full[study], f"studies.{study}.results.{name}")
     layers = {study: _layers_of(study, settings, folder) for study in settings.studies}
-    return Results(settings, plan, checks, claims, full, layers, targets).steps()
+    warnings = published_warnings(settings, folder)
+    return Results(settings, plan, checks, claims, full, layers, targets, warnings).steps()
 
 
 def refuse_removed_results(targets: Iterable[str]) -> None:
@@ -144,6 +146,7 @@ class Results:
         layers: The layers of each study as they were written. A figure or table that they list under an earlier name
             is also written under that name.
         targets: The files that the user asks for, which may have such names too.
+        warnings: The warnings about the studies, which are stored with the configuration for the report.
     """
 
     settings: Settings
@@ -153,6 +156,7 @@ class Results:
     full: Mapping[str, StudyContent]
     layers: Mapping[str, list[Any]] = field(default_factory=dict)
     targets: Collection[str] = ()
+    warnings: Collection[str] = ()
 
     def __post_init__(self) -> None:
         given: object = self.settings
@@ -187,6 +191,8 @@ class Results:
             configuration["local_names"] = names
         if left_out := self._left_out():
             configuration["left_out"] = left_out
+        if self.warnings:
+            configuration["warnings"] = list(self.warnings)
         steps.append(self._step("config", {"config": f"{self.folder}/config.yaml"}, {}, settings=configuration))
         steps += [self._report_step(steps), *self._description_steps()]
         steps += [step for name in self.plan.whole_experiments for step in self._targeted_old_steps(name)]

@@ -16,7 +16,7 @@ settings and not its name, so the table also has a column for each key that the 
 same under two protocols therefore has the published values under both.
 """
 
-from collections.abc import Collection, Hashable, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -26,11 +26,11 @@ from outagefl import packaged
 from outagefl.analysis.runs import read_record, read_table, setting
 from outagefl.errors import DataError, unknown
 from outagefl.study.formats.claim import PROTOCOL
-from outagefl.study.lookup import get_dotted
+from outagefl.study.validation.published_rows import fits as fits  # noqa: PLC0414 (released under this module)
+from outagefl.study.validation.published_values import CURVE_COLUMNS as CURVE_COLUMNS  # noqa: PLC0414 (likewise)
 from outagefl.study.validation.published_values import VALUE_COLUMNS as VALUE_COLUMNS  # noqa: PLC0414 (released under this module)
 
 METRICS = ("train", "test", "rounds")
-CURVE_COLUMNS = ("figure", "method", "time", "time_error", "accuracy")
 
 
 def read_published(path: Path | str) -> pd.DataFrame:
@@ -110,18 +110,6 @@ def _beside(index: pd.DataFrame, root: Path, facts: pd.DataFrame) -> pd.DataFram
         spec = read_record(Path(root) / row["run"], "spec")
         parts.append(published_for(facts, spec, row["method"]).assign(setting=row["setting"]))
     return pd.concat(parts, ignore_index=True)
-
-
-def fits(fact: Mapping[Hashable, Any], keys: Sequence[str], spec: Mapping[str, Any]) -> bool:
-    """Whether a spec has the values that a published fact has under some dotted keys; an empty one fits every spec."""
-    return all(fact[key] == "" or _is_same(fact[key], get_dotted(spec, key)) for key in keys if key != PROTOCOL)
-
-
-def _is_same(text: str, value: Any) -> bool:
-    try:
-        return float(text) == float(value)
-    except (TypeError, ValueError):
-        return text == str(value)
 
 
 def _read_facts(

@@ -111,6 +111,7 @@ def _check_studies(
             for scale in sorted({*own, FULL_SCALE} - {main["scale"]}):
                 by_scale.setdefault(scale, []).append(study)
     described: set[str] = set()
+    warned: set[str] = set()
     valid_tables: set[tuple[str, str]] = set()
     for scale, studies in by_scale.items():
         at_scale = {**main, "scale": scale, "studies": studies}
@@ -125,6 +126,8 @@ def _check_studies(
                 if scale == main["scale"]:  # the other scales may be meant for another machine
                     _check_machine(project, plan)
                 yield from _describe_plan(project, plan)
+                yield from (f"  warning: {warning}" for warning in project.warnings if warning not in warned)
+                warned.update(project.warnings)
                 yield from _describe_local_data(plan, inputs, described, mistakes)
                 plans.append(plan)
 
@@ -173,7 +176,7 @@ def _describe_plan(project: Project, plan: Plan) -> Iterator[str]:
     if plan.searches:
         most = sum(search.most_runs for search in plan.searches.values())
         yield f"  and at most {counted(f'{most:,}', 'runs')} of tuning trials"
-    yield from (f"  note: {note}" for note in project.notes(plan))
+    yield from (f"  note: {note}" for note in project.notes(plan) if note not in project.warnings)
 
 
 def _check_published_tables(plan: Plan, valid_tables: set[tuple[str, str]]) -> None:

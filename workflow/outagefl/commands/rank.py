@@ -97,7 +97,7 @@ def execute(arguments: argparse.Namespace) -> int:
         show(f"\n{experiment.title} ({describe_experiment(experiment)})\n\n{for_readers(tidy).to_string()}\n")
         _show_paragraphs(ranking.describe_ranking(tidy))
     show(f"\n{project.results / 'report.html'}: the advice, ranking, learning curves and tuning on one page")
-    for warning in closing_lines(plan, RESULTS):
+    for warning in closing_lines(plan, RESULTS, project.warnings):
         show(warning)
     for name, experiment in rankings.items():
         has_cost = always_online.TABLE in experiment.analysis_settings.tables

@@ -103,7 +103,7 @@ def _train_and_report(launch: Launch, plan: Plan, arguments: argparse.Namespace)
         plan = following
     if not status:
         show_results(project.results)
-        for warning in (*closing_lines(plan, RESULTS), *_runs_without_updates(plan)):
+        for warning in (*closing_lines(plan, RESULTS, project.warnings), *_runs_without_updates(plan)):
             show(warning)
     return status
 

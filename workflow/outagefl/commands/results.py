@@ -36,7 +36,8 @@ def execute(arguments: argparse.Namespace) -> int:
     """Print the summary of the results that were named."""
     folder = stored_folder(arguments)
     show_results(folder)
-    if (folder / "config.yaml").is_file() and (stored := read_yaml(folder / "config.yaml")).get("local"):
+    stored = read_yaml(folder / "config.yaml") if (folder / "config.yaml").is_file() else {}
+    if stored.get("local") or stored.get("warnings"):
         tree = Records(folder.absolute().parent)
         _, warnings = what_was_read(
             tree, tree.behind(tree.made(folder.absolute().name), strict=False), as_model(RecordedSettings, stored)

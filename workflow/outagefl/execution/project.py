@@ -35,7 +35,7 @@ from outagefl.study.sequential import WantedSeeds, wanted_seeds
 from outagefl.study.settings import Settings
 from outagefl.study.validation.coercion import NO_LIST_OF_ONE, as_list
 from outagefl.study.validation.determinism_lint import plugin_notes
-from outagefl.study.validation.published_values import published_notes, replacement_notes
+from outagefl.study.validation.published_values import published_warnings, replacement_notes
 
 CONFIG = Path("config")
 LOCAL = "local.yaml"
@@ -240,6 +240,11 @@ class Project:
             return self
         return replace(self, settings={**self.settings, "only": [*self.resolved.only, *named]})
 
+    @cached_property
+    def warnings(self) -> list[str]:
+        """The notes that bear on the results, and that commands therefore repeat below them."""
+        return published_warnings(self.resolved, self.folder)
+
     def notes(self, plan: Plan) -> Iterator[str]:
         """Yield a note for each setting that has less effect than its author may expect, or a different effect."""
         yield from plan.notes
@@ -260,10 +265,8 @@ class Project:
         for key in ineffective_overrides(self.main, self.folder):
             yield f"overrides: {key}: changes nothing at scale {self.scale}"
         yield from self._seed_override_notes()
+        yield from self.warnings
         for name, study in self.resolved.study_settings.items():
-            specs = (run.spec for run in plan.runs.values() if run.spec["study"] == name)
-            if not self.has_selection or any(each.study == name for each in plan.whole_experiments.values()):
-                yield from published_notes(name, study.content, specs)
             yield from replacement_notes(name, study.content, read_study(self.shelf.study(name)))
         yield from plugins.replaced_component_notes()
         yield from plugin_notes()

@@ -51,10 +51,12 @@ class RecordedSettings(Settings):
     Attributes:
         local_names: For each local source, the name of the user's file without its path.
         left_out: The experiments that the selection leaves out wholly or in part, each as ``<study>/<experiment>``.
+        warnings: The warnings about the studies' tables of published values.
     """
 
     local_names: dict[str, str] = Field(default={})
     left_out: list[str] = Field(default=[])
+    warnings: list[str] = Field(default=[])
 
 
 class ExperimentAnalysis(Analysis):

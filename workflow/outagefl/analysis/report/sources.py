@@ -18,11 +18,11 @@ PREPARED = ("results/inputs/dataset/", "results/inputs/trace/", "results/inputs/
 def what_was_read(
     tree: Records, records: Mapping[str, Record | None], configuration: RecordedSettings
 ) -> tuple[list[str], list[str]]:
-    """Return a line for each source, and the warnings and assumptions about the user's own sources and networks."""
+    """Return a line for each source, and the warnings and assumptions about the user's own studies and inputs."""
     local = configuration.local
     files = configuration.local_names
     lines = []
-    warnings = []
+    warnings = [warning if warning.endswith("?") else f"{warning}." for warning in configuration.warnings]
     for what, name, reading in _readings(tree, records, local):
         notes = reading.notes if what != "dataset" else ()  # runs carry those of their data set
         shown = files.get(name, name)

@@ -1,37 +1,70 @@
 """Collect the warnings about a plan's inputs and runs, so that every command can show them below its results."""
 
 import json
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from outagefl.data.notes import format_count
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.provenance import input_summaries
 
 
 def warning_lines(plan: Plan, root: Path) -> list[str]:
-    """Return a line for each different warning about the user's data and networks, from the results folder ``root``."""
-    of_runs = (f"warning: {warning}" for warning in of_records(_records(plan.runs, root)))
+    """Return a line for each different warning about the user's data and runs, from the results folder ``root``."""
+    records = dict(_records(plan.runs, root))
+    of_runs = (f"warning: {warning}" for warning in (*of_records(records.values()), *_divergence(plan, records)))
     return list(dict.fromkeys([*input_summaries.warnings(plan, root), *of_runs]))
 
 
-def closing_lines(plan: Plan, root: Path) -> list[str]:
-    """Return the lines that follow the results in a terminal: the assumptions about inputs, then the warnings."""
-    return [*dict.fromkeys(input_summaries.assumptions(plan, root)), *warning_lines(plan, root)]
+def closing_lines(plan: Plan, root: Path, of_studies: Iterable[str] = ()) -> list[str]:
+    """Return the lines that follow the results in a terminal: the assumptions about inputs, then the warnings.
+
+    Args:
+        plan: The runs and their inputs.
+        root: The results folder.
+        of_studies: The warnings about the studies' files, see ``Project.warnings``.
+    """
+    assumptions = dict.fromkeys(input_summaries.assumptions(plan, root))
+    return [*assumptions, *(f"warning: {warning}" for warning in of_studies), *warning_lines(plan, root)]
+
+
+def nobody_online(availability: Mapping[str, Any]) -> str:
+    """Return the warning about an availability, given by its settings, under which no client is ever online."""
+    return f"availability {availability['kind']!r}: for some seeds nobody is online in any round, so nothing is trained"
 
 
 def of_records(records: Iterable[Mapping[str, Any]]) -> list[str]:
-    """Return each different warning in the records of runs, with the network and data set that it is about."""
-    texts = (
-        f"model {record['spec']['model']['kind']!r} on {record['spec']['dataset']['kind']}: {warning}"
-        for record in records
-        for warning in record.get("warnings", ())
-    )
-    return list(dict.fromkeys(texts))
+    """Return each different warning in the records of runs, beginning with what it is about."""
+    return list(dict.fromkeys(warning for record in records for warning in _of_record(record)))
 
 
-def _records(paths: Iterable[str], root: Path) -> Iterator[Mapping[str, Any]]:
+def _of_record(record: Mapping[str, Any]) -> Iterator[str]:
+    about_network = list(record.get("warnings", ()))
+    if record.get("determinism") == "warn_only":
+        about_network.append("an operation is not deterministic on the GPU, so these runs may not repeat exactly")
+    for warning in about_network:
+        yield f"model {record['spec']['model']['kind']!r} on {record['spec']['dataset']['kind']}: {warning}"
+    if record.get("nobody_online"):
+        yield nobody_online(record["spec"]["availability"])
+
+
+def _divergence(plan: Plan, records: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
+    """Yield a warning for each study with diverged runs. Tuning trials do not count, since they probe the limits."""
+    trials = {path for choice in plan.choices.values() for path in choice.runs}
+    by_study: dict[str, Counter[str]] = {}
+    for path, record in records.items():
+        if record.get("diverged") and path not in trials:
+            run = plan.runs[path]
+            by_study.setdefault(run.spec["study"], Counter())[run.method or run.spec["rule"]["kind"]] += 1
+    for study, counts in by_study.items():
+        methods = ", ".join(f"{method} ({format_count(count, 'run')})" for method, count in counts.items())
+        yield f"{study}: training diverged for {methods}; such a run is scored as untrained and keeps no model"
+
+
+def _records(paths: Iterable[str], root: Path) -> Iterator[tuple[str, Mapping[str, Any]]]:
     for path in paths:
         with suppress(OSError, ValueError):  # the run is not finished, or `verify` names its damaged record
-            yield json.loads((root / path / "run.json").read_bytes())
+            yield path, json.loads((root / path / "run.json").read_bytes())

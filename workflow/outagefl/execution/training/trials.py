@@ -21,6 +21,7 @@ from outagefl.data import image_data
 from outagefl.errors import OutageflError
 from outagefl.execution.cache.keys import Run
 from outagefl.execution.cache.plan import Plan, with_needs
+from outagefl.execution.provenance.warnings import nobody_online
 from outagefl.execution.training.trial_inputs import TrialInputs, line_in_plugin, quietly
 from outagefl.execution.training.trial_round import TinyData, Warned, few_samples, play, random_images, shrunk
 from outagefl.simulation.fleet.feasibility import describe_durations
@@ -130,6 +131,9 @@ class Trials:
         planned = plan.inputs[path]
         if planned.source or planned.what != "dataset":  # a validation split is no data set of its own
             self.counts["data sets" if planned.what == "dataset" else "scenarios"] += 1
+        if planned.what == "availability" and not load_array(file).any():
+            warning = nobody_online(planned.spec["availability"])
+            self.warnings += [warning] if self._is_new("warning", warning) else []
         if planned.what == "partition" and (folder := self._inputs.file(plan, planned.needs["dataset"])):
             check_partition(load_partition(file), image_data.load(folder), planned.spec["clients"])
 
@@ -169,6 +173,8 @@ class Trials:
     def _try_clock(self, plan: Plan, run: Run, tiny: TinyData) -> None:
         """Check that updates can arrive with the run's real devices, availability, sample counts and network."""
         spec = run.settings
+        if any(key.startswith("clock.") for key in run.spec.get("tuning", {}).get("axes", ())):
+            return  # this is only the clock of the first trial, and the search goes on if it cannot work
         described = [run.spec.get(field) for field in CLOCK_FIELDS]
         if not isinstance(spec, ServerRun) or not spec.devices or not self._is_new("clock", run.inputs, described):
             return
