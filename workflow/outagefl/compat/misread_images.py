@@ -75,13 +75,14 @@ def _has_rival_labels(source: Path, names: Sequence[str]) -> bool:
     return False
 
 
-def _lost_split(names: Sequence[str]) -> bool:
+def _lost_split(names: Sequence[str], options: Options) -> bool:
     """Return whether Parquet or LEAF files were joined and split at random, although their names state a split."""
     if any(map(is_picture, names)) or arrays.keys_of(names):
         return False
     visible = [name for name in names if not any(map(is_auxiliary_file, name.split("/")))]
     if tables := list(filter(TABLE_NAME.search, visible)):
-        return len(stated_split.by_split(name for name in tables if name.endswith(".parquet"))) > 1
+        files = [name for name in tables if name.endswith(".parquet")]
+        return not options.split_column and any(stated_split.of_parquet_files(files, options.gives_role_to("folder")))
     documents = list(filter(leaf.FILE_NAME.search, visible))
     is_unsplit = all(leaf.part_of(name) is None for name in documents)
     return is_unsplit and bool(stated_split.examples(documents))
@@ -89,11 +90,11 @@ def _lost_split(names: Sequence[str]) -> bool:
 
 def _misread_table(source: Path, settings: Mapping[str, Any]) -> bool:
     """Return whether a table had row numbers as features or values as its header, or a folder lost its split."""
+    options = Options(**{key: value for key, value in settings.items() if key not in ("kind", "release")})
     if source.is_dir():
-        return not settings.get("split_column") and _lost_split(readers.names(source))
+        return _lost_split(readers.names(source), options)
     if not source.is_file() or not TABLE_NAME.search(source.name):
         return False
-    options = Options(**{key: value for key, value in settings.items() if key != "kind"})
     try:
         columns = Columns(source, options)
     except DataError:

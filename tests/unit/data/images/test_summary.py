@@ -95,3 +95,12 @@ def test_a_constant_channel_is_only_centred(tmp_path, value):
         data = image_data.load(tmp_path / name)
         assert data.note == "channel 3 of 3 is constant in training"
         assert ImageLoader(data, torch.device("cpu")).plain(x, np.arange(10))[:, 2].abs().max() < 1e-6
+
+
+def test_one_image_under_two_labels_among_thousands_is_only_noted(tmp_path):
+    x, y = np.random.default_rng(0).integers(0, 256, (2000, 4, 4, 1), np.uint8), np.arange(2000) % 2
+    x[1] = x[0]
+    image_data.save(tmp_path / "p", image_data.Images("toy", ["a", "b"], (x[:1500], y[:1500]), (x[1500:], y[1500:])))
+    summary = summarise(tmp_path / "p")
+    assert "1 image under two or more labels" in summary.notes
+    assert not summary.warnings

@@ -36,6 +36,8 @@ LEAKS = {
     "one column of a one-hot code": (ROWS % 3, ROWS % 3 == 1, "classes"),
     "a clock in a sorted table": (SORTED, 1.7e9 + 20 * ROWS, "classes"),
     "a clock in a recording": (ROWS // 15 % 3, 1.7e9 + 20 * ROWS, "classes"),
+    "the number of a patient": (ROWS // 6 % 3, ROWS // 6, "classes"),
+    "the number of a house": (PRICE[ROWS // 6], ROWS // 6, "numbers"),
     "the logarithm": (PRICE, -np.log(PRICE), "numbers"),
     "another unit with rounding errors": (PRICE, PRICE * (1.2 + NOISE[7] / 1000), "numbers"),
     "a band": (PRICE, np.digitize(PRICE, [0.5, 2]), "numbers"),
@@ -56,6 +58,7 @@ HARMLESS = {
     "a constant in a sorted table": (SORTED, 5, "classes"),
     "a clock in a mixed table": (ROWS % 3, 1.7e9 + 20 * ROWS, "classes"),
     "a strong feature": (SORTED, SORTED + NOISE[7] / 3, "classes"),
+    "an amount that is 0 in the usual class": (np.where(ROWS < 250, 0, 1 + ROWS % 2), (ROWS >= 250) * PRICE, "classes"),
     "a rare flag": (SORTED, ROWS < 3, "classes"),
     "a close estimate": (PRICE, PRICE + NOISE[7] / 20, "numbers"),
 }

@@ -1,6 +1,7 @@
 """What the input states is kept, or the input is refused: a split, class names and token numbers."""
 
 import json
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
@@ -8,9 +9,11 @@ import torch
 from PIL import Image
 from torch.utils.data import ConcatDataset, TensorDataset
 
+from outagefl.compat import misread_images
 from outagefl.compat.misread_images import misread
 from outagefl.data.samples.torch_dataset import from_torch
 from outagefl.errors import DataError
+from outagefl.execution.cache import legacy_keys
 from outagefl.execution.provenance.input_summaries import summarise_source
 from tests.support.own_data import assert_refused, prepared, sensors, written
 
@@ -46,9 +49,34 @@ def test_parquet_files_without_a_split_in_their_names_keep_their_key(tmp_path):
     assert not misread("own_data", source, {"kind": "own_data"})
 
 
+@pytest.mark.parametrize(
+    ("paths", "options"),
+    [
+        ("user=train/0 user=test/0", {}),
+        ("train/0 car/0", {"user_column": "folder"}),
+        ("dev_1 phone_1", {}),
+    ],
+)
+def test_a_user_may_be_named_like_a_split(tmp_path, paths, options):
+    first, second = (f"{path}.parquet" for path in paths.split())
+    source = parquet_folder(tmp_path / "hub", {first: TABLE[:50], second: TABLE[50:]})
+    assert len(prepared(source, **options).y_test) == 18
+    assert not misread("own_data", source, {"kind": "own_data", **options})
+
+
+def test_the_key_of_a_folder_changes_although_an_earlier_release_cached_its_answer(tmp_path, monkeypatch):
+    monkeypatch.setattr(legacy_keys, "CACHE", tmp_path / "cache")
+    folder = parquet_folder(tmp_path / "hub", {"train.parquet": TABLE[:50], "test.parquet": TABLE[50:]})
+    source = SimpleNamespace(name="own_data", local=folder, identity="digest", is_official_copy=False)
+    with monkeypatch.context() as earlier:
+        earlier.setattr(misread_images, "misread", lambda *_: False)
+        assert not legacy_keys._cached_answer(source, "dataset", {"kind": "own_data"})
+    assert legacy_keys.was_misread(source, "dataset", {"kind": "own_data"})
+
+
 def test_a_file_that_belongs_to_no_split_is_refused(tmp_path):
     source = parquet_folder(tmp_path / "hub", {"data.parquet": TABLE[:50], "test.parquet": TABLE[50:]})
-    assert_refused(source, "test.parquet is named after", "data.parquet after none")
+    assert_refused(source, "test.parquet is named after", "data.parquet is not")
 
 
 def test_validation_files_replace_test_files_with_unknown_labels(tmp_path):
@@ -80,6 +108,14 @@ def test_a_split_that_is_not_read_gets_a_warning(tmp_path):
         file.parent.mkdir(parents=True, exist_ok=True)
         Image.new("L", (4, 4), 10 * number).save(file)
     assert "test_14.png state a split" in warnings_of(tmp_path / "images", "own_images")[0]
+
+
+def test_a_flag_for_the_split_and_a_label_for_unknown_get_warnings(tmp_path):
+    rows = np.arange(90)
+    flag, unknown = warnings_of(written(tmp_path / "t.csv", TABLE.assign(is_test=rows >= 60, label=rows % 4 - 1)))
+    assert "'is_test' seems to state a split" in flag
+    assert "the label -1 is read as a class" in unknown
+    assert not warnings_of(written(tmp_path / "t.csv", TABLE.assign(label=rows % 3 - 1)))
 
 
 def leaf(x):

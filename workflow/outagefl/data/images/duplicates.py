@@ -20,11 +20,13 @@ class Duplicates:
         leaked: Test images that are also training images.
         repeated: Images that occur more than once within the training part or within the test part.
         conflicting: Identical images with different labels.
+        conflicting_share: Their share of all images.
     """
 
     leaked: str
     repeated: str
     conflicting: str
+    conflicting_share: float = 0.0
 
     @classmethod
     def of(cls, train: Split, test: Split, noun: str = "image") -> "Duplicates":
@@ -41,6 +43,7 @@ class Duplicates:
             f"{leaked:,} of {len(first_in_test):,} test {noun}s also among the training {noun}s" if leaked else "",
             f"{format_count(repeated, noun)} repeated within a part" if repeated else "",
             f"{format_count(conflicting, noun)} under two or more labels" if conflicting else "",
+            conflicting / len(first),
         )
 
     @property

@@ -16,6 +16,7 @@ from outagefl.data.notes import NoteKind, format_names
 from outagefl.data.samples import target_summary
 
 FEW = 5  # a class with fewer training images gets a warning
+MISLABELLED = 0.001  # a smaller share of images under several labels is normal; CIFAR-100 has some
 FAINT = 0.25 / 255  # a channel with a smaller standard deviation is nearly constant
 LARGE = 512 * 512  # images with more pixels make training slow
 LEVELS = 16  # after scaling, the pixels should spread over at least this many of the 256 levels
@@ -33,7 +34,9 @@ def summarise(folder: Path) -> InputSummary:
     stored = [note for note in data.notes if note.kind is not NoteKind.DUPLICATES]
     losses = [note.text for note in stored if note.kind is NoteKind.DATA_LOSS]
     notes = [*(note.text for note in stored if note.kind is not NoteKind.DATA_LOSS), duplicates.repeated]
-    warnings = [duplicates.leaked, duplicates.conflicting, *losses, *class_warnings(data), *_pixel_warnings(data)]
+    warnings = [duplicates.leaked]
+    (warnings if duplicates.conflicting_share > MISLABELLED else notes).append(duplicates.conflicting)
+    warnings += [*losses, *class_warnings(data), *_pixel_warnings(data)]
     warnings += [*_scaling_warnings(data), *_distribution_warnings(data)]
     return InputSummary(_summary(data), tuple(filter(None, notes)), tuple(filter(None, warnings)))
 
@@ -73,6 +76,8 @@ def class_warnings(data: image_data.ImageData) -> Iterator[str]:
     for fault, concerned in faults.items():
         if concerned.any():
             yield f"classes with {fault}: {format_names(list(compress(data.classes, concerned)))}"
+    if {"-1", "0", "1", "2"} <= set(data.classes) and "-2" not in data.classes:  # -1, 0 and 1 alone are a usual scale
+        yield f"the label -1 is read as a class; if it marks {data.noun}s without a label, remove them"
     spellings = Counter(map(normalise_name, data.classes))
     # Single letters are exempt, because A and a are different classes of handwriting.
     alike = [name for name in data.classes if spellings[normalise_name(name)] > 1 and len(name) > 1]

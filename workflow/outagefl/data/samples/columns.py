@@ -188,9 +188,14 @@ class Columns:
     def _use_file_names(self, folder: Path) -> None:
         """Take the split of a folder of Parquet files from their paths, unless a column states it."""
         files = parquet_folder.files(folder)
-        splits = list(map(stated_split.split_of, files))
-        if len(set(splits)) > 1 and "split" not in self.roles:
-            stated_split.require_complete(folder, files)
+        splits = stated_split.of_parquet_files(files, self._options.gives_role_to("folder"))
+        if any(splits) and "split" not in self.roles:
+            if not all(splits):
+                named, unnamed = (files[splits.index(split)] for split in (max(splits), ""))
+                raise DataError(
+                    f"{folder}: {named} is named after a split, but {unnamed} is not; expected train, test or "
+                    "validation in the names of all files or of none"
+                )
             sizes = [parquet.read_metadata(folder / name).num_rows for name in files]
             self._stated_parts = np.repeat(list(map(PARTS.index, splits)), sizes)[self.table.rows.number]
             self.notes.append(Note(NoteKind.INFO, "the split is taken from the names of the files"))

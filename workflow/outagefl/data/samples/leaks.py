@@ -1,7 +1,10 @@
 """Finds features that alone give away the target, by their values in a bounded sample of the training rows.
 
-There are two signs. Rows that are neighbours in the feature have the same target, as with a timestamp in a table that
-is sorted by class. Or the feature follows from the target, as a one-hot code of the label or a price band does.
+There are three signs:
+
+- Rows that are neighbours in the feature have the same target, as with a timestamp in a table that is sorted by class.
+- Rows with the same value have the same target, as with the number of a patient who has one diagnosis.
+- The feature follows from the target, as a one-hot code of the label or a price band does.
 """
 
 from collections.abc import Iterator
@@ -26,6 +29,7 @@ EVIDENCE = 12  # a pattern among fewer rows may be chance
 # Fisher's irises leaves more. A feature that grows from row to row is a clock or a counter, so it needs less proof.
 MIXED, MIXED_IF_GROWING = 0.05, 0.3
 UNEXPLAINED = 1e-4  # likewise for the variance of a numeric target's ranks
+TIED = 0.75  # a feature whose values recur in this share of the rows sorts them into groups
 
 
 def warnings(data: ImageData) -> Iterator[str]:
@@ -39,20 +43,21 @@ def warnings(data: ImageData) -> Iterator[str]:
     x, y = x[shuffled], y[shuffled]
     is_distinct = first_equal(x) == np.arange(len(x))  # copies of a row are neighbours in every feature
     order = np.argsort(x[is_distinct].T, axis=1)
-    if data.targets == "classes":
-        mixed = np.where(is_growing, MIXED_IF_GROWING, MIXED)
-        found = {"the label": _separates_classes(y[is_distinct], order, mixed) | _follows_from(x, y, is_class=True)}
-    else:
-        found = {
-            f"the target {name!r}": _orders_numbers(target[is_distinct], order) | _follows_from(x, target)
-            for name, target in zip(data.classes[:MOST_TARGETS], y.T, strict=False)
-        }
-    for target, is_leak in found.items():
+    is_tie = np.diff(np.take_along_axis(x[is_distinct].T, order, axis=1), axis=1) == 0
+    has_classes = data.targets == "classes"
+    titles = ["the label"] if has_classes else [f"the target {name!r}" for name in data.classes[:MOST_TARGETS]]
+    for title, target in zip(titles, y.reshape(len(y), -1).T, strict=False):
+        distinct = target[is_distinct]
+        is_leak = _determines(distinct, order, is_tie) | _follows_from(x, target, has_classes)
+        if has_classes:
+            is_leak |= _separates_classes(distinct, order, np.where(is_growing, MIXED_IF_GROWING, MIXED))
+        else:
+            is_leak |= _orders_numbers(distinct, order)
         if is_leak.any():
             names = [_name(data, feature) for feature in np.flatnonzero(is_leak).tolist()]
             cure = "list it in dataset.ignore_columns" if data.features else "remove it from the samples"
             yield (
-                f"features that alone give away {target}: {format_names(names)}; if one is derived from {target}, or "
+                f"features that alone give away {title}: {format_names(names)}; if one is derived from {title}, or "
                 f"is a time or an identifier, {cure}"
             )
 
@@ -90,7 +95,18 @@ def _orders_numbers(target: NDArray[Any], order: NDArray[np.intp]) -> Mask:
     return np.asarray((jumps <= UNEXPLAINED * by_chance) & _varies(target))
 
 
-def _follows_from(x: NDArray[Any], target: NDArray[Any], is_class: bool = False) -> Mask:
+def _determines(target: NDArray[Any], order: NDArray[np.intp], is_tie: Mask) -> Mask:
+    """Return for each feature whether it sorts the rows into groups, within each of which the target is constant."""
+    ordered = target[order][:, 1:]
+    is_pure = ~(is_tie & (ordered != target[order][:, :-1])).any(axis=1)
+    found = is_pure & (np.count_nonzero(is_tie, axis=1) >= TIED * len(target))
+    for feature in np.flatnonzero(found):  # one large group of the usual target proves nothing
+        tied = ordered[feature, is_tie[feature]]
+        found[feature] = len(tied) - np.unique(tied, return_counts=True)[1].max() >= 2 * EVIDENCE
+    return np.asarray(found)
+
+
+def _follows_from(x: NDArray[Any], target: NDArray[Any], is_class: bool) -> Mask:
     """Return for each feature whether it is constant within each class, or else only rises or falls with the target."""
     order = np.argsort(target)
     before, after = x[order[:-1]], x[order[1:]]

@@ -62,6 +62,10 @@ class Options:
             if is_set and name not in (*applicable, "test_share", "targets"):
                 raise DataError(f"{source}: dataset.{name}: {value!r} does not apply to {content}; remove the option")
 
+    def gives_role_to(self, column: str) -> bool:
+        """Return whether an option names a column as the label or the user."""
+        return column in (*self.label_columns, self.user_column)
+
     @property
     def label_columns(self) -> list[str]:
         """The names in ``label_column``, which may be one name or a list."""

@@ -11,6 +11,7 @@ from outagefl.data.holdout import held_out
 from outagefl.data.image_data import Images, Split, Writers
 from outagefl.data.images.duplicates import first_equal
 from outagefl.data.notes import Note, NoteKind, joined
+from outagefl.data.samples import stated_split
 from outagefl.data.samples.characters import PADDING, tokenise
 from outagefl.data.samples.options import Options
 from outagefl.data.samples.samples import TEST, TRAIN, VALIDATION, Samples, numbered
@@ -109,6 +110,7 @@ def _split(
         if share:
             notes.append(Note(NoteKind.INFO, "dataset.test_share has no effect, since there is a test part"))
         return in_train, in_test
+    notes += stated_split.notes_on_flags(samples.features)
     share = share or TEST_SHARE
     group, groups = ("class", labels) if users is None else ("user", users)
     drawn_from = "the samples" if groups is None else f"each {group}"

@@ -3,11 +3,9 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterable
-from pathlib import Path
 
 from outagefl.data.images.folder_layout import ROLES
 from outagefl.data.notes import Note, NoteKind, format_names
-from outagefl.errors import DataError
 
 
 def split_of(name: str) -> str:
@@ -27,15 +25,15 @@ def by_split(names: Iterable[str]) -> dict[str, list[str]]:
     return dict(groups)
 
 
-def require_complete(source: Path, names: Iterable[str]) -> None:
-    """Raise DataError if some of the files are named after a split and others are not."""
-    groups = by_split(names)
-    if (unnamed := groups.pop("", [])) and groups:
-        split, (example, *_) = min(groups.items())
-        raise DataError(
-            f"{source}: {example} is named after the split {split}, but {format_names(unnamed, 3)} after none; "
-            "expected train, test or validation in the names of all files or of none, so rename or remove some"
-        )
+def of_parquet_files(names: Iterable[str], folders_have_role: bool) -> list[str]:
+    """Return the split that each path states, or only empty strings if they do not state a training or test part.
+
+    A user or a class may be called ``dev`` or ``train``. Folders such as ``label=train`` therefore do not count, and
+    neither do other folders if their names have a role as the column ``folder``.
+    """
+    paths = (name.split("/")[-1:] if folders_have_role else name.split("/") for name in names)
+    splits = [split_of("/".join(step for step in path if "=" not in step)) for path in paths]
+    return splits if len(set(splits)) > 1 and {"train", "test"}.intersection(splits) else [""] * len(splits)
 
 
 def examples(names: Iterable[str]) -> str:
@@ -50,6 +48,13 @@ def notes_if_lost(names: Iterable[str], cure: str) -> list[Note]:
     found = examples(names)
     text = f"names such as {found} state a split, but the test part is drawn at random. To keep the split, {cure}"
     return [Note(NoteKind.DATA_LOSS, text)] if found else []
+
+
+def notes_on_flags(features: Iterable[str]) -> list[Note]:
+    """Return a warning for each feature such as ``is_test``, for a source that is read without a split."""
+    flags = [name for name in features if re.fullmatch(rf"split|is[_ ]?({'|'.join(ROLES)})", name.lower())]
+    cure = "write train or test in each row, and name it as dataset.split_column"
+    return [Note(NoteKind.DATA_LOSS, f"the feature {name!r} seems to state a split. If so, {cure}") for name in flags]
 
 
 def notes_on_column(name: str, values: Iterable[object]) -> list[Note]:
