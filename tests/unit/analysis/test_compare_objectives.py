@@ -8,7 +8,7 @@ from torch.nn.functional import huber_loss
 
 import outagefl
 from outagefl.api import Metric, Objective
-from outagefl.errors import ConfigError
+from outagefl.errors import ConfigError, TrainingError
 
 X = torch.randn(200, 3, generator=torch.Generator().manual_seed(0))
 Y = X @ torch.tensor([1.0, -2.0, 0.5])
@@ -47,3 +47,51 @@ def test_the_recorded_metrics_are_those_of_the_given_functions(objective):
 def test_other_objects_are_refused(objective, message):
     with pytest.raises(ConfigError, match=f"objective: .*{message}"):
         outagefl.compare(objective=objective, **SETTING)
+
+
+def test_a_loss_that_broadcasts_is_refused():
+    def squares(predictions, targets):
+        return (predictions.squeeze(-1) - targets) ** 2
+
+    with pytest.raises(TrainingError, match=r"loss returns shape \(3, 3\) .* every output with every target"):
+        outagefl.compare(model=nn.Linear(3, 1), dataset=(X, Y), objective=squares, **SETTING)
+
+
+def test_whole_numbers_under_a_loss_for_numbers_are_named_as_the_cause():
+    with pytest.raises(TrainingError, match="whole numbers are read as classes, so give other targets as floats"):
+        outagefl.compare(model=nn.Linear(3, 1), dataset=(X, 5 + (Y > 0).long()), objective=nn.L1Loss(), **SETTING)
+
+
+class Recurrent(nn.Module):
+    def __init__(self, bidirectional):
+        super().__init__()
+        self.embedding, self.head = nn.Embedding(6, 4), nn.LazyLinear(6)
+        self.gru = nn.GRU(4, 4, batch_first=True, bidirectional=bidirectional)
+
+    def forward(self, tokens):
+        return self.head(self.gru(self.embedding(tokens))[0])
+
+
+@pytest.mark.parametrize("bidirectional", [False, True])
+def test_a_network_that_sees_the_next_tokens_gets_a_warning(bidirectional, recwarn):
+    rows = [
+        row[: 8 + number % 3] for number, row in enumerate(np.random.default_rng(0).integers(6, size=(60, 10)).tolist())
+    ]
+    outagefl.compare(model=Recurrent(bidirectional), dataset=rows, objective="next_token", **SETTING)
+    assert any("sees what it predicts" in str(each.message) for each in recwarn) == bidirectional
+
+
+@pytest.mark.slow
+def test_a_dataset_dict_keeps_its_split():
+    datasets = pytest.importorskip("datasets")
+    parts = {"train": slice(150), "test": slice(150, None)}
+    given = datasets.DatasetDict(
+        {
+            name: datasets.Dataset.from_dict({"x": X[rows].tolist(), "label": Y[rows].tolist()})
+            for name, rows in parts.items()
+        }
+    )
+    result = outagefl.compare(
+        model=nn.Linear(3, 1), dataset=given, objective="regression", keep="predictions", **SETTING
+    )
+    np.testing.assert_array_equal(result.predictions["fedavg_active", 100]["target"][:, 0], Y[150:])

@@ -92,6 +92,7 @@ class Images:
         vocabulary: For sequences of tokens, the number of different tokens, which count from 0.
         features: The name of each feature, if the samples are rows of a table. Warnings use these names.
         options: The ``kind`` of the data set, and the options that state what its reader inferred.
+        scaling: The mean and the standard deviation with which the reader has standardised the features, if it has.
     """
 
     name: str
@@ -103,6 +104,7 @@ class Images:
     vocabulary: int = 0
     features: Sequence[str] = ()
     options: Mapping[str, Any] = field(default_factory=dict)
+    scaling: tuple[NDArray[Any], NDArray[Any]] | None = None
 
     @property
     def notes(self) -> tuple[Note, ...]:
@@ -291,6 +293,8 @@ def save(folder: Path, images: Images) -> None:
         info["vocabulary"] = images.vocabulary
     if images.train[0].shape[1:] == (len(images.features),):  # a plug-in may have changed the columns since
         info["features"] = list(images.features)
+    if images.scaling:  # a kept model needs them for new samples
+        info["feature_mean"], info["feature_std"] = (each.tolist() for each in images.scaling)
     if images.options:
         info["options"] = dict(images.options)
     if images.writers:

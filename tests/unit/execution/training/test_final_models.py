@@ -5,12 +5,14 @@ import pickle
 from importlib.metadata import version
 
 import numpy as np
+import pandas as pd
 import pytest
 import torch
 from torch import nn
 
 import outagefl
 from outagefl import plugins
+from outagefl.data import image_data
 from outagefl.errors import ConfigError
 from outagefl.execution.cache import retrain_reasons
 from outagefl.execution.cache.plan import Plan
@@ -109,3 +111,15 @@ def test_a_run_records_the_libraries_that_its_network_imports(tmp_path, monkeypa
     packages = json.loads((tmp_path / next(iter(runs)) / "run.json").read_text(encoding="utf-8"))["packages"]
     assert (packages["PyYAML"], packages["Jinja2"]) == (version("PyYAML"), version("Jinja2"))
     assert "torch" in packages
+
+
+def test_a_prepared_table_states_how_new_rows_are_standardised(tmp_path):
+    table = pd.DataFrame(X.numpy() * 50 + 7, columns=["a", "b", "c"]).assign(
+        label=Y.numpy(), part=["train"] * 210 + ["test"] * 90
+    )
+    table.to_csv(tmp_path / "table.csv", index=False)
+    settings = {"dataset": {"kind": "own_data", "split_column": "part"}}
+    image_data.create(settings, {"source": tmp_path / "table.csv"}, tmp_path / "prepared")
+    info = json.loads((tmp_path / "prepared/info.json").read_text(encoding="utf-8"))
+    prepared = (table[info["features"]][210:] - info["feature_mean"]) / info["feature_std"]
+    np.testing.assert_allclose(prepared, np.load(tmp_path / "prepared/x_test.npy"), atol=1e-5)

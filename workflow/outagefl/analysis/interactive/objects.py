@@ -77,7 +77,7 @@ class GivenObjects:
             functions["objective"] = given_objective
         if not isinstance(model, str | Mapping | None):
             functions["model"] = _builder(model)
-        if not isinstance(dataset, str | Mapping | None):
+        if is_hugging_face(dataset) or not isinstance(dataset, str | Mapping | None):  # a DatasetDict is a mapping
             declared = own.targets if "objective" in functions else _targets_of(objective, study or {})
             expected = declared or _evident_targets(dataset)
             images = _as_images(dataset, expected)
@@ -245,6 +245,8 @@ def _as_images(dataset: Any, targets: Targets) -> Images:
         return from_hugging_face(*dataset, targets=targets)
     if targets == "tokens" and isinstance(dataset, np.ndarray | Tensor):
         dataset = (dataset, None)
+    if targets == "tokens" and isinstance(dataset, list) and all(isinstance(row, list) for row in dataset):
+        return from_torch([(row, None) for row in dataset], targets=targets)
     if _is_part(dataset, targets):
         return from_torch(_items(dataset), targets=targets)
     is_sequence = isinstance(dataset, tuple | list)

@@ -42,13 +42,15 @@ def prepare(source: Path | str, samples: Samples, options: Options) -> Images:
         )
     x_train, x_test = (samples.values[mask] for mask in masks)
     vocabulary, padding = samples.vocabulary, options.padding
+    scaling = None
     if x_train.dtype == object:
         x_train, x_test, vocabulary, on_texts = tokenise(x_train.tolist(), x_test.tolist(), options.length, source)
         notes += on_texts
         padding = PADDING
     elif x_train.dtype.kind == "f":
         if samples.standardise if options.standardise is None else options.standardise:
-            x_train, x_test = _standardised(x_train, x_test)
+            mean, std = scaling = _scaling(x_train)
+            x_train, x_test = (x_train - mean) / std, (x_test - mean) / std
             notes.append(Note(NoteKind.INFO, "features standardised by the training part (dataset.standardise)"))
         x_train, x_test = (np.ascontiguousarray(x, dtype=np.float32) for x in (x_train, x_test))
     if options.targets == "tokens" and not vocabulary:
@@ -73,7 +75,7 @@ def prepare(source: Path | str, samples: Samples, options: Options) -> Images:
     account.skip("without a target that are left out", without_target)
     account.use("training and test samples", sum(len(x) for x, _ in parts))
     note = joined(dict.fromkeys(notes + audit([account])))
-    return Images(NAME, classes, parts[0], parts[1], note, writers, vocabulary, samples.features)
+    return Images(NAME, classes, parts[0], parts[1], note, writers, vocabulary, samples.features, scaling=scaling)
 
 
 def options_taken(samples: Samples, options: Options, prepared: Images) -> dict[str, Any]:
@@ -126,8 +128,8 @@ def _split(
     return ~in_test, in_test
 
 
-def _standardised(train: NDArray[Any], test: NDArray[Any]) -> tuple[NDArray[Any], NDArray[Any]]:
-    """Give every position of a sample the mean 0 and the standard deviation 1 in the training part.
+def _scaling(train: NDArray[Any]) -> tuple[NDArray[Any], NDArray[Any]]:
+    """Return the mean and the standard deviation of every position of a sample in the training part.
 
     A constant feature is only centred. It is recognised by its range, because its computed standard deviation can be
     a rounding error instead of 0.
@@ -137,4 +139,4 @@ def _standardised(train: NDArray[Any], test: NDArray[Any]) -> tuple[NDArray[Any]
     is_constant = (train.min(axis=0) == train.max(axis=0)) | (std == 0)
     mean[is_constant] = train[0][is_constant]
     std[is_constant] = 1
-    return (train - mean) / std, (test - mean) / std
+    return mean, std

@@ -18,7 +18,10 @@ TRAIN, TEST, VALIDATION = range(len(PARTS))
 MOST_CLASSES = 10_000
 MANY_CLASSES = 50  # more classes than this need two samples each on average, or else the labels are not classes
 LARGEST_FLOAT = float(np.finfo(np.float32).max)
-FOR_NUMBERS = "to predict numbers, set objective: {kind: regression}"
+FOR_NUMBERS = (
+    "to predict numbers, set objective: {kind: regression} (with your own objective or `check --data`, set the data "
+    "set's option targets to numbers)"
+)
 ADVICE = "use fewer or smaller samples"
 
 

@@ -124,10 +124,11 @@ class LocalTrainer:
         if converted := other_type(module):
             self.warnings.append(f"the network has parameters of type {converted}; it is trained in float32")
         found = first_outputs(module, samples.clone(), torch_seed(self.seed, "init", 1))
-        objective_check.check_label_numbers(data, found)
+        if objective.targets == "classes":
+            objective_check.check_label_numbers(data, found)
         given = describe_batch(samples)
         outputs = objective_check.checked_outputs(objective.targets, len(data.classes), found, targets, given)
-        self.warnings += warnings_about(module, objective, samples, outputs, len(data.classes))
+        self.warnings += warnings_about(module, objective, samples, targets, outputs, len(data.classes))
         if objective == BY_ACCURACY:
             return [1 / len(data.classes), math.log(len(data.classes))]
         objective_check.check_functions(objective, data, outputs, targets)

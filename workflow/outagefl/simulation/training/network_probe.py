@@ -11,15 +11,16 @@ from torch.nn.parameter import is_lazy
 
 from outagefl.data.global_random import seeded
 from outagefl.data.notes import format_names
+from outagefl.data.targets import NO_TARGET
 from outagefl.errors import NetworkError
 from outagefl.simulation.objective import Objective
-from outagefl.simulation.training.network import is_unmodified, logits_of
+from outagefl.simulation.training.network import first_outputs, is_unmodified, logits_of
 
 PACKAGED = (str(Path(nn.__file__).parent), str(Path(__file__).parents[1]))  # the folders of layers that need no trial
 
 
 def warnings_about(
-    module: nn.Module, objective: Objective, samples: Tensor, outputs: Tensor, classes: int
+    module: nn.Module, objective: Objective, samples: Tensor, targets: Tensor, outputs: Tensor, classes: int
 ) -> list[str]:
     """Return a phrase for each suspicious property of a network. The network stays unchanged.
 
@@ -27,8 +28,9 @@ def warnings_about(
         module: The network, which has passed ``objective_check.checked_outputs``.
         objective: The run's objective.
         samples: A batch of training samples.
+        targets: Their targets.
         outputs: The network's outputs for them in evaluation mode.
-        classes: The number of classes.
+        classes: The number of classes or tokens.
 
     Raises:
         NetworkError: The network returns a tuple, and its logits are not the first entry.
@@ -38,6 +40,8 @@ def warnings_about(
         warnings.append(f"the network has {outputs.shape[1]:,} outputs, but the data have only {classes:,} classes")
     if objective.targets in ("classes", "tokens") and _are_probabilities(outputs):
         warnings.append("the network returns probabilities, but the loss takes logits, so remove its last softmax")
+    if objective.targets == "tokens" and _sees_its_targets(module, samples, targets, outputs):
+        warnings.append("the network's output depends on later tokens, so it sees what it predicts; make it causal")
     if not all(map(_is_packaged, module.modules())):
         warnings += _in_training(module, samples, classes if objective.targets == "classes" else None)
     return warnings
@@ -45,6 +49,15 @@ def warnings_about(
 
 def _are_probabilities(outputs: Tensor) -> bool:
     return outputs.shape[-1] > 1 and bool(outputs.min() >= 0) and bool((outputs.sum(dim=-1) - 1).abs().max() < 1e-3)
+
+
+def _sees_its_targets(module: nn.Module, samples: Tensor, targets: Tensor, outputs: Tensor) -> bool:
+    """Return whether the targets are the next inputs, and changing these changes the output at the first position."""
+    has_target = targets[:, :-1] != NO_TARGET
+    if not has_target.any() or (targets[:, :-1] != samples[:, 1:])[has_target].any():
+        return False
+    changed = torch.cat([samples[:, :1], samples[:, 1:].roll((1, 1), dims=(0, 1))], dim=1)
+    return not torch.allclose(first_outputs(module, changed, 0)[:, 0].float(), outputs[:, 0], rtol=1e-3, atol=1e-4)
 
 
 def _is_packaged(layer: nn.Module) -> bool:

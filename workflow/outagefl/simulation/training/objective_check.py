@@ -13,7 +13,7 @@ from torch import Tensor
 from outagefl.data.image_data import ImageData
 from outagefl.data.targets import Targets
 from outagefl.errors import ConfigError, NetworkError, OutageflError
-from outagefl.simulation.objective import LOSS, Objective
+from outagefl.simulation.objective import LOSS, Function, Objective
 from outagefl.simulation.training import scoring
 
 SUITED = {"classes": "classification", "numbers": "regression", "tokens": "next_token"}  # objectives by their targets
@@ -30,7 +30,7 @@ def check_targets(objective: Objective, data: ImageData) -> None:
 
 def check_label_numbers(data: ImageData, found: Any) -> None:
     """Raise NetworkError if a network has an output for each label that occurs, but the labels begin above 0."""
-    if data.targets != "classes" or not isinstance(found, Tensor) or found.ndim != 2:
+    if not isinstance(found, Tensor) or found.ndim != 2:
         return
     if found.shape[1] < len(data.classes) and (first := int(min(data.y_train.min(), data.y_test.min()))):
         raise NetworkError(
@@ -76,7 +76,7 @@ def check_functions(objective: Objective, data: ImageData, outputs: Tensor, targ
         values = objective.loss(outputs, targets)
         if not isinstance(values, Tensor) or not values.requires_grad:
             raise ConfigError("objective: the loss has no gradient; expected a tensor that PyTorch can differentiate")
-        _check_values(LOSS, values, targets)
+        _check_values(LOSS, objective.loss, outputs, targets)
         loss = scoring.batch_loss(objective, outputs, targets)
         (gradient,) = torch.autograd.grad(loss, outputs)
     if not (loss.isfinite() and gradient.isfinite().all()):
@@ -89,7 +89,7 @@ def check_functions(objective: Objective, data: ImageData, outputs: Tensor, targ
         batch = scoring.guesses(data, outputs.shape[1:]) if metric.needs_all else (outputs.detach(), targets)
         with _blamed(name, *batch):
             if not metric.needs_all:
-                _check_values(name, torch.as_tensor(metric.function(*batch)), targets)
+                _check_values(name, metric.function, *batch)
             scoring.measured(replace(objective, metrics={name: metric}, score=name), [batch], strict=True)
 
 
@@ -111,11 +111,17 @@ def guessed_values(objective: Objective, data: ImageData, shape: torch.Size) -> 
     return values
 
 
-def _check_values(name: str, values: Tensor, targets: Tensor) -> None:
+def _check_values(name: str, function: Function, outputs: Tensor, targets: Tensor) -> None:
+    values, of_fewer = (torch.as_tensor(function(outputs[first:], targets[first:])) for first in (0, 1))
     if values.ndim and len(values) != len(targets):
         raise ConfigError(
             f"objective: {name} returns shape {tuple(values.shape)} for {len(targets)} samples; expected values for "
             f"each sample, ({len(targets)}, …), or their mean"
+        )
+    if values.shape[1:] != of_fewer.shape[1:]:
+        raise ConfigError(
+            f"objective: {name} returns shape {tuple(values.shape)} for outputs {tuple(outputs.shape)} and targets "
+            f"{tuple(targets.shape)}, so it combines every output with every target; expected values for each sample"
         )
 
 
@@ -129,9 +135,11 @@ def _blamed(name: str, outputs: Tensor, targets: Tensor) -> Iterator[None]:
     except (OutageflError, torch.OutOfMemoryError):
         raise
     except Exception as error:
+        are_labels = targets.ndim == 1 and not targets.is_floating_point()
+        advice = " (whole numbers are read as classes, so give other targets as floats)" if are_labels else ""
         raise ConfigError(
             f"objective: {name} cannot take outputs of shape {tuple(outputs.shape)} and "
-            f"{str(targets.dtype).removeprefix('torch.')} targets of shape {tuple(targets.shape)}: "
+            f"{str(targets.dtype).removeprefix('torch.')} targets of shape {tuple(targets.shape)}{advice}: "
             f"{type(error).__name__}: {' '.join(str(error).split())}"
         ) from error
 
