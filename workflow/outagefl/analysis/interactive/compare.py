@@ -166,8 +166,6 @@ def compare(
         if "tune" in experiment and not score.is_percent and not has_margin(content, TRIAL):  # else there is no verdict
             raise ConfigError(missing_margin(MARGIN, score))
         index = _train(members, plan, Path(folder), trace, given, cores)
-        for line in warning_lines(plan, Path(folder)):
-            warnings.warn(line.removeprefix("warning: "), stacklevel=2)
         with use_styles(styles_of([settings.content])):
             return with_kept_files(_results(index, Path(folder), analysis), index, Path(folder))
 
@@ -227,21 +225,29 @@ def _train(
     given: GivenObjects,
     cores: int,
 ) -> pd.DataFrame:
-    """Train the runs in the folder ``root`` and return their index."""
+    """Train the runs in the folder ``root`` and return their index. Warnings about data precede the training."""
     index = pd.DataFrame(
         {**run.factors, "method": run.method, "seed": run.seed, "run": plan.add_run(run.spec)} for run in members
     )
     index["experiment"] = describe_runs(run.spec for run in members)  # the heading of table and figures
     if needed := [name for name, source in plan.sources.items() if not source.bundled and not source.local]:
         raise ConfigError(f"{needed[0]}: only the workflow downloads data; expected what needs no download")
-    files = {"trace": Path(trace)} if trace else {}
+    make_inputs(replace(plan, choices={}, searches={}), root, "cpu", {"trace": Path(trace)} if trace else {})
+    of_inputs = warning_lines(plan, root)
+    _warn(of_inputs)
     if cores == 1 or resolve("auto").type != "cpu":  # a GPU trains the runs together, in batches
-        make_inputs(plan, root, "auto", files)
+        make_inputs(replace(plan, inputs={}), root, "auto", {})  # what is left is the tuning
         train_missing(plan.runs, root, "auto")
     else:
-        make_inputs(replace(plan, choices={}, searches={}), root, "cpu", files)
         train_plan(plan, root, cores, given.without_data().registered)
+    _warn([line for line in warning_lines(plan, root) if line not in of_inputs])
     return index.assign(checksum=[checksum(root / run / "metrics.parquet") for run in index["run"]])
+
+
+def _warn(lines: Sequence[str]) -> None:
+    """Issue warnings at the place where the user has called ``compare``."""
+    for line in lines:
+        warnings.warn(line.removeprefix("warning: "), stacklevel=4)
 
 
 def _results(index: pd.DataFrame, root: Path, analysis: ExperimentAnalysis) -> CompareResult:

@@ -1,7 +1,6 @@
 """Turn the Python objects that ``compare`` takes, such as rules, a model and a data set, into components of a run."""
 
 import inspect
-import warnings
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from copy import deepcopy
@@ -18,9 +17,7 @@ from torch.utils.data import Dataset, IterableDataset
 from outagefl import components
 from outagefl.analysis.interactive.own_objective import as_objective
 from outagefl.data.image_data import Images, SampleShape
-from outagefl.data.notes import NoteKind
 from outagefl.data.samples.hugging_face import from_hugging_face, is_hugging_face
-from outagefl.data.samples.target_summary import doubts_about_classes
 from outagefl.data.samples.torch_dataset import from_torch
 from outagefl.data.targets import Targets
 from outagefl.errors import ConfigError, DataError
@@ -81,7 +78,6 @@ class GivenObjects:
             declared = own.targets if "objective" in functions else _targets_of(objective, study or {})
             expected = declared or _evident_targets(dataset)
             images = _as_images(dataset, expected)
-            _warn_of_doubts(images)
 
             def given_data(_source: None, *, targets: Targets = expected) -> Images:
                 return images if targets == expected else _as_images(dataset, targets)
@@ -224,16 +220,6 @@ def _evident_targets(dataset: Any) -> Targets:
             value = label.numpy(force=True) if isinstance(label, Tensor) else np.asarray(label)
             return "numbers" if value.dtype.kind == "f" else "tokens" if value.size > 1 else "classes"
     return "classes"
-
-
-def _warn_of_doubts(images: Images) -> None:
-    """Warn before training. The summary of the data repeats these words later, which Python then does not show."""
-    doubts = [note.text for note in images.notes if note.kind is NoteKind.DATA_LOSS]
-    labels = [images.train[1], images.test[1]]
-    if all(y.ndim == 1 and y.dtype == np.int64 and y.min(initial=0) >= 0 for y in labels):
-        doubts += doubts_about_classes(images.classes, np.concatenate(labels), images.vocabulary)
-    for doubt in doubts:
-        warnings.warn(f"given_data: {doubt}", stacklevel=4)
 
 
 def _as_images(dataset: Any, targets: Targets) -> Images:
