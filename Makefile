@@ -80,8 +80,7 @@ costs: $(VENV)/.ready ## measure how fast this machine trains at SCALE, for `est
 reproduce: $(VENV)/.ready ## run the studies at SCALE and write the report
 	@$(OUTAGEFL) reproduce $(call flag,--hours,$(HOURS)) $(LAUNCH)
 
-# An earlier name, which `make help` does not list because `outagefl report` does something else.
-report: $(VENV)/.ready
+report: $(VENV)/.ready ## an earlier name of `reproduce HOURS=0`; unlike `outagefl report`, it trains missing runs
 	@echo 'note: `make report` trains missing runs, as `make reproduce HOURS=0` does. `outagefl report` rebuilds a report without training.' >&2
 	@$(OUTAGEFL) reproduce --hours 0 $(LAUNCH)
 

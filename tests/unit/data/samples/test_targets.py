@@ -1,6 +1,7 @@
 """Numbers and tokens as targets: from tables, arrays and Python objects to a prepared data set."""
 
 import json
+import re
 import warnings
 
 import numpy as np
@@ -183,9 +184,9 @@ def test_whole_numbers_with_hundreds_of_values_are_taken_for_regression(tmp_path
     x, y = load_diabetes(return_X_y=True)
     prepared(saved(tmp_path, x=x, y=y))
     expected = r"214 different whole numbers from 25 to 346.* likely a regression task.*objective: \{kind: regression\}"
-    with pytest.warns(UserWarning, match=expected) as caught:
-        GivenObjects.of(None, (x, y), None)
-    assert summarise(tmp_path / "prepared").warnings[0] in str(caught[0].message)
+    assert re.search(expected, summarise(tmp_path / "prepared").warnings[0])
+    with warnings.catch_warnings(action="error", category=UserWarning), pytest.raises(UserWarning, match=expected):
+        outagefl.compare(dataset=(x, y), model=lambda *_: pytest.fail("the warning must precede the training"))
 
 
 @pytest.mark.parametrize(
