@@ -6,8 +6,10 @@ Exit status 1: time or memory grew faster than the input.
 
 import argparse
 import sys
+import time
 from importlib import import_module
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import numpy as np
 import pandas as pd
@@ -20,6 +22,7 @@ from outagefl.data.samples.summary import summarise
 from outagefl.simulation.scenario.partition import by_user
 
 FEATURES = 12
+TURNS = 3
 ROWS_PER_USER = 100
 OPTIONS = {"CSV": {}, "Parquet": {}, "texts": {"text_column": "text"}}
 
@@ -49,11 +52,34 @@ def measure(source: Path) -> Cost:
     return cost(work)
 
 
+def print_share_of_checks(rows: int) -> None:
+    """Print how much CPU time the summary, which looks for leaks and duplicates, adds to reading each source."""
+    import_module("outagefl.data.datasets.own_data")
+    with TemporaryDirectory() as scratch:
+        folder = Path(scratch)
+        write(folder, rows)
+        for name, options in OPTIONS.items():
+            shares = []
+            for _ in range(TURNS):
+                start = time.process_time()
+                image_data.create(
+                    {"dataset": {"kind": "own_data", **options}}, {"source": folder / name}, folder / "made"
+                )
+                read = time.process_time()
+                summarise(folder / "made")
+                shares.append((time.process_time() - read) / (read - start))
+            print(f"{name}, {rows:,} rows: the checks add {np.median(shares):.0%} to reading")
+
+
 def main() -> int:
     """Print the table and return the exit status."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rows", type=int, default=50_000, help="in the smaller input; default: %(default)s")
-    return compare(write, measure, list(OPTIONS), parser.parse_args().rows)
+    rows = parser.parse_args().rows
+    status = compare(write, measure, list(OPTIONS), rows)
+    for count in (rows, 10 * rows):
+        print_share_of_checks(count)
+    return status
 
 
 if __name__ == "__main__":

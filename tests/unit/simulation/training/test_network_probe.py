@@ -32,6 +32,8 @@ def warnings_about(network):
     ("network", "words"),
     [
         (nn.Sequential(nn.Linear(5, CLASSES), nn.Softmax(dim=1)), "returns probabilities"),
+        (nn.Sequential(nn.Linear(5, CLASSES), nn.Sigmoid()), "returns probabilities"),
+        (TwoHeads(lambda _, features, logits: logits.cumsum(dim=0)), "depends on the order of its batch"),
         (nn.Linear(5, 128), "has 128 outputs, but the data have only 3 classes"),
         (nn.Linear(5, CLASSES).double(), "type torch.float64"),
         (TwoHeads(lambda _, *both: both, CLASSES), "2 of 6 trainable parameters got no gradient"),

@@ -157,7 +157,8 @@ def check_claim(claim: Claim, study: Study, scales: Iterable[str], where: str) -
     for levels_of in (claim.required_levels, claim.restrictions):
         for factor, levels in levels_of.items():
             require_known(f"level of {factor}", levels, map(str, factors[factor]), where)
-    if not any(named_objectives(study.model_dump(exclude_unset=True))):  # otherwise the planned runs tell the objective
+    content = study.model_dump(exclude_unset=True, warnings=False)  # `as_model` leaves values of other types in it
+    if not any(named_objectives(content)):  # otherwise the planned runs tell the objective
         check_measure(claim, study.engine, BY_ACCURACY, where)
     null = 1 if claim.ratio else 0
     if claim.says == EFFECT and claim.published is not None and claim.published <= null:

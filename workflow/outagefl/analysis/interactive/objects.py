@@ -17,6 +17,7 @@ from torch.utils.data import Dataset, IterableDataset
 from outagefl import components
 from outagefl.analysis.interactive.own_objective import as_objective
 from outagefl.data.image_data import Images, SampleShape
+from outagefl.data.notes import format_names
 from outagefl.data.samples.hugging_face import from_hugging_face, is_hugging_face
 from outagefl.data.samples.torch_dataset import from_torch
 from outagefl.data.targets import Targets
@@ -237,11 +238,32 @@ def _as_images(dataset: Any, targets: Targets) -> Images:
         return from_torch(_items(dataset), targets=targets)
     is_sequence = isinstance(dataset, tuple | list)
     if is_sequence and len(dataset) == 2 and all(_is_part(each, targets) for each in dataset):
+        _require_same_columns(*dataset)
         return from_torch(*map(_items, dataset), targets=targets)
     found = f"an object of type {type(dataset).__name__}"
     if is_sequence and len(dataset) <= 4:
         found = f"({', '.join(type(each).__name__ for each in dataset)})"
     raise ConfigError(f"dataset: {found} (expected: {DATASETS})")
+
+
+def _require_same_columns(train: Any, test: Any) -> None:
+    """Raise DataError if two parts have frames whose columns differ, since columns are read by position."""
+    if isinstance(train, Dataset) or isinstance(test, Dataset):
+        return
+    for one, other in zip(train, test, strict=False):
+        if isinstance(one, pd.DataFrame) and isinstance(other, pd.DataFrame) and list(one) != list(other):
+            found, expected = (format_names([*map(str, frame)]) for frame in (other, one))
+            raise DataError(f"dataset: the test part has the columns {found}; expected those of training, {expected}")
+
+
+def _require_same_order(part: Sequence[Any]) -> None:
+    """Raise DataError for pandas objects that have the same rows in different orders, since rows pair by position."""
+    indexes = [each.index for each in part if isinstance(each, pd.DataFrame | pd.Series)]
+    if any(not index.equals(indexes[0]) and set(index) == set(indexes[0]) for index in indexes[1:]):
+        raise DataError(
+            "dataset: the pandas objects have the same index in different orders; expected one order, as with "
+            "y.loc[x.index], or arrays if rows pair by position"
+        )
 
 
 def _is_part(value: Any, targets: Targets) -> bool:
@@ -257,6 +279,7 @@ def _is_part(value: Any, targets: Targets) -> bool:
 def _items(part: Any) -> Any:
     if isinstance(part, Dataset):
         return part
+    _require_same_order(part)
     samples, *others = part
     if others[0] is None:
         others[0] = [None] * len(samples)

@@ -11,6 +11,9 @@ from numpy.typing import NDArray
 from outagefl.data.image_data import Split
 from outagefl.data.notes import Note, NoteKind, format_count
 
+COARSE = 0.02  # with this share of samples under several labels, the features do not tell samples apart
+MOST_BY_CHANCE = 1.5  # times the share of training samples that have a twin
+
 
 @dataclass(frozen=True)
 class Duplicates:
@@ -21,12 +24,15 @@ class Duplicates:
         repeated: Images that occur more than once within the training part or within the test part.
         conflicting: Identical images with different labels.
         conflicting_share: Their share of all images.
+        is_chance: Whether the test images only coincide with training images, as rows of few discrete features do.
+            Copies would agree in their labels, or be more frequent than repetitions within the training part.
     """
 
     leaked: str
     repeated: str
     conflicting: str
     conflicting_share: float = 0.0
+    is_chance: bool = False
 
     @classmethod
     def of(cls, train: Split, test: Split, noun: str = "image") -> "Duplicates":
@@ -39,11 +45,14 @@ class Duplicates:
             int(np.count_nonzero(np.bincount(part))) for part in (first_in_train, first_in_test)
         )
         conflicting = len(np.unique(first[(labels != labels[first]).reshape(len(first), -1).any(axis=1)]))
+        with_twin = np.mean(np.bincount(first_in_train)[first_in_train] > 1)
+        is_as_frequent = leaked <= MOST_BY_CHANCE * with_twin * len(first_in_test)
         return cls(
             f"{leaked:,} of {len(first_in_test):,} test {noun}s also among the training {noun}s" if leaked else "",
             f"{format_count(repeated, noun)} repeated within a part" if repeated else "",
             f"{format_count(conflicting, noun)} under two or more labels" if conflicting else "",
             conflicting / len(first),
+            bool(is_as_frequent and conflicting >= COARSE * len(first)),
         )
 
     @property

@@ -75,6 +75,7 @@ def _read_collection(source: Path, names: Sequence[str], options: Options) -> tu
         [(name, content)] = _contents(source, [_label_file(source, names, label_tables, options.label_file)])
         return labelled_images.read(source, pictures, name, content, options), [name, *pictures]
     if source.is_dir() and tables and all(name.endswith(".parquet") for name in tables):
+        hugging_face_files.require_same_classes(source, tables)
         if hugging_face_files.has_nested_samples(source / tables[0], options):
             return hugging_face_files.read_parquet(source, tables, options), tables
         return table.read(source, options), parquet_folder.files(source)

@@ -1,5 +1,6 @@
 """Finds Hugging Face data among a user's files: Parquet with images or lists, or what ``save_to_disk`` wrote."""
 
+import json
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
@@ -34,6 +35,28 @@ def has_nested_samples(file: Path, options: Options) -> bool:
         return chosen in nested
     roles = {"user", options.user_column, *(options.label_columns or ["label"]), *(options.ignore_columns or ())}
     return bool(nested - roles)
+
+
+def require_same_classes(source: Path, names: Sequence[str]) -> None:
+    """Raise DataError if the metadata of a folder's Parquet files give the numbers in a column different names."""
+    first: dict[str, tuple[str, list[str]]] = {}
+    for name in sorted(names):
+        for column, classes in _class_names(source / name).items():
+            other, expected = first.setdefault(column, (name, classes))
+            if any(one != two for one, two in zip(classes, expected, strict=False)):
+                raise DataError(
+                    f"{source}: {column}: {name} numbers the classes {format_names(classes, 4)}, but {other} numbers "
+                    f"them {format_names(expected, 4)}; expected the same order in all files"
+                )
+
+
+def _class_names(file: Path) -> dict[str, list[str]]:
+    """Return the class names that the library datasets has stored for each column of a Parquet file."""
+    try:
+        features = json.loads(parquet.read_schema(file).metadata[b"huggingface"])["info"]["features"]
+        return {column: each["names"] for column, each in features.items() if "names" in each}
+    except (OSError, pa.ArrowException, ValueError, KeyError, TypeError):  # another program wrote it, or it is damaged
+        return {}
 
 
 def read_saved(source: Path, options: Options) -> Samples:

@@ -2,10 +2,14 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from outagefl.data.images.folder_layout import ROLES
 from outagefl.data.notes import Note, NoteKind, format_names
+
+FLAG = re.compile(
+    rf"split|partition|is[_ ]?({'|'.join(ROLES)})([_ ]\w+)?", re.IGNORECASE
+)  # the name of a split's column
 
 
 def split_of(name: str) -> str:
@@ -13,15 +17,27 @@ def split_of(name: str) -> str:
 
     The last one decides, because an outer folder may be called ``train_and_test``.
     """
-    words = (word.lower().removesuffix("set") for word in reversed(re.findall("[A-Z]?[a-z]+|[A-Z]+", name)))
+    words = (word.lower().removesuffix("set") for word in reversed(re.findall("[A-Z]?[a-z]+|[A-Z]+(?![a-z])", name)))
     return next((ROLES[word] for word in words if word in ROLES), "")
 
 
+def splits_of(names: Sequence[str]) -> list[str]:
+    """Return ``split_of`` each name. Two names that differ only in train and test, such as mytrain, state one too."""
+    known = set(names)
+
+    def of_pair(name: str) -> str:
+        twins = {"train": name.replace("train", "test"), "test": name.replace("test", "train")}
+        return next((split for split, twin in twins.items() if twin != name and twin in known), "")
+
+    return [split_of(name) or of_pair(name) for name in names]
+
+
 def by_split(names: Iterable[str]) -> dict[str, list[str]]:
-    """Group names by ``split_of``."""
+    """Group names by ``splits_of``."""
+    names = list(names)
     groups = defaultdict(list)
-    for name in names:
-        groups[split_of(name)].append(name)
+    for name, split in zip(names, splits_of(names), strict=True):
+        groups[split].append(name)
     return dict(groups)
 
 
@@ -32,7 +48,7 @@ def of_parquet_files(names: Iterable[str], folders_have_role: bool) -> list[str]
     neither do other folders if their names have a role as the column ``folder``.
     """
     paths = (name.split("/")[-1:] if folders_have_role else name.split("/") for name in names)
-    splits = [split_of("/".join(step for step in path if "=" not in step)) for path in paths]
+    splits = splits_of(["/".join(step for step in path if "=" not in step) for path in paths])
     return splits if len(set(splits)) > 1 and {"train", "test"}.intersection(splits) else [""] * len(splits)
 
 
@@ -52,13 +68,15 @@ def notes_if_lost(names: Iterable[str], cure: str) -> list[Note]:
 
 def notes_on_flags(features: Iterable[str]) -> list[Note]:
     """Return a warning for each feature such as ``is_test``, for a source that is read without a split."""
-    flags = [name for name in features if re.fullmatch(rf"split|is[_ ]?({'|'.join(ROLES)})", name.lower())]
+    flags = filter(FLAG.fullmatch, features)
     cure = "write train or test in each row, and name it as dataset.split_column"
     return [Note(NoteKind.DATA_LOSS, f"the feature {name!r} seems to state a split. If so, {cure}") for name in flags]
 
 
 def notes_on_column(name: str, values: Iterable[object]) -> list[Note]:
-    """Return a warning if the distinct values of a column that is not read are the names of several splits."""
-    splits = {ROLES.get(str(value).lower()) for value in values}
+    """Return a warning if the name or the distinct values of a column that is not read are those of a split."""
+    distinct = {str(value).lower() for value in values}
+    splits = {ROLES.get(value) for value in distinct}
     text = f"the column {name!r} states a split, but is not read. To keep the split, name it as dataset.split_column"
-    return [Note(NoteKind.DATA_LOSS, text)] if len(splits) > 1 and None not in splits else []
+    states_split = (len(splits) > 1 and None not in splits) or (FLAG.fullmatch(name) and 1 < len(distinct) <= 3)
+    return [Note(NoteKind.DATA_LOSS, text)] if states_split else []

@@ -35,7 +35,8 @@ def _of_samples(data: ImageData) -> InputSummary:
     losses = [note.text for note in data.notes if note.kind is NoteKind.DATA_LOSS]
     notes = [_list_features(data.features), *(note.text for note in data.notes if note.kind is not NoteKind.DATA_LOSS)]
     notes += [duplicates.repeated, duplicates.conflicting]  # both are normal among short texts and discrete features
-    warnings = [duplicates.leaked, *leaks.warnings(data), *losses]
+    warnings = [*leaks.warnings(data), *losses]
+    (notes if duplicates.is_chance else warnings).insert(0, duplicates.leaked)
     warnings += [*image_summary.class_warnings(data), *_scale_warnings(data)]
     text = f"{image_summary.describe_counts(data)} of {_describe_sample(data)}"
     return InputSummary(text, tuple(filter(None, notes)), tuple(filter(None, warnings)))

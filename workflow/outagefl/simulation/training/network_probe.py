@@ -38,17 +38,22 @@ def warnings_about(
     warnings = []
     if objective.targets == "classes" and outputs.shape[1] > classes:
         warnings.append(f"the network has {outputs.shape[1]:,} outputs, but the data have only {classes:,} classes")
-    if objective.targets in ("classes", "tokens") and _are_probabilities(outputs):
-        warnings.append("the network returns probabilities, but the loss takes logits, so remove its last softmax")
+    if objective.targets in ("classes", "tokens") and _are_probabilities(module, outputs):
+        warnings.append(
+            "the network returns probabilities, but the loss takes logits, so remove its last softmax or sigmoid"
+        )
     if objective.targets == "tokens" and _sees_its_targets(module, samples, targets, outputs):
         warnings.append("the network's output depends on later tokens, so it sees what it predicts; make it causal")
     if not all(map(_is_packaged, module.modules())):
-        warnings += _in_training(module, samples, classes if objective.targets == "classes" else None)
+        warnings += _on_a_copy(module, samples, classes if objective.targets == "classes" else None)
     return warnings
 
 
-def _are_probabilities(outputs: Tensor) -> bool:
-    return outputs.shape[-1] > 1 and bool(outputs.min() >= 0) and bool((outputs.sum(dim=-1) - 1).abs().max() < 1e-3)
+def _are_probabilities(module: nn.Module, outputs: Tensor) -> bool:
+    if outputs.shape[-1] == 1 or outputs.min() < 0 or outputs.max() > 1:
+        return False
+    *_, last = module.modules()
+    return isinstance(last, nn.Sigmoid) or bool((outputs.sum(dim=-1) - 1).abs().max() < 1e-3)
 
 
 def _sees_its_targets(module: nn.Module, samples: Tensor, targets: Tensor, outputs: Tensor) -> bool:
@@ -66,16 +71,19 @@ def _is_packaged(layer: nn.Module) -> bool:
     return file is not None and file.startswith(PACKAGED) and is_unmodified(layer)
 
 
-def _in_training(module: nn.Module, samples: Tensor, classes: int | None) -> Iterator[str]:
-    """Take one backward pass on a copy of the network, and yield a warning if it misses trainable parameters."""
+def _on_a_copy(module: nn.Module, samples: Tensor, classes: int | None) -> Iterator[str]:
+    """Try a copy of the network, and yield a warning if it mixes samples or leaves parameters without a gradient."""
     try:
-        copy = deepcopy(module, {id(each): each for each in module.parameters() if not each.requires_grad}).train()
-        copy.zero_grad()
+        copy = deepcopy(module, {id(each): each for each in module.parameters() if not each.requires_grad})
+        is_mixing = _mixes_samples(copy, samples)
+        copy.train().zero_grad()
         with seeded(0, samples.device), torch.enable_grad():
             returned = copy(samples.clone())
             logits_of(returned).float().sum().backward()
     except Exception:  # either the network cannot be copied, or training will report this error
         return
+    if is_mixing:
+        yield "a sample's output depends on the order of its batch, as with a recurrent layer without batch_first=True"
     if type(returned) is tuple and classes:
         _require_logits_first(returned, (len(samples), classes))
     trainable = {name: each for name, each in copy.named_parameters() if each.requires_grad and not is_lazy(each)}
@@ -84,6 +92,13 @@ def _in_training(module: nn.Module, samples: Tensor, classes: int | None) -> Ite
             f"{len(missed)} of {len(trainable)} trainable parameters got no gradient from the network's output in a "
             f"trial step ({format_names(missed, 4)}); if they are never used, remove or freeze them"
         )
+
+
+def _mixes_samples(module: nn.Module, samples: Tensor) -> bool:
+    """Return whether reversing a batch changes the outputs of a network that draws no random numbers in evaluation."""
+    first, again = (first_outputs(module, samples.clone(), seed) for seed in (0, 1))
+    in_reverse = first_outputs(module, samples.flip(0), 0).flip(0)
+    return torch.equal(first, again) and bool((first - in_reverse).abs().max() > 0.01 * first.abs().max())
 
 
 def _require_logits_first(returned: tuple[object, ...], shape: tuple[int, int]) -> None:
