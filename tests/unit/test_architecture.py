@@ -1,6 +1,8 @@
 """The layers of the library: imports run one way, and only two layers can change what a run computes."""
 
 import ast
+import subprocess
+import sys
 from functools import cache
 
 import networkx as nx
@@ -79,3 +81,9 @@ def test_only_edits_of_simulation_and_data_can_train_a_run_again(study):
     modules = {module for spec in one_of_each.values() for module in run_code(spec)}
     modules |= closure(CHOICE_MODULES).keys()  # a value that is chosen changes what is trained
     assert {module.split(".")[1] for module in modules} == {"simulation", "data", "randomness"}
+
+
+def test_commands_start_without_pytorch() -> None:
+    """It takes seconds to import, and only training needs it."""
+    program = "import sys, outagefl.__main__, outagefl.analysis.outputs; sys.exit('torch' in sys.modules)"
+    subprocess.run([sys.executable, "-c", program], cwd=LIBRARY.parent, check=True)

@@ -18,7 +18,11 @@ from tests.paths import CONFIG
 CLAIMS = read_claims(CONFIG / "claims.yaml")
 PLACES = "Algorithm|Appendix|Corollary|Equation|Example|Figure|Lemma|Proposition|Remark|Section|Table|Theorem"
 EXACT_PLACE = re.compile(rf"\b(?:{PLACES})s? (?:[A-Z]\.)?[\dIVX]|\b[IVX]+-[A-Z]\b")  # "Table 2", "Appendix H.3", "VI-B"
-METRICS = {"accuracy": "test", "train_accuracy": "train"}  # measured → what the published tables call it
+METRICS = {
+    "score": "test",
+    "accuracy": "test",
+    "train_accuracy": "train",
+}  # measured → what the published tables call it
 DERIVED = {  # numbers that follow from words of the quotation
     "S1-uniform": ("one-third", 1 / 3),
     "S3-wins": ("119 of 120", 100 * 119 / 120),
@@ -70,7 +74,7 @@ def tabled(study: str, measure: dict) -> pd.DataFrame:
             return facts[facts["metric"] == METRICS.get(metric)]
         case {"kind": "first_round", "target": target}:
             return rounds[rounds["target"] == target]
-        case {"kind": "largest", "metric": "accuracy"}:  # is below a target that was never reached
+        case {"kind": "largest", "metric": "accuracy" | "score"}:  # is below a target that was never reached
             never = rounds[np.isinf(rounds["mean"].astype(float))]
             return never.assign(mean=never["target"])
     return facts[:0]

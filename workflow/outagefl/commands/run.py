@@ -10,7 +10,6 @@ from outagefl.errors import ConfigError, MistakesError
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.gpu.devices import one_gpu
 from outagefl.execution.provenance.records import check_format
-from outagefl.simulation.training.threads import using_threads
 from outagefl.study.resolve import (
     TUNING,
     check_spec,
@@ -95,6 +94,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def execute(arguments: argparse.Namespace) -> int:
     """Train the run, on a CPU with all cores, and say where it is."""
     import joblib  # noqa: PLC0415 (other commands need not import it)
+
+    from outagefl.simulation.training.threads import using_threads  # noqa: PLC0415
 
     if arguments.output.exists():
         raise ConfigError(f"--output {arguments.output}: exists already; expected a new folder")

@@ -13,15 +13,16 @@ tokens      int64 (n, steps)      the token after each position, or ``NO_TARGET`
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from typing import Any, TypeAlias
-
-from torch import Tensor
+from typing import TYPE_CHECKING, Any, TypeAlias
 
 from outagefl import components
 from outagefl.data.targets import Targets
 from outagefl.errors import ConfigError
 
-Function: TypeAlias = Callable[[Tensor, Tensor], Any]  # of outputs and targets
+if TYPE_CHECKING:  # planning imports this module, and PyTorch takes seconds
+    from torch import Tensor
+
+Function: TypeAlias = Callable[["Tensor", "Tensor"], Any]  # of outputs and targets
 
 DEFAULT = {"kind": "classification"}
 LOSS = "loss"  # the name under which the loss is recorded

@@ -4,21 +4,20 @@ import logging
 import math
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from typing import Any, Protocol
+from typing import Any, Protocol, TypeAlias
 
 import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
-from torch import Tensor
 
 from outagefl.errors import ConfigError, InputError, TrainingError
-from outagefl.simulation.objective import LOSS, Objective
-from outagefl.simulation.objectives.classification import BY_ACCURACY
-from outagefl.simulation.training.local_trainer import LocalTrainer
+from outagefl.simulation.objective import LOSS, Objective, objective_of
 
 MEAN = -1  # stands for the mean over clients in the column ``client`` of the metrics
 
 log = logging.getLogger(__name__)
+
+Trainer: TypeAlias = Any  # a LocalTrainer, which the analysis must not import through this module
 
 
 # Do the inputs of a run fit its spec? Each check raises InputError where they do not.
@@ -45,9 +44,9 @@ def check_edges(edges: NDArray[np.int64], clients: int) -> None:
 # Metrics
 
 
-def objective(trainer: LocalTrainer) -> Objective:
+def objective(trainer: Trainer) -> Objective:
     """Return a trainer's objective. Trainers that were written for earlier releases classify."""
-    return getattr(trainer, "objective", BY_ACCURACY)
+    return getattr(trainer, "objective", None) or objective_of(None)
 
 
 def metric_names(of_engine: Iterable[str], objective: Objective) -> tuple[str, ...]:
@@ -171,7 +170,7 @@ def guessing(classes: int) -> tuple[float, float]:
     return 1 / classes, math.log(classes)
 
 
-def guessed(trainer: LocalTrainer) -> list[float]:
+def guessed(trainer: Trainer) -> list[float]:
     """Return the values of an evaluation after training has diverged: those of a model that has learned nothing."""
     return getattr(trainer, "guessed", None) or list(guessing(len(trainer.data.classes)))
 
@@ -209,7 +208,7 @@ class Checkpoint:
         ``round_number``: the last round done, as ``report`` counts them.
         """
 
-    def conclude(self, trainer: LocalTrainer, models: Sequence[Tensor], *, per_client: bool) -> None:
+    def conclude(self, trainer: Trainer, models: Sequence[Any], *, per_client: bool) -> None:
         """Called at the end of a run that has not diverged, with the rows (d,) of the models that it was judged by.
 
         Args:
