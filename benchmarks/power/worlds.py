@@ -15,7 +15,8 @@ from outagefl.study.formats.claim import EFFECT, WINS, Claim
 from outagefl.study.sequential import Design
 from power.scores import UNKNOWN, Cell, Draws, Scores
 
-FINAL = {"accuracy": "test", "train_accuracy": "train"}  # a run's metric → its name among published values
+# A run's metric → its name among published values.
+FINAL = {"score": "test", "accuracy": "test", "train_accuracy": "train"}
 
 
 class Truth(Enum):
