@@ -9,6 +9,8 @@ from outagefl.execution.project import Project
 from outagefl.packaged import CONFIG
 from tests.unit.test_plugins import write
 
+pytestmark = pytest.mark.usefixtures("no_plugins")
+
 STUDY = {
     "title": "Mine",
     "engine": "server",
