@@ -12,6 +12,8 @@ only:
 - dflaa/table_6
 - dflaa/table_3:emnist
 - dflaa/soft_dsgd
+- dflaa/table_4:emnist
+- dflaa/table_5
 overrides: {}
 plugins: []
 scale: paper
