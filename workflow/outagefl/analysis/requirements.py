@@ -52,6 +52,10 @@ SECONDS = Requirement(
 )
 COSTS = Requirement(_has_fleet, "a server run with the key 'cohort', 'devices' or 'clock'")
 BY_CLIENT = Requirement(_evaluates_by_client, "a server run with 'evaluation: {by_client: true}'")
+GLOBAL_MODEL = Requirement(
+    lambda spec: bool(get_dotted(spec, "evaluation.global_model")),
+    "a server run with 'evaluation: {global_model: true}'",
+)
 ANY_FLEET_METRIC = Requirement(
     lambda spec: COSTS.is_met(spec) or BY_CLIENT.is_met(spec),
     f"{COSTS.expected}, or with 'evaluation: {{by_client: true}}'",
@@ -132,6 +136,8 @@ def recordable(engine: str, objective: ObjectiveInfo) -> list[str]:
 
 def of_metric(name: str) -> Requirement | None:
     """Return what a run needs in order to record a metric, whichever score its name ends with."""
+    if name.startswith("global_model_"):
+        return GLOBAL_MODEL
     return BY_CLIENT if name.startswith(OF_CLIENTS) and name != "client_memory" else OF_METRICS.get(name)
 
 

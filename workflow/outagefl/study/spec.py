@@ -154,6 +154,8 @@ class ServerEvaluation(Evaluation):
     """number of samples on which the training metrics are measured, or null for all"""
     by_client: bool | None = None
     """whether each client's score is also measured; with null, only runs with a cohort, devices or a clock do so"""
+    global_model: bool = False
+    """whether the global model's test score is also measured, whichever model `evaluated` names"""
 
 
 class EventsEvaluation(StrictModel):

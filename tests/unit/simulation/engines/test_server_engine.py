@@ -96,6 +96,23 @@ def test_amplification_is_measured_before_and_after(data: PreparedData) -> None:
     assert (same["unamplified_accuracy"] == same["accuracy"])[[4, 8, 12]].all()
 
 
+def test_the_global_model_is_measured_beside_the_mean_of_the_clients_models(data: PreparedData) -> None:
+    for images in (data.x_train, data.x_test):  # noise, on which two models hardly ever agree
+        images[:] = np.random.default_rng(len(images)).integers(0, 256, images.shape)
+    evaluation = SPEC["evaluation"] | {"every": 1}
+    of_mean, of_global = (
+        play(data, rule=FEDSWE, evaluated=which, evaluation=evaluation) for which in ("client_mean", "global")
+    )
+    both = play(data, rule=FEDSWE, evaluated="client_mean", evaluation=evaluation | {"global_model": True})
+    assert both.pop("global_model_accuracy").tolist() == of_global["accuracy"].tolist() != of_mean["accuracy"].tolist()
+    pd.testing.assert_frame_equal(both, of_mean, check_exact=True)
+
+
+def test_the_global_model_of_a_diverged_run_is_at_chance_level(data: PreparedData) -> None:
+    found = play(data, server_learning_rate=1e39, evaluation=SPEC["evaluation"] | {"global_model": True})
+    assert found["global_model_accuracy"].dropna().tolist() == [0.5] * 5
+
+
 def test_a_run_that_diverges_is_a_result(data: PreparedData, caplog: pytest.LogCaptureFixture) -> None:
     found = play(data, training={"steps": 2, "batch_size": 8, "learning_rate": 1e20})
     assert found["diverged"].dropna().tolist() == [1] * 5

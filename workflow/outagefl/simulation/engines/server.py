@@ -66,6 +66,7 @@ METRICS = (
     "train_accuracy",
     "train_loss",
     "unamplified_accuracy",
+    "global_model_accuracy",
     "consensus_error",
     "diverged",
     "online",
@@ -153,15 +154,16 @@ def run(
             else:
                 _advance_fleet(state, step, trainer, scheduler, probability, rate, term, sizes, own)
             if (before := state.memory.pop(UNAMPLIFIED, None)) is not None:
-                measured = trainer.measure(state.with_buffers(before), dataset.x_test, dataset.y_test)
-                state.record(**{f"unamplified_{objective.score}": float(measured[0])})
+                _record_test_score(state, trainer, before, "unamplified_")
             if common.due(state.round, rounds, **schedule):
                 scores = _evaluate_all(state, trainer, spec.evaluated, train_images, by_client, own)
+                if evaluation.global_model:
+                    _record_test_score(state, trainer, state.model, "global_model_")
                 report(state.round, state.metrics[objective.score][state.round - 1])
             checkpoint.offer(state.round, state)
     if state.diverged:
         evaluated = [number for number in range(1, rounds + 1) if common.due(number, rounds, **schedule)]
-        _record_chance_values(state, evaluated, trainer, by_client)
+        _record_chance_values(state, spec, evaluated, trainer, by_client)
         scores = np.full(clients, common.chance_values(trainer)[0])
     else:
         if scores is None and by_client:  # resumed after its last round
@@ -180,13 +182,21 @@ def _own_training(state: "ServerState", rule: ServerRule, trainer: LocalTrainer)
     return OwnTraining(rule, trainer, state.memory, state.client_states, state.trained)
 
 
+def _record_test_score(state: "ServerState", trainer: LocalTrainer, model: Tensor, prefix: str) -> None:
+    """Record the score of a further model on all test samples, with ``prefix`` before the score's name."""
+    measured = trainer.measure(state.with_buffers(model), trainer.data.x_test, trainer.data.y_test)
+    state.record(**{prefix + common.objective(trainer).score: float(measured[0])})
+
+
 def _record_chance_values(
-    state: "ServerState", rounds: list[int], trainer: LocalTrainer, by_client: ClientAccuracy | None
+    state: "ServerState", spec: ServerRun, rounds: list[int], trainer: LocalTrainer, by_client: ClientAccuracy | None
 ) -> None:
     """Record scores at chance level for those of the evaluated ``rounds`` that a diverged run did not reach."""
     objective, chance_values = common.objective(trainer), common.chance_values(trainer)
     values = common.named(objective, chance_values) | common.named(objective, chance_values, "train_")
     values |= by_client.summary(np.full(len(state.trained), chance_values[0])) if by_client else {}
+    if spec.evaluation.global_model:
+        values[f"global_model_{objective.score}"] = chance_values[0]
     for state.round in rounds:
         if np.isnan(state.metrics["loss"][state.round - 1]):
             state.record(diverged=1, consensus_error=np.inf, **values)
