@@ -1,6 +1,7 @@
 """``outagefl evidence`` on a finished reproduction, and how later results quote what it recorded."""
 
 import os
+import shlex
 import shutil
 import subprocess
 
@@ -50,6 +51,16 @@ def test_evidence_is_recorded_and_then_quoted_apart_from_what_was_measured(finis
     assert "outagefl reproduce --scale tiny --study sfg" in origin
     assert "A demonstration" in " ".join(here.split())
     assert "−7.5" not in here
+
+
+def test_the_stated_command_selects_the_runs_of_an_override(finished):
+    fewer_seeds = ("--config", "overrides={sfg: {experiments: {outages: {seeds: 1}}}}")
+    outagefl(finished, "reproduce", "--hours", "0", *fewer_seeds)
+    outagefl(finished, "evidence", *fewer_seeds)
+    (origin,) = pd.read_csv(finished.root / "evidence" / "origin.csv").itertuples()
+    assert origin.runs == 4  # of eight
+    outagefl(finished, *shlex.split(origin.command)[1:])
+    assert len(pd.read_csv(finished.root / "results" / "tiny" / "runs.csv")) == origin.runs
 
 
 def test_a_refusal_leaves_no_file(finished):

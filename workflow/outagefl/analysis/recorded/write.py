@@ -1,13 +1,16 @@
 """Condense a scale's results into recorded evidence."""
 
 import json
+import math
 import re
+import shlex
 import shutil
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
+import yaml
 
 from outagefl.analysis import runs
 from outagefl.analysis.claims import stability_figure
@@ -61,7 +64,7 @@ def write_evidence(folder: Path, target: Path, figures: Sequence[str] = (), besi
     scores["diverged"] = [runs.diverged(folder.parent / run) for run in scores["run"]]
     scores["data"] = [runs.read_record(folder.parent / run, "data_note") for run in scores["run"]]
     write_csv(scores, target / "scores.csv")
-    write_csv(pd.DataFrame(_origins(scores, folder, settings["scale"], settings.get("only") or [])), target / ORIGIN)
+    write_csv(pd.DataFrame(_origins(scores, folder, settings)), target / ORIGIN)
     with use_styles(styles_of(settings["study_settings"].values())):
         if (folder / "claims.png").is_file():  # a scale without claims has no plots of them
             _write_stability(folder, beside, target)
@@ -106,26 +109,36 @@ def _trials(choice: Choice) -> Iterator[dict[str, Any]]:
             yield {"role": TRIAL, "seed": seed, "score": score, "values": values, "run": next(paths)}
 
 
-def _origins(scores: pd.DataFrame, folder: Path, scale: str, only: Sequence[str]) -> Iterator[dict[str, Any]]:
+def _origins(scores: pd.DataFrame, folder: Path, settings: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
     root = folder.parent
     records = Records(root)
     more = folder / "more_seeds" / "runs.csv"
     continued = set(runs.read_index(more)["study"]) if more.is_file() else set()
     for study, rows in scores.drop_duplicates("run").groupby("study", sort=False):
         of_runs = {path: records.record(path) for path in map(metrics_file, rows["run"])}
-        selection = ",".join(name for name in only if re.split("[/:]", name)[0] in (study, *GROUPS))
         yield {
             "study": study,
-            "scale": scale,
+            "scale": settings["scale"],
             "runs": len(rows),
             "minutes": round(runs.elapsed_seconds(rows["run"], root) / 60),
             "cpu_minutes": round(runs.cpu_seconds(rows["run"], root) / 60, 1),
             "trained_by": "; ".join(trained_by(of_runs)),
             "data": runs.data_note(rows, root),
-            "command": f"outagefl reproduce --scale {scale} --study {study}"
-            + (f" --only {selection}" if selection else "")
-            + ("" if study in continued else " --hours 0"),
+            "command": _command(settings, str(study), has_more_seeds=study in continued),
         }
+
+
+def _command(settings: Mapping[str, Any], study: str, *, has_more_seeds: bool) -> str:
+    """Return the command that trains a study's runs again, given the stored configuration."""
+    words = ["outagefl", "reproduce", "--scale", settings["scale"], "--study", study]
+    if only := [name for name in settings.get("only") or [] if re.split("[/:]", name)[0] in (study, *GROUPS)]:
+        words += ["--only", ",".join(only)]
+    if not has_more_seeds:
+        words += ["--hours", "0"]
+    if overrides := (settings.get("overrides") or {}).get(study):
+        text = yaml.safe_dump({study: overrides}, default_flow_style=True, sort_keys=False, width=math.inf)
+        words += ["--config", f"overrides={text.strip()}"]
+    return shlex.join(words)
 
 
 def _write_stability(folder: Path, beside: Sequence[Path], target: Path) -> None:
