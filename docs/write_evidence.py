@@ -19,11 +19,12 @@ from outagefl.analysis.claims.answers import format_number, unit
 from outagefl.analysis.claims.outcomes import FAILS, HOLDS, SMALLER, UNDECIDED, describe_outcome, outcome
 from outagefl.analysis.claims.verdict_table import read_claims, sort_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, ClaimResult, from_table
-from outagefl.analysis.named.contents import COMPLETE, CONTENTS, NOT_TRAINED, PARTIAL, read_contents
+from outagefl.analysis.named.contents import COMPLETE, CONTENTS, NOT_TRAINED, PARTIAL, Entry, read_contents
 from outagefl.analysis.recorded.files import CALIBRATION, CLAIMS, SHIPPED, shipped_folders
 from outagefl.analysis.styles import label
 from outagefl.analysis.writers import DASH
 from outagefl.study.config import read_yaml
+from outagefl.study.formats.result import NamedResult
 from outagefl.study.styles import styles_of, use_styles
 
 PAGES = (packaged.ROOT / "README.md", SHIPPED / "README.md")
@@ -37,7 +38,7 @@ def coverage(*studies: str) -> Rows:
     yield ["source", "results trained whole", "in part", "claims tested", "hold", "do not hold", "undecided"]
     for name in studies:
         folder, study = _locate(name)
-        states = Counter(each.state for each in read_contents(folder / CONTENTS) if each.study == study and each.cells)
+        states = Counter(each.state for each in _papers_results(folder, study) if each.cells)
         own = [each for each in from_table(read_claims(folder / CLAIMS)) if each.study == study]
         found = Counter(outcome(each) for each in own if each.n or each.verdict == NOT_RUN)
         tested = [found[HOLDS] + found[SMALLER], found[FAILS], found[UNDECIDED]]
@@ -113,6 +114,13 @@ def _locate(name: str) -> tuple[Path, str]:
     """Split a name such as ``full_cpu/fedswe`` into the folder of the evidence and the study."""
     folder, _, study = name.rpartition("/")
     return SHIPPED / folder, study
+
+
+def _papers_results(folder: Path, study: str) -> list[Entry]:
+    """Return a study's results without those of our audits."""
+    settings = read_yaml(folder / "config.yaml")["study_settings"][study]
+    own = [each for each in read_contents(folder / CONTENTS) if each.study == study]
+    return [each for each in own if not NamedResult.model_validate(settings["results"][each.name]).is_audit(settings)]
 
 
 def _trained(folder: Path) -> list[ClaimResult]:

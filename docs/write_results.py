@@ -84,6 +84,8 @@ def _sections(prices: Prices) -> Iterator[str]:
     for study, settings in prices.settings.study_settings.items():
         rows = []
         for name, result in settings.results.items():
+            if result.is_audit(settings.content):
+                continue
             selection = "" if result.omitted else f"`{study}/{name}`"
             costs = prices.of(f"{study}/{name}") if result.experiments else [""] * len(COSTS)
             state = recorded[study, name].describe_state()

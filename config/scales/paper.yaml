@@ -27,6 +27,8 @@ studies:
       tuning: {seeds: 1, methods: [fedswe_k0, fedavg_active, fedavg_all, fedau, f3ast, fedavg_known, mifa]}
       local_rates: {skip: false}
       server_rates: {skip: false}
+      cyclic_start: {skip: false}
+      cyclic_start_seeds: {skip: false}
   dflaa:
     setting: &tf32 {training: {precision: tf32}}
     presets: {task: {cifar10: *tf32, cifar10_40: *tf32, cifar10_80: *tf32, cifar10_resnet: *tf32}}

@@ -52,6 +52,7 @@ presets:
     # With the horizons of section 7.1.
     svhn_long: {dataset: svhn, model: cnn_svhn, training.flip: false, rounds: 10000}
     cifar10_long: {dataset: cifar10, model: cnn_cifar10, rounds: 20000}
+    cifar10_start: {dataset: cifar10, model: cnn_cifar10, rounds: 1000}
 
 # Short names for components, to be used above and in factors and methods.
 named:
@@ -141,6 +142,7 @@ styles:
   scaffold: {label: SCAFFOLD, colour: "#000000", dash: "-."}
   svhn_long: {label: SVHN}
   cifar10_long: {label: CIFAR-10}
+  cifar10_start: {label: CIFAR-10}
   sine: {label: "sine availability"}
   staircase: {label: "staircase availability"}
   stationary: {label: "stationary availability"}
@@ -236,6 +238,25 @@ experiments:
       level: rule.k
       target: 40              # %, of Figures 9 and 12
       figures: [accuracy_by_level, rounds_by_level, consensus_over_time]
+  # The learning rate is constant, so these runs are exactly the beginning of those of interpolation. They are also evaluated
+  # in the middle of each window, and with both models that the paper may have measured (docs/explanation/fedswe.md).
+  cyclic_start:
+    title: The first 1,000 rounds of cyclic participation
+    audit: true
+    setting: &cyclic_start {<<: *periodic, task: cifar10_start, evaluation: {every: 25, last: 0, global_model: true}}
+    factors: {rule.k: [0, 10, 100, 1000]}
+    methods: [fedswe, fedavg_active]
+    seeds: 1
+    analysis: {tail: 100, baseline: fedavg_active, figures: [], published: null}
+    skip: true                # but for the scales that ask for it
+  cyclic_start_seeds:
+    title: The first 1,000 rounds of cyclic participation, with more seeds
+    audit: true
+    setting: *cyclic_start
+    factors: {rule.k: [0, 100]}
+    methods: [fedswe]
+    analysis: {tail: 100, baseline: fedswe, figures: [], published: null}
+    skip: true                # but for the scales that ask for it
   protocols:
     title: The paper's protocol and the released code's
     audit: true
@@ -425,3 +446,40 @@ results:
     title: Accuracy on SVHN by the heterogeneity α of the clients' data
     experiment: heterogeneity
     table: {rows: [method], columns: [partition.alpha], metrics: [train, test]}
+  # The beginning of three figures, for a CPU. The runs of cyclic_start_seeds add their seeds to the same cells.
+  figure_6_start:
+    label: Figure 6, first 1,000 rounds
+    title: Consensus error of FedSWE on CIFAR-10 under cyclic participation, by k
+    experiment: cyclic_start
+    methods: [fedswe]
+    figure: {metrics: [consensus_error], log: [consensus_error], lines: rule.k, every: 100}
+    note: *our_k
+  figure_10_start:
+    label: Figure 10, first 1,000 rounds
+    title: Test accuracy on CIFAR-10 under cyclic participation, every 100 rounds as in the paper
+    experiment: cyclic_start
+    where: &with_and_without {rule.k: [0, 100]}
+    figure:
+      <<: &both_models
+        rows: [metric]
+        columns: [rule.k]
+        metrics: [accuracy, global_model_accuracy]
+        labels: {accuracy: "accuracy of the mean model (%)", global_model_accuracy: "accuracy of the global model (%)"}
+      every: 100
+    note: &not_final >-
+      The mean model is the mean of the clients' models. FedAvg has only a global model, and no k. The paper trains for 20,000
+      rounds, so these runs say nothing about final accuracy.
+  figure_10_windows:
+    label: Figure 10, within the first windows
+    title: Test accuracy on CIFAR-10 under cyclic participation, every 25 rounds
+    experiment: cyclic_start
+    where: *with_and_without
+    figure: *both_models
+    note: *not_final
+  figure_12_start:
+    label: Figure 12, first 1,000 rounds
+    title: Rounds until FedSWE reaches a test accuracy of 40 % on CIFAR-10, by k
+    experiment: cyclic_start
+    methods: [fedswe]
+    figure: {x: rule.k, target: 40}
+    note: *our_k

@@ -23,6 +23,7 @@ LOSSES = [f"{data}\npacket loss = {loss}" for data in ("EMNIST", "CIFAR-10") for
 NODES = [f"{data}, {nodes} nodes" for data in ("EMNIST", "CIFAR-10") for nodes in (20, 40, 80)]
 WINDOWS = ["stationary windows", "staircase windows"]
 BY_K = [f"FedSWE (k = {k}) · {windows}" for k in "0m" for windows in WINDOWS]
+BOTH_MODELS = [f"accuracy of the {which} model (%)" for which in ("mean", "global")]
 LINKS, RESNET = "links that lose 5 to 50 % of the packets", "ResNet-18, 10 % packet loss"
 # The titles of the panels, the label of the x axes, and the labels of the y axes.
 EXPECTED = {
@@ -44,6 +45,10 @@ EXPECTED = {
     ("fedswe", "figure_10"): (BY_K, "round", [ACCURACY] * 2),
     ("fedswe", "figure_11"): (WINDOWS, "k", [ACCURACY]),
     ("fedswe", "figure_12"): (WINDOWS, "k", ["rounds until 40 % test accuracy"]),
+    ("fedswe", "figure_6_start"): ([""], "round", ["consensus error"]),
+    ("fedswe", "figure_10_start"): (["k = 0", "k = 100"] * 2, "round", BOTH_MODELS),
+    ("fedswe", "figure_10_windows"): (["k = 0", "k = 100"] * 2, "round", BOTH_MODELS),
+    ("fedswe", "figure_12_start"): ([""], "k", ["rounds until 40 % test accuracy"]),
 }
 SAMPLES = [("fedswe", f"figure_{number}") for number in (14, 15, 16)]
 

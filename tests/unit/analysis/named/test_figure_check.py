@@ -18,7 +18,7 @@ DYNAMICS = {"show": "availability", "probabilities": [0.5]}
 
 def test_the_packaged_figures_are_valid():
     figures = packaged_figures()
-    assert len(figures) == 17
+    assert len(figures) == 21
     for (study, name), result in figures.items():
         check(result, packaged_study(study), name)
 
@@ -35,6 +35,7 @@ def test_the_packaged_figures_are_valid():
         ("dflaa", None, BY_LOSS, "here: 'experiment' is missing"),
         ("sfg", "clients", {"x": "clients", "baseline": "fedavg"}, "baseline: unknown method 'fedavg'"),
         ("fedswe", "bias", {"metrics": ["bytes_sent"]}, "'bytes_sent' needs a server run with the key 'cohort'"),
+        ("fedswe", "bias", {"metrics": ["global_model_accuracy"]}, "needs .* 'evaluation: {global_model: true}'"),
         ("fedswe", "bias", {"metrics": ["consensus_error"]}, r"keep their own models \(not met by fedavg_active\)"),
         (
             "fedswe",

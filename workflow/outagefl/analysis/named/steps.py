@@ -39,6 +39,8 @@ def planned_results(
 ) -> Iterator[PlannedResult]:
     """Yield the named results of all studies, in their order.
 
+    The result of an audit is left out unless it has runs, so that a whole reproduction shows no gaps.
+
     Args:
         settings: The resolved configuration.
         plan: The planned runs.
@@ -53,6 +55,8 @@ def planned_results(
             if result.theory and f"{study}/{result.theory}" not in checks:  # a scale may have removed it
                 continue
             cells = finder.cells(result)
+            if result.is_audit(full[study]) and not any(cell.runs for cell in cells):
+                continue
             analysis = _analysis(study, declared, full[study], result, plan)
             paths = [each.get(key) for each in (analysis, declared.content["analysis"]) for key in PUBLISHED]
             files = [str(file) for file in map(packaged.find, dict.fromkeys(filter(None, paths))) if file.is_file()]

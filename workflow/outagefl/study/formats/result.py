@@ -1,7 +1,7 @@
 """The model of a named result: a table or figure of the paper, under the paper's own number."""
 
 from collections.abc import Mapping
-from typing import Annotated, Self
+from typing import Any, Annotated, Self
 
 from pydantic import Field, model_validator
 
@@ -60,6 +60,10 @@ class NamedResult(FileModel):
         """Return whether it shows a method in a setting of its experiments. A factor that these lack is ignored."""
         is_in_setting = all(levels[factor] in shown for factor, shown in self.restrictions.items() if factor in levels)
         return is_in_setting and (not self.methods or method in self.methods)
+
+    def is_audit(self, study: Mapping[str, Any]) -> bool:
+        """Return whether it shows an audit of the study, and so is our addition to the paper's results."""
+        return any(study["experiments"][name].get("audit") for name in self.experiments)
 
     def heading(self, name: str) -> str:
         """Return its ``label``, or else one made from its name: ``table_2`` becomes ``Table 2``."""
