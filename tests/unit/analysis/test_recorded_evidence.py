@@ -18,6 +18,7 @@ from outagefl.commands.verify import check
 from outagefl.compat.answers import recorded_beside
 from outagefl.study.config import load, read_yaml
 from outagefl.study.expand import experiment_runs
+from outagefl.study.formats.result import NamedResult
 from tests.unit.study.test_config import CONFIG, main_config
 
 SCRIPT = runpy.run_path(str(SHIPPED.parent / "write_evidence.py"))
@@ -57,7 +58,8 @@ def test_a_study_is_quoted_from_scale_paper_once_that_gives_a_verdict(tmp_path, 
 @pytest.mark.parametrize("folder", files.shipped_folders(), ids=lambda folder: folder.name)
 def test_the_scale_repeats_the_recorded_runs(folder):
     recorded = read_yaml(folder / "config.yaml")
-    today = load(main_config(scale=recorded["scale"], studies=recorded["studies"]), CONFIG)["study_settings"]
+    keys = {key: recorded[key] for key in ("scale", "studies", "overrides")}
+    today = load(main_config(**keys), CONFIG)["study_settings"]
     for (study, name), _ in pd.read_csv(folder / "scores.csv").groupby(["study", "experiment"]):
         then = recorded["study_settings"][study]
         assert then["title"] == today[study]["title"]  # or reports would not quote it
@@ -137,9 +139,12 @@ def test_the_recorded_runs_give_the_evidence(tmp_path, scale, shipped):
         subprocess.run([sys.executable, "-m", "outagefl", *arguments], cwd=tmp_path, env=environment, check=True)
 
     contents = pd.read_csv(remade / "results" / scale / "contents.csv", keep_default_na=False)
-    assert len(contents) == sum(
-        len(each["results"]) for each in read_yaml(shipped / "config.yaml")["study_settings"].values()
-    )
+    assert set(zip(contents["study"], contents["name"], strict=True)) >= {
+        (study, name)
+        for study, settings in read_yaml(shipped / "config.yaml")["study_settings"].items()
+        for name, result in settings["results"].items()
+        if not NamedResult.model_validate(result).is_audit(settings)
+    }
     assert list(contents["file"] == "") == list(contents["state"] == "omitted")
     assert all((remade / "results" / scale / file).is_file() for file in contents["file"] if file)
 

@@ -156,9 +156,7 @@ def run(
             if (before := state.memory.pop(UNAMPLIFIED, None)) is not None:
                 _record_test_score(state, trainer, before, "unamplified_")
             if common.due(state.round, rounds, **schedule):
-                scores = _evaluate_all(state, trainer, spec.evaluated, train_images, by_client, own)
-                if evaluation.global_model:
-                    _record_test_score(state, trainer, state.model, "global_model_")
+                scores = _evaluate_all(state, trainer, spec, train_images, by_client, own)
                 report(state.round, state.metrics[objective.score][state.round - 1])
             checkpoint.offer(state.round, state)
     if state.diverged:
@@ -167,7 +165,7 @@ def run(
         scores = np.full(clients, common.chance_values(trainer)[0])
     else:
         if scores is None and by_client:  # resumed after its last round
-            scores = _evaluate_all(state, trainer, spec.evaluated, train_images, by_client, own)
+            scores = _evaluate_all(state, trainer, spec, train_images, by_client, own)
         personal = _personal_models(state, own) if spec.evaluated == PERSONAL else None
         judged = personal or [state.with_buffers(evaluated_model(state, spec.evaluated))]
         checkpoint.conclude(trainer, judged, per_client=personal is not None)
@@ -428,25 +426,27 @@ def _current_losses(state: ServerState, trainer: LocalTrainer, clients: NDArray[
 def _evaluate_all(
     state: ServerState,
     trainer: LocalTrainer,
-    which: str,
+    spec: ServerRun,
     train_images: NDArray[np.int64],
     by_client: ClientAccuracy | None,
     own: OwnTraining | None,
 ) -> NDArray[np.float64] | None:
     """Record an evaluation, and return each client's score if it has been measured."""
     scores = None
-    if which == PERSONAL:
+    if spec.evaluated == PERSONAL:
         models = _personal_models(state, own) or [state.with_buffers(state.model)] * len(state.trained)
         values = measure_clients(trainer, models, train_images)
         test, train = ([common.mean_score(of_clients) for of_clients in part] for part in values)
         _record_evaluation(state, common.objective(trainer), test, train)
         scores = values[0, 0]
     else:
-        evaluate(state, trainer, which, train_images)
+        evaluate(state, trainer, spec.evaluated, train_images)
         if by_client:
-            scores = by_client.measure(trainer, state.with_buffers(evaluated_model(state, which)))
+            scores = by_client.measure(trainer, state.with_buffers(evaluated_model(state, spec.evaluated)))
     if by_client and scores is not None:
         state.record(**by_client.summary(scores))
+    if spec.evaluation.global_model:
+        _record_test_score(state, trainer, state.model, "global_model_")
     return scores
 
 

@@ -1,7 +1,7 @@
 """The model of a named result: a table or figure of the paper, under the paper's own number."""
 
 from collections.abc import Mapping
-from typing import Any, Annotated, Self
+from typing import Annotated, Any, Self
 
 from pydantic import Field, model_validator
 
