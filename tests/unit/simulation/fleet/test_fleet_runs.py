@@ -90,6 +90,7 @@ def test_a_buffer_of_the_cohorts_size_is_synchronous_training_at_equal_speeds():
 def test_a_run_without_a_fleet_records_nothing_new():
     assert set(play()["metric"]) == set(server.METRICS[: server.METRICS.index("selected")]) - {
         "unamplified_accuracy",
+        "global_model_accuracy",
         "consensus_error",
     }
 
