@@ -65,6 +65,8 @@ def write_run(folder: Path, cell: Cell, final: float, evaluations: int) -> None:
     apart = np.exp(-final / 10) * (1 + 10 / steps)
     measured = {"accuracy": accuracy, "train_accuracy": accuracy + 0.02, "diverged": 0.0}
     measured |= {"consensus_distance": apart, "consensus_error": apart}
+    if cell.spec["evaluation"].get("global_model"):
+        measured["global_model_accuracy"] = accuracy - 0.02
     frames = [
         pd.DataFrame({"round": rounds, "time": times, "client": -1, "metric": metric, "value": values})
         for metric, values in measured.items()
