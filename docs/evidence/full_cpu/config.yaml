@@ -1734,6 +1734,69 @@ study_settings:
           metrics:
           - train
           - test
+      figure_6_start:
+        label: Figure 6, first 1,000 rounds
+        title: Consensus error of FedSWE on CIFAR-10 under cyclic participation, by
+          k
+        experiment: cyclic_start
+        methods:
+        - fedswe
+        figure:
+          metrics:
+          - consensus_error
+          log:
+          - consensus_error
+          lines: rule.k
+          every: 100
+        note: The text of the paper does not list its values of k, so these are ours.
+      figure_10_start:
+        label: Figure 10, first 1,000 rounds
+        title: Test accuracy on CIFAR-10 under cyclic participation, every 100 rounds
+          as in the paper
+        experiment: cyclic_start
+        where: &id005
+          rule.k:
+          - 0
+          - 100
+        figure:
+          rows: &id006
+          - metric
+          columns: &id007
+          - rule.k
+          metrics: &id008
+          - accuracy
+          - global_model_accuracy
+          labels: &id009
+            accuracy: accuracy of the mean model (%)
+            global_model_accuracy: accuracy of the global model (%)
+          every: 100
+        note: The mean model is the mean of the clients' models. FedAvg has only a
+          global model, and no k. The paper trains for 20,000 rounds, so these runs
+          say nothing about final accuracy.
+      figure_10_windows:
+        label: Figure 10, within the first windows
+        title: Test accuracy on CIFAR-10 under cyclic participation, every 25 rounds
+        experiment: cyclic_start
+        where: *id005
+        figure:
+          rows: *id006
+          columns: *id007
+          metrics: *id008
+          labels: *id009
+        note: The mean model is the mean of the clients' models. FedAvg has only a
+          global model, and no k. The paper trains for 20,000 rounds, so these runs
+          say nothing about final accuracy.
+      figure_12_start:
+        label: Figure 12, first 1,000 rounds
+        title: Rounds until FedSWE reaches a test accuracy of 40 % on CIFAR-10, by
+          k
+        experiment: cyclic_start
+        methods:
+        - fedswe
+        figure:
+          x: rule.k
+          target: 40
+        note: The text of the paper does not list its values of k, so these are ours.
   dflaa:
     title: 'DFL-AA: asynchronous decentralised learning over lossy links'
     idea: Nodes exchange models without rounds, giving less weight to old models and
@@ -2492,7 +2555,7 @@ study_settings:
           columns:
           - task
           wrap: 3
-          metrics: &id005
+          metrics: &id010
           - accuracy
           - consensus_distance
           log:
@@ -2533,7 +2596,7 @@ study_settings:
           - partition.alpha
           columns:
           - metric
-          metrics: *id005
+          metrics: *id010
           log:
           - consensus_distance
       figure_8:
@@ -2549,7 +2612,7 @@ study_settings:
           - experiment
           columns:
           - metric
-          metrics: *id005
+          metrics: *id010
           log:
           - consensus_distance
           labels:

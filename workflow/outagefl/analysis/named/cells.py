@@ -5,7 +5,7 @@ scale and under every selection. Cells without runs are shown as not trained.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 
@@ -17,7 +17,7 @@ from outagefl.analysis.score import Score
 from outagefl.execution.cache.plan import Experiment
 from outagefl.files import checksum
 from outagefl.simulation.metric_info import BY_ACCURACY, SCORE, MetricInfo, ObjectiveInfo, read_objective
-from outagefl.study.expand import StudyContent, canonical_json
+from outagefl.study.expand import ExperimentRun, StudyContent, canonical_json
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.resolve import TUNING, shared_setting, with_value
 from outagefl.study.settings import ExperimentAnalysis
@@ -103,6 +103,9 @@ class CellFinder:
     A cell takes every run that trains as the paper's does, from whichever experiment. If there is none, it takes the
     runs at its place in its own experiment, which a scale or an override has then changed.
 
+    Seeds beyond those of its own experiment count only if all of that experiment's trained cells in the result have
+    them. Otherwise a difference between two cells could come from their seeds.
+
     Args:
         study: The study's name.
         full: The content of the study's file.
@@ -113,7 +116,9 @@ class CellFinder:
         self._full = {name: FullExperiment(study, name, full) for name in full["experiments"]}
         self._by_training: dict[str, dict[int, str]] = {}
         self._by_place: dict[str, dict[int, str]] = {}
+        self._own_seeds: dict[str, set[int]] = {}
         for experiment in experiments:
+            self._own_seeds[experiment.name] = {run.seed for _, run in experiment.members}
             for path, run in (*experiment.members, *experiment.more):
                 self._by_training.setdefault(_training(run.spec), {}).setdefault(run.seed, path)
                 self._by_place.setdefault(_place(experiment.name, run.factors, run.method), {})[run.seed] = path
@@ -126,12 +131,24 @@ class CellFinder:
             if order := result.methods:
                 settings = list(dict.fromkeys(tuple(each.factors.values()) for each in members))
                 members.sort(key=lambda each: (settings.index(tuple(each.factors.values())), order.index(each.method)))
-            for member in members:
-                in_place = self._by_place.get(_place(name, member.factors, member.method), {})
-                alike = (self._by_training.get(training) for training in _trainings_of_paper(member.spec))
-                runs = next(filter(None, alike), in_place)
-                cells.append(Cell(name, member.factors, member.method, member.spec, sorted(runs.items())))
+            found = [self._cell(name, member) for member in members]
+            cells += _with_comparable_seeds(found, self._own_seeds.get(name, set()))
         return cells
+
+    def _cell(self, experiment: str, member: ExperimentRun) -> Cell:
+        in_place = self._by_place.get(_place(experiment, member.factors, member.method), {})
+        alike = (self._by_training.get(training) for training in _trainings_of_paper(member.spec))
+        runs = next(filter(None, alike), in_place)
+        return Cell(experiment, member.factors, member.method, member.spec, sorted(runs.items()))
+
+
+def _with_comparable_seeds(cells: Sequence[Cell], own_seeds: set[int]) -> Iterator[Cell]:
+    """Keep the experiment's own seeds and those that all trained cells share. A cell with neither keeps its runs."""
+    of_trained = [{seed for seed, _ in cell.runs} for cell in cells if cell.runs]
+    shared = set.intersection(*of_trained) if of_trained else set()
+    for cell in cells:
+        kept = [(seed, run) for seed, run in cell.runs if seed in own_seeds or seed in shared]
+        yield replace(cell, runs=kept or cell.runs)
 
 
 def _place(experiment: str, levels: dict[str, str], method: str) -> str:

@@ -1,0 +1,58 @@
+"""The cells of a paper's table have the same seeds, also where some of their runs serve another purpose."""
+
+from dataclasses import replace
+
+import pytest
+
+from outagefl.analysis.named.cells import CellFinder
+from outagefl.execution.project import Project
+from outagefl.study.config import read_study
+from tests.unit.study.test_config import CONFIG
+
+FIVE, TEN = tuple(range(100, 105)), tuple(range(100, 110))
+
+
+@pytest.fixture(scope="module")
+def project():
+    return Project.resolve({"scale": "paper", "studies": ["dflaa"], "device": "cpu"})
+
+
+@pytest.fixture(scope="module")
+def experiments(project):
+    return {each.name: each for each in project.whole_plan().experiments.values()}
+
+
+def seeds_of_cells(project, result, *experiments):
+    finder = CellFinder("dflaa", read_study(CONFIG / "studies/dflaa.yaml"), experiments)
+    cells = finder.cells(project.resolved.study_settings["dflaa"].results[result])
+    return {tuple(seed for seed, _ in cell.runs) for cell in cells if cell.runs}
+
+
+@pytest.mark.parametrize(
+    ("result", "seeds"), [("table_3", FIVE), ("table_4", FIVE), ("table_5", TEN), ("table_6", FIVE), ("figure_4", FIVE)]
+)
+def test_a_setting_that_another_table_trains_more_often_has_the_seeds_of_its_neighbours(
+    project, experiments, result, seeds
+):
+    assert seeds_of_cells(project, result, *experiments.values()) == {seeds}
+
+
+def test_a_table_that_is_not_planned_has_the_seeds_that_its_cells_share(project, experiments):
+    assert seeds_of_cells(project, "table_4", experiments["loss"], experiments["tau"]) == {FIVE}
+    assert seeds_of_cells(project, "table_4", experiments["tau"]) == {TEN}
+
+
+def test_further_seeds_count_once_all_cells_have_them(project, experiments):
+    tau = experiments["tau"]
+    first = [(path, run) for path, run in tau.members if run.seed in FIVE]
+    further = [(path, run) for path, run in tau.members if run.seed not in FIVE]
+    of_one_cell = [(path, run) for path, run in further if run.factors == further[0][1].factors]
+    assert seeds_of_cells(project, "table_5", replace(tau, members=first, more=of_one_cell)) == {FIVE}
+    assert seeds_of_cells(project, "table_5", replace(tau, members=first, more=further)) == {TEN}
+
+
+def test_cells_without_a_common_seed_stay_trained(project, experiments):
+    loss, tau = experiments["loss"], experiments["tau"]
+    swift = replace(loss, members=[(path, run) for path, run in loss.members if run.method == "swift"], more=[])
+    later = replace(tau, members=[(path, run) for path, run in tau.members if run.seed not in FIVE])
+    assert seeds_of_cells(project, "table_4", swift, later) == {FIVE, TEN[5:]}
