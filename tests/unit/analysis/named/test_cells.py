@@ -52,7 +52,7 @@ def test_further_seeds_count_once_all_cells_have_them(project, experiments):
 
 
 def test_cells_without_a_common_seed_stay_trained(project, experiments):
-    loss, tau = experiments["loss"], experiments["tau"]
-    swift = replace(loss, members=[(path, run) for path, run in loss.members if run.method == "swift"], more=[])
-    later = replace(tau, members=[(path, run) for path, run in tau.members if run.seed not in FIVE])
-    assert seeds_of_cells(project, "table_4", swift, later) == {FIVE, TEN[5:]}
+    tau = experiments["tau"]
+    seeds = {"swift": FIVE, "dflaa": TEN[5:]}
+    members = [(path, run) for path, run in tau.members if run.seed in seeds.get(run.method, ())]
+    assert seeds_of_cells(project, "table_4", replace(tau, members=members)) == set(seeds.values())

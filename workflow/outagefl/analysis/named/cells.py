@@ -125,7 +125,7 @@ class CellFinder:
 
     def cells(self, result: NamedResult) -> list[Cell]:
         """Return the cells of a result, each with its runs in the order of their seeds."""
-        cells = []
+        cells: list[Cell] = []
         for name in result.experiments:
             members = [each for each in self._full[name].members if result.shows(each.factors, each.method)]
             if order := result.methods:
