@@ -23,7 +23,7 @@ from outagefl.analysis.named.contents import COMPLETE, CONTENTS, NOT_TRAINED, PA
 from outagefl.analysis.recorded.files import CALIBRATION, CLAIMS, SHIPPED, shipped_folders
 from outagefl.analysis.styles import label
 from outagefl.analysis.writers import DASH
-from outagefl.study.config import read_yaml
+from outagefl.study.config import read_study, read_yaml
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.styles import styles_of, use_styles
 
@@ -118,7 +118,7 @@ def _locate(name: str) -> tuple[Path, str]:
 
 def _papers_results(folder: Path, study: str) -> list[Entry]:
     """Return a study's results without those of our audits."""
-    settings = read_yaml(folder / "config.yaml")["study_settings"][study]
+    settings = read_study(packaged.CONFIG / "studies" / f"{study}.yaml")
     own = [each for each in read_contents(folder / CONTENTS) if each.study == study]
     return [each for each in own if not NamedResult.model_validate(settings["results"][each.name]).is_audit(settings)]
 

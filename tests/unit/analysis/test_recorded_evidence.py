@@ -19,6 +19,7 @@ from outagefl.compat.answers import recorded_beside
 from outagefl.study.config import load, read_yaml
 from outagefl.study.expand import experiment_runs
 from outagefl.study.formats.result import NamedResult
+from tests.support.simulated_cells import packaged_study
 from tests.unit.study.test_config import CONFIG, main_config
 
 SCRIPT = runpy.run_path(str(SHIPPED.parent / "write_evidence.py"))
@@ -143,7 +144,7 @@ def test_the_recorded_runs_give_the_evidence(tmp_path, scale, shipped):
         (study, name)
         for study, settings in read_yaml(shipped / "config.yaml")["study_settings"].items()
         for name, result in settings["results"].items()
-        if not NamedResult.model_validate(result).is_audit(settings)
+        if not NamedResult.model_validate(result).is_audit(packaged_study(study))
     }
     assert list(contents["file"] == "") == list(contents["state"] == "omitted")
     assert all((remade / "results" / scale / file).is_file() for file in contents["file"] if file)
