@@ -14,6 +14,8 @@ only:
 - dflaa/soft_dsgd
 - dflaa/table_4:emnist
 - dflaa/table_5
+- dflaa/ablation:emnist
+- dflaa/ablation_unequal:emnist
 overrides: {}
 plugins: []
 scale: paper
