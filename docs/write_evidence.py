@@ -79,17 +79,14 @@ def scores(study: str, experiment: str, *headings: str) -> Rows:
 
     Args:
         study: The name of the study.
-        experiment: The name of the experiment, or ``experiment/method`` for the row of one method.
+        experiment: The name of the experiment.
         *headings: The headings of the settings, with underscores for spaces.
     """
     folder, study = _locate(study)
-    experiment, _, only = experiment.partition("/")
     runs = pd.read_csv(folder / "scores.csv")
     runs = runs[(runs["study"] == study) & (runs["experiment"] == experiment) & (runs["role"] == "test")]
     counts = runs.groupby("seed")["run"].transform("size")
     runs = runs[counts == counts.max()]
-    if only:
-        runs = runs[runs["method"] == only]
     yield ["method", *(heading.replace("_", " ") for heading in headings)]
     for method, of_method in runs.groupby("method", sort=False):
         yield [label(str(method)), *(_score(rows) for _, rows in of_method.groupby("setting", sort=False))]

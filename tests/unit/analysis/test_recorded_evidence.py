@@ -9,8 +9,9 @@ import sys
 import pandas as pd
 import pytest
 
-from outagefl.analysis.claims.outcomes import outcome
-from outagefl.analysis.claims.verdicts import NOT_RUN
+from outagefl.analysis.claims.outcomes import FAILS, HOLDS, UNDECIDED, outcome
+from outagefl.analysis.claims.verdict_table import read_claims
+from outagefl.analysis.claims.verdicts import NOT_RUN, from_table
 from outagefl.analysis.recorded import files
 from outagefl.analysis.recorded.files import SHIPPED
 from outagefl.analysis.recorded.quote import recorded_findings
@@ -126,6 +127,24 @@ def test_the_scores_give_the_stated_gain_of_dflaas_weights_at_half_loss():
     gains = by_method["dflaa"] - by_method["soft_dsgd"]
     stated = f"ahead with {(gains > 0).sum()} of {len(gains)} seeds, by {gains.mean():.2f} points on average"
     assert stated in (SHIPPED / "README.md").read_text()
+
+
+def test_the_sentences_on_dflaas_other_tables_and_its_ablation_have_the_recorded_outcomes():
+    claims = {each.id: each for each in from_table(read_claims(SHIPPED / "claims.csv"))}
+    stated = {
+        "D4-ring": HOLDS,
+        "D4-tiny": HOLDS,
+        "D5-stable": HOLDS,
+        "D5-large": FAILS,
+        "D3-necessary": FAILS,
+        "D3-necessary-unequal": UNDECIDED,
+    }
+    assert {name: outcome(claims[name]) for name in stated} == stated
+    staleness = pd.read_csv(SHIPPED / "dflaa-table_6.csv", index_col="speeds")
+    ours, paper = staleness["accuracy"], staleness["accuracy paper"]
+    page = (SHIPPED / "README.md").read_text()
+    assert f"from {ours['low']} to {ours['high']} (paper: {paper['low']} to {paper['high']})" in page
+    assert f"{-claims['D3-necessary'].ours:.2f} points behind inverse weighting alone" in page
 
 
 @pytest.mark.slow
