@@ -185,6 +185,15 @@ def test_the_main_result_hides_no_other():
     assert agreeing.details["Ablation"].startswith("Holds. Ablation")
 
 
+def test_an_ablation_that_holds_does_not_hide_one_that_fails():
+    holding = replace(LEAD, id="A", role="reason", headline="first ablation")
+    failing = replace(holding, id="B", headline="second ablation", verdict="not reproduced")
+    found = finding(LEAD, holding, failing)
+    shown = [plain(each).partition(":")[0] for each in found.statements]
+    assert shown == ["Holds. Gain", "Does not hold. Second ablation"]
+    assert re.findall(r"(\w+) ablation", found.details["Ablation"]) == ["First", "Second"]
+
+
 @pytest.mark.parametrize(
     ("both", "tuned", "first"),
     [

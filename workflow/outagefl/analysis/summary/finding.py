@@ -1,6 +1,6 @@
 """What some runs found about a study's main claim, and how far that can be trusted.
 
-Two claims of a study have a ``role``: ``lead`` is its main result, and ``reason`` asks whether its idea causes it.
+A claim may have a ``role``: ``lead`` is the study's main result, and ``reason`` asks whether its idea causes it.
 """
 
 import math
@@ -176,8 +176,8 @@ def findings(evaluated: pd.DataFrame) -> dict[str, Finding]:
     found = {}
     for study in evaluated["study"].unique():
         own = [each for each in claims if each.study == study]
-        if leads := _first_claim(own, "lead"):
-            others = [*leads[1:], *_first_claim(own, "reason")]
+        if leads := _first_lead(own):
+            others = [*leads[1:], *(each for each in own if each.role == "reason")]
             counts = Counter(outcomes.outcome(each) for each in judged if each.study == study and each.n)
             failed = tuple(each for each in judged if each.study == study and outcomes.outcome(each) == outcomes.FAILS)
             found[study] = Finding(
@@ -186,10 +186,10 @@ def findings(evaluated: pd.DataFrame) -> dict[str, Finding]:
     return found
 
 
-def _first_claim(results: list[ClaimResult], role: str) -> list[ClaimResult]:
-    """Return the results of the first claim with a role. There are two if it was judged both untuned and tuned."""
-    with_role = [each for each in results if each.role == role]
-    return [each for each in with_role if each.id == with_role[0].id]
+def _first_lead(results: list[ClaimResult]) -> list[ClaimResult]:
+    """Return the results of the first main claim. There are two if it was judged both untuned and tuned."""
+    leads = [each for each in results if each.role == "lead"]
+    return [each for each in leads if each.id == leads[0].id]
 
 
 def _lost_by_tuning(untuned: ClaimResult, tuned: ClaimResult) -> Statement | None:
