@@ -149,8 +149,8 @@ write_evidence = scratch=$$(mktemp -d) && trap 'rm -r "$$scratch"' EXIT && \
 	$(OUTAGEFL) evidence "$$scratch/results/$(1)" --output $(2) $(addprefix --figure ,$(3))
 
 evidence: $(VENV)/.ready ## regenerate docs/evidence from the runs in recorded/, and the tables of results in the docs
-	@$(call write_evidence,paper,docs/evidence,dflaa/figure_4 dflaa/figure_5 dflaa/soft_dsgd/accuracy_over_time)
-	@$(call write_evidence,full_cpu,docs/evidence/full_cpu,sfg/outages/accuracy_over_time fedswe/dynamics/accuracy_over_time)
+	@$(call write_evidence,paper,docs/evidence,dflaa/figure_4 dflaa/figure_5 dflaa/soft_dsgd/accuracy_over_time sfg/accuracy_over_time)
+	@$(call write_evidence,full_cpu,docs/evidence/full_cpu,fedswe/dynamics/accuracy_over_time)
 	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_evidence.py
 	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_results.py
 

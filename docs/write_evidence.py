@@ -4,7 +4,6 @@ A table stands between ``<!-- table: KIND ARGUMENT … -->`` and ``<!-- end -->`
 folder of docs/evidence, as in ``full_cpu/fedswe``. ``make evidence`` calls this script.
 """
 
-import json
 import math
 import re
 from collections import Counter
@@ -21,7 +20,6 @@ from outagefl.analysis.claims.verdict_table import read_claims, sort_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, ClaimResult, from_table
 from outagefl.analysis.named.contents import COMPLETE, CONTENTS, NOT_TRAINED, PARTIAL, Entry, read_contents
 from outagefl.analysis.recorded.files import CALIBRATION, CLAIMS, SHIPPED, shipped_folders
-from outagefl.analysis.styles import label
 from outagefl.analysis.writers import DASH
 from outagefl.study.config import read_study, read_yaml
 from outagefl.study.formats.result import NamedResult
@@ -74,24 +72,6 @@ def claims(study: str) -> Rows:
         yield [row.id, comparison, _number(row.published), ours, f"{row.n:.0f}", describe_outcome(row)]
 
 
-def scores(study: str, experiment: str, *headings: str) -> Rows:
-    """Mean ± standard deviation by method and setting, over the seeds that all have.
-
-    Args:
-        study: The name of the study.
-        experiment: The name of the experiment.
-        *headings: The headings of the settings, with underscores for spaces.
-    """
-    folder, study = _locate(study)
-    runs = pd.read_csv(folder / "scores.csv")
-    runs = runs[(runs["study"] == study) & (runs["experiment"] == experiment) & (runs["role"] == "test")]
-    counts = runs.groupby("seed")["run"].transform("size")
-    runs = runs[counts == counts.max()]
-    yield ["method", *(heading.replace("_", " ") for heading in headings)]
-    for method, of_method in runs.groupby("method", sort=False):
-        yield [label(str(method)), *(_score(rows) for _, rows in of_method.groupby("setting", sort=False))]
-
-
 def calibration(study: str, experiment: str) -> Rows:
     """Our values beside the published ones, with a column for each method of an experiment with one setting."""
     folder, study = _locate(study)
@@ -137,14 +117,6 @@ def _accuracy(mean: float, deviation: float, published: float) -> str:
     return ours if math.isnan(published) else f"{ours} (paper: {published:.2f})"
 
 
-def _score(runs: pd.DataFrame) -> str:
-    first = runs.iloc[0]
-    text = _accuracy(runs["score"].mean(), runs["score"].std(), first["published"])
-    if pd.notna(first["values"]):
-        text += f" at {', '.join(f'{value:g}' for value in json.loads(first['values']).values())}"
-    return f"{text}; {runs['diverged'].sum()} diverged" if runs["diverged"].any() else text
-
-
 def _cell(text: str) -> str:
     """Text that ends neither its cell nor its row, and opens no tag or formula."""
     return re.sub(r"<(?=[A-Za-z/!])|[|$]", lambda found: f"&#{ord(found[0])};", text.replace("\n", " "))
@@ -155,7 +127,6 @@ def _table(place: re.Match[str]) -> str:
         "coverage": coverage,
         "result": result,
         "claims": claims,
-        "scores": scores,
         "calibration": calibration,
     }
     kind, *arguments = place[2].split()

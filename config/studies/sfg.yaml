@@ -262,6 +262,13 @@ results:
       baseline: dfedavg
       published: {gain: 1.8}
     note: The article does not define its age-of-information baselines, so the two candidates are ours.
+  accuracy_over_time:
+    label: Learning curves
+    title: Mean personalized accuracy over the rounds, by data set, outages and graph
+    experiment: outages
+    methods: [dfedavg, aoi_received, aoi_inclusive, sfg_cut]
+    figure: {rows: [task], columns: [availability, topology]}
+    note: The article has no such figure. It shows the runs behind the gains, setting by setting.
   clients:
     label: Number of clients
     title: Gain over DFedAvg with up to 300 clients

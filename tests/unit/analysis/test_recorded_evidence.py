@@ -147,6 +147,15 @@ def test_the_sentences_on_dflaas_other_tables_and_its_ablation_have_the_recorded
     assert f"{-claims['D3-necessary'].ours:.2f} points behind inverse weighting alone" in page
 
 
+def test_the_scores_give_the_stated_gain_of_each_part_of_sfg_cut():
+    scores = pd.read_csv(SHIPPED / "scores.csv").query("experiment == 'outages'")
+    means = scores[scores["setting"].str.contains("task=cifar10 ")].groupby("method")["score"].mean()
+    received, own, cut = means[["dfedavg", "lag_received", "sfg", "sfg_cut"]].diff().dropna()
+    page = " ".join((SHIPPED / "README.md").read_text().split())
+    assert f"by their lag gains {received:.1f} points over DFedAvg" in page
+    assert f"own adds {own:.1f}, and the cut adds {cut:.1f}." in page
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(("scale", "shipped"), [("paper", SHIPPED), ("full_cpu", FULL_CPU)])
 def test_the_recorded_runs_give_the_evidence(tmp_path, scale, shipped):
@@ -212,6 +221,7 @@ def test_every_headline_claim_is_decided_or_says_what_it_needs():
     [
         (FULL_CPU, "S3", "cifar10", "sfg_cut", "dfedavg"),
         (FULL_CPU, "D3-emnist-50", "loss=0.5", "dflaa", "swift"),
+        (SHIPPED, "S3", "cifar", "sfg_cut", "dfedavg"),
         (SHIPPED, "D3-emnist-50", "loss=0.5", "dflaa", "swift"),
     ],
 )

@@ -52,8 +52,8 @@ def _findings_in(folder: Path) -> dict[tuple[str, str], RecordedFinding]:
         if finding.has_verdict:
             origin = origins.loc[study]
             own = folder.glob(f"{study}-{finding.lead.experiment}-{CURVES}.png")
-            # An experiment has curves only once all its runs are trained. Until then, another one's are shown.
-            curves = next(own, None) or min(folder.glob(f"{study}-*-{CURVES}.png"), default=None)
+            # An experiment has curves only once all its runs are trained. Until then, other curves are shown.
+            curves = next(own, None) or min(folder.glob(f"{study}-*{CURVES}.png"), default=None)
             recorded[study, finding.lead.paper] = RecordedFinding(
                 finding, str(origin["trained_by"]), str(origin["command"]), curves
             )
