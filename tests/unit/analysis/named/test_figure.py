@@ -25,8 +25,15 @@ WINDOWS = ["stationary windows", "staircase windows"]
 BY_K = [f"FedSWE (k = {k}) · {windows}" for k in "0m" for windows in WINDOWS]
 BOTH_MODELS = [f"accuracy of the {which} model (%)" for which in ("mean", "global")]
 LINKS, RESNET = "links that lose 5 to 50 % of the packets", "ResNet-18, 10 % packet loss"
+OUTAGES = [
+    f"{data}\n{outages}\n{graph}"
+    for data in ("CIFAR-10", "CIFAR-100", "FEMNIST")
+    for outages in ("Markov outages", "outages of recorded\nphones")
+    for graph in ("4 neighbours each", "small world")
+]
 # The titles of the panels, the label of the x axes, and the labels of the y axes.
 EXPECTED = {
+    ("sfg", "accuracy_over_time"): (OUTAGES, "round", ["mean personalized accuracy (%)"] * 3),
     ("sfg", "clients"): ([""], "clients", ["gain over DFedAvg (points)"]),
     ("dflaa", "figure_4"): (LOSSES, "virtual seconds", [ACCURACY] * 2),
     ("dflaa", "figure_5"): (LOSSES, "virtual seconds", [DISTANCE] * 2),
