@@ -8,6 +8,7 @@ device: auto
 local:
   emnist: sha256:6683e29ae1c8565060c3024af8b20857d8e4857f090635493417ac585447fea1
   cifar10: sha256:ef2b40c37da67ae4cafcd655e09e887f7e2ca1a53c9ae6d96e7d222436f37860
+  cifar100: sha256:c84114a97b57dbfd5bf91f8a0127c3fecf09d2cd7378f21d1d6ab1fa6b382d39
   flash_matrix: sha256:0e1fd495d897be617a5b0bb280dd6c43b16774b4b22a7c5ae67b88d7d4285c84
 offline: true
 only:
@@ -21,6 +22,10 @@ only:
 - sfg/S3:cifar10
 - sfg/S3-self:cifar10
 - sfg/S4:cifar10
+- sfg/S3:cifar100
+- sfg/S3-self:cifar100
+- sfg/S4:cifar100
+- sfg/S5-coupling
 overrides:
   sfg:
     seeds: 5
@@ -1736,6 +1741,7 @@ local_names:
   emnist: emnist_bymerge_test.npz
   cifar10: cifar10_jpeg.tar.xz
   flash_matrix: flash_availability_matrix.npy
+  cifar100: cifar100_subset.npz
 left_out:
 - dflaa/loss
 - dflaa/protocols

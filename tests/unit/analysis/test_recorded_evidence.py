@@ -129,7 +129,7 @@ def test_the_scores_give_the_stated_gain_of_dflaas_weights_at_half_loss():
     assert stated in (SHIPPED / "README.md").read_text()
 
 
-def test_the_sentences_on_dflaas_other_tables_and_its_ablation_have_the_recorded_outcomes():
+def test_the_sentences_on_claims_outside_the_tables_have_the_recorded_outcomes():
     claims = {each.id: each for each in from_table(read_claims(SHIPPED / "claims.csv"))}
     stated = {
         "D4-ring": HOLDS,
@@ -138,6 +138,7 @@ def test_the_sentences_on_dflaas_other_tables_and_its_ablation_have_the_recorded
         "D5-large": FAILS,
         "D3-necessary": FAILS,
         "D3-necessary-unequal": UNDECIDED,
+        "S5-coupling": UNDECIDED,
     }
     assert {name: outcome(claims[name]) for name in stated} == stated
     staleness = pd.read_csv(SHIPPED / "dflaa-table_6.csv", index_col="speeds")
@@ -145,6 +146,15 @@ def test_the_sentences_on_dflaas_other_tables_and_its_ablation_have_the_recorded
     page = (SHIPPED / "README.md").read_text()
     assert f"from {ours['low']} to {ours['high']} (paper: {paper['low']} to {paper['high']})" in page
     assert f"{-claims['D3-necessary'].ours:.2f} points behind inverse weighting alone" in page
+
+
+@pytest.mark.parametrize("page", SCRIPT["PAGES"], ids=["README", "evidence"])
+def test_the_scores_give_the_stated_gain_of_sfg_cut_on_each_data_set(page):
+    scores = pd.read_csv(SHIPPED / "scores.csv").query("experiment == 'outages'")
+    means = scores.groupby(["method", scores["setting"].str.extract(r"task=(\w+)")[0]])["score"].mean()
+    gains = means["sfg_cut"] - means["dfedavg"]
+    stated = f"{gains['cifar10']:.1f} points on CIFAR-10 and {gains['cifar100']:.1f} on a fifth of CIFAR-100"
+    assert stated in page.read_text()
 
 
 def test_the_scores_give_the_stated_gain_of_each_part_of_sfg_cut():
