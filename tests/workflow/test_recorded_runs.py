@@ -195,6 +195,13 @@ def test_what_cannot_be_repeated_is_refused_before_training(finished):
     assert not (finished.root / "repeated").exists()
 
 
+def test_a_selection_without_a_finished_comparison_says_so(finished):
+    for run in sorted(finished.root.glob("results/runs/sfg/*"))[1:]:
+        shutil.rmtree(run)
+    output = call(finished, "record", "--only", "sfg/outages")
+    assert "Added 1 run to recorded, which now has:\n  no finished comparison yet\n" in output
+
+
 def test_a_tuned_run_is_recorded_with_its_trials_and_repeated_without_them(project):
     def tuned(study):
         two_runs(study)

@@ -37,6 +37,7 @@ def execute(arguments: argparse.Namespace) -> int:
     logging.getLogger("outagefl.execution.provenance.steps").setLevel(logging.WARNING)
     coverage = record_scale(project, output)
     lines = [f"  {name}: {present} of {planned} runs" for name, (present, planned) in coverage.experiments.items()]
+    lines = lines or ["  no finished comparison yet"]
     lines += [f"Wrote {file}" for file in coverage.rewritten]
     show("\n".join([f"Added {counted(str(coverage.added), 'runs')} to {output}, which now has:", *lines]))
     return 0
