@@ -99,6 +99,21 @@ TESTS = {
             for method in ("fedavg_active", "gfedavg", "fedvarp")
         },
     ),
+    "gfedavg": Test(
+        "fedswe",
+        "paper",
+        "cifar10",
+        "Table 2, after 2,000 rounds: gFedAvg 62.2",
+        {**TABLE_7, "rounds": 400},
+        {
+            "the smallest rates of both grids": Case(
+                "gfedavg", {"training": {"learning_rate": 0.0005}, "server_learning_rate": 0.5}
+            ),
+            "FedAvg's rate, every step clipped": Case(
+                "gfedavg", {"protocol": "paper", "training": {"learning_rate": 0.05}}
+            ),
+        },
+    ),
     "local_work": Test(
         "dflaa",
         "paper",
