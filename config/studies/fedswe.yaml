@@ -97,6 +97,7 @@ methods:
     choose:
       key: server_learning_rate
       candidates: [1.0, 1.5]
+      chosen: 1.5
       grid: [0.5, 1.0, 1.5, 5.0, 10.0, 50.0]
       <<: &after_500_rounds {setting: {task: cifar10, availability: sine, rounds: 500}, seeds: [1000], tail: 50}
   fedswe: {rule: {kind: fedswe, k: 0, innovation_clip: 0.5}, training: {learning_rate: 0.1}}     # with k as a factor; Table 6's rates for every k
@@ -107,6 +108,7 @@ methods:
     choose:
       key: training.learning_rate
       candidates: [0.001, 0.005, 0.01]
+      chosen: 0.001           # the best of three rates at which it collapses
       grid: &local_grid [0.0005, 0.001, 0.005, 0.01, 0.05, 0.1]
       <<: *after_500_rounds
   fedau: {rule: {kind: fedau, longest_interval: 50}}
@@ -118,6 +120,7 @@ methods:
     choose:
       key: training.learning_rate
       candidates: [0.05, 0.1]
+      chosen: 0.1
       grid: *local_grid
       <<: *after_500_rounds
   # Not in the paper: they also change local training. An override can add them to an experiment: methods+: [scaffold]

@@ -9,6 +9,8 @@ from outagefl.study.expand import experiment_runs
 from outagefl.study.resolve import choice_of, validation_specs
 from tests.paths import CONFIG
 
+UNDECIDED = {name: {"choose": {"chosen": None}} for name in ("fedswe_km", "gfedavg", "fedvarp")}
+
 
 def specs(scale, experiment, **override):
     """Method → spec, for one seed of an experiment."""
@@ -70,10 +72,16 @@ def test_the_rates_of_table_6_are_kept_at_full_size():
     assert {spec["server_learning_rate"] for spec in published.values()} == {1.0}
 
 
-def test_scale_paper_chooses_the_unpublished_rates_from_seven_runs():
-    trials = [
-        trial for spec in specs("paper", "dynamics").values() if choice_of(spec) for trial in validation_specs(spec)
-    ]
+def test_scale_paper_has_the_stored_rates_and_trains_no_candidate():
+    runs = specs("paper", "dynamics")
+    rates = {name: (runs[name]["training"]["learning_rate"], runs[name]["server_learning_rate"]) for name in UNDECIDED}
+    assert rates == {"fedswe_km": (0.1, 1.5), "gfedavg": (0.001, 1.0), "fedvarp": (0.1, 1.0)}
+    assert not any(map(choice_of, runs.values()))
+
+
+def test_without_the_stored_rates_scale_paper_chooses_them_from_seven_runs():
+    runs = specs("paper", "dynamics", methods=UNDECIDED)
+    trials = [trial for spec in runs.values() if choice_of(spec) for trial in validation_specs(spec)]
     rates = [(each["rule"]["kind"], each["training"]["learning_rate"], each["server_learning_rate"]) for each in trials]
     assert rates == [
         *(("fedswe", 0.1, rate) for rate in (1.0, 1.5)),
@@ -84,7 +92,7 @@ def test_scale_paper_chooses_the_unpublished_rates_from_seven_runs():
         (each["dataset"]["kind"], each["availability"]["probability"]["kind"], each["rounds"]) for each in trials
     }
     assert settings == {("cifar10", "sine", 500)}
-    assert not any(map(choice_of, specs("paper", "interpolation").values()))
+    assert not any(map(choice_of, specs("paper", "interpolation", methods=UNDECIDED).values()))
 
 
 @pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "full_cpu"])
