@@ -11,6 +11,7 @@ STUDIES = ("sfg", "fedswe", "dflaa")
 
 def test_the_manual_shows_the_rule_graph_of_scale_paper(tmp_path):
     project = Project.new(tmp_path / "project", STUDIES)
+    (project.root / "config/local.yaml").write_text("only: [papers, audits]")  # only an audit needs the rule choice
     one_seed = {study: {"seeds": 1} for study in STUDIES}
     graph = project.finish("results/paper/report.html", "--rulegraph", scale="paper", config=f"overrides={one_seed}")
     drawn = html.unescape((REPOSITORY / "docs/contributing/rulegraph.svg").read_text())
