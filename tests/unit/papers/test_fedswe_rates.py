@@ -1,12 +1,11 @@
 """What the manual says about FedSWE's unpublished learning rates agrees with the recorded runs."""
 
-import json
-
 import pandas as pd
 import pytest
 import yaml
 
 from outagefl.analysis.recorded.files import SHIPPED
+from outagefl.analysis.runs import read_record
 from outagefl.study.lookup import get_dotted
 
 REPOSITORY = SHIPPED.parents[1]
@@ -24,7 +23,7 @@ def percent_by_round(run, metric):
 
 
 def spec_of(run):
-    return json.loads((run / "run.json").read_text())["spec"]
+    return read_record(run, "spec")
 
 
 def score(run):

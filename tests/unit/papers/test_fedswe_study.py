@@ -9,7 +9,7 @@ from outagefl.study.expand import experiment_runs
 from outagefl.study.resolve import choice_of, validation_specs
 from tests.paths import CONFIG
 
-UNDECIDED = {name: {"choose": {"chosen": None}} for name in ("fedswe_km", "gfedavg", "fedvarp")}
+UNCHOSEN = {name: {"choose": {"chosen": None}} for name in ("fedswe_km", "gfedavg", "fedvarp")}
 
 
 def specs(scale, experiment, **override):
@@ -74,13 +74,13 @@ def test_the_rates_of_table_6_are_kept_at_full_size():
 
 def test_scale_paper_has_the_stored_rates_and_trains_no_candidate():
     runs = specs("paper", "dynamics")
-    rates = {name: (runs[name]["training"]["learning_rate"], runs[name]["server_learning_rate"]) for name in UNDECIDED}
+    rates = {name: (runs[name]["training"]["learning_rate"], runs[name]["server_learning_rate"]) for name in UNCHOSEN}
     assert rates == {"fedswe_km": (0.1, 1.5), "gfedavg": (0.001, 1.0), "fedvarp": (0.1, 1.0)}
     assert not any(map(choice_of, runs.values()))
 
 
 def test_without_the_stored_rates_scale_paper_chooses_them_from_seven_runs():
-    runs = specs("paper", "dynamics", methods=UNDECIDED)
+    runs = specs("paper", "dynamics", methods=UNCHOSEN)
     trials = [trial for spec in runs.values() if choice_of(spec) for trial in validation_specs(spec)]
     rates = [(each["rule"]["kind"], each["training"]["learning_rate"], each["server_learning_rate"]) for each in trials]
     assert rates == [
@@ -92,7 +92,7 @@ def test_without_the_stored_rates_scale_paper_chooses_them_from_seven_runs():
         (each["dataset"]["kind"], each["availability"]["probability"]["kind"], each["rounds"]) for each in trials
     }
     assert settings == {("cifar10", "sine", 500)}
-    assert not any(map(choice_of, specs("paper", "interpolation", methods=UNDECIDED).values()))
+    assert not any(map(choice_of, specs("paper", "interpolation", methods=UNCHOSEN).values()))
 
 
 @pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "full_cpu"])
@@ -101,6 +101,7 @@ def test_the_smaller_scales_do_not_depend_on_the_choice_of_rates(scale):
     undeclared = specs(scale, "dynamics", methods={name: {"choose": None} for name in outcomes})
     stored = {name: {"choose": {"chosen": value}} for name, value in outcomes.items()}
     assert specs(scale, "dynamics") == specs(scale, "dynamics", methods=stored) == undeclared
+    assert specs(scale, "dynamics", methods=UNCHOSEN) == undeclared
 
 
 @pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "full_cpu", "paper"])
