@@ -391,3 +391,9 @@ def test_a_study_with_another_title_gets_no_recorded_evidence(tmp_path):
 def test_the_tutorial_shows_the_summary_as_it_is_printed(tmp_path):
     first_lines = plain(format_summaries(read_summaries(demonstration(tmp_path)))).partition("  This run")[0]
     assert indent(first_lines, "    ") in (REPOSITORY / "docs/tutorials/first_run.md").read_text()
+
+
+@pytest.mark.parametrize(("trained", "ending"), [("main", ""), ("side", ", in another experiment: Rings, 3 seeds")])
+def test_a_brief_ranking_says_when_it_is_not_from_the_experiment_of_the_claim(tmp_path, trained, ending):
+    [study] = read_summaries(store(tmp_path, mine(experiments={trained: {"title": "Rings"}}), to_table([LEAD])))
+    assert f"80.0 %{ending}\n" in plain(format_summaries([replace(study, is_brief=True)]))

@@ -50,6 +50,8 @@ def _labelled_texts(study: StudySummary) -> dict[str, str]:
         score = study.methods.score
         unit = NO_BREAK + score.unit if score.unit else ""
         texts[score.title] = f"{', '.join(ranked)}{unit}{mean}"
+        if study.finding and study.experiment != study.finding.lead.experiment:
+            texts[score.title] += f", in another experiment: {study.methods.title}"
     return texts
 
 
