@@ -26,6 +26,7 @@ only:
 - sfg/S3-self:cifar100
 - sfg/S4:cifar100
 - sfg/S5-coupling
+- fedswe/cyclic_start_seeds
 overrides:
   sfg:
     seeds: 5
@@ -34,6 +35,7 @@ scale: paper
 studies:
 - dflaa
 - sfg
+- fedswe
 without: []
 study_settings:
   dflaa:
@@ -1737,6 +1739,1325 @@ study_settings:
           baseline: dfedavg
         note: The article says that its experiments have at most 300 clients, but
           gives no results by their number.
+  fedswe:
+    title: 'FedSWE: federated learning under non-stationary client availability'
+    idea: Clients scale their updates by the rounds they missed, so the server does
+      not favour those often online.
+    engine: server
+    protocols:
+    - released
+    setting:
+      task: cifar10
+      protocol: released
+      clients: 100
+      rounds: 2000
+      partition:
+        kind: dirichlet_common_test
+        alpha: 0.1
+        class_groups: 1
+      availability: sine
+      training:
+        steps: 10
+        batch_size: 128
+        learning_rate: 0.05
+        schedule: inverse_sqrt
+        clip_norm: null
+        order: persistent
+        augmentation: batch
+        flip: true
+        precision: bf16
+      server_learning_rate: 1.0
+      head_init: pytorch
+      evaluated: client_mean
+      evaluation:
+        every: 20
+        last: 50
+        last_every: 2
+        train_images: null
+    presets:
+      protocol:
+        released: {}
+        paper:
+          training.clip_norm: 0.5
+          rule.innovation_clip: null
+          evaluated: global
+          availability.probability.base.labels: drawn
+          head_init: kaiming
+          training.augmentation: image
+          training.order: fresh
+        only_clipping:
+          training.clip_norm: null
+          rule.innovation_clip: 0.5
+          evaluated: global
+          availability.probability.base.labels: drawn
+          head_init: kaiming
+          training.augmentation: image
+          training.order: fresh
+        only_evaluated_model:
+          training.clip_norm: 0.5
+          rule.innovation_clip: null
+          evaluated: client_mean
+          availability.probability.base.labels: drawn
+          head_init: kaiming
+          training.augmentation: image
+          training.order: fresh
+        only_probabilities:
+          training.clip_norm: 0.5
+          rule.innovation_clip: null
+          evaluated: global
+          availability.probability.base.labels: realised
+          head_init: kaiming
+          training.augmentation: image
+          training.order: fresh
+        only_initialisation:
+          training.clip_norm: 0.5
+          rule.innovation_clip: null
+          evaluated: global
+          availability.probability.base.labels: drawn
+          head_init: pytorch
+          training.augmentation: image
+          training.order: fresh
+        only_augmentation:
+          training.clip_norm: 0.5
+          rule.innovation_clip: null
+          evaluated: global
+          availability.probability.base.labels: drawn
+          head_init: kaiming
+          training.augmentation: batch
+          training.order: fresh
+        only_batches:
+          training.clip_norm: 0.5
+          rule.innovation_clip: null
+          evaluated: global
+          availability.probability.base.labels: drawn
+          head_init: kaiming
+          training.augmentation: image
+          training.order: persistent
+      task:
+        svhn:
+          dataset: svhn
+          model: cnn_svhn
+          training.flip: false
+        cifar10:
+          dataset: cifar10
+          model: cnn_cifar10
+          evaluation.every: 10
+        cinic10:
+          dataset: cinic10
+          model: cnn_cinic10
+        svhn_long:
+          dataset: svhn
+          model: cnn_svhn
+          training.flip: false
+          rounds: 10000
+        cifar10_long:
+          dataset: cifar10
+          model: cnn_cifar10
+          rounds: 20000
+        cifar10_start:
+          dataset: cifar10
+          model: cnn_cifar10
+          rounds: 1000
+    named:
+      availability:
+        stationary:
+          kind: independent
+          probability: stationary
+        staircase:
+          kind: independent
+          probability: staircase
+        sine:
+          kind: independent
+          probability: sine
+        interleaved:
+          kind: independent
+          probability: interleaved
+        common_sine:
+          kind: independent
+          probability: common_sine
+        periodic:
+          kind: independent
+          probability: periodic
+        periodic_staircase:
+          kind: independent
+          probability: periodic_staircase
+      probability:
+        stationary:
+          kind: stationary
+          base: by_label
+        staircase:
+          kind: staircase
+          period: 20
+          base: by_label
+        sine:
+          kind: sine
+          gamma: 0.3
+          period: 20
+          base: by_label
+        interleaved:
+          kind: interleaved
+          gamma: 0.3
+          period: 20
+          threshold: 0.1
+          base: by_label
+        common_sine:
+          kind: sine
+          gamma: 0.3
+          period: 20
+          base:
+            kind: common
+            probability: 0.5
+        periodic:
+          kind: periodic
+          groups: 2
+          window: 50
+          within: stationary
+          base: by_label
+        periodic_staircase:
+          kind: periodic
+          groups: 2
+          window: 50
+          within: staircase
+          base: by_label
+      base:
+        by_label:
+          kind: label_mix
+          labels: realised
+      model:
+        cnn_svhn:
+          kind: cnn
+          channels:
+          - 32
+          - 32
+          hidden:
+          - 128
+        cnn_cifar10:
+          kind: cnn
+          channels:
+          - 32
+          - 32
+          hidden:
+          - 256
+          - 64
+        cnn_cinic10:
+          kind: cnn
+          channels:
+          - 32
+          - 32
+          hidden:
+          - 512
+          - 256
+          dropout: 0.2
+        cnn_emnist:
+          kind: cnn
+          channels:
+          - 16
+          - 32
+          hidden:
+          - 128
+    use_choices: true
+    methods:
+      fedswe_k0:
+        rule:
+          kind: fedswe
+          k: 0
+          innovation_clip: 0.5
+        training:
+          learning_rate: 0.1
+      fedswe_km:
+        rule:
+          kind: fedswe
+          k: 100
+          innovation_clip: 0.5
+        training:
+          learning_rate: 0.1
+        choose:
+          setting:
+            task: cifar10
+            availability: sine
+            rounds: 500
+          seeds:
+          - 1000
+          tail: 50
+          key: server_learning_rate
+          candidates:
+          - 1.0
+          - 1.5
+          chosen: 1.5
+          grid:
+          - 0.5
+          - 1.0
+          - 1.5
+          - 5.0
+          - 10.0
+          - 50.0
+      fedswe:
+        rule:
+          kind: fedswe
+          k: 0
+          innovation_clip: 0.5
+        training:
+          learning_rate: 0.1
+      fedavg_active:
+        rule:
+          kind: fedavg_active
+      fedavg_all:
+        rule:
+          kind: fedavg_all
+      gfedavg:
+        rule:
+          kind: gfedavg
+          period: 100
+          amplification: 10
+        choose:
+          setting:
+            task: cifar10
+            availability: sine
+            rounds: 500
+          seeds:
+          - 1000
+          tail: 50
+          key: training.learning_rate
+          candidates:
+          - 0.001
+          - 0.005
+          - 0.01
+          chosen: 0.001
+          grid:
+          - 0.0005
+          - 0.001
+          - 0.005
+          - 0.01
+          - 0.05
+          - 0.1
+      fedau:
+        rule:
+          kind: fedau
+          longest_interval: 50
+      f3ast:
+        rule:
+          kind: f3ast
+          beta: 0.001
+          initial: first_round
+      fedavg_known:
+        rule:
+          kind: fedavg_known
+        training:
+          learning_rate: 0.1
+      mifa:
+        rule:
+          kind: mifa
+      fedvarp:
+        rule:
+          kind: fedvarp
+        choose:
+          setting:
+            task: cifar10
+            availability: sine
+            rounds: 500
+          seeds:
+          - 1000
+          tail: 50
+          key: training.learning_rate
+          candidates:
+          - 0.05
+          - 0.1
+          chosen: 0.1
+          grid:
+          - 0.0005
+          - 0.001
+          - 0.005
+          - 0.01
+          - 0.05
+          - 0.1
+      fedprox:
+        rule:
+          kind: fedprox
+          mu: 0.1
+      scaffold:
+        rule:
+          kind: scaffold
+    styles:
+      fedswe:
+        label: FedSWE
+        colour: '#cc3311'
+        dash:
+        - 8
+        - 1.5
+      fedswe_k0:
+        label: FedSWE (k = 0)
+        colour: '#ee99aa'
+        dash: --
+      fedswe_km:
+        label: FedSWE (k = m)
+        colour: '#cc3311'
+        dash: '-'
+      fedavg_active:
+        label: FedAvg (active)
+        colour: '#000000'
+        dash: '-'
+      fedavg_all:
+        label: FedAvg (all)
+        colour: '#000000'
+        dash: ':'
+      gfedavg:
+        label: gFedAvg
+        colour: '#999999'
+        dash:
+        - 7
+        - 1
+        - 2.5
+        - 1
+      fedau:
+        label: FedAU
+        colour: '#0077bb'
+        dash: --
+      f3ast:
+        label: F3AST
+        colour: '#33bbee'
+        dash: ':'
+      fedavg_known:
+        label: FedAvg (known p)
+        colour: '#ee7733'
+        dash: -.
+      mifa:
+        label: MIFA
+        colour: '#009988'
+        dash:
+        - 3
+        - 1
+        - 1
+        - 1
+        - 1
+        - 1
+      fedvarp:
+        label: FedVARP
+        colour: '#ee3377'
+        dash:
+        - 2.5
+        - 3
+      fedprox:
+        label: FedProx
+        colour: '#000000'
+        dash: --
+      scaffold:
+        label: SCAFFOLD
+        colour: '#000000'
+        dash: -.
+      svhn_long:
+        label: SVHN
+      cifar10_long:
+        label: CIFAR-10
+      cifar10_start:
+        label: CIFAR-10
+      sine:
+        label: sine availability
+      staircase:
+        label: staircase availability
+      stationary:
+        label: stationary availability
+      periodic:
+        label: cyclic participation
+      periodic_staircase:
+        label: cyclic participation, staircase
+      released:
+        label: released code
+      only_clipping:
+        label: paper, but clipping as released
+      only_evaluated_model:
+        label: paper, but evaluated model as released
+      only_probabilities:
+        label: paper, but probabilities as released
+      only_initialisation:
+        label: paper, but initialisation as released
+      only_augmentation:
+        label: paper, but augmentation as released
+      only_batches:
+        label: paper, but batches as released
+    seeds: 3
+    looks:
+    - 5
+    - 8
+    analysis:
+      score: test accuracy
+      baseline:
+      - fedswe_km
+      - fedswe_k0
+      tail: 50
+      equivalence_margin: 0.5
+      figures:
+      - accuracy_over_time
+      - paired_differences
+      tables:
+      - accuracy_table
+      aided:
+      - fedavg_known
+      - mifa
+      - fedvarp
+      published: config/published/fedswe.csv
+    calibration:
+      baselines:
+      - fedavg_active
+      - fedavg_all
+      - gfedavg
+      - fedau
+      - f3ast
+      - fedavg_known
+      - mifa
+      - fedvarp
+      points: 4
+      round_factor: 2
+    experiments:
+      dynamics:
+        title: The methods under changing availability
+        factors:
+          task:
+          - svhn
+          - cifar10
+          - cinic10
+          availability:
+          - stationary
+          - staircase
+          - sine
+        methods:
+        - fedswe_k0
+        - fedswe_km
+        - fedavg_active
+        - fedavg_all
+        - gfedavg
+        - fedau
+        - f3ast
+        - fedavg_known
+        - mifa
+        - fedvarp
+        analysis:
+          tables:
+          - accuracy_table
+          - rounds_to_target
+          targets:
+            svhn:
+              every: 20
+              accuracy:
+              - 20
+              - 40
+              - 60
+              - 80
+            cifar10:
+              every: 10
+              accuracy:
+              - 15
+              - 30
+              - 45
+              - 60
+            cinic10:
+              every: 20
+              accuracy:
+              - 10
+              - 20
+              - 30
+              - 40
+          chance: 10
+        seeds: 6
+      nonstationarity:
+        title: Degree of non-stationarity
+        setting:
+          task: svhn
+        factors:
+          availability.probability.gamma:
+          - 0.3
+          - 0.2
+          - 0.1
+        methods:
+        - fedswe_k0
+        - fedavg_active
+        - fedavg_all
+        - fedau
+        - f3ast
+        - fedavg_known
+        - mifa
+        analysis:
+          baseline: fedswe_k0
+          level: availability.probability.gamma
+          figures:
+          - accuracy_over_time
+          - accuracy_by_level
+        seeds: 8
+      heterogeneity:
+        title: Heterogeneity of the clients' data
+        setting:
+          task: svhn
+        factors:
+          partition.alpha:
+          - 0.05
+          - 0.1
+          - 1.0
+        methods:
+        - fedswe_k0
+        - fedavg_active
+        - fedavg_all
+        - fedau
+        - f3ast
+        - fedavg_known
+        - mifa
+        analysis:
+          baseline: fedswe_k0
+          level: partition.alpha
+          figures:
+          - accuracy_over_time
+          - accuracy_by_level
+        seeds: 8
+      bias:
+        title: FedAvg as availability varies more over time
+        setting:
+          task: svhn
+          availability: common_sine
+          rounds: 1000
+        factors:
+          availability.probability.base.probability:
+          - 0.1
+          - 0.5
+          - 0.9
+          availability.probability.gamma:
+          - 0.1
+          - 0.2
+          - 0.3
+          - 0.4
+          - 0.5
+        methods:
+        - fedavg_active
+        analysis:
+          baseline: fedavg_active
+          level: availability.probability.gamma
+          figures:
+          - accuracy_by_level
+      periodic:
+        title: Cyclic participation of two groups
+        setting:
+          partition:
+            kind: dirichlet_common_test
+            alpha: 0.1
+            class_groups: 2
+          availability: periodic
+          training:
+            schedule: constant
+          evaluation:
+            every: 50
+            last: 0
+        factors:
+          task:
+          - svhn_long
+          - cifar10_long
+          availability:
+          - periodic
+          - periodic_staircase
+        methods:
+        - fedswe_k0
+        - fedswe_km
+        - fedavg_active
+        - gfedavg
+        - fedau
+        - fedavg_known
+        - mifa
+        - fedvarp
+        analysis:
+          tail: 500
+          figures:
+          - window_ends
+          - consensus_over_time
+          - paired_differences
+      interpolation:
+        title: Interpolation with the previous global model
+        setting:
+          partition:
+            kind: dirichlet_common_test
+            alpha: 0.1
+            class_groups: 2
+          availability: periodic
+          training:
+            schedule: constant
+          evaluation:
+            every: 50
+            last: 0
+        factors:
+          task:
+          - svhn_long
+          - cifar10_long
+          availability:
+          - periodic
+          - periodic_staircase
+          rule.k:
+          - 0
+          - 1
+          - 10
+          - 50
+          - 100
+          - 200
+          - 500
+          - 1000
+        methods:
+        - fedswe
+        - fedavg_active
+        analysis:
+          tail: 500
+          baseline: fedavg_active
+          level: rule.k
+          target: 40
+          figures:
+          - accuracy_by_level
+          - rounds_by_level
+          - consensus_over_time
+      cyclic_start:
+        title: The first 1,000 rounds of cyclic participation
+        audit: true
+        setting:
+          partition:
+            kind: dirichlet_common_test
+            alpha: 0.1
+            class_groups: 2
+          availability: periodic
+          training:
+            schedule: constant
+          evaluation:
+            every: 25
+            last: 0
+            global_model: true
+          task: cifar10_start
+        factors:
+          rule.k:
+          - 0
+          - 10
+          - 100
+          - 1000
+        methods:
+        - fedswe
+        - fedavg_active
+        seeds: 1
+        analysis:
+          tail: 100
+          baseline: fedavg_active
+          figures: []
+          published: null
+        skip: false
+      cyclic_start_seeds:
+        title: The first 1,000 rounds of cyclic participation, with more seeds
+        audit: true
+        setting:
+          partition:
+            kind: dirichlet_common_test
+            alpha: 0.1
+            class_groups: 2
+          availability: periodic
+          training:
+            schedule: constant
+          evaluation:
+            every: 25
+            last: 0
+            global_model: true
+          task: cifar10_start
+        factors:
+          rule.k:
+          - 0
+          - 100
+        methods:
+        - fedswe
+        analysis:
+          tail: 100
+          baseline: fedswe
+          figures: []
+          published: null
+        skip: false
+      protocols:
+        title: The paper's protocol and the released code's
+        audit: true
+        setting:
+          task: svhn
+        factors:
+          protocol:
+          - paper
+          - released
+          - only_clipping
+          - only_evaluated_model
+          - only_probabilities
+          - only_initialisation
+          - only_augmentation
+          - only_batches
+          availability:
+          - sine
+          - interleaved
+        methods:
+        - fedswe_k0
+        - fedavg_active
+        - fedau
+        - mifa
+        analysis:
+          baseline: fedswe_k0
+          figures:
+          - paired_differences
+          published: null
+      tuning:
+        title: Learning rates after 500 rounds
+        setting:
+          rounds: 500
+        factors:
+          task:
+          - svhn
+          - cifar10
+          - cinic10
+          training.learning_rate:
+          - 0.1
+          - 0.05
+          - 0.01
+          - 0.005
+          - 0.001
+          - 0.0005
+          server_learning_rate:
+          - 0.5
+          - 1.0
+          - 1.5
+          - 5.0
+          - 10.0
+          - 50.0
+        methods:
+        - fedswe_k0
+        - fedavg_active
+        - fedavg_all
+        - fedau
+        - f3ast
+        - fedavg_known
+        - mifa
+        analysis:
+          baseline: fedavg_active
+          figures: []
+          published: null
+        seeds: 1
+      local_rates:
+        title: Local learning rates after 500 rounds
+        setting:
+          rounds: 500
+        factors:
+          task:
+          - svhn
+          - cifar10
+          - cinic10
+          training.learning_rate:
+          - 0.1
+          - 0.05
+          - 0.01
+          - 0.005
+          - 0.001
+          - 0.0005
+          server_learning_rate:
+          - 1.0
+        methods:
+        - fedswe_k0
+        - fedavg_active
+        analysis:
+          baseline: fedavg_active
+          figures: []
+          published: null
+        skip: false
+      server_rates:
+        title: Global learning rates after 500 rounds
+        setting:
+          rounds: 500
+        factors:
+          task:
+          - svhn
+          - cifar10
+          - cinic10
+          training.learning_rate:
+          - 0.1
+          - 0.05
+          server_learning_rate:
+          - 0.5
+          - 1.0
+          - 1.5
+          - 5.0
+          - 10.0
+          - 50.0
+        methods:
+        - fedswe_k0
+        - fedavg_active
+        analysis:
+          baseline: fedavg_active
+          figures: []
+          published: null
+        skip: false
+    theory:
+      fedavg_bias:
+        kind: fedavg_bias
+        probabilities:
+        - 0.1
+        - 0.3
+        - 0.5
+        - 0.7
+        - 0.9
+        rounds: 200
+        repetitions: 1000
+        learning_rate: 0.05
+        steps: 10
+      mixing:
+        kind: mixing
+        clients: 10
+        virtual_clients:
+        - 0
+        - 1
+        - 2
+        - 5
+        - 10
+        - 20
+        - 50
+        - 100
+        probabilities:
+        - 0.1
+        - 0.3
+        - 0.5
+        - 0.7
+        - 0.9
+        - 1
+        group_probabilities:
+        - - 0.1
+          - 0.1
+        - - 0.1
+          - 0.9
+        - - 0.5
+          - 0.5
+        - - 0.9
+          - 0.9
+        group_rounds: 10
+        example_probability: 0.5
+        example_virtual_clients: 5
+      interpolation:
+        kind: interpolation
+        clients: 10
+        problems: 20
+        rounds: 5000
+        learning_rate: 0.1
+      echoing:
+        kind: echoing
+        rounds: 400
+        repetitions: 2000
+        probability: 0.15
+        gamma: 0.3
+        period: 20
+        window: 100
+      speed_up:
+        kind: speed_up
+        clients:
+        - 4
+        - 16
+        - 64
+        steps:
+        - 1
+        - 4
+        - 16
+        rounds: 1000
+        parameters: 20
+      memory:
+        kind: memory
+        methods:
+        - fedavg_active
+        - fedswe_km
+        - mifa
+        - fedvarp
+        heavy:
+        - mifa
+        - fedvarp
+        clients:
+        - 10
+        - 100
+        parameters: 273706
+      slips:
+        kind: fedswe_errata
+        available: 10
+        virtual_clients: 10
+        window: 100
+        alphas:
+        - 0.05
+        - 0.1
+        - 1
+        classes: 10
+        clients: 1000
+    results:
+      figure_2:
+        title: The expected output of FedAvg for two clients that are not equally
+          available
+        theory: fedavg_bias
+        note: Our copy of the paper has Example 2 but not this figure's caption, so
+          the arrangement is ours.
+      figure_3:
+        title: Final accuracy of FedAvg on SVHN by the degree of non-stationarity
+          γ
+        experiment: bias
+        methods:
+        - fedavg_active
+        figure:
+          columns:
+          - metric
+          metrics:
+          - train_accuracy
+          - accuracy
+          x: availability.probability.gamma
+          lines: availability.probability.base.probability
+        note: The text of the paper names only p = 0.1, and not the variant of FedAvg.
+          We average over the active clients.
+      figure_4:
+        title: The spectral norm ρ_k by the number k of virtual clients
+        theory: mixing
+        note: The paper averages over 1,000 repetitions. We compute the expectation
+          exactly.
+      figure_5:
+        title: Two clients that are available alternately, without and with interpolation
+        theory: interpolation
+      figure_6:
+        title: Consensus error of FedSWE under cyclic participation, by k
+        experiment: interpolation
+        methods:
+        - fedswe
+        figure:
+          rows:
+          - task
+          columns:
+          - availability
+          metrics:
+          - consensus_error
+          log:
+          - consensus_error
+          lines: rule.k
+          every: 100
+          labels:
+            periodic: stationary windows
+            periodic_staircase: staircase windows
+        note: The values of k are ours. The panels (e) and (f) of this figure and
+          of Figures 7 and 10 only illustrate the two dynamics, and are left out.
+      figure_7:
+        title: Test accuracy on SVHN under cyclic participation, without and with
+          interpolation
+        experiment: periodic
+        where:
+          task: svhn_long
+        figure:
+          rows:
+          - method
+          columns:
+          - availability
+          in_every_panel:
+          - fedavg_active
+          - gfedavg
+          - fedau
+          - fedavg_known
+          - mifa
+          - fedvarp
+          every: 100
+          labels:
+            periodic: stationary windows
+            periodic_staircase: staircase windows
+        note: As in the paper, the curves are sampled every 100 rounds, and so always
+          after the second group's window. The figure window_ends of the experiment
+          periodic shows both groups' windows.
+      figure_8:
+        title: Final test accuracy of FedSWE on SVHN by k
+        experiment: interpolation
+        where:
+          task: svhn_long
+        methods:
+        - fedswe
+        figure:
+          columns:
+          - availability
+          x: rule.k
+          labels:
+            periodic: stationary windows
+            periodic_staircase: staircase windows
+        note: The text of the paper does not list its values of k, so these are ours.
+      figure_9:
+        title: Rounds until FedSWE reaches a test accuracy of 40 % on SVHN, by k
+        experiment: interpolation
+        where:
+          task: svhn_long
+        methods:
+        - fedswe
+        figure:
+          columns:
+          - availability
+          x: rule.k
+          target: 40
+          labels:
+            periodic: stationary windows
+            periodic_staircase: staircase windows
+        note: The text of the paper does not list its values of k, so these are ours.
+      figure_10:
+        title: Test accuracy on CIFAR-10 under cyclic participation, without and with
+          interpolation
+        experiment: periodic
+        where:
+          task: cifar10_long
+        figure:
+          rows:
+          - method
+          columns:
+          - availability
+          in_every_panel:
+          - fedavg_active
+          - gfedavg
+          - fedau
+          - fedavg_known
+          - mifa
+          - fedvarp
+          every: 100
+          labels:
+            periodic: stationary windows
+            periodic_staircase: staircase windows
+        note: As in the paper, the curves are sampled every 100 rounds, and so always
+          after the second group's window. The figure window_ends of the experiment
+          periodic shows both groups' windows.
+      figure_11:
+        title: Final test accuracy of FedSWE on CIFAR-10 by k
+        experiment: interpolation
+        where:
+          task: cifar10_long
+        methods:
+        - fedswe
+        figure:
+          columns:
+          - availability
+          x: rule.k
+          labels:
+            periodic: stationary windows
+            periodic_staircase: staircase windows
+        note: The text of the paper does not list its values of k, so these are ours.
+      figure_12:
+        title: Rounds until FedSWE reaches a test accuracy of 40 % on CIFAR-10, by
+          k
+        experiment: interpolation
+        where:
+          task: cifar10_long
+        methods:
+        - fedswe
+        figure:
+          columns:
+          - availability
+          x: rule.k
+          target: 40
+          labels:
+            periodic: stationary windows
+            periodic_staircase: staircase windows
+        note: The text of the paper does not list its values of k, so these are ours.
+      table_2:
+        title: Accuracy under stationary and non-stationary availability
+        experiment: dynamics
+        table:
+          rows:
+          - availability
+          - method
+          columns:
+          - task
+          metrics:
+          - train
+          - test
+      figure_14:
+        title: The classes of 20 clients under Dirichlet(α = 0.1)
+        figure:
+          inputs:
+            show: classes
+            setting:
+              clients: 20
+            class_sizes:
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+        note: This is a random sample, as in the paper. The study's own code draws
+          it with the first seed from the sizes of CIFAR-10's classes, which is all
+          that the partition uses of a data set.
+      table_6:
+        title: Initial and global learning rates that are best after 500 rounds
+        experiment: tuning
+        methods:
+        - fedavg_active
+        - fedavg_known
+        - fedavg_all
+        - fedau
+        - f3ast
+        - fedswe_k0
+        - mifa
+        table:
+          rows:
+          - task
+          columns:
+          - method
+          best_of:
+          - training.learning_rate
+          - server_learning_rate
+        note: The paper names neither the availability nor the k of this search. Ours
+          has sine availability and k = 0.
+      f3ast_search:
+        label: Appendix H.1, β of F3AST
+        title: The search for the β of F3AST
+        omitted: The paper gives the grid and the chosen β = 0.001, but neither the
+          setting of the search nor any accuracy from it. Our runs of F3AST use that
+          β.
+      run_times:
+        label: Appendix H.1, run times
+        title: The hours that a set of experiments takes
+        omitted: These times describe the authors' code and hardware, not the methods.
+          `outagefl estimate` gives the times of our runs.
+      figure_15:
+        title: The base probabilities of 100 clients
+        figure:
+          inputs:
+            show: probabilities
+            class_sizes:
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+        note: This is a random sample, as in the paper. The study's own code draws
+          it with the first seed from the sizes of CIFAR-10's classes, which is all
+          that the partition uses of a data set.
+      figure_16:
+        title: Probabilities and sampled availability under the three dynamics
+        figure:
+          inputs:
+            show: availability
+            setting:
+              rounds: 60
+            dynamics:
+            - stationary
+            - staircase
+            - sine
+            probabilities:
+            - 0.1
+            - 0.5
+            - 0.9
+        note: A box marks a round in which the client is available. The study's own
+          code draws this sample with the first seed.
+      table_7:
+        title: First round to reach a test accuracy under sine availability
+        experiment: dynamics
+        where:
+          availability: sine
+        methods:
+        - fedswe_k0
+        - fedavg_active
+        - fedavg_all
+        - fedau
+        - f3ast
+        - fedavg_known
+        - mifa
+        table:
+          rows:
+          - method
+          columns:
+          - task
+          metrics:
+          - rounds
+      table_8:
+        title: Accuracy on SVHN by the degree of non-stationarity γ
+        experiment: nonstationarity
+        table:
+          rows:
+          - method
+          columns:
+          - availability.probability.gamma
+          metrics:
+          - train
+          - test
+      table_9:
+        title: Accuracy on SVHN by the heterogeneity α of the clients' data
+        experiment: heterogeneity
+        table:
+          rows:
+          - method
+          columns:
+          - partition.alpha
+          metrics:
+          - train
+          - test
+      figure_6_start:
+        label: Figure 6, first 1,000 rounds
+        title: Consensus error of FedSWE on CIFAR-10 under cyclic participation, by
+          k
+        experiment: cyclic_start
+        methods:
+        - fedswe
+        figure:
+          metrics:
+          - consensus_error
+          log:
+          - consensus_error
+          lines: rule.k
+          every: 100
+        note: The text of the paper does not list its values of k, so these are ours.
+      figure_10_start:
+        label: Figure 10, first 1,000 rounds
+        title: Test accuracy on CIFAR-10 under cyclic participation, every 100 rounds
+          as in the paper
+        experiment: cyclic_start
+        where:
+          rule.k:
+          - 0
+          - 100
+        figure:
+          rows:
+          - metric
+          columns:
+          - rule.k
+          metrics:
+          - accuracy
+          - global_model_accuracy
+          labels:
+            accuracy: accuracy of the mean model (%)
+            global_model_accuracy: accuracy of the global model (%)
+          every: 100
+        note: The mean model is the mean of the clients' models. FedAvg has only a
+          global model, and no k. The paper trains for 20,000 rounds, so these runs
+          say nothing about final accuracy.
+      figure_10_windows:
+        label: Figure 10, within the first windows
+        title: Test accuracy on CIFAR-10 under cyclic participation, every 25 rounds
+        experiment: cyclic_start
+        where:
+          rule.k:
+          - 0
+          - 100
+        figure:
+          rows:
+          - metric
+          columns:
+          - rule.k
+          metrics:
+          - accuracy
+          - global_model_accuracy
+          labels:
+            accuracy: accuracy of the mean model (%)
+            global_model_accuracy: accuracy of the global model (%)
+        note: The mean model is the mean of the clients' models. FedAvg has only a
+          global model, and no k. The paper trains for 20,000 rounds, so these runs
+          say nothing about final accuracy.
+      figure_12_start:
+        label: Figure 12, first 1,000 rounds
+        title: Rounds until FedSWE reaches a test accuracy of 40 % on CIFAR-10, by
+          k
+        experiment: cyclic_start
+        methods:
+        - fedswe
+        figure:
+          x: rule.k
+          target: 40
+        note: The text of the paper does not list its values of k, so these are ours.
 local_names:
   emnist: emnist_bymerge_test.npz
   cifar10: cifar10_jpeg.tar.xz
@@ -1767,3 +3088,14 @@ left_out:
 - sfg/returning
 - sfg/order_of_a_round
 - sfg/margins
+- fedswe/dynamics
+- fedswe/nonstationarity
+- fedswe/heterogeneity
+- fedswe/bias
+- fedswe/periodic
+- fedswe/interpolation
+- fedswe/cyclic_start
+- fedswe/protocols
+- fedswe/tuning
+- fedswe/local_rates
+- fedswe/server_rates

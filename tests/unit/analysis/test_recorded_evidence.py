@@ -166,6 +166,27 @@ def test_the_scores_give_the_stated_gain_of_each_part_of_sfg_cut():
     assert f"own adds {own:.1f}, and the cut adds {cut:.1f}." in page
 
 
+def cyclic_curves(metric):
+    """The recorded curves, with a row for each round and a column for each k and seed."""
+    index = pd.read_csv(RECORDED / "paper/fedswe/cyclic_start_seeds/runs.csv", index_col=["rule.k", "seed"])
+    tables = {key: pd.read_parquet(RECORDED / run / "metrics.parquet") for key, run in index["run"].items()}
+    return pd.DataFrame({key: own[own["metric"] == metric].set_index("round")["value"] for key, own in tables.items()})
+
+
+def test_the_runs_give_the_stated_effect_of_interpolation():
+    last = 100 * cyclic_curves("accuracy").loc[1000].groupby(level=0).mean()
+    readme, evidence = (page.read_text() for page in SCRIPT["PAGES"])
+    assert f"raises accuracy from {last[0]:.1f} to {last[100]:.1f} %" in readme
+    assert f"k = 100 then has {last[100]:.1f} % and k = 0 has {last[0]:.1f} %" in evidence
+    assert (cyclic_curves("consensus_error")[0].loc[range(100, 1001, 100)].diff().dropna() > 0).all(axis=None)
+
+
+def test_which_k_fluctuates_more_depends_on_the_evaluated_model():
+    mean, server = (cyclic_curves(metric).diff().abs().mean() for metric in ("accuracy", "global_model_accuracy"))
+    assert (server[0] > server[100]).all()
+    assert (mean[0] < mean[100]).all()
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(("scale", "shipped"), [("paper", SHIPPED), ("full_cpu", FULL_CPU)])
 def test_the_recorded_runs_give_the_evidence(tmp_path, scale, shipped):
