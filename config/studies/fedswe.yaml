@@ -449,7 +449,8 @@ results:
     title: Accuracy on SVHN by the heterogeneity α of the clients' data
     experiment: heterogeneity
     table: {rows: [method], columns: [partition.alpha], metrics: [train, test]}
-  # The beginning of three figures, for a CPU. The runs of cyclic_start_seeds add their seeds to the same cells.
+  # The beginning of three figures, for a CPU. A figure uses only the seeds that all its lines have, so FedAvg, with its
+  # single seed, gets a version of Figure 10 of its own.
   figure_6_start:
     label: Figure 6, first 1,000 rounds
     title: Consensus error of FedSWE on CIFAR-10 under cyclic participation, by k
@@ -460,8 +461,7 @@ results:
   figure_10_start:
     label: Figure 10, first 1,000 rounds
     title: Test accuracy on CIFAR-10 under cyclic participation, every 100 rounds as in the paper
-    experiment: cyclic_start
-    where: &with_and_without {rule.k: [0, 100]}
+    experiment: cyclic_start_seeds
     figure:
       <<: &both_models
         rows: [metric]
@@ -470,15 +470,23 @@ results:
         labels: {accuracy: "accuracy of the mean model (%)", global_model_accuracy: "accuracy of the global model (%)"}
       every: 100
     note: &not_final >-
-      The mean model is the mean of the clients' models. FedAvg has only a global model, and no k. The paper trains for 20,000
-      rounds, so these runs say nothing about final accuracy.
+      The mean model is the mean of the clients' models. The paper trains for 20,000 rounds, so these runs say nothing about
+      final accuracy.
   figure_10_windows:
     label: Figure 10, within the first windows
     title: Test accuracy on CIFAR-10 under cyclic participation, every 25 rounds
-    experiment: cyclic_start
-    where: *with_and_without
+    experiment: cyclic_start_seeds
     figure: *both_models
     note: *not_final
+  figure_10_fedavg:
+    label: Figure 10, first 1,000 rounds with FedAvg
+    title: Test accuracy of FedSWE and FedAvg on CIFAR-10 under cyclic participation, every 25 rounds
+    experiment: cyclic_start
+    where: {rule.k: [0, 100]}
+    figure: *both_models
+    note: >-
+      The mean model is the mean of the clients' models. FedAvg has only a global model and no k, so its curve is the same in
+      every panel. The paper trains for 20,000 rounds, so these runs say nothing about final accuracy.
   figure_12_start:
     label: Figure 12, first 1,000 rounds
     title: Rounds until FedSWE reaches a test accuracy of 40 % on CIFAR-10, by k

@@ -6,7 +6,7 @@ import yaml
 from tests.workflow.test_named_results import call, states
 
 SMALL = {"dataset": "digits", "model": {"kind": "cnn", "channels": [], "hidden": [8]}}
-FIGURES = {"figure_6_start", "figure_10_start", "figure_10_windows", "figure_12_start"}
+FIGURES = {"figure_6_start", "figure_10_start", "figure_10_windows", "figure_10_fedavg", "figure_12_start"}
 FEDSWE = ("--scale", "paper", "--study", "fedswe", "--device", "cpu", "--hours", "0", "--config", "runs_per_job=12")
 
 

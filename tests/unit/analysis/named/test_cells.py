@@ -56,3 +56,16 @@ def test_cells_without_a_common_seed_stay_trained(project, experiments):
     seeds = {"swift": FIVE, "dflaa": TEN[5:]}
     members = [(path, run) for path, run in tau.members if run.seed in seeds.get(run.method, ())]
     assert seeds_of_cells(project, "table_4", replace(tau, members=members)) == set(seeds.values())
+
+
+def test_the_figures_of_cyclic_participation_show_every_run_that_is_trained_for_them():
+    project = Project.resolve({"scale": "paper", "studies": ["fedswe"], "device": "cpu"})
+    short = [each for each in project.whole_plan().experiments.values() if each.name.startswith("cyclic_start")]
+    finder = CellFinder("fedswe", read_study(CONFIG / "studies/fedswe.yaml"), short)
+    shown = {
+        name: {run for cell in finder.cells(result) for _, run in cell.runs}
+        for name, result in project.resolved.study_settings["fedswe"].results.items()
+    }
+    assert set().union(*shown.values()) == {run for each in short for run, _ in each.members}
+    assert len(shown["figure_10_start"]) == 6
+    assert shown["figure_10_start"] == shown["figure_10_windows"]

@@ -55,6 +55,7 @@ EXPECTED = {
     ("fedswe", "figure_6_start"): ([""], "round", ["consensus error"]),
     ("fedswe", "figure_10_start"): (["k = 0", "k = 100"] * 2, "round", BOTH_MODELS),
     ("fedswe", "figure_10_windows"): (["k = 0", "k = 100"] * 2, "round", BOTH_MODELS),
+    ("fedswe", "figure_10_fedavg"): (["k = 0", "k = 100"] * 2, "round", BOTH_MODELS),
     ("fedswe", "figure_12_start"): ([""], "k", ["rounds until 40 % test accuracy"]),
 }
 SAMPLES = [("fedswe", f"figure_{number}") for number in (14, 15, 16)]
