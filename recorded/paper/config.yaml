@@ -3005,11 +3005,7 @@ study_settings:
         label: Figure 10, first 1,000 rounds
         title: Test accuracy on CIFAR-10 under cyclic participation, every 100 rounds
           as in the paper
-        experiment: cyclic_start
-        where:
-          rule.k:
-          - 0
-          - 100
+        experiment: cyclic_start_seeds
         figure:
           rows:
           - metric
@@ -3022,12 +3018,29 @@ study_settings:
             accuracy: accuracy of the mean model (%)
             global_model_accuracy: accuracy of the global model (%)
           every: 100
-        note: The mean model is the mean of the clients' models. FedAvg has only a
-          global model, and no k. The paper trains for 20,000 rounds, so these runs
-          say nothing about final accuracy.
+        note: The mean model is the mean of the clients' models. The paper trains
+          for 20,000 rounds, so these runs say nothing about final accuracy.
       figure_10_windows:
         label: Figure 10, within the first windows
         title: Test accuracy on CIFAR-10 under cyclic participation, every 25 rounds
+        experiment: cyclic_start_seeds
+        figure:
+          rows:
+          - metric
+          columns:
+          - rule.k
+          metrics:
+          - accuracy
+          - global_model_accuracy
+          labels:
+            accuracy: accuracy of the mean model (%)
+            global_model_accuracy: accuracy of the global model (%)
+        note: The mean model is the mean of the clients' models. The paper trains
+          for 20,000 rounds, so these runs say nothing about final accuracy.
+      figure_10_fedavg:
+        label: Figure 10, first 1,000 rounds with FedAvg
+        title: Test accuracy of FedSWE and FedAvg on CIFAR-10 under cyclic participation,
+          every 25 rounds
         experiment: cyclic_start
         where:
           rule.k:
@@ -3045,8 +3058,8 @@ study_settings:
             accuracy: accuracy of the mean model (%)
             global_model_accuracy: accuracy of the global model (%)
         note: The mean model is the mean of the clients' models. FedAvg has only a
-          global model, and no k. The paper trains for 20,000 rounds, so these runs
-          say nothing about final accuracy.
+          global model and no k, so its curve is the same in every panel. The paper
+          trains for 20,000 rounds, so these runs say nothing about final accuracy.
       figure_12_start:
         label: Figure 12, first 1,000 rounds
         title: Rounds until FedSWE reaches a test accuracy of 40 % on CIFAR-10, by
