@@ -208,7 +208,7 @@ def test_the_recorded_runs_give_the_evidence(tmp_path, scale, shipped):
     assert list(contents["file"] == "") == list(contents["state"] == "omitted")
     assert all((remade / "results" / scale / file).is_file() for file in contents["file"] if file)
 
-    columns = ["id", "n", "ours", "low", "high", "verdict", "calibration"]
+    columns = ["id", "n", "ours", "low", "high", "verdict", "calibration", "fidelity", "differences"]
     for name in (
         "scores.csv",
         "calibration.csv",
