@@ -27,6 +27,7 @@ only:
 - sfg/S4:cifar100
 - sfg/S5-coupling
 - fedswe/cyclic_start_seeds
+- fedswe/figure_12_start
 overrides:
   sfg:
     seeds: 5

@@ -166,9 +166,10 @@ def test_the_scores_give_the_stated_gain_of_each_part_of_sfg_cut():
     assert f"own adds {own:.1f}, and the cut adds {cut:.1f}." in page
 
 
-def cyclic_curves(metric):
-    """The recorded curves, with a row for each round and a column for each k and seed."""
-    index = pd.read_csv(RECORDED / "paper/fedswe/cyclic_start_seeds/runs.csv", index_col=["rule.k", "seed"])
+def cyclic_curves(metric, experiment="cyclic_start_seeds"):
+    """The recorded curves of FedSWE, with a row for each round and a column for each k and seed."""
+    index = pd.read_csv(RECORDED / "paper/runs.csv").query("experiment == @experiment and method == 'fedswe'")
+    index = index.set_index(["rule.k", "seed"])
     tables = {key: pd.read_parquet(RECORDED / run / "metrics.parquet") for key, run in index["run"].items()}
     return pd.DataFrame({key: own[own["metric"] == metric].set_index("round")["value"] for key, own in tables.items()})
 
@@ -179,6 +180,16 @@ def test_the_runs_give_the_stated_effect_of_interpolation():
     assert f"raises accuracy from {last[0]:.1f} to {last[100]:.1f} %" in readme
     assert f"k = 100 then has {last[100]:.1f} % and k = 0 has {last[0]:.1f} %" in evidence
     assert (cyclic_curves("consensus_error")[0].loc[range(100, 1001, 100)].diff().dropna() > 0).all(axis=None)
+
+
+def test_the_runs_give_the_stated_effect_of_k():
+    accuracy, consensus = (cyclic_curves(each, "cyclic_start") for each in ("accuracy", "consensus_error"))
+    assert accuracy.columns.tolist() == [(k, 100) for k in (0, 10, 100, 1000)]
+    assert (consensus.loc[range(100, 1001, 100)].diff(axis=1).dropna(axis=1) < 0).all(axis=None)
+    assert accuracy.loc[1000].idxmin() == (1000, 100)
+    first = accuracy.where(accuracy >= 0.4).apply(pd.Series.first_valid_index)
+    page = " ".join((SHIPPED / "README.md").read_text().split())
+    assert f"in round {first[10, 100]:.0f} against {first[100, 100]:.0f}" in page
 
 
 def test_which_k_fluctuates_more_depends_on_the_evaluated_model():
