@@ -2,6 +2,7 @@
 
 import logging
 import threading
+import time
 
 import numpy as np
 import pandas as pd
@@ -113,6 +114,17 @@ def test_a_network_that_threads_would_change_goes_on_with_one_and_says_why(name,
         assert rounds_of(build, "vectors", threads=3) == rounds_of(build, "vectors", threads=1)
     assert caplog.text.count("goes on with one thread") == 1
     assert reason in caplog.text
+
+
+def test_threads_that_give_up_together_say_so_once(caplog, monkeypatch):
+    def slow_log(_record):
+        time.sleep(0.2)  # lets the other threads finish their tasks while the first one writes
+        return True
+
+    monkeypatch.setattr(threaded.log, "filters", [slow_log])
+    with caplog.at_level(logging.INFO):
+        rounds_of(ON_ONE_THREAD["rare noise"][0], "vectors", threads=3)
+    assert caplog.text.count("goes on with one thread") == 1
 
 
 def test_the_number_of_threads_may_change_during_a_run():

@@ -7,6 +7,7 @@ in advance.
 """
 
 import logging
+import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
@@ -28,6 +29,8 @@ from outagefl.simulation.training.threads import for_each, thread_count
 log = logging.getLogger(__name__)
 
 SHORTEST_TASK = 0.001  # seconds; with shorter ones the threads mostly wait for Python's interpreter lock
+
+_giving_up = threading.Lock()  # several threads may fail a check at the same time
 
 
 @runtime_checkable
@@ -178,9 +181,10 @@ class Threaded(Backend):
                 self._backends.append(type(self._backends[0])(replace(self._setup, network=network, dropout=dropout)))
 
     def _give_up(self, reason: str) -> None:
-        if self._is_exact:
+        with _giving_up:
+            was_exact, self._is_exact = self._is_exact, False
+        if was_exact:
             log.info("the network goes on with one thread, because %s", reason)
-        self._is_exact = False
 
 
 def _trained_copy(one: Work, backend: Divisible) -> list[Tensor]:
