@@ -27,7 +27,7 @@ only:
 - sfg/S4:cifar100
 - sfg/S5-coupling
 - fedswe/cyclic_start_seeds
-- fedswe/figure_12_start
+- fedswe/cyclic_start
 overrides:
   sfg:
     seeds: 5
@@ -3047,7 +3047,6 @@ left_out:
 - fedswe/bias
 - fedswe/periodic
 - fedswe/interpolation
-- fedswe/cyclic_start
 - fedswe/protocols
 - fedswe/tuning
 - fedswe/local_rates

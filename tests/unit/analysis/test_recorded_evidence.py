@@ -166,9 +166,9 @@ def test_the_scores_give_the_stated_gain_of_each_part_of_sfg_cut():
     assert f"own adds {own:.1f}, and the cut adds {cut:.1f}." in page
 
 
-def cyclic_curves(metric, experiment="cyclic_start_seeds"):
-    """The recorded curves of FedSWE, with a row for each round and a column for each k and seed."""
-    index = pd.read_csv(RECORDED / "paper/runs.csv").query("experiment == @experiment and method == 'fedswe'")
+def cyclic_curves(metric, experiment="cyclic_start_seeds", method="fedswe"):
+    """The recorded curves of a method, with a row for each round and a column for each k and seed."""
+    index = pd.read_csv(RECORDED / "paper/runs.csv").query("experiment == @experiment and method == @method")
     index = index.set_index(["rule.k", "seed"])
     tables = {key: pd.read_parquet(RECORDED / run / "metrics.parquet") for key, run in index["run"].items()}
     return pd.DataFrame({key: own[own["metric"] == metric].set_index("round")["value"] for key, own in tables.items()})
@@ -190,6 +190,26 @@ def test_the_runs_give_the_stated_effect_of_k():
     first = accuracy.where(accuracy >= 0.4).apply(pd.Series.first_valid_index)
     page = " ".join((SHIPPED / "README.md").read_text().split())
     assert f"in round {first[10, 100]:.0f} against {first[100, 100]:.0f}" in page
+
+
+def test_whether_fedswe_leads_fedavg_depends_on_the_evaluated_model():
+    mean, fedavg, server = (
+        100 * cyclic_curves(metric, "cyclic_start", method)[100, 100]
+        for metric, method in (
+            ("accuracy", "fedswe"),
+            ("accuracy", "fedavg_active"),
+            ("global_model_accuracy", "fedswe"),
+        )
+    )
+    assert ((mean > fedavg) & (fedavg > server)).loc[1000]
+    assert mean.loc[901:].mean() > fedavg.loc[901:].mean() > server.loc[901:].mean()  # not an effect of one evaluation
+    page = " ".join((SHIPPED / "README.md").read_text().split())
+    for words in (
+        f"ends at {fedavg[1000]:.1f} %",
+        f"ahead of it ({mean[1000]:.1f} %)",
+        f"behind ({server[1000]:.1f} %)",
+    ):
+        assert words in page
 
 
 def test_which_k_fluctuates_more_depends_on_the_evaluated_model():
