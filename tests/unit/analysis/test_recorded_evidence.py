@@ -205,7 +205,7 @@ def test_whether_fedswe_leads_fedavg_depends_on_the_evaluated_model():
     assert mean.loc[901:].mean() > fedavg.loc[901:].mean() > server.loc[901:].mean()  # not an effect of one evaluation
     page = " ".join((SHIPPED / "README.md").read_text().split())
     for words in (
-        f"ends at {fedavg[1000]:.1f} %",
+        f"has {fedavg[1000]:.1f} % in round 1,000",
         f"ahead of it ({mean[1000]:.1f} %)",
         f"behind ({server[1000]:.1f} %)",
     ):
