@@ -19,6 +19,7 @@ only:
 - dflaa/table_5
 - dflaa/ablation:emnist
 - dflaa/ablation_unequal:emnist
+- dflaa/figure_6:emnist
 - sfg/S3:cifar10
 - sfg/S3-self:cifar10
 - sfg/S4:cifar10
@@ -31,6 +32,13 @@ only:
 overrides:
   sfg:
     seeds: 5
+  dflaa:
+    experiments:
+      nodes:
+        factors:
+          task:
+          - emnist
+          - emnist_40
 plugins: []
 scale: paper
 studies:
@@ -610,10 +618,6 @@ study_settings:
           task:
           - emnist
           - emnist_40
-          - emnist_80
-          - cifar10
-          - cifar10_40
-          - cifar10_80
         methods:
         - dflaa
         - swift
@@ -3025,7 +3029,6 @@ left_out:
 - dflaa/topology
 - dflaa/tau
 - dflaa/staleness
-- dflaa/nodes
 - dflaa/heterogeneity
 - dflaa/links
 - dflaa/resnet

@@ -136,6 +136,8 @@ def test_the_sentences_on_claims_outside_the_tables_have_the_recorded_outcomes()
         "D4-tiny": HOLDS,
         "D5-stable": HOLDS,
         "D5-large": FAILS,
+        "D6-order": HOLDS,
+        "D6-consensus": HOLDS,
         "D3-necessary": FAILS,
         "D3-necessary-unequal": UNDECIDED,
         "S5-coupling": UNDECIDED,
@@ -146,6 +148,32 @@ def test_the_sentences_on_claims_outside_the_tables_have_the_recorded_outcomes()
     page = (SHIPPED / "README.md").read_text()
     assert f"from {ours['low']} to {ours['high']} (paper: {paper['low']} to {paper['high']})" in page
     assert f"{-claims['D3-necessary'].ours:.2f} points behind inverse weighting alone" in page
+
+
+def test_the_runs_give_the_stated_effect_of_more_nodes():
+    scores = pd.read_csv(SHIPPED / "scores.csv").query("experiment == 'nodes'")
+    means = scores.pivot_table(index="method", columns="setting", values="score")
+    forty, change = means["task=emnist_40"], means["task=emnist_40"] - means["task=emnist"]
+    others = ["dflaa", "swift", "ad_psgd"]
+    assert f"leads SWIFT by {forty['dflaa'] - forty['swift']:.1f} points" in (SHIPPED / "README.md").read_text()
+    page = " ".join((SHIPPED.parent / "explanation/dflaa.md").read_text().split())
+    assert f"Soft-DSGD loses {-change['soft_dsgd']:.1f} points and FedAvg {-change['fedavg_drop']:.1f}" in page
+    assert f"gain {change[others].min():.1f} to {change[others].max():.1f}." in page
+
+    def accuracy_after_1000_seconds(run):
+        metrics = pd.read_parquet(RECORDED / run / "metrics.parquet")
+        return 100 * metrics.query("metric == 'accuracy' and time <= 1000")["value"].iloc[-1]
+
+    scores = scores.assign(early=scores["run"].map(accuracy_after_1000_seconds))
+    early = scores.pivot_table(index="method", columns="setting", values="early").loc[others]
+    assert (early["task=emnist_40"] - early["task=emnist"]).between(0, 1).all()
+
+
+def test_the_claims_on_more_nodes_count_the_settings_that_the_override_leaves_out():
+    claims = pd.read_csv(SHIPPED / "claims.csv").query("experiment == 'nodes' and n > 0").set_index("id")
+    assert claims[["settings_run", "settings_claimed"]].to_dict("index") == {
+        name: {"settings_run": 2, "settings_claimed": 6} for name in ("D6-order", "D6-consensus")
+    }
 
 
 @pytest.mark.parametrize("page", SCRIPT["PAGES"], ids=["README", "evidence"])
@@ -273,7 +301,8 @@ def test_the_table_of_calibration_names_what_misses(tmp_path):
 def test_every_headline_claim_is_decided_or_says_what_it_needs():
     claims = pd.read_csv(SHIPPED / "claims.csv").query("n > 0")
     assert set(claims["fidelity"]) <= {"reduced", "as published"}
-    assert claims["n"].min() >= 5
+    assert claims.query("experiment != 'nodes'")["n"].min() >= 5
+    assert set(claims.query("experiment == 'nodes'")["n"]) == {3}  # the seeds of Figure 6 at scale paper
     still_open = claims.query("family == 'headline' and verdict in ['unresolved', 'direction holds, size open']")
     assert still_open[["low", "high", "seeds_needed"]].notna().all(axis=None)
 
