@@ -155,7 +155,9 @@ def test_the_runs_give_the_stated_effect_of_more_nodes():
     means = scores.pivot_table(index="method", columns="setting", values="score")
     forty, change = means["task=emnist_40"], means["task=emnist_40"] - means["task=emnist"]
     others = ["dflaa", "swift", "ad_psgd"]
-    assert f"leads SWIFT by {forty['dflaa'] - forty['swift']:.1f} points" in (SHIPPED / "README.md").read_text()
+    claim = pd.read_csv(SHIPPED / "claims.csv", index_col="id").loc["D6-order"]
+    lead = f"{forty['dflaa'] - forty['swift']:.1f} [{claim['low']:.1f}, {claim['high']:.1f}]".replace("-", "−")
+    assert f"leads SWIFT by {lead} points" in (SHIPPED / "README.md").read_text()
     page = " ".join((SHIPPED.parent / "explanation/dflaa.md").read_text().split())
     assert f"Soft-DSGD loses {-change['soft_dsgd']:.1f} points and FedAvg {-change['fedavg_drop']:.1f}" in page
     assert f"gain {change[others].min():.1f} to {change[others].max():.1f}." in page
@@ -167,6 +169,13 @@ def test_the_runs_give_the_stated_effect_of_more_nodes():
     scores = scores.assign(early=scores["run"].map(accuracy_after_1000_seconds))
     early = scores.pivot_table(index="method", columns="setting", values="early").loc[others]
     assert (early["task=emnist_40"] - early["task=emnist"]).between(0, 1).all()
+
+
+def test_the_further_seeds_of_table_5_score_lower_as_stated():
+    scores = pd.read_csv(SHIPPED / "scores.csv").query("experiment == 'tau'").groupby("seed")["score"].mean()
+    first, further = scores.loc[:104], scores.loc[105:]
+    assert further.max() < first.min()
+    assert round(first.mean() - further.mean()) == 2
 
 
 def test_the_claims_on_more_nodes_count_the_settings_that_the_override_leaves_out():
@@ -203,10 +212,10 @@ def cyclic_curves(metric, experiment="cyclic_start_seeds", method="fedswe"):
 
 
 def test_the_runs_give_the_stated_effect_of_interpolation():
-    last = 100 * cyclic_curves("accuracy").loc[1000].groupby(level=0).mean()
+    last = 100 * cyclic_curves("accuracy").loc[901:].mean().groupby(level=0).mean()
     readme, evidence = (page.read_text() for page in SCRIPT["PAGES"])
-    assert f"raises accuracy from {last[0]:.1f} to {last[100]:.1f} %" in readme
-    assert f"k = 100 then has {last[100]:.1f} % and k = 0 has {last[0]:.1f} %" in evidence
+    assert f"model from {last[0]:.1f} to {last[100]:.1f} % in the last 100 of 1,000 rounds" in readme
+    assert f"k = 100 has {last[100]:.1f} % and k = 0 has {last[0]:.1f} %" in evidence
     assert (cyclic_curves("consensus_error")[0].loc[range(100, 1001, 100)].diff().dropna() > 0).all(axis=None)
 
 
@@ -222,20 +231,19 @@ def test_the_runs_give_the_stated_effect_of_k():
 
 def test_whether_fedswe_leads_fedavg_depends_on_the_evaluated_model():
     mean, fedavg, server = (
-        100 * cyclic_curves(metric, "cyclic_start", method)[100, 100]
+        100 * cyclic_curves(metric, "cyclic_start", method)[100, 100].loc[901:].mean()
         for metric, method in (
             ("accuracy", "fedswe"),
             ("accuracy", "fedavg_active"),
             ("global_model_accuracy", "fedswe"),
         )
     )
-    assert ((mean > fedavg) & (fedavg > server)).loc[1000]
-    assert mean.loc[901:].mean() > fedavg.loc[901:].mean() > server.loc[901:].mean()  # not an effect of one evaluation
+    assert mean > fedavg > server
     page = " ".join((SHIPPED / "README.md").read_text().split())
     for words in (
-        f"has {fedavg[1000]:.1f} % in round 1,000",
-        f"ahead of it ({mean[1000]:.1f} %)",
-        f"behind ({server[1000]:.1f} %)",
+        f"has {fedavg:.1f} % in the last 100 rounds",
+        f"ahead of it ({mean:.1f} %)",
+        f"behind ({server:.1f} %)",
     ):
         assert words in page
 
