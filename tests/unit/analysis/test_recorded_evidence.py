@@ -28,6 +28,11 @@ RECORDED = SHIPPED.parents[1] / "recorded"
 FULL_CPU = SHIPPED / "full_cpu"
 
 
+def unwrapped(page):
+    """The text of a page on one line, so that a sentence is found wherever its lines break."""
+    return " ".join(page.read_text().split())
+
+
 @pytest.mark.parametrize("page", SCRIPT["PAGES"], ids=["README", "evidence"])
 def test_the_pages_print_the_recorded_numbers(page):
     assert "<!-- table:" in page.read_text()
@@ -90,7 +95,7 @@ def test_the_findings_of_the_readme_have_the_recorded_outcomes_and_numbers():
     means = scores.groupby(["experiment", "method", loss])["score"].mean()
     released, described = means["loss", "soft_dsgd"], means["soft_dsgd", "soft_dsgd"]
     gains = means["soft_dsgd", "dflaa"] - described
-    page = " ".join(SCRIPT["PAGES"][0].read_text().split())
+    page = unwrapped(SCRIPT["PAGES"][0])
     for words in (
         f"Its lead {outcome(dflaa)}: when half of all packets are lost, it is {dflaa.ours:.1f} points ahead",
         f"rises from {released['0.1']:.1f} to {described['0.1']:.1f} % at 10 % loss",
@@ -158,7 +163,7 @@ def test_the_runs_give_the_stated_effect_of_more_nodes():
     claim = pd.read_csv(SHIPPED / "claims.csv", index_col="id").loc["D6-order"]
     lead = f"{forty['dflaa'] - forty['swift']:.1f} [{claim['low']:.1f}, {claim['high']:.1f}]".replace("-", "−")
     assert f"leads SWIFT by {lead} points" in (SHIPPED / "README.md").read_text()
-    page = " ".join((SHIPPED.parent / "explanation/dflaa.md").read_text().split())
+    page = unwrapped(SHIPPED.parent / "explanation/dflaa.md")
     assert f"Soft-DSGD loses {-change['soft_dsgd']:.1f} points and FedAvg {-change['fedavg_drop']:.1f}" in page
     assert f"gain {change[others].min():.1f} to {change[others].max():.1f}." in page
 
@@ -198,7 +203,7 @@ def test_the_scores_give_the_stated_gain_of_each_part_of_sfg_cut():
     scores = pd.read_csv(SHIPPED / "scores.csv").query("experiment == 'outages'")
     means = scores[scores["setting"].str.contains("task=cifar10 ")].groupby("method")["score"].mean()
     received, own, cut = means[["dfedavg", "lag_received", "sfg", "sfg_cut"]].diff().dropna()
-    page = " ".join((SHIPPED / "README.md").read_text().split())
+    page = unwrapped(SHIPPED / "README.md")
     assert f"by their lag gains {received:.1f} points over DFedAvg" in page
     assert f"own adds {own:.1f}, and the cut adds {cut:.1f}." in page
 
@@ -225,21 +230,23 @@ def test_the_runs_give_the_stated_effect_of_k():
     assert (consensus.loc[range(100, 1001, 100)].diff(axis=1).dropna(axis=1) < 0).all(axis=None)
     assert accuracy.loc[1000].idxmin() == (1000, 100)
     first = accuracy.where(accuracy >= 0.4).apply(pd.Series.first_valid_index)
-    page = " ".join((SHIPPED / "README.md").read_text().split())
+    page = unwrapped(SHIPPED / "README.md")
     assert f"in round {first[10, 100]:.0f} against {first[100, 100]:.0f}" in page
 
 
 def test_whether_fedswe_leads_fedavg_depends_on_the_evaluated_model():
     mean, fedavg, server = (
-        100 * cyclic_curves(metric, "cyclic_start", method)[100, 100].loc[901:].mean()
+        100 * cyclic_curves(metric, "cyclic_start", method)[100, 100]
         for metric, method in (
             ("accuracy", "fedswe"),
             ("accuracy", "fedavg_active"),
             ("global_model_accuracy", "fedswe"),
         )
     )
+    assert ((mean > fedavg) & (fedavg > server)).loc[1000]
+    mean, fedavg, server = (curve.loc[901:].mean() for curve in (mean, fedavg, server))
     assert mean > fedavg > server
-    page = " ".join((SHIPPED / "README.md").read_text().split())
+    page = unwrapped(SHIPPED / "README.md")
     for words in (
         f"has {fedavg:.1f} % in the last 100 rounds",
         f"ahead of it ({mean:.1f} %)",
