@@ -1,6 +1,8 @@
 """The installed package does the main job in an empty folder, far from any checkout."""
 
+import html
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -69,7 +71,8 @@ def test_reproduce_ends_with_the_answers_and_the_report(tmp_path, monkeypatch, k
     has_evidence = bool(commands)
     assert ("Recorded   Not tested" not in output) == has_evidence
     assert ('<figcaption class="badge recorded">' in page) == has_evidence
-    assert all(command in page for command in commands)
+    shown = re.findall("<dt>To repeat</dt><dd><code>(.*?)</code>", page)
+    assert [html.unescape(command) for command in shown] == commands
     assert "sfg" not in output
     assert output.splitlines()[-2].startswith("results/quick/report.html: ")
     assert (empty / "results" / "quick" / "report.html").stat().st_size > 50_000
