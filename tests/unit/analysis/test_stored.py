@@ -148,6 +148,7 @@ def test_an_archive_of_the_second_release_gives_a_report_and_its_code_is_not_run
 
 
 @pytest.mark.slow
+@pytest.mark.filterwarnings("error::DeprecationWarning:outagefl.*")  # they must open with the next pandas too
 @pytest.mark.parametrize("release", [FIRST, SECOND])
 def test_stored_results_open_and_verify(command, release):
     unpack(release)

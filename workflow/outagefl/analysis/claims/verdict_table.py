@@ -53,7 +53,7 @@ def read_claims(path: Path) -> pd.DataFrame:
     if "own_settings" not in table and "differences" in table:
         table = _with_fields_from_old_differences(table)
     if "stand_in" not in table:
-        texts = table.reindex(columns=["fidelity", "data", "differences"]).fillna("").astype(str)
+        texts = table.reindex(columns=["fidelity", "data", "differences"]).astype("string").fillna("")
         table["stand_in"] = [_was_stand_in(*row) for row in texts.itertuples(index=False)]
     return table.reindex(columns=COLUMNS)
 
