@@ -56,6 +56,15 @@ def test_the_family_is_all_methods_and_settings(table):
     assert pooled["p_t_holm"].min() == pytest.approx(2 * pooled["p_t"].min())
 
 
+def test_a_comparison_of_tied_seeds_counts_in_the_family():
+    values = {"baseline": [50.0, 52.0], "tied": [56.0, 58.0], "spread": [64.0, 68.0]}
+    rows = [("s", method, seed, value) for method, own in values.items() for seed, value in enumerate(own)]
+    runs = pd.DataFrame(rows, columns=["setting", "method", "seed", "value"])
+    found = comparisons(runs, ["baseline"], 0.5).set_index("method")
+    assert found.loc["tied", "p_t"] == 0.5  # the sign test of two seeds
+    assert found.loc["spread", "p_t_holm"] == pytest.approx(2 * found.loc["spread", "p_t"])
+
+
 def test_intervals_of_means_are_t_intervals_in_one_setting_and_over_all():
     scores = {("a", "x"): [60.0, 62.0, 67.0], ("b", "x"): [60.0, 62.0, 67.0], ("a", "y"): [1.0, 2.0, 3.0]}
     scores["b", "y"] = [3.0, 4.0, 5.0]
