@@ -316,6 +316,22 @@ def test_bymerge_is_capped_and_divided_as_emnist_balanced(tmp_path):
     assert_array_equal(data.x_test, prepared("emnist", tmp_path / "a.npz", tmp_path / "again").x_test)
 
 
+def test_the_manuals_script_turns_the_official_bymerge_into_the_stand_in(tmp_path, monkeypatch):
+    content = bymerge([14] * 47)
+    (raw := tmp_path / "downloads/EMNIST/raw").mkdir(parents=True)
+    for name, array in (("images-idx3", content["x"].transpose(0, 2, 1)), ("labels-idx1", content["y"])):
+        (raw / f"emnist-bymerge-test-{name}-ubyte").write_bytes(gzip.decompress(idx_gz(array)))
+    page = (REPOSITORY / "docs/evidence/design.md").read_text()
+    [script] = re.findall(r"```python\n(.*?)```", page, re.DOTALL)
+    monkeypatch.chdir(tmp_path)
+    exec(script, {})
+
+    found = prepared("emnist", tmp_path / "bymerge.npz", tmp_path / "found")
+    expected = prepared("emnist", npz_at(tmp_path / "ours.npz", **content), tmp_path / "expected")
+    for name in ("x_train", "y_train", "x_test", "y_test"):
+        assert_array_equal(getattr(found, name), getattr(expected, name))
+
+
 def test_a_bymerge_with_other_classes_is_refused(tmp_path):
     source = npz_at(tmp_path / "a.npz", **bymerge([7] * 47, mapping=np.arange(47)))
     archives.refused("emnist", source, "mapping .*EMNIST ByMerge")
