@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 from pathlib import Path
 
-from outagefl.__main__ import GROUPS, command_line, name_of
+from outagefl.__main__ import NAMES_BY_GROUP, command_line
 from outagefl.commands.common import file_options
 from outagefl.commands.common.arguments import add_config, add_folder
 from outagefl.commands.common.launch import add_launch
@@ -41,7 +41,7 @@ def page() -> str:
     general = _rows(parser)
     shared = _shared_rows()
     lines = [HEAD]
-    first_of_group = {name_of(commands[0]): title for title, commands in GROUPS.items()}
+    first_of_group = {names[0]: title for title, names in NAMES_BY_GROUP.items()}
     for name, command in subparsers.choices.items():
         if name in first_of_group:
             lines.append(f"## {first_of_group[name]}\n")

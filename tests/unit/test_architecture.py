@@ -85,5 +85,13 @@ def test_only_edits_of_simulation_and_data_can_train_a_run_again(study):
 
 def test_commands_start_without_pytorch() -> None:
     """It takes seconds to import, and only training needs it."""
-    program = "import sys, outagefl.__main__, outagefl.analysis.outputs; sys.exit('torch' in sys.modules)"
+    program = "import sys, outagefl.__main__ as main; main.command_line(); sys.exit('torch' in sys.modules)"
     subprocess.run([sys.executable, "-c", program], cwd=LIBRARY.parent, check=True)
+
+
+def test_the_help_imports_no_command_and_no_library():
+    command = [sys.executable, "-v", "-m", "outagefl", "--help"]
+    done = subprocess.run(command, cwd=LIBRARY.parent, check=True, capture_output=True, text=True)
+    assert "dry-run    list the jobs" in done.stdout
+    assert "import 'outagefl.errors'" in done.stderr
+    assert [name for name in ("outagefl.commands", "pydantic", "numpy") if f"import '{name}'" in done.stderr] == []

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from outagefl.__main__ import COMMANDS, command_line
+from outagefl.__main__ import NAMES, command_line
 from tests.paths import REPOSITORY
 from write_commands import PAGE, page
 
@@ -13,7 +13,7 @@ def test_the_page_is_up_to_date() -> None:
     assert (REPOSITORY / PAGE).read_text(encoding="utf-8") == page(), "run `make options`"
 
 
-@pytest.mark.parametrize("name", [command.__name__.rpartition(".")[2].replace("_", "-") for command in COMMANDS])
+@pytest.mark.parametrize("name", NAMES)
 def test_a_section_and_those_it_links_to_have_the_flags_of_the_help(
     name: str, capsys: pytest.CaptureFixture[str]
 ) -> None:

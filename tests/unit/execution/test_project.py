@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from outagefl import __version__, packaged
-from outagefl.__main__ import COMMANDS, command_line, main
+from outagefl.__main__ import NAMES, command_line, main
 from outagefl.commands.common.launch import prepare
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import Plan
@@ -128,7 +128,7 @@ def test_yes_deletes_orphans_without_asking_but_only_with_remove(outagefl, monke
     assert not Path(orphan).exists()
 
 
-@pytest.mark.parametrize("name", [command.__name__.rpartition(".")[2].replace("_", "-") for command in COMMANDS])
+@pytest.mark.parametrize("name", NAMES)
 def test_every_command_has_help_and_version(name, capsys):
     for flag, expected in (("--help", "--directory"), ("--version", f"outagefl {__version__}")):
         with pytest.raises(SystemExit, match="0"):

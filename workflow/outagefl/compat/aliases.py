@@ -41,6 +41,7 @@ _FIGURES, _TABLES, _SOURCES, _SIMULATION, _THEORY = (
 )
 # Part of MOVED: names that some releases lacked or gave another meaning. They do not extend what ``reached`` returns.
 RESTORED = {
+    **_moved("__main__", "compat.command_modules", "COMMANDS GROUPS name_of"),  # 7d682b77
     # 93484b3: figures and tables
     "analysis.audit": "analysis.tables.audit",
     **_moved("analysis.audit", _TABLES, "CELL leads parts published_leads quirk_name summary"),
