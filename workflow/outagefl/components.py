@@ -9,6 +9,7 @@ checking a configuration imports nothing.
 
 import ast
 import inspect
+import os
 import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
@@ -20,7 +21,7 @@ from typing import Any
 
 from outagefl import hooks
 from outagefl.errors import ConfigError, Mistake, MistakeKind, require_known
-from outagefl.plugins import PACKAGE, folders, is_replaceable, parse_module, places, replacements
+from outagefl.plugins import PACKAGE, VARIABLE, folders, is_replaceable, parse_module, places, replacements
 
 # Family → its folder, the function that every module there defines, and how many arguments the caller passes.
 # If the components are the public functions of one module, the entry has that module, and None as the function.
@@ -105,8 +106,18 @@ def is_free_name(family: str, kind: str) -> bool:
     return file is not None and is_replaceable(file)
 
 
+def lookup_state() -> str:
+    """Return a text that changes when plug-ins or ``defined`` change the components, as a key for caches."""
+    return f"{os.environ.get(VARIABLE, '')}{_defined}"
+
+
 def signatures(family: str) -> dict[str, dict[str, bool]]:
     """Return all components of a family, including those of plug-ins: kind → option → whether it is required."""
+    return dict(_signatures(family, lookup_state()))
+
+
+@cache
+def _signatures(family: str, _state: str) -> dict[str, dict[str, bool]]:
     return (
         _old_style_signatures(family)
         | _parse_signatures(FAMILIES[family], (PACKAGE, *folders()))
@@ -234,7 +245,7 @@ def source_file(family: str, kind: str) -> Path | None:
 def is_packaged(family: str, kind: str) -> bool:
     """Return whether a component has its own file in the package, and no plug-in replaces it."""
     file = source_file(family, kind)
-    return file is not None and PACKAGE in file.parents
+    return file is not None and str(file).startswith(f"{PACKAGE}{os.sep}")
 
 
 def is_plugin(family: str, kind: str) -> bool:

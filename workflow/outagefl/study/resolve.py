@@ -8,7 +8,7 @@ seed. So no run that is compared has an influence on the tuning.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
-from copy import deepcopy
+from functools import lru_cache
 from typing import Any
 
 from outagefl import components
@@ -178,15 +178,31 @@ def expand_components(setting: Mapping[str, Any], engine: str, named: Named, whe
         named: The study's short names of components, by family.
         where: The place in the configuration, with which messages begin.
     """
+    expanded = _expanded_components(engine, repr(named), components.lookup_state())
     full = {}
     for field, value in setting.items():
         if field in COMPONENTS and (value is not None or field not in OPTIONAL):
-            family = f"{engine} rule" if field == "rule" else field
-            with mistakes_located(field):
-                full[field] = component(value, family, named, f"{where}: {field}")
+            if (key := (field, repr(value))) not in expanded:
+                family = f"{engine} rule" if field == "rule" else field
+                with mistakes_located(field):
+                    expanded[key] = _copy(component(value, family, named, f"{where}: {field}"))
+            full[field] = _copy(expanded[key])
         else:
-            full[field] = deepcopy(value)
+            full[field] = _copy(value)
     return full
+
+
+@lru_cache(64)
+def _expanded_components(*_context: str) -> dict[tuple[str, str], dict[str, Any]]:
+    """Return the components that have passed their checks, by field and value. A study's settings share a few dozen."""
+    return {}
+
+
+def _copy(value: Any) -> Any:
+    """Copy nested dictionaries and lists, which is several times as fast as ``deepcopy``."""
+    if isinstance(value, dict):
+        return {key: _copy(each) for key, each in value.items()}
+    return [_copy(each) for each in value] if isinstance(value, list) else value
 
 
 def component(value: Any, family: str, named: Named, where: str) -> dict[str, Any]:
@@ -276,7 +292,7 @@ def _assign(spec: dict[str, Any], key: str, value: Any) -> bool:
         )
     if parents and (not isinstance(spec, dict) or last not in (*spec, *common)):
         return False
-    spec[last] = deepcopy(value)
+    spec[last] = _copy(value)
     return True
 
 
@@ -321,14 +337,14 @@ def with_value(spec: Mapping[str, Any], value: float | Mapping[str, Any]) -> dic
         spec: The spec of a tuned run.
         value: The number for the rule's ``best_mean`` option, or the dotted keys and values of a trial.
     """
-    plain = {key: deepcopy(each) for key, each in spec.items() if key not in (TUNING, HOLDOUT)}
+    plain = {key: _copy(each) for key, each in spec.items() if key not in (TUNING, HOLDOUT)}
     changes = value if isinstance(value, Mapping) else {f"rule.{chosen_option(spec)}": value}
     for key, each in changes.items():
         field, _, option = key.partition(".")
         if option and isinstance(plain.get(field), dict):
-            plain[field][option] = deepcopy(each)
+            plain[field][option] = _copy(each)
         else:
-            plain[key] = deepcopy(each)
+            plain[key] = _copy(each)
     return plain
 
 

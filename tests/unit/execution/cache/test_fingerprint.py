@@ -29,6 +29,7 @@ def digest(path: Path, text: str) -> str:
     path.write_text(text)
     fingerprint._read.cache_clear()
     fingerprint._closure.cache_clear()
+    fingerprint._imports.cache_clear()
     return fingerprint.closure([], [path])["script:m.py"]
 
 

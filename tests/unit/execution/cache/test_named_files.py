@@ -87,7 +87,7 @@ COLLISION = r"two different settings have this cache key by chance \(rule.gamma:
 
 
 def test_two_planned_runs_with_one_key_are_refused(monkeypatch):
-    monkeypatch.setattr(keys, "short_hash", lambda _: "5c5affa8")
+    monkeypatch.setattr(keys, "_hash_of_text", lambda _: "5c5affa8")
     plan = Plan(sources(CONFIG / "sources.yaml", {}))
     assert plan.add_run(SPEC | rule(0.1)) == plan.add_run(SPEC | rule(0.1))
     with pytest.raises(ConfigError, match=COLLISION):
@@ -97,7 +97,7 @@ def test_two_planned_runs_with_one_key_are_refused(monkeypatch):
 
 
 def test_a_stored_run_is_not_taken_for_another_with_its_key(tmp_path, monkeypatch):
-    monkeypatch.setattr(keys, "short_hash", lambda _: "5c5affa8")
+    monkeypatch.setattr(keys, "_hash_of_text", lambda _: "5c5affa8")
     train_job.train_missing(planned(tmp_path, rule(0.1)), tmp_path, "cpu")
     with pytest.raises(ConfigError, match=COLLISION):
         train_job.train_missing(planned(tmp_path, rule(0.2)), tmp_path, "cpu")

@@ -181,6 +181,7 @@ def imports(module: str) -> frozenset[str]:
     return _imports(module, (PACKAGE, *folders()))
 
 
+@cache
 def _imports(module: str, roots: tuple[Path, ...]) -> frozenset[str]:
     path = _file_of(module, roots)
     if path is None:

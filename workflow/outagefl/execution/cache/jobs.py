@@ -365,8 +365,11 @@ def input_jobs(plan: Plan) -> dict[str, list[str]]:
     input also uses its dependencies, so two jobs never wait for each other.
     """
     users: dict[str, set[str]] = {path: set() for path in plan.inputs}
-    for run, names in _experiments_by_run(plan).items():
-        for path in _inputs_of(plan, [run]):
+    runs_by_users: dict[frozenset[str], list[str]] = {}
+    for run, experiments in _experiments_by_run(plan).items():
+        runs_by_users.setdefault(frozenset(experiments), []).append(run)
+    for names, runs in runs_by_users.items():
+        for path in _inputs_of(plan, runs):
             users[path] |= names
     for path in _inputs_of_searches(plan, plan.searches):
         users[path].add("choice")

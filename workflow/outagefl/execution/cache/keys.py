@@ -7,7 +7,7 @@ under its key is never out of date, and a run is trained again exactly when one 
 
 import hashlib
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -104,12 +104,21 @@ class Run:
 
 def run_path(run: Run) -> str:
     """Return a run's folder below the results folder, such as ``runs/sfg/sfg_cut-digits-markov-s3-1a2b3c4d``."""
-    spec = run.spec
+    return next(paths_of_seeds([run]))
+
+
+def paths_of_seeds(runs: Sequence[Run]) -> Iterator[str]:
+    """Yield the ``run_path`` of runs whose specs differ only in the seed. Their code is looked up once."""
+    spec = runs[0].spec
     failing = "availability" if "availability" in spec else "links"
     outages = [settings for family, settings in walk_components(failing, spec[failing]) if family in INPUTS]
-    slug = _slug(spec["rule"], spec["dataset"], *outages, f"s{spec['seed']}")
-    key = short_hash({"format": FORMAT, "spec": spec, "code": run_revision(spec), "inputs": run.inputs})
-    return f"runs/{spec['study']}/{slug}-{key}"
+    slug = _slug(spec["rule"], spec["dataset"], *outages)
+    # The code is most of the hashed JSON object, and comes first among its sorted keys.
+    beginning = canonical_json({"code": run_revision(spec), "format": FORMAT}).removesuffix("}")
+    for run in runs:
+        rest = canonical_json({"inputs": run.inputs, "spec": run.spec}).removeprefix("{")
+        key = _hash_of_text(f"{beginning},{rest}")
+        yield f"runs/{spec['study']}/{slug}-s{run.spec['seed']}-{key}"
 
 
 def input_path(planned: Input, source_identity: str = "") -> str:
@@ -149,7 +158,11 @@ def choice_path(spec: Spec, trials: tuple[str, ...]) -> str:
 
 def short_hash(content: Any) -> str:
     """Return a hash of any JSON content, as eight hexadecimal digits."""
-    return hashlib.sha256(canonical_json(content).encode()).hexdigest()[:8]
+    return _hash_of_text(canonical_json(content))
+
+
+def _hash_of_text(text: str) -> str:
+    return hashlib.sha256(text.encode()).hexdigest()[:8]
 
 
 def _slug(*parts: Any) -> str:

@@ -1,8 +1,9 @@
 """The plan: every run, input and tuned hyperparameter that a configuration asks for, each under its cache key."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from importlib import import_module
+from itertools import groupby
 from pathlib import Path
 from typing import Any
 
@@ -10,7 +11,16 @@ from outagefl.conversion import accepts_mappings, as_model
 from outagefl.data.catalog import Source
 from outagefl.errors import ConfigError, unknown
 from outagefl.execution.cache.collisions import require_same
-from outagefl.execution.cache.keys import HOLDOUT_MODULE, INPUTS, Input, Run, choice_path, input_path, run_path
+from outagefl.execution.cache.keys import (
+    HOLDOUT_MODULE,
+    INPUTS,
+    Input,
+    Run,
+    choice_path,
+    input_path,
+    paths_of_seeds,
+    run_path,
+)
 from outagefl.execution.cache.legacy_keys import probability_mark, source_path
 from outagefl.files import RESULTS as RESULTS  # noqa: PLC0414 (released under this module)
 from outagefl.study import expand, sequential
@@ -133,6 +143,7 @@ class Plan:
     _choice_of: dict[str, str] = field(default_factory=dict)  # the choices of runs, by their specs without the seed
     searches: dict[str, RangeSearch] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
+    _input_paths: dict[str, str] = field(default_factory=dict)  # the paths of inputs, by their specs and needs
 
     @property
     def whole_experiments(self) -> dict[str, Experiment]:
@@ -162,22 +173,35 @@ class Plan:
 
     def add_run(self, spec: Spec, method: str = "") -> str:
         """Plan a run and everything that it needs, and return the run's path."""
-        run = self._with_inputs(spec, method)
-        path = run_path(run)
-        require_same(path, self.runs.setdefault(path, run).spec, spec)
-        return path
+        return self._add_seeds([spec], method)[0]
 
-    def _with_inputs(self, spec: Spec, method: str = "") -> Run:
-        """Plan everything that a run needs, but not the run itself."""
+    def add_members(self, members: Iterable[expand.ExperimentRun]) -> list[tuple[str, expand.ExperimentRun]]:
+        """Plan the runs of an experiment, and return each with its path."""
+        planned: list[tuple[str, expand.ExperimentRun]] = []
+        for (_, method), group in groupby(members, lambda member: (member.factors, member.method)):
+            seeds = list(group)
+            planned += zip(self._add_seeds([member.spec for member in seeds], method), seeds, strict=True)
+        return planned
+
+    def _add_seeds(self, specs: Sequence[Spec], method: str) -> list[str]:
+        runs = list(self._with_inputs(specs, method))
+        paths = list(paths_of_seeds(runs))
+        for path, run in zip(paths, runs, strict=True):
+            require_same(path, self.runs.setdefault(path, run).spec, run.spec)
+        return paths
+
+    def _with_inputs(self, specs: Sequence[Spec], method: str = "") -> Iterator[Run]:
+        """Plan everything that runs need, but not the runs themselves. Their specs must differ only in the seed."""
         # Thousands of runs share their inputs, so these are planned once.
-        fields = repr([spec.get(name) for name in (*MADE_FROM, "model", HOLDOUT)])
-        if fields not in self._inputs_of:
-            self._inputs_of[fields] = self._add_inputs(spec)
-            self._check_images(spec)
-        inputs = dict(self._inputs_of[fields])
-        if choice_of(spec):
-            inputs["choice"] = self._add_choice(tuned_in(spec))
-        return Run(spec, inputs, method)
+        setting = repr([specs[0].get(name) for name in (*MADE_FROM, "model", HOLDOUT) if name != "seed"])
+        choice: dict[str, str] = {}
+        for spec in specs:
+            if (fields := f"{spec['seed']} {setting}") not in self._inputs_of:
+                self._inputs_of[fields] = self._add_inputs(spec)
+                self._check_images(spec)
+            if spec is specs[0] and choice_of(spec):
+                choice = {"choice": self._add_choice(tuned_in(spec))}
+            yield Run(spec, self._inputs_of[fields] | choice, method)
 
     def _add_inputs(self, spec: Spec) -> dict[str, str]:
         if spec.get("devices"):  # inputs call the rows of the availability rounds
@@ -220,11 +244,12 @@ class Plan:
                 raise ConfigError(f"config/sources.yaml: {unknown('source', source, self.catalog)}")
             self.sources[source] = self.catalog[source]
         planned = Input(what, {what: spec[what], **{key: spec[key] for key in INPUTS[what].fields}}, needs, source)
-        if source:
-            path = source_path(planned, self.sources[source], self.inputs, RESULTS)
-        else:
-            path = input_path(planned, probability_mark(spec) if what == "probability" else "")
+        mark = probability_mark(spec) if what == "probability" else ""
+        if (definition := repr((planned.spec, needs, mark))) in self._input_paths:
+            return self._input_paths[definition]
+        path = source_path(planned, self.sources[source], self.inputs, RESULTS) if source else input_path(planned, mark)
         require_same(path, self.inputs.setdefault(path, planned).made_from, planned.made_from)
+        self._input_paths[definition] = path
         return path
 
     def _add_holdout(self, spec: Spec) -> str:
@@ -240,7 +265,7 @@ class Plan:
         if of_all_seeds in self._choice_of:
             return self._choice_of[of_all_seeds]
         settings = choice_of(spec)
-        known = [self._with_inputs(each) for each in validation_specs(spec)]
+        known = [run for each in validation_specs(spec) for run in self._with_inputs([each])]
         runs = tuple(map(run_path, known))
         path = choice_path(spec, runs)
         if "axes" in settings:
@@ -254,16 +279,24 @@ class Plan:
 
 
 @accepts_mappings(config=Settings)
-def make_plan(config: Settings, catalog: Mapping[str, Source], wanted: sequential.WantedSeeds | None = None) -> Plan:
+def make_plan(
+    config: Settings,
+    catalog: Mapping[str, Source],
+    wanted: sequential.WantedSeeds | None = None,
+    left_out: Container[str] = (),
+) -> Plan:
     """Plan all experiments of a configuration. Skipped experiments are only checked.
 
     Args:
         config: The resolved configuration.
         catalog: The sources of data.
         wanted: The further seeds that interim analyses have asked for.
+        left_out: The studies that are neither planned nor checked.
     """
     plan = Plan(catalog)
     for study, settings in config.study_settings.items():
+        if study in left_out:
+            continue
         expand.check_declarations(study, settings.content)
         for name, experiment in settings.experiments.items():
             if experiment.skip:
@@ -272,9 +305,9 @@ def make_plan(config: Settings, catalog: Mapping[str, Source], wanted: sequentia
                 continue
             ordinary = list(expand.experiment_runs(study, settings.content, name))
             analysis = expand.analysis_of(study, settings.content, name)
-            runs = [(plan.add_run(member.spec, member.method), member) for member in ordinary]
+            runs = plan.add_members(ordinary)
             further = sequential.with_more_seeds(ordinary, (wanted or {}).get(f"{study}/{name}", []))
-            more = [(plan.add_run(member.spec, member.method), member) for member in further]
+            more = plan.add_members(further)
             plan.experiments[f"{study}/{name}"] = Experiment(study, name, experiment.title, analysis, runs, more)
     return with_described_inputs(plan, config)
 

@@ -40,6 +40,7 @@ _CODES = {
     "uniqueItems": "duplicate_entries",
     **dict.fromkeys(("anyOf", "oneOf", "not"), "not_allowed"),
 }
+_validated: dict[str, bool] = {}  # by schema and value, since most settings of a study share their options
 
 
 def option_schemas(family: str, kind: str) -> dict[str, Any]:
@@ -61,12 +62,18 @@ def option_mistakes(family: str, settings: Mapping[str, Any], where: str) -> Ite
     """
     kind = settings["kind"]
     for option, field in declared_constant(family, kind, "OPTION_SCHEMA", {}).items():
-        if option in settings and not _Validator(field).is_valid(settings[option]):
+        if option in settings and not _is_valid(field, settings[option]):
             described = option_schemas(family, kind)[option]  # only now, since every run of a plan is checked
             error = next(_Validator(described).iter_errors(settings[option]))
             message = f"{location(f'{where}.{option}', tuple(error.absolute_path))}: {_explain(error)}"
             path = (option, *error.absolute_path)
             yield Mistake(message, MistakeKind.BAD_VALUE, where, path, repr(error.instance), f"{family} {kind}")
+
+
+def _is_valid(schema: Mapping[str, Any], value: object) -> bool:
+    if (key := repr((schema, value))) not in _validated:
+        _validated[key] = _Validator(schema).is_valid(value)
+    return _validated[key]
 
 
 def bad_options(family: str, settings: Mapping[str, Any], where: str) -> Iterator[str]:
