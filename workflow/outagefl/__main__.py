@@ -2,6 +2,7 @@
 
 import argparse
 import ast
+import gc
 import logging
 import signal
 import sys
@@ -78,6 +79,7 @@ def command_line(words: Container[str] = NAMES) -> argparse.ArgumentParser:
 
 def main() -> int:
     """Parse the command line and execute the command; a user's mistake ends in one line and exit status 1."""
+    gc.set_threshold(50_000)  # imports and plans leave little garbage, and looking for it would take much of their time
     allow_any_file_name()
     print_any_text()
     parser = command_line(sys.argv[1:])

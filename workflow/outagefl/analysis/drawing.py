@@ -16,6 +16,7 @@ from typing import Any, Literal
 import matplotlib as mpl
 import matplotlib.style
 import numpy as np
+from fontTools import subset
 from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.axis import Axis
@@ -255,7 +256,8 @@ def save(figure: Figure, pdf: Path | str, png: Path | str, note: str = "") -> No
         if missing:
             add_to_caption(figure, font_note(missing))
             about.add_text(KEY, missing)
-        FigureCanvasPdf(figure).print_pdf(new, metadata={"CreationDate": None})  # type: ignore[no-untyped-call]
+        with _without_layout_tables():
+            FigureCanvasPdf(figure).print_pdf(new, metadata={"CreationDate": None})  # type: ignore[no-untyped-call]
         figure.set_layout_engine("none")  # the other file has the same layout
         figure.set_dpi(PIXELS_PER_INCH)
         pixels, size = FigureCanvasAgg(figure).print_to_buffer()  # type: ignore[no-untyped-call]
@@ -263,6 +265,22 @@ def save(figure: Figure, pdf: Path | str, png: Path | str, note: str = "") -> No
     image = Image.frombytes("RGBA", size, pixels).convert("RGB")
     with replacing(png) as new:  # with few colours a quarter as large, and the eye sees no difference
         image.quantize(method=Image.Quantize.FASTOCTREE).save(new, "png", optimize=True, pnginfo=about)
+
+
+@contextmanager
+def _without_layout_tables() -> Iterator[None]:
+    """Keep the tables for kerning and ligatures out of embedded fonts.
+
+    A PDF file has its glyphs already placed, and trimming these tables takes as long as drawing a small figure.
+    Matplotlib has no setting for this. If fontTools drops its default list, figures only become slower.
+    """
+    dropped = getattr(subset.Options, "_drop_tables_default", [])
+    before = list(dropped)
+    dropped += ["GDEF", "GPOS", "GSUB", "MATH", "kern"]
+    try:
+        yield
+    finally:
+        dropped[:] = before
 
 
 def _add_note(figure: Figure, note: str) -> None:

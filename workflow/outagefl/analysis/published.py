@@ -99,8 +99,10 @@ def published_for(facts: pd.DataFrame, spec: Mapping[str, Any], method: str) -> 
     own_columns = VALUE_COLUMNS if "metric" in facts else CURVE_COLUMNS
     keys = [str(key) for key in facts if key not in own_columns]
     of_method = facts[facts["method"] == method]
-    fitting = of_method.loc[[fits(fact, keys, spec) for fact in of_method.to_dict("records")]]
-    return fitting.drop_duplicates([column for column in fitting if column != "table"])
+    columns = list(facts)
+    rows = (dict(zip(columns, row, strict=True)) for row in of_method.to_numpy(dtype=object))  # `to_dict` is slow
+    fitting = of_method.loc[[fits(fact, keys, spec) for fact in rows]]
+    return fitting.drop_duplicates([column for column in fitting if column != "table"]) if len(fitting) > 1 else fitting
 
 
 def _beside(index: pd.DataFrame, root: Path, facts: pd.DataFrame) -> pd.DataFrame:

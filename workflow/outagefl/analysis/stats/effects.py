@@ -296,9 +296,17 @@ def holm(p_values: ArrayLike) -> np.ndarray:
     if (tested := ~np.isnan(p)).any():
         # ``multipletests`` runs the garbage collector, which takes a thousand times as long as the correction unless
         # the objects that exist are frozen.
+        stays_frozen = _has_frozen_imports()
         gc.freeze()
         try:
             p[tested] = multipletests(p[tested], method="holm")[1]
         finally:
-            gc.unfreeze()
+            if not stays_frozen:
+                gc.unfreeze()
     return p
+
+
+@cache
+def _has_frozen_imports() -> bool:
+    """Return whether this is a process like a forked job, which would copy all its memory if it thawed its imports."""
+    return gc.get_freeze_count() > 10_000  # Python 3.12 freezes a few hundred objects by itself

@@ -179,6 +179,8 @@ def _import_for(script: Path) -> None:
     with suppress(Exception):
         for module in ("snakemake.io", "snakemake.iocontainers", *_imports(script), *LATE_IMPORTS.get(script.name, ())):
             import_module(module)
+        if records := sys.modules.get("outagefl.execution.provenance.records"):
+            records.environment(started=0)  # looks up the commit and the libraries' versions for all jobs
     # Otherwise every job would look for garbage among the imports, and unregister PyTorch's operators when it ends.
     gc.freeze()
     for finalizer in list(weakref.finalize._registry):  # type: ignore[attr-defined]
