@@ -3,23 +3,29 @@
 import gc
 import re
 
-from outagefl.analysis.claims.baseline_cells import baseline_cells
-from outagefl.analysis.outputs import CLAIM_DETAILS, refuse_removed_results, result_steps
 from outagefl.execution.cache import jobs
-from outagefl.execution.costs import unshared_seconds
 from outagefl.execution.orchestration import patches, scheduling, startup
 from outagefl.execution.orchestration.pipeline import Pipeline, SharedPipeline
 from outagefl.execution.project import RESULTS
 from outagefl.execution.provenance.records import require_readable
 from outagefl.execution.orchestration.results_lock import check_folders
 
+if workflow.is_main_process:  # a job on a cluster does not plan
+    from outagefl.analysis.claims.baseline_cells import baseline_cells
+    from outagefl.analysis.outputs import CLAIM_DETAILS, refuse_removed_results, result_steps
+    from outagefl.execution.costs import unshared_seconds
+
 patches.shorten_python_path()
 patches.keep_slurm_conf()
 patches.end_on_sigterm()
 patches.inherit_resources(workflow)
 scheduling.offer_urgent_jobs()
-# Planning allocates many objects. Without this, every garbage collection would also scan all that Snakemake has imported.
+# Planning allocates many objects. Without this, frequent garbage collections would scan them and all of Snakemake.
 gc.freeze()
+gc.set_threshold(50_000)
+
+# Our rules that are not recognised by their parameter `work`.
+OUR_RULES = "download data scenarios train choice cached describe all reproduce".split()
 
 
 def pipeline_of(project):
@@ -39,36 +45,34 @@ def pipeline_of(project):
     return Pipeline(plan, cache_jobs, result_steps(settings, plan, project.folder))
 
 
-def plan_unselected_targets():
-    """Add the experiments outside the selection whose files are targets, or inputs of a user's rules."""
-    inputs = [path for each in workflow.rules for path in each.input if isinstance(path, str)]
-    wanted = set(map(str, [*workflow.dag.targetfiles, *inputs])) - set(PIPELINE.files())
-    with startup.exit_on_user_error():
-        if (widened := PROJECT.with_targets(wanted)) is not PROJECT:
-            vars(PIPELINE).update(
-                vars(pipeline_of(widened))
-            )  # the rules already refer to this object
-
-
-def plan_old_targets():
-    """Add steps for targets that have an earlier release's name, and name the successor of one that was removed."""
+def plan_requested_files():
+    """Plan the files outside the selection that targets or a user's rules ask for, also by an earlier release's names."""
     other_rules = [each for each in workflow.rules if not each.params.get("work")]
-    planned_files = {*PIPELINE.files(), *PIPELINE.files(descriptions=True)}
-    targets = [
-        target
-        for target in map(str, workflow.dag.targetfiles)
-        if target not in planned_files and not any(each.is_producer(target) for each in other_rules)
-    ]
-    # A user's rule may read a file that a scale without claims gets only on request.
-    read = {Path(path).name for each in other_rules for path in each.input if isinstance(path, str)}
-    details = {f"results/{PROJECT.scale}/{name}" for name in CLAIM_DETAILS.values() if name in read}
-    targets += sorted(details - planned_files)
-    if targets:
-        with startup.exit_on_user_error():
-            refuse_removed_results(targets)
-            PIPELINE.steps.update(
-                result_steps(PROJECT.resolved, PIPELINE.plan, PROJECT.folder, targets)
+    own_rules = [each for each in other_rules if each.name not in OUR_RULES]
+    read = [path for each in other_rules for path in each.input if isinstance(path, str)]
+    read = [path for path in read if path.startswith(f"{RESULTS}/")]
+    typed = list(map(str, workflow.dag.targetfiles))
+    targets = [path for path in typed if not any(each.is_producer(path) for each in other_rules)]
+    with startup.exit_on_user_error():
+        # The path of a file that a user's rule makes does not tell what that rule reads.
+        is_own = any(each.is_producer(path) for each in own_rules for path in typed)
+        project = PROJECT.without_implied_selection() if is_own else PROJECT
+        project = project.with_targets({*typed, *read} - set(PIPELINE.files()))
+        if project != PROJECT:
+            # The rules already refer to this object.
+            vars(PIPELINE).update(vars(pipeline_of(project)))
+        # A user's rule may read a file that a scale without claims gets only on request.
+        details = {Path(path).name for path in read} & set(CLAIM_DETAILS.values())
+        wanted = {*targets, *(str(project.results / name) for name in details)}
+        planned_files = {*PIPELINE.files(), *PIPELINE.files(descriptions=True)}
+        wanted -= planned_files
+        refuse_removed_results(sorted(wanted))
+        may_read_more = own_rules or not planned_files.issuperset(read)
+        if wanted or (may_read_more and project.resolved.only):
+            steps = result_steps(
+                project.resolved, PIPELINE.plan, project.folder, wanted, with_unselected=True
             )
+            PIPELINE.steps.update(steps)
 
 
 with startup.exit_on_user_error():
@@ -81,9 +85,8 @@ with startup.exit_on_user_error():
         require_readable(RESULTS)
         PIPELINE = pipeline_of(PROJECT)
         PLAN = PIPELINE.plan
-        # These come first, because `start` registers the check that refuses unknown targets.
-        patches.before_dag(workflow, plan_unselected_targets)
-        patches.before_dag(workflow, plan_old_targets)
+        # This comes first, because `start` registers the check that refuses unknown targets.
+        patches.before_dag(workflow, plan_requested_files)
         startup.start(workflow, PROJECT, PIPELINE)
 
 # Patterns for wildcard constraints.

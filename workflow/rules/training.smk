@@ -9,7 +9,7 @@
 #            `entries`: all entries of the job, cached or not
 #   output   the job's manifest, a file that lists `entries`
 #
-# {job} is a name such as train/sfg-digits-1a2b3c4d, which ends in a hash of the job's entries.
+# {job} is a name such as train/sfg-digits-outages-dfedavg-s100-1a2b3c4d, which ends in a hash of the job's entries.
 # workflow/outagefl/execution/cache/jobs.py decides which entries share a job, and which jobs start first.
 
 

@@ -13,7 +13,7 @@ its own. ``tests/workflow/test_rules.py`` checks that the two agree.
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
 from typing import Any
@@ -22,8 +22,8 @@ from outagefl import hooks, packaged
 from outagefl.analysis.claims import registry
 from outagefl.analysis.claims.registry import ClaimEntries
 from outagefl.analysis.named.contents import CONTENTS
-from outagefl.analysis.named.declared import check_result
-from outagefl.analysis.named.steps import PlannedResult, planned_results
+from outagefl.analysis.named.declared import check_names, check_result
+from outagefl.analysis.named.steps import PlannedResult, WantedResults, planned_results
 from outagefl.analysis.paper.citations import citations_of
 from outagefl.analysis.preflight import require_recorded_metrics
 from outagefl.analysis.recorded.files import shipped_checksums
@@ -40,9 +40,12 @@ from outagefl.execution.cache.plan import Experiment, Plan, to_describe
 from outagefl.execution.provenance.input_summaries import local_names
 from outagefl.execution.provenance.records import InvalidRecordError, read
 from outagefl.execution.provenance.steps import Step
+from outagefl.execution.selection.scope import scope_of
+from outagefl.files import RESULTS
 from outagefl.study.config import read_study, read_yaml
 from outagefl.study.expand import StudyContent, output_options
 from outagefl.study.folders import StudyLocator
+from outagefl.study.formats.claim import Claim
 from outagefl.study.settings import Settings
 from outagefl.study.styles import Styles, styles_of
 from outagefl.study.theory_checks import declared_checks, theory_modules
@@ -68,6 +71,7 @@ STYLED = (
     "named_figure",
     "methods",
 )  # steps that print labels
+NAMED = ("named_table", "named_figure")
 PARTIAL = "partial"  # the folder in an experiment's that has the index of a part of its runs
 CLAIM_DETAILS = {  # the files that a scale without claims gets only on request
     "pdf": "claims.pdf",
@@ -99,8 +103,10 @@ def _caption(experiment: Experiment) -> dict[str, Any]:
 
 
 @accepts_mappings(settings=Settings)
-def result_steps(settings: Settings, plan: Plan, folder: Path, targets: Collection[str] = ()) -> dict[str, Step]:
-    """Return the steps that write all results of a scale, by name.
+def result_steps(
+    settings: Settings, plan: Plan, folder: Path, targets: Collection[str] = (), *, with_unselected: bool = False
+) -> dict[str, Step]:
+    """Return the steps that write the selected results of a scale, by name.
 
     Args:
         settings: The resolved configuration.
@@ -108,6 +114,8 @@ def result_steps(settings: Settings, plan: Plan, folder: Path, targets: Collecti
         folder: The configuration folder, normally ``config/``.
         targets: The files that the user asks for. One with an earlier name of a figure or table gets a step, too.
             One of ``CLAIM_DETAILS`` is made even without claims.
+        with_unselected: Whether to add the theory checks and named results that the selection leaves out, as is done
+            for any ``targets``. The report does not wait for them.
 
     Raises:
         ConfigError: A theory check, claim or named result is invalid, or a claim, table or figure needs what the runs
@@ -120,13 +128,41 @@ def result_steps(settings: Settings, plan: Plan, folder: Path, targets: Collecti
     require_recorded_metrics(plan, claims, settings.scale)
     for study, declared in settings.study_settings.items():
         for name, result in declared.results.items():
-            check_result(result, full[study], f"studies.{study}.results.{name}")
+            check_names(result, full[study], f"studies.{study}.results.{name}")
+    with_unselected = with_unselected or bool(targets)
     layers = {study: _layers_of(study, settings, folder) for study in settings.studies}
     warnings = published_warnings(settings, folder)
     # Results that already have the details of claims keep them up to date, because other programs may read them.
     with suppress(InvalidRecordError):
         targets = [*targets, *read(Path(f"results/provenance/claims/{settings.scale}.json")).made]
-    return Results(settings, plan, checks, claims, full, layers, targets, warnings).steps()
+    everything = Results(settings, plan, checks, claims, full, layers, targets, warnings)
+    steps = (_selected(everything) if settings.only else everything).steps()
+    if settings.only and with_unselected:
+        steps = everything.steps() | steps
+    for step in steps.values():
+        if step.script in NAMED:
+            study, name = step.wildcards["study"], step.wildcards["result"]
+            check_result(settings.study_settings[study].results[name], full[study], f"studies.{study}.results.{name}")
+    return steps
+
+
+def _selected(results: "Results") -> "Results":
+    """Narrow the theory and the named results to the selection. What is written already is kept up to date."""
+    settings = results.settings
+    claims = {study: {name: Claim(**each) for name, each in own.items()} for study, own in results.registry.items()}
+    scope = scope_of(settings.only or (), settings, claims)
+    checks = scope.checks | written(RESULTS, settings.scale, ["theory"])
+    return replace(
+        results,
+        checks={name: options for name, options in results.checks.items() if name in checks},
+        wanted=WantedResults(scope.results | written(RESULTS, settings.scale, NAMED)),
+    )
+
+
+def written(root: Path, scale: str, kinds: Iterable[str]) -> set[str]:
+    """Return the theory checks or named results that have a record in a results folder, as ``<study>/<name>``."""
+    records = (file for kind in kinds for file in (root / "provenance" / kind / scale).glob("*/*.json"))
+    return {f"{file.parent.name}/{file.stem}" for file in records}
 
 
 def refuse_removed_results(targets: Iterable[str]) -> None:
@@ -167,6 +203,8 @@ class Results:
             is also written under that name.
         targets: The files that the user asks for, which may have such names too.
         warnings: The warnings about the studies, which are stored with the configuration for the report.
+        wanted: The named results to write. By default these are all.
+        compared: The experiments that get their comparison, tables and figures. By default these are all whole ones.
     """
 
     settings: Settings
@@ -177,6 +215,8 @@ class Results:
     layers: Mapping[str, list[Any]] = field(default_factory=dict)
     targets: Collection[str] = ()
     warnings: Collection[str] = ()
+    wanted: WantedResults | None = None
+    compared: Collection[str] | None = None
 
     def __post_init__(self) -> None:
         given: object = self.settings
@@ -193,6 +233,11 @@ class Results:
         """The styles of each study by its name, and the combined styles of all studies under the empty name."""
         studies = {name: study.content for name, study in self.settings.study_settings.items()}
         return {"": styles_of(studies.values())} | {name: styles_of([study]) for name, study in studies.items()}
+
+    @property
+    def _compared(self) -> dict[str, Experiment]:
+        whole = self.plan.whole_experiments
+        return {name: each for name, each in whole.items() if self.compared is None or name in self.compared}
 
     def steps(self) -> dict[str, Step]:
         """Return all steps by name. Each step comes after those that make its inputs."""
@@ -216,7 +261,7 @@ class Results:
             configuration["warnings"] = list(self.warnings)
         steps.append(self._step("config", {"config": f"{self.folder}/config.yaml"}, {}, settings=configuration))
         steps += [self._report_step(steps), *self._description_steps()]
-        steps += [step for name in self.plan.whole_experiments for step in self._targeted_old_steps(name)]
+        steps += [step for name in self._compared for step in self._targeted_old_steps(name)]
         return {step.name: step for step in steps}
 
     def _step(
@@ -250,7 +295,7 @@ class Results:
         """Yield the steps for the index, comparison, tables and figures of the experiment ``<study>/<experiment>``."""
         experiment, folder = self.plan.experiments[name], f"{self.folder}/{name}"
         yield self._index_step(_index_name(experiment), experiment.rows(experiment.members))
-        if experiment.is_partial:
+        if name not in self._compared:
             return
         analysis, caption = experiment.analysis, _caption(experiment)
         index = {"index": f"{folder}/runs.csv"}
@@ -324,10 +369,10 @@ class Results:
     @cached_property
     def _named_steps(self) -> list[Step]:
         """The steps for the papers' tables and figures, and for the list of them."""
-        planned = list(planned_results(self.settings, self.plan, self.full, self.checks))
+        planned = list(planned_results(self.settings, self.plan, self.full, self.checks, self.wanted))
         if not planned:
             return []
-        steps = [self._named_step(each) for each in planned if not each.result.omitted]
+        steps = [self._named_step(each) for each in planned if each.entry.is_written]
         entries = [asdict(each.entry) for each in planned]
         return [*steps, self._step("contents", {"csv": f"{self.folder}/{CONTENTS}"}, {}, entries=entries)]
 
@@ -424,7 +469,7 @@ class Results:
         """Return the step for the report, which shows the outputs of all given steps."""
         experiments = {
             name: {key: experiment.analysis.get(key, []) for key in ("figures", "tables")}
-            for name, experiment in self.plan.whole_experiments.items()
+            for name, experiment in self._compared.items()
         }
         return self._step(
             "report",

@@ -86,7 +86,7 @@ def show_results(results: Path) -> None:
 def _trained_results(results: Path) -> Iterator[str]:
     """Yield a line for each table or figure of a paper that has trained cells."""
     for entry in read_contents(results / CONTENTS) if (results / CONTENTS).is_file() else ():
-        if entry.trained:
+        if entry.trained and entry.is_written:
             yield f"{results / entry.file}: {entry.label}, {entry.describe_state()}"
 
 

@@ -10,7 +10,7 @@ Layers of the main configuration, from the weakest to the strongest:
 
 import json
 import os
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
@@ -22,9 +22,12 @@ from outagefl.data.catalog import Source, sources
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.keys import short_hash
 from outagefl.execution.cache.plan import RESULTS as RESULTS  # noqa: PLC0414 (commands take it from here)
-from outagefl.execution.cache.plan import Plan, is_finished, make_plan, with_described_inputs
+from outagefl.execution.cache.plan import Plan, finished_runs, make_plan, with_described_inputs
 from outagefl.execution.selection.narrow import selected_plan
+from outagefl.execution.selection.pieces import Claims
 from outagefl.execution.selection.rehearsal import rehearsal_of
+from outagefl.execution.selection.scope import scope_of
+from outagefl.execution.selection.targets import implied_scale, implied_selection
 from outagefl.files import wait_for_file, write_json
 from outagefl.study.claim_files import claims_by_study
 from outagefl.study.config import MORE, differences, load, parse_scalars, read_study, read_yaml
@@ -125,6 +128,28 @@ class Project:
         return project
 
     @classmethod
+    def for_targets(cls, given: Mapping[str, Any], targets: Sequence[str]) -> Self:
+        """Resolve the configuration with the scale and the selection that the paths of Snakemake's targets imply.
+
+        A configured ``only`` or ``budget`` stays in force, so that a target trains no more than these allow.
+
+        Raises:
+            ConfigError: The configuration is invalid, or the command line gives another scale than the paths.
+        """
+        project = cls.resolve(given)
+        scale = implied_scale(targets, project.shelf)
+        if scale and scale != project.scale:
+            if "scale" in given or project.config.rehearse:
+                raise ConfigError(
+                    f"config: scale: {project.scale}, but a target lies in {RESULTS / scale}; "
+                    f"expected the scale {scale}, or targets in {project.results}"
+                )
+            project = cls.resolve({**given, "scale": scale})
+        if project.config.only or project.config.budget or not (only := implied_selection(targets, project.resolved)):
+            return project
+        return replace(project, settings={**project.settings, "only": only})
+
+    @classmethod
     def inherited(cls) -> Self | None:
         """Return the project that a parent process passed on with ``share``, or None."""
         if not os.environ.get(VARIABLE):
@@ -221,11 +246,26 @@ class Project:
     def plan(self, wanted: WantedSeeds | None = None) -> Plan:
         """Plan the selected runs and their inputs. ``wanted`` is that of ``whole_plan``."""
         is_rehearsal = self.resolved.is_rehearsal
-        plan = self.whole_plan({} if is_rehearsal else wanted)
+        if is_rehearsal or wanted is None:
+            wanted = {} if is_rehearsal else wanted_seeds(self.scale)
+        claims = claims_by_study(self.resolved, self.shelf) if self.has_selection else {}
+        plan = make_plan(self.resolved, self.catalog, wanted, self._unconcerned_studies(claims))
         if self.has_selection:
-            finished = set() if is_rehearsal else {path for path in plan.runs if is_finished(RESULTS / path)}
-            plan = selected_plan(plan, self.resolved, claims_by_study(self.resolved, self.shelf), finished)
+            finished = set() if is_rehearsal else finished_runs(plan.runs, RESULTS)
+            plan = selected_plan(plan, self.resolved, claims, finished)
         return with_described_inputs(rehearsal_of(plan) if is_rehearsal else plan, self.resolved)
+
+    def _unconcerned_studies(self, claims: Claims) -> set[str]:
+        """Return the studies that are not selected, and that have no trained runs for the report to keep."""
+        scope = scope_of(self.resolved.only or (), self.resolved, claims)
+        if not self.resolved.only or scope.unknown:  # the error suggests names from all studies
+            return set()
+        others = self.resolved.study_settings.keys() - scope.studies
+        return {study for study in others if self.resolved.is_rehearsal or not (RESULTS / "runs" / study).exists()}
+
+    def without_implied_selection(self) -> Self:
+        """Return the project with its configured selection, in place of the one that ``for_targets`` implies."""
+        return replace(self, settings=load(self.main, self.folder))
 
     def with_targets(self, targets: Iterable[str]) -> Self:
         """Return the project with those experiments added to its selection whose files are among the targets."""
@@ -236,7 +276,7 @@ class Project:
             for name, experiment in settings.experiments.items()
             if (*self.results.parts, study, name) in folders and not experiment.skip
         ]
-        if not (named and self.resolved.only):
+        if not self.resolved.only or set(named) <= set(self.resolved.only):
             return self
         return replace(self, settings={**self.settings, "only": [*self.resolved.only, *named]})
 
@@ -270,7 +310,7 @@ class Project:
             yield from replacement_notes(name, study.content, read_study(self.shelf.study(name)))
         yield from plugins.replaced_component_notes()
         yield from plugin_notes()
-        if not plan.runs:
+        if not plan.runs and not self.resolved.only:  # a selection may be of theory alone
             yield f"no experiment runs at scale {self.scale}"
 
     def _seed_override_notes(self) -> Iterator[str]:

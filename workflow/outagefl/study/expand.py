@@ -17,6 +17,7 @@ from outagefl import components
 from outagefl.errors import ConfigError, require_known, unknown
 from outagefl.study import tuning, unpublished
 from outagefl.study.config import load, merge, parse_scalars
+from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.tune import Tune
 from outagefl.study.lookup import get_dotted
 from outagefl.study.margins import DEFAULT_MARGIN, MARGIN, is_in_percent
@@ -194,6 +195,17 @@ def level_label(level: Any) -> str:
     if isinstance(level, Mapping):
         return " ".join(level_label(part) for part in level.values())
     return str(level)
+
+
+def shown_methods(result: NamedResult, experiments: Mapping[str, Any]) -> list[str]:
+    """Return the method of each cell that a result shows of these declared experiments. No spec is resolved."""
+    methods = []
+    for declared in (experiments[name] for name in result.experiments if name in experiments):
+        factors = declared.get("factors", {})
+        for levels in product(*factors.values()):
+            labels = dict(zip(factors, map(level_label, levels), strict=True))
+            methods += [method for method in declared["methods"] if result.shows(labels, method)]
+    return methods
 
 
 def _require_used(keys: Iterable[str], resolved: Iterable[tuple[Spec, set[str]]], where: str, what: str) -> None:

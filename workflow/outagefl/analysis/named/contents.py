@@ -14,6 +14,7 @@ from outagefl.study.formats.result import NamedResult
 
 CONTENTS = "contents.csv"  # in the folder of a scale
 COMPLETE, PARTIAL, NOT_TRAINED, COMPUTED, OMITTED = "complete", "partial", "not trained", "computed", "omitted"
+NOT_SELECTED = "not selected"
 
 
 @dataclass(frozen=True)
@@ -29,6 +30,7 @@ class Entry:
         trained: The number of its cells that have runs.
         cells: The number of all its cells. It is 0 for a result that needs no training.
         omitted: Why it is not reproduced, or nothing.
+        is_written: Whether its files are among the results. If not, they are made on request.
     """
 
     study: str
@@ -39,21 +41,34 @@ class Entry:
     trained: int
     cells: int
     omitted: str
+    is_written: bool = True
 
     @classmethod
     def of(cls, study: str, name: str, result: NamedResult, cells: Sequence[Cell]) -> Self:
         """Describe a result, given its cells."""
+        trained = [cell.method for cell in cells if cell.runs]
+        return cls.of_methods(study, name, result, [cell.method for cell in cells], trained)
+
+    @classmethod
+    def of_methods(
+        cls, study: str, name: str, result: NamedResult, methods: Sequence[str], trained: Sequence[str] = ()
+    ) -> Self:
+        """Describe a result, given the method of each cell and of each trained cell."""
         file = "" if result.omitted else f"{study}/{name}.{'csv' if result.table else 'pdf'}"
-        if result.table and result.table.hides_baseline:  # its runs alone fill nothing
-            cells = [cell for cell in cells if cell.method != result.table.baseline]
-        trained = sum(bool(cell.runs) for cell in cells)
-        return cls(study, name, result.heading(name), result.title, file, trained, len(cells), result.omitted or "")
+        # The runs of a hidden baseline alone fill nothing.
+        hidden = result.table.baseline if result.table and result.table.hides_baseline else None
+        filled, cells = (sum(method != hidden for method in each) for each in (trained, methods))
+        return cls(study, name, result.heading(name), result.title, file, filled, cells, result.omitted or "")
 
     @property
     def state(self) -> str:
-        """One of ``complete``, ``partial``, ``not trained``, ``computed`` and ``omitted``."""
+        """One of ``complete``, ``partial``, ``not trained``, ``computed``, ``not selected`` and ``omitted``."""
+        if self.omitted:
+            return OMITTED
+        if not self.is_written and (self.trained or not self.cells):
+            return NOT_SELECTED
         if not self.cells:
-            return OMITTED if self.omitted else COMPUTED
+            return COMPUTED
         return {0: NOT_TRAINED, self.cells: COMPLETE}.get(self.trained, PARTIAL)
 
     def describe_state(self) -> str:
@@ -66,16 +81,17 @@ class Entry:
         return words.get(self.state, self.state)
 
 
-COLUMNS = [field.name for field in fields(Entry)]
+COLUMNS = [field.name for field in fields(Entry) if field.name != "is_written"]  # those that all releases write
 
 
 def write_contents(target: Path | str, entries: Iterable[Entry]) -> None:
     """Write the entries as a CSV file, with a column for their state."""
-    write_csv(pd.DataFrame([{**asdict(entry), "state": entry.state} for entry in entries]), target)
+    rows = [{**asdict(entry), "state": entry.state} for entry in entries]
+    write_csv(pd.DataFrame(rows, columns=[*COLUMNS, "state", "is_written"]), target)
 
 
 def read_contents(file: Path) -> list[Entry]:
     """Read the entries of a file that ``write_contents`` wrote. Raise DataError if it is missing or damaged."""
     types = dict.fromkeys(COLUMNS, str) | {"trained": int, "cells": int}
     table = read_table(file, "a list of named results", COLUMNS, dtype=types, keep_default_na=False)
-    return [Entry(*row) for row in table[COLUMNS].itertuples(index=False)]
+    return [Entry(*row) for row in table.filter([*COLUMNS, "is_written"]).itertuples(index=False)]

@@ -7,13 +7,22 @@ from outagefl.study.formats.result import NamedResult
 
 
 def check_result(result: NamedResult, full: StudyContent, where: str) -> None:
-    """Raise ConfigError if a result names an experiment, method, factor, level or theory check that does not exist.
+    """Raise ConfigError if a result names something that does not exist, or has a layout that cannot be drawn.
 
     Args:
         result: The result.
         full: The content of the study's file.
         where: The result's place in the configuration.
     """
+    check_names(result, full, where)
+    if result.table:
+        table_check.check(result, full, where)
+    if result.figure:
+        figure_check.check(result, full, where)
+
+
+def check_names(result: NamedResult, full: StudyContent, where: str) -> None:
+    """Check a result without its layout, which is enough to list it."""
     require_known("check", filter(None, [result.theory]), full.get("theory", {}), f"{where}.theory")
     require_known("experiment", result.experiments, full["experiments"], f"{where}.experiment")
     experiments = [full["experiments"][name] for name in result.experiments]
@@ -26,7 +35,3 @@ def check_result(result: NamedResult, full: StudyContent, where: str) -> None:
     require_known("factor", result.where, levels, f"{where}.where")
     for factor, shown in result.restrictions.items():
         require_known("level", shown, levels[factor], f"{where}.where.{factor}")
-    if result.table:
-        table_check.check(result, full, where)
-    if result.figure:
-        figure_check.check(result, full, where)

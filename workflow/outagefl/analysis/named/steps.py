@@ -1,14 +1,14 @@
 """Plan the named results of a scale: their cells, the runs in them, and the published values that they read."""
 
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from outagefl import packaged
 from outagefl.analysis.named.cells import Cell, CellFinder
 from outagefl.analysis.named.contents import Entry
 from outagefl.execution.cache.plan import Plan
-from outagefl.study.expand import StudyContent, analysis_of
+from outagefl.study.expand import StudyContent, analysis_of, shown_methods
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.settings import ResolvedStudy, Settings
 
@@ -34,8 +34,25 @@ class PlannedResult:
     published_files: list[str]
 
 
+@dataclass(frozen=True)
+class WantedResults:
+    """Which named results are written. The others are only listed.
+
+    Attributes:
+        names: Those that are written even without runs, as ``<study>/<name>``.
+        with_filled: Whether to also write all that the planned runs or theory checks fill, even in part.
+    """
+
+    names: Collection[str]
+    with_filled: bool = True
+
+
 def planned_results(
-    settings: Settings, plan: Plan, full: Mapping[str, StudyContent], checks: Collection[str]
+    settings: Settings,
+    plan: Plan,
+    full: Mapping[str, StudyContent],
+    checks: Collection[str],
+    wanted: WantedResults | None = None,
 ) -> Iterator[PlannedResult]:
     """Yield the named results of all studies, in their order.
 
@@ -46,21 +63,34 @@ def planned_results(
         plan: The planned runs.
         full: The content of each study's file.
         checks: The theory checks that are computed, as ``<study>/<check>``.
+        wanted: The results to write. By default these are all.
     """
     for study, declared in settings.study_settings.items():
         if not declared.results:
             continue
-        finder = CellFinder(study, full[study], [each for each in plan.experiments.values() if each.study == study])
+        experiments = [each for each in plan.experiments.values() if each.study == study]
+        finder = CellFinder(study, full[study], experiments)
         for name, result in declared.results.items():
-            if result.theory and f"{study}/{result.theory}" not in checks:  # a scale may have removed it
-                continue
-            cells = finder.cells(result)
+            is_named = wanted is None or f"{study}/{name}" in wanted.names
+            is_computed = f"{study}/{result.theory}" in checks
+            if result.theory and not is_computed and (is_named or result.theory not in declared.theory):
+                continue  # a scale has removed its check
+            if is_named or experiments:
+                cells = finder.cells(result)
+                entry = Entry.of(study, name, result, cells)
+            else:  # counting the cells is much faster than resolving their settings
+                cells = []
+                entry = Entry.of_methods(study, name, result, shown_methods(result, full[study]["experiments"]))
             if result.is_audit(full[study]) and not any(cell.runs for cell in cells):
+                continue
+            is_filled = wanted is not None and wanted.with_filled and (entry.trained or is_computed)
+            if result.omitted or not (is_named or is_filled):
+                yield PlannedResult(replace(entry, is_written=False), result, cells, {}, [])
                 continue
             analysis = _analysis(study, declared, full[study], result, plan)
             paths = [each.get(key) for each in (analysis, declared.content["analysis"]) for key in PUBLISHED]
             files = [str(file) for file in map(packaged.find, dict.fromkeys(filter(None, paths))) if file.is_file()]
-            yield PlannedResult(Entry.of(study, name, result, cells), result, cells, analysis, files)
+            yield PlannedResult(entry, result, cells, analysis, files)
 
 
 def _analysis(

@@ -45,6 +45,8 @@ def write_evidence(folder: Path, target: Path, figures: Sequence[str] = (), besi
     """
     drawn = {"/".join([*path.parts[-4:-2], path.stem]): path for path in sorted(folder.glob("*/*/figures/*.png"))}
     for entry in read_contents(folder / CONTENTS) if (folder / CONTENTS).is_file() else ():
+        if not entry.is_written:
+            continue
         if entry.file.endswith(".pdf"):
             drawn[f"{entry.study}/{entry.name}"] = (folder / entry.file).with_suffix(".png")
         elif entry.trained:

@@ -6,6 +6,7 @@ An item holds its figure or table whole, so that the page does not depend on any
 import base64
 import hashlib
 import re
+import shlex
 import struct
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
@@ -30,10 +31,12 @@ from outagefl.analysis.tables.audit import SWITCH
 from outagefl.analysis.theory.result import findings_table, read_findings
 from outagefl.analysis.writers import DASH, html_table
 from outagefl.conversion import accepts_mappings
-from outagefl.errors import DataError
+from outagefl.errors import ConfigError, DataError
 from outagefl.execution.cache.fingerprint import SCRIPT
 from outagefl.execution.provenance.records import RUNS, Record, Records, cache_entry
+from outagefl.study.folders import REHEARSAL, name_of
 from outagefl.study.settings import RecordedSettings
+from outagefl.study.styles import packaged_studies
 
 AUDIT = "Audit of the released code"
 OURS = "Not in the paper"
@@ -266,9 +269,11 @@ def of_studies(
             badge = AUDIT if is_of_code else OURS if experiment.audit else ""
             groups.append(_experiment(tree, f"{folder}/{name}", name, shown[name], badge))
         groups.sort(key=lambda group: bool(group.kind))
+        of_study = [check.split("/")[1] for check in checks if check.startswith(f"{study}/")]
         if settings.results:
-            groups.insert(0, _named_results(tree, configuration.scale, study))
-        if of_study := [check.split("/")[1] for check in checks if check.startswith(f"{study}/")]:
+            lacks_theory = len(of_study) < len(settings.theory)
+            groups.insert(0, _named_results(tree, configuration, study, lacks_theory=lacks_theory))
+        if of_study:
             groups.append(_theory(tree, folder, study, of_study))
         sections.append(Section(study, settings.title, groups, caption("study", study=study, caveats=settings.caveats)))
     return sections
@@ -293,18 +298,31 @@ def _score(comparisons: Path) -> Score:
     return Score.of_table(runs.read_table(comparisons, "a table of comparisons", ()), "mean")
 
 
-def _named_results(tree: Records, scale: str, study: str) -> Group:
+def _named_results(tree: Records, configuration: RecordedSettings, study: str, *, lacks_theory: bool) -> Group:
     """The paper's tables and figures: a list of them all, and then those that have something to show."""
+    scale = configuration.scale
     folder = f"results/{scale}"
     entries = [entry for entry in read_contents(tree.at(f"{folder}/{CONTENTS}")) if entry.study == study]
-    shown = [entry for entry in entries if entry.state not in (NOT_TRAINED, OMITTED)]
-    listing = Markup(environment().get_template("contents.html.jinja").render(entries=entries, shown=shown))
-    text = caption("contents", scale=scale, study=study)
+    shown = [entry for entry in entries if entry.is_written and entry.state not in (NOT_TRAINED, OMITTED)]
+    template = environment().get_template("contents.html.jinja")
+    command = _command(configuration, study)
+    listing = Markup(template.render(entries=entries, shown=shown, command=command))
+    text = caption("contents", scale=scale, study=study, command=command, lacks_theory=lacks_theory)
     items = [Item(f"{study}/results/contents", "Contents", text, origin(tree, f"{folder}/{CONTENTS}"), table=listing)]
     for entry in shown:
         path = Path(folder, entry.file).with_suffix(".html" if entry.file.endswith(".csv") else ".png")
         items.append(item(tree, str(path), f"{study}/results/{entry.name}", "named", f"{entry.label}: {entry.title}"))
     return Group(f"{study}/results", "The paper's tables and figures", items)
+
+
+def _command(configuration: RecordedSettings, study: str) -> str:
+    """Return the command that makes a result of a study, up to the result's name."""
+    own = "" if study in packaged_studies() else f" --study {study}"
+    for folder in configuration.plugins:
+        with suppress(ConfigError):  # a plug-in without a study may have any name
+            if name_of(folder) == study:
+                own = f" --study {shlex.quote(f'./{folder}')}"
+    return f"outagefl reproduce --scale {configuration.scale.removesuffix(REHEARSAL)}{own} --only {study}/"
 
 
 def _theory(tree: Records, folder: str, study: str, checks: Iterable[str]) -> Group:

@@ -221,7 +221,8 @@ def prepare(arguments: argparse.Namespace) -> Launch:
         options += ["--directory", "."]
     runs_jobs = not options or _runs_jobs(snakemake_args)
     parsed = snakemake_args if options else None
-    return Launch(Project.resolve(given), cores, [*default_options(cores), *options], runs_jobs, parsed)
+    project = Project.for_targets(given, parsed.targets if parsed else ())
+    return Launch(project, cores, [*default_options(cores), *options], runs_jobs, parsed)
 
 
 def _runs_jobs(options: argparse.Namespace) -> bool:

@@ -13,8 +13,9 @@ from typing import Any
 from outagefl.conversion import accepts_mappings
 from outagefl.errors import DataError
 from outagefl.execution.cache.fingerprint import step_code
+from outagefl.execution.cache.job_names import named_batches
 from outagefl.execution.cache.keys import CHOICE_MODULES, SEARCH_MODULES, Run, input_modules, short_hash
-from outagefl.execution.cache.plan import Plan, RangeSearch, is_finished, with_needs
+from outagefl.execution.cache.plan import Plan, RangeSearch, finished_runs, is_finished, with_needs
 from outagefl.execution.cache.unfinished import saved_round
 from outagefl.execution.costs import rough_seconds
 from outagefl.execution.gpu import devices
@@ -173,15 +174,14 @@ def plan_jobs(
     entries = input_jobs(plan)
     choices = {path: choice_step(plan, path) for path in plan.choices}
     entries |= {step.name: [path] for path, step in choices.items()}
-    for batch in runs_by_job(plan, plan.runs, runs_per_job, seconds, first):
-        spec = plan.runs[batch[0]].spec
-        entries[f"train/{spec['study']}-{spec['dataset']['kind']}-{short_hash(sorted(batch))}"] = batch
+    entries |= named_batches(plan, runs_by_job(plan, plan.runs, runs_per_job, seconds, first))
     entries |= {f"train/search-{Path(path).stem}": [path] for path in plan.searches}
     owner = {path: name for name, paths in entries.items() for path in paths}
 
     steps = {path: input_step(plan, path) for path in plan.inputs} | choices
     lacking = {path: vars(step) for path, step in steps.items() if not is_cached(step, root)}
-    runs = {path: vars(run) for path, run in plan.runs.items() if not is_finished(root / path)}
+    finished = finished_runs(plan.runs, root)
+    runs = {path: vars(run) for path, run in plan.runs.items() if path not in finished}
     wanted = _inputs_of(plan, runs) | plan.choices.keys()
     searches = {path: search_step(plan, path) for path in plan.searches}
     unfinished = {path: vars(step) for path, step in searches.items() if not _is_search_finished(step, path, root)}
@@ -421,10 +421,15 @@ def search_step(plan: Plan, path: str) -> Step:
 def require_sources(plan: Plan, root: Path) -> None:
     """Check that the inputs which the cache in ``root`` lacks can be made without a download.
 
+    Inputs that only finished runs have read are not made again, and so need no source.
+
     Raises:
         DataError: Source files are missing. The message names all of them.
     """
-    needed = {planned.source for path, planned in plan.inputs.items() if planned.source and not (root / path).exists()}
+    finished = finished_runs(plan.runs, root)
+    to_train = _inputs_of(plan, plan.runs.keys() - finished) | _inputs_of_searches(plan, plan.searches)
+    wanted = (plan.inputs.keys() - _inputs_of(plan, finished)) | to_train
+    needed = {source for path in wanted if (source := plan.inputs[path].source) and not (root / path).exists()}
     missing = {name: [str(path) for path in plan.sources[name].paths if not path.exists()] for name in sorted(needed)}
     if files := "; ".join(f"{name}: {', '.join(paths)}" for name, paths in missing.items() if paths):
         raise DataError(

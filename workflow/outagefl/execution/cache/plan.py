@@ -335,6 +335,12 @@ def is_finished(folder: Path) -> bool:
     return (folder / "metrics.parquet").is_file() and (folder / "run.json").is_file()
 
 
+def finished_runs(paths: Iterable[str], root: Path) -> set[str]:
+    """Return the finished runs among these. Listing the cache is faster than looking for thousands that it lacks."""
+    stored = {folder.relative_to(root).as_posix() for folder in root.glob("runs/*/*")}
+    return {path for path in stored.intersection(paths) if is_finished(root / path)}
+
+
 def checkpoint_file(root: Path, path: str) -> Path:
     """Return the checkpoint file of the run at ``path`` below the results folder ``root``."""
     return root / CHECKPOINTS / f"{path.removeprefix('runs/')}.pt"

@@ -17,6 +17,7 @@ from outagefl.execution.cache import retrain_reasons
 from outagefl.execution.cache.collisions import require_stored_as
 from outagefl.execution.cache.fingerprint import SCRIPTS
 from outagefl.execution.cache.jobs import manifest
+from outagefl.execution.cache.plan import finished_runs
 from outagefl.execution.gpu.devices import commit_to_gpus
 from outagefl.execution.gpu.room import require_room
 from outagefl.execution.orchestration import events, idle_cores, patches
@@ -56,10 +57,20 @@ def project_of(workflow: Any, config: Mapping[str, Any]) -> Project:
             inherited.require_same(config)
         return inherited
     if not workflow.modifier.skip_configfile:
-        return Project.resolve(config)
+        return Project.for_targets(config, _typed_targets())
     # A module receives files and command line in one mapping, but only the command line overrides config/local.yaml.
     given = {key: config[key] for key in workflow.config_settings.overwrite_config if key in config}
     return Project.resolve(given, module=config)
+
+
+def _typed_targets() -> list[str]:
+    """Return the targets on Snakemake's command line, if any may be a result. A Snakefile is not told its targets."""
+    program, *words = sys.argv
+    if "snakemake" not in Path(program).parts[-2:] or not any(RESULTS.name in Path(word).parts for word in words):
+        return []
+    from snakemake.cli import get_argument_parser  # noqa: PLC0415 (a program that uses Snakemake's API has no need of it)
+
+    return list(get_argument_parser().parse_args(words).targets)
 
 
 def start(workflow: Any, project: Project, pipeline: Pipeline) -> None:
@@ -84,8 +95,8 @@ def _before_dag(workflow: Any, project: Project, pipeline: Pipeline) -> None:
     with exit_on_user_error():
         _check_targets(workflow, project, pipeline)
         _refuse_arrays(workflow)
-        for path, run in pipeline.plan.runs.items():
-            require_stored_as(path, run.spec, RESULTS)
+        for path in sorted(finished_runs(pipeline.plan.runs, RESULTS)):
+            require_stored_as(path, pipeline.plan.runs[path].spec, RESULTS)
     if RerunTrigger.PARAMS not in workflow.rerun_triggers:
         _note("rerun-triggers lacks params, so edits of settings and library code make no table or figure again")
     if workflow.executor_plugin and not workflow.dryrun:

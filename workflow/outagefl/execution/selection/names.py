@@ -11,6 +11,7 @@ from outagefl.study.folders import FULL_SCALE
 from outagefl.study.settings import Settings
 
 HEADLINE, PAPERS, AUDITS = GROUPS = ("headline", "papers", "audits")
+THEORY = "theory"  # after the name of a study: all its theory checks
 FORMS = f"{', '.join(GROUPS)}, a study, or STUDY/NAME with the name of a result, claim or experiment"
 
 
@@ -39,10 +40,14 @@ def named_pieces(entries: Iterable[str], pieces: Sequence[Piece], settings: Sett
 
 
 def _names_of(piece: Piece) -> list[str]:
-    """Return every name that selects a piece. A study's name alone stands for its paper, without our audits."""
-    groups = [AUDITS if piece.is_audit else PAPERS, *([HEADLINE] if piece.is_headline else [])]
-    whole_paper = [] if piece.is_audit else [piece.study]
-    return [*groups, *whole_paper, *(f"{piece.study}/{name}" for name in (piece.name, *groups))]
+    return selecting_names(piece.study, piece.name, is_audit=piece.is_audit, is_headline=piece.is_headline)
+
+
+def selecting_names(study: str, name: str, *, is_audit: bool = False, is_headline: bool = False) -> list[str]:
+    """Return every name that selects a part of a study. The study's name stands for its paper, without our audits."""
+    groups = [AUDITS if is_audit else PAPERS, *([HEADLINE] if is_headline else [])]
+    whole_paper = [] if is_audit else [study]
+    return [*groups, *whole_paper, *(f"{study}/{each}" for each in (name, *groups))]
 
 
 def _require_computed(name: str, pieces: Sequence[Piece], settings: Settings, claims: Claims) -> None:
@@ -52,7 +57,7 @@ def _require_computed(name: str, pieces: Sequence[Piece], settings: Settings, cl
         result, claim = declared.results.get(part), claims.get(study, {}).get(part)
         if result and result.omitted:
             raise ConfigError(f"only: {name} is not reproduced. {result.omitted}")
-        if (result and not result.experiments) or (claim and claim.finding):
+        if (result and not result.experiments) or (claim and claim.finding) or (part == THEORY and declared.theory):
             return
         if result or claim or part in (*declared.experiments, *GROUPS, ""):
             raise ConfigError(f"only: {name} has no runs at scale {settings.scale}; expected a name that has some")
@@ -62,6 +67,7 @@ def _require_computed(name: str, pieces: Sequence[Piece], settings: Settings, cl
     valid = {each for piece in pieces for each in _names_of(piece)}
     valid |= {f"{study}/{part}" for study, declared in settings.study_settings.items() for part in declared.results}
     valid |= {f"{study}/{part}" for study, own in claims.items() for part in own}
+    valid |= {f"{study}/{THEORY}" for study, declared in settings.study_settings.items() if declared.theory}
     raise ConfigError(f"only: unknown name {name!r}; {_advice(name, valid, settings)}")
 
 

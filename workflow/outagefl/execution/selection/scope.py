@@ -1,0 +1,77 @@
+"""Find out what a selection asks for from the studies' declarations alone, before any run is planned."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
+
+from outagefl.execution.selection.names import THEORY, selecting_names
+from outagefl.execution.selection.pieces import Claims
+from outagefl.study.formats.claim import Claim
+from outagefl.study.settings import ResolvedStudy, Settings
+
+
+@dataclass(frozen=True)
+class Scope:
+    """What the entries of ``--only`` ask for. Apart from the studies, everything is named ``<study>/<name>``.
+
+    Attributes:
+        studies: The studies that the entries refer to.
+        experiments: The experiments that are asked for themselves, and not only for the runs of a result or claim.
+        results: The papers' tables and figures.
+        checks: The theory checks, including those behind the selected results and claims.
+        unknown: The entries that name nothing.
+    """
+
+    studies: frozenset[str]
+    experiments: frozenset[str]
+    results: frozenset[str]
+    checks: frozenset[str]
+    unknown: tuple[str, ...]
+
+
+@dataclass(frozen=True)
+class _Part:
+    """An experiment, result, claim or theory check, with the names that select it and what is then made."""
+
+    study: str
+    names: list[str]
+    experiment: str | None = None
+    result: str | None = None
+    check: str | None = None
+
+
+def scope_of(entries: Iterable[str], settings: Settings, claims: Claims) -> Scope:
+    """Return what some entries of ``--only`` ask for. An entry that names a data set selects no theory."""
+    parts = [
+        part
+        for study, declared in settings.study_settings.items()
+        for part in _parts(study, declared, claims.get(study, {}))
+    ]
+    chosen: list[_Part] = []
+    unknown = []
+    for entry in entries:
+        name, _, dataset = entry.partition(":")
+        named = [part for part in parts if name in part.names and not (dataset and part.check)]
+        chosen += named
+        if not named:
+            unknown.append(entry)
+    return Scope(
+        studies=frozenset(part.study for part in chosen),
+        experiments=frozenset(f"{part.study}/{part.experiment}" for part in chosen if part.experiment),
+        results=frozenset(f"{part.study}/{part.result}" for part in chosen if part.result),
+        checks=frozenset(f"{part.study}/{part.check}" for part in chosen if part.check),
+        unknown=tuple(unknown),
+    )
+
+
+def _parts(study: str, declared: ResolvedStudy, claims: Mapping[str, Claim]) -> Iterator[_Part]:
+    audits = {name for name, experiment in declared.experiments.items() if experiment.audit}
+    for name in declared.experiments:
+        yield _Part(study, selecting_names(study, name, is_audit=name in audits), experiment=name)
+    for name, result in declared.results.items():
+        names = selecting_names(study, name, is_audit=not audits.isdisjoint(result.experiments))
+        yield _Part(study, names, result=name, check=result.theory)
+    for name, claim in claims.items():
+        names = selecting_names(study, name, is_audit=claim.experiment in audits, is_headline=bool(claim.headline))
+        yield _Part(study, names, check=claim.finding["check"] if claim.finding else None)
+    for name in declared.theory:
+        yield _Part(study, selecting_names(study, THEORY), check=name)
