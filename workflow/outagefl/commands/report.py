@@ -9,9 +9,10 @@ import argparse
 from itertools import chain, count
 from pathlib import Path
 
+from outagefl.analysis.stored.selection import scopes_by_folder
 from outagefl.analysis.summary.studies import read_summaries
 from outagefl.analysis.summary.terminal import format_summaries
-from outagefl.commands.common.arguments import require_output_outside, show
+from outagefl.commands.common.arguments import add_only, require_output_outside, show
 from outagefl.commands.common.signals import sigterm_as_interrupt
 from outagefl.errors import ConfigError
 from outagefl.execution.provenance.records import require_readable
@@ -27,6 +28,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("stored", type=Path, nargs="?", default=Path(), metavar="FOLDER-OR-ZIP", help=what)
     parser.add_argument("--output", type=Path, help=f"a new folder; default: {OUTPUT}, then {OUTPUT}-2 and so on")
     parser.add_argument("--scale", help="rebuild only this scale; default: all stored scales")
+    add_only(parser, "NAME", "rebuild only a part, named as for `reproduce`, such as dflaa/table_6")
 
 
 @sigterm_as_interrupt()
@@ -43,10 +45,12 @@ def execute(arguments: argparse.Namespace) -> int:
         results = folders[0].parent
         require_output_outside(output, results)
         require_readable(results)
+        only = getattr(arguments, "only", [])  # programs may build their own arguments
+        scopes = scopes_by_folder(folders, only) if only else {}
         from outagefl.analysis.stored.remake import remake  # noqa: PLC0415 (imports torch, which takes seconds)
 
         with replacing(output.resolve()) as new:
-            notes = {folder.name: remake(folder, new) for folder in folders}
+            notes = {folder.name: remake(folder, new, scopes.get(folder)) for folder in scopes or folders}
     for scale, lines in notes.items():
         made = output / "results" / scale
         show("\n".join([*lines, "", format_summaries(read_summaries(made)), "", f"Report: {made / 'report.html'}"]))

@@ -1,6 +1,7 @@
 """Read the experiments in stored results from their resolved configuration, indexes and run records."""
 
 import shutil
+from collections.abc import Collection
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -55,6 +56,12 @@ class Stored:
         """The stored configuration as a typed value."""
         return as_model(RecordedSettings, self.settings)
 
+    def keep_studies(self, studies: Collection[str]) -> None:
+        """Remove all other studies from the settings, so that nothing of them is read."""
+        kept = {name: study for name, study in self.settings["study_settings"].items() if name in studies}
+        left_out = [name for name in self.settings.get("left_out", []) if name.partition("/")[0] in kept]
+        self.settings |= {"studies": list(kept), "study_settings": kept, "left_out": left_out}
+
     def layers(self, study: str) -> list[Any]:
         """Return a study's stored settings, and a layer that lists its stored figures and tables.
 
@@ -76,7 +83,7 @@ class Stored:
             self.used[path] = self.records.verified_record(path)
         return self.records.at(path)
 
-    def plan(self, project: Path) -> Plan:
+    def plan(self, project: Path, *, may_be_empty: bool = False) -> Plan:
         """Return a plan of the finished experiments, and copy their published values into the new ``project``."""
         plan = Plan()
         left_out = self.resolved.left_out
@@ -102,7 +109,7 @@ class Stored:
                     study, name, declared.title, analysis, self._experiment_runs(index), further_runs, is_partial
                 )
                 plan.experiments[f"{study}/{name}"] = experiment
-        if not plan.experiments:
+        if not plan.experiments and not may_be_empty:
             folder = self.records.results / self.scale
             raise DataError(f"{folder}: has no finished experiment to report; expected one with all its runs")
         return plan

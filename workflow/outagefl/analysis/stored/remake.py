@@ -1,5 +1,6 @@
 """Write the tables, figures, claims and report of stored results into a new project folder."""
 
+import shutil
 from contextlib import chdir
 from dataclasses import replace
 from pathlib import Path
@@ -9,8 +10,9 @@ import pandas as pd
 from outagefl import __version__, components
 from outagefl.analysis.claims.write import write_claims
 from outagefl.analysis.named.contents import Entry, write_contents
+from outagefl.analysis.named.steps import WantedResults
 from outagefl.analysis.named.write import write_named_result
-from outagefl.analysis.outputs import Results
+from outagefl.analysis.outputs import NAMED, Results, written
 from outagefl.analysis.paper.write import write_methods
 from outagefl.analysis.report.page import trained_by, write_results
 from outagefl.analysis.stored.experiments import Stored
@@ -24,15 +26,20 @@ from outagefl.analysis.write.indexes import merge_indexes, write_index
 from outagefl.analysis.write.table import write_table
 from outagefl.analysis.write.theory import write_check
 from outagefl.errors import OutageflError, faults_named
+from outagefl.execution.provenance.records import read
 from outagefl.execution.provenance.steps import Step, recording
+from outagefl.execution.selection.scope import Scope
+from outagefl.files import RESULTS, replacing
 
 
-def remake(folder: Path, project: Path) -> list[str]:
+def remake(folder: Path, project: Path, scope: Scope | None = None) -> list[str]:
     """Analyse stored results again, and write everything into ``<project>/results``.
 
     Args:
         folder: The stored results of a scale, such as ``results/quick``.
         project: The new project folder.
+        scope: What to write, by default everything. The claims of its studies are judged on all their stored runs,
+            so that a selection changes no verdict.
 
     Returns:
         The notes at the top of the report: which versions trained the runs, and what is left out.
@@ -44,12 +51,7 @@ def remake(folder: Path, project: Path) -> list[str]:
     root = project / "results"
     with faults_named(folder):
         stored = Stored(folder.absolute())
-        plan, checks = stored.plan(project), stored.checks()
-        layers = {study: stored.layers(study) for study in stored.resolved.study_settings}
-        claims = stored.records.record(f"results/{stored.scale}/claims.csv")
-        results = Results(
-            stored.resolved, plan, checks, {}, full_studies(stored), layers, claims.made if claims else ()
-        )
+        results = _planned(stored, project, scope)
         trainers = " and ".join(trained_by(stored.copy_runs(root)))
     with chdir(project):  # the paths of steps are relative to the project
         _write_experiments(results, root, stored.notes)
@@ -65,6 +67,8 @@ def remake(folder: Path, project: Path) -> list[str]:
         with recording(replace(step, params={**step.params, "settings": stored.settings})):
             write_configuration(step.output["config"], stored.settings)
         notes = [f"Analysed by outagefl {__version__} from stored runs, trained by {trainers}."]
+        if scope:
+            notes.append("This report shows a selection. Without --only, `outagefl report` shows all stored results.")
         notes += dict.fromkeys(stored.notes)
         (step,) = _steps(results, "report")
         with recording(step):
@@ -79,6 +83,35 @@ def remake(folder: Path, project: Path) -> list[str]:
                 figures=figures,
             )
     return notes
+
+
+def _planned(stored: Stored, project: Path, scope: Scope | None) -> Results:
+    """Return the results to write, without their claims."""
+    if scope:
+        stored.keep_studies(scope.studies)
+    plan, checks = stored.plan(project, may_be_empty=bool(scope)), stored.checks()
+    settings, root = stored.resolved, stored.records.results
+    layers = {study: stored.layers(study) for study in settings.study_settings}
+    claims = stored.records.record(f"results/{stored.scale}/claims.csv")
+    computed, named = set(checks), written(root, stored.scale, NAMED)
+    if scope:
+        computed, named = set(scope.checks), set(scope.results)
+    elif claims and settings.only:  # the stored report has the theory that its selection asked for
+        computed = written(root, stored.scale, ["theory"])
+    else:
+        for study, declared in settings.study_settings.items():
+            named |= {f"{study}/{name}" for name, result in declared.results.items() if not result.experiments}
+    return Results(
+        settings,
+        plan,
+        {name: options for name, options in checks.items() if name in computed},
+        {},
+        full_studies(stored),
+        layers,
+        claims.made if claims else (),
+        wanted=WantedResults(named, with_filled=not scope),
+        compared=scope.experiments if scope else None,
+    )
 
 
 def _steps(results: Results, *kinds: str) -> list[Step]:
@@ -149,8 +182,22 @@ def _write_theory_checks(results: Results) -> pd.DataFrame | None:
         return None
     for step in _steps(results, "theory"):
         with recording(step):
-            write_check(step.output, step.params["settings"], step.wildcards["study"], step.wildcards["check"])
+            if not _copy_from_other_scale(step):
+                write_check(step.output, step.params["settings"], step.wildcards["study"], step.wildcards["check"])
     (step,) = _steps(results, "findings")
     with recording(step):
         write_findings(step.output, step.input["findings"], step.params["scale"])
     return read_findings(step.output["csv"])
+
+
+def _copy_from_other_scale(step: Step) -> bool:
+    """Copy a theory check that this report has computed with the same settings, and return whether there was one."""
+    for file in RESULTS.glob(f"provenance/theory/*/{step.wildcards['study']}/{step.wildcards['check']}.json"):
+        record = read(file)
+        if record.content["settings"] == step.settings:
+            by_name = {Path(path).name: path for path in record.made}
+            for target in step.output.values():
+                with replacing(target) as new:
+                    shutil.copyfile(by_name[Path(target).name], new)
+            return True
+    return False

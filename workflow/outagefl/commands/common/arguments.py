@@ -61,14 +61,10 @@ def add_config(parser: argparse.ArgumentParser) -> None:
         metavar="SOURCE=PATH",
         help="read a data set or trace from this path instead of downloading it; may be repeated",
     )
-    group.add_argument(
-        "--only",
-        action="extend",
-        default=[],
-        type=lambda text: [name.strip() for name in text.split(",")],
-        metavar="NAME[:DATASET]",
-        help="train only a part: a result, claim or experiment such as fedswe/table_2, a study, headline, papers or "
-        "audits. For several, repeat the flag or use commas",
+    add_only(
+        group,
+        "NAME[:DATASET]",
+        "train only a part: a result, claim or experiment such as fedswe/table_2, a study, headline, papers or audits",
     )
     group.add_argument(
         "--budget",
@@ -93,6 +89,18 @@ def add_config(parser: argparse.ArgumentParser) -> None:
         "--config", action="extend", nargs="*", default=[], metavar="KEY=VALUE", help="set any key to a YAML value"
     )
     group.add_argument("--pairs", dest="config", action="extend", type=_pairs, help=argparse.SUPPRESS)
+
+
+def add_only(parser: argparse._ActionsContainer, form: str, meaning: str) -> None:
+    """Declare the flag ``--only``."""
+    parser.add_argument(
+        "--only",
+        action="extend",
+        default=[],
+        type=lambda text: [name.strip() for name in text.split(",")],
+        metavar=form,
+        help=f"{meaning}. For several, repeat the flag or use commas",
+    )
 
 
 def _local(text: str) -> tuple[str, str]:

@@ -1,0 +1,51 @@
+"""Apply ``outagefl report --only`` to stored results."""
+
+from collections.abc import Sequence
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from outagefl.analysis.stored.experiments import Stored
+from outagefl.analysis.stored.registry import claims_of, full_studies
+from outagefl.errors import ConfigError, faults_named
+from outagefl.execution.selection.names import named_pieces
+from outagefl.execution.selection.pieces import pieces_of
+from outagefl.execution.selection.scope import Scope, scope_of
+from outagefl.study.formats.claim import Claim
+from outagefl.study.styles import packaged_studies
+
+
+def scopes_by_folder(folders: Sequence[Path], only: Sequence[str]) -> dict[Path, Scope]:
+    """Return what the entries of ``--only`` select at each stored scale that has any of them.
+
+    Raises:
+        ConfigError: An entry names a data set, or something that no scale has the runs for.
+    """
+    for entry in only:
+        if ":" in entry:
+            name = entry.partition(":")[0]
+            raise ConfigError(f"only: {entry}: a report shows all stored data sets of a result; expected {name}")
+    scopes = {}
+    refusals: dict[str, list[str]] = {entry: [] for entry in only}
+    for folder in folders:
+        with faults_named(folder), TemporaryDirectory() as scratch:
+            stored = Stored(folder.absolute())
+            plan, settings = stored.plan(Path(scratch), may_be_empty=True), stored.resolved
+            entries = claims_of(stored, full_studies(stored), None)
+        claims = {study: {name: Claim(**each) for name, each in own.items()} for study, own in entries.items()}
+        pieces = pieces_of(plan, settings, claims)
+        found = []
+        for entry, reasons in refusals.items():
+            try:
+                if (study := entry.partition("/")[0]) in packaged_studies().keys() - settings.study_settings.keys():
+                    raise ConfigError(f"only: {entry}: scale {stored.scale} has no stored results of {study}")
+                named_pieces([entry], pieces, settings, claims)
+            except ConfigError as error:
+                reasons.append(str(error))
+            else:
+                found.append(entry)
+        if found:
+            scopes[folder] = scope_of(found, settings, claims)
+    for reasons in refusals.values():
+        if len(reasons) == len(folders):
+            raise ConfigError("\n".join(dict.fromkeys(reasons)))
+    return scopes
