@@ -44,6 +44,12 @@ results:
   run_times: {title: Run times, omitted: They depend on the authors' hardware.}
 """
 
+WITH_THEORY = f"""{STUDY}\
+  figure_1: {{title: Lost weight, theory: drain}}
+theory:
+  drain: {{kind: push_sum_drain, nodes: 5, degree: 2, rates: [0.5, 1], rounds: 4, chunks: 8, repetitions: 4}}
+"""
+
 CLAIMS = """\
 P1:
   source: Table 1

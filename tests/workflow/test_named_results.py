@@ -1,8 +1,11 @@
 """A user's paper is reproduced piece by piece: by name, as a rehearsal, as a target, and from recorded runs."""
 
+import subprocess
+
 import pandas as pd
 
 from tests.support import paper_study
+from tests.workflow import warm
 from tests.workflow.conftest import outagefl
 
 SMALL = ("--scale", "paper", "--study", "./small", "--device", "cpu")
@@ -29,6 +32,7 @@ def test_a_paper_is_reproduced_piece_by_piece(project):
     assert states(results) == {"table_1": "partial", "table_2": "complete", "run_times": "omitted"}
     assert "not trained" in (results / "small/table_1.csv").read_text()
     assert "They depend on the authors&#39; hardware." in (results / "report.html").read_text()
+    assert "reproduce --scale paper --study ./small --only small/table_1<" in (results / "report.html").read_text()
     first = {run: run.stat().st_mtime_ns for run in runs.glob("*/metrics.parquet")}
     assert len(first) == 4
 
@@ -54,6 +58,22 @@ def test_a_paper_is_reproduced_piece_by_piece(project):
     call(project, "record", *SMALL)
     assert not (project.root / "recorded/paper/small/main/partial").exists()
 
+    call(project, "report", "recorded", "--only", "small/table_2", "--output", "one")
+    one = project.root / "one/results/paper"
+    assert states(one) == {"table_1": "not selected", "table_2": "complete", "run_times": "omitted"}
+    assert {file.name for file in one.glob("small/**/*.csv")} == {"table_2.csv", "runs.csv"}
+    for name in ("small/table_2.csv", "claims.csv"):
+        assert (one / name).read_text() == (results / name).read_text()
+    refusals = {
+        "small/tabel_2": "did you mean 'small/table_2'",
+        "small/longer": "has no runs at scale paper",
+        "dflaa/table_6": "has no stored results of dflaa",
+        "small/table_2:digits": "expected small/table_2",
+    }
+    for name, reason in refusals.items():
+        assert reason in outagefl(project, "report", "recorded", "--only", name, "--output", "none").stderr
+        assert not (project.root / "none").exists()
+
     call(project, "reproduce", *SMALL, "--", "results/paper/small/longer/comparisons.csv")
     assert len(pd.read_csv(results / "small/longer/runs.csv")) == 4
 
@@ -68,3 +88,31 @@ def test_a_rehearsal_reaches_the_report_and_judges_nothing(project):
     assert set(pd.read_csv(results / "claims.csv")["verdict"]) == {"demonstration"}
     assert "This is a rehearsal" in (results / "report.html").read_text()
     assert "a rehearsal" in (results / "small/table_1.html").read_text()
+
+
+def test_a_path_is_enough_for_snakemake(project):
+    paper_study.write(project.root, paper_study.WITH_THEORY)
+    (project.root / "config/local.yaml").write_text("studies: [./small, sfg]\noffline: true\n")
+    results = project.root / "results/paper"
+
+    def snakemake(*arguments):
+        command = [warm.python(), "-m", "snakemake", "-c2", *arguments]
+        done = subprocess.run(command, cwd=project.root, capture_output=True, text=True, check=False)
+        assert done.returncode == 0, done.stdout + done.stderr
+        return done.stdout + done.stderr
+
+    assert "job=train/small-digits-main-local-s101-" in snakemake("results/paper/small/table_2.csv")
+    assert {file.stem for file in results.rglob("*.*")} == {"table_2"}
+    assert "not trained" not in (results / "small/table_2.csv").read_text()
+
+    (project.root / "config/local.yaml").write_text("studies: [./small]\n")
+    with (project.root / "Snakefile").open("a") as snakefile:
+        snakefile.write(
+            "\nrule mine:\n"
+            '    input: lambda w: ["results/paper/small/table_1.csv", "results/paper/small/figure_1.png"]\n'
+            '    output: touch("results/paper/small/table_2.docx")\n'
+        )
+    assert "main-sfg-s100" in snakemake("-n", "results/paper/small/table_2.docx")
+    limited = snakemake("-n", "results/paper/small/table_2.docx", "--config", "only=[small/table_2]")
+    assert "rule theory:" in limited
+    assert "rule train:" not in limited

@@ -80,7 +80,9 @@ def test_a_rule_that_fails_stops_no_other_method_and_is_named_at_the_end(project
     outages = "results/tiny/sfg/outages"
     targets = ["--cores", "2", f"{outages}/comparison.html", f"{outages}/figures/effective_lag.png"]
     *_, summary, run, cause = project.fail(*targets).splitlines()
-    assert re.fullmatch(r"outagefl: results/logs/train/sfg-digits-\w+\.log: 1 of 4 runs failed, 3 finished", summary)
+    assert re.fullmatch(
+        r"outagefl: results/logs/train/sfg-digits-outages-\S+\.log: 1 of 4 runs failed, 3 finished", summary
+    )
     assert run.startswith("study sfg, method half_life, seed 100 (results/runs/sfg/half_life-digits-")
     assert cause.startswith(f"    gossip rule 'half_life' ({rule}): scores: expected ndarray of shape (5, 5), ")
     kept = {path: path.stat().st_mtime_ns for path in project.root.glob("results/runs/sfg/*/run.json")}

@@ -190,13 +190,15 @@ def test_holm_equals_statsmodels_bit_for_bit(size, decimals):
     assert np.array_equal(np.delete(corrected, size // 2), multipletests(p, method="holm")[1])
 
 
-def test_holm_keeps_the_garbage_collector_away_from_the_objects_that_exist(monkeypatch):
+@pytest.mark.parametrize("is_forked_job", [False, True])
+def test_holm_keeps_the_garbage_collector_away_from_the_objects_that_exist(monkeypatch, is_forked_job):
+    monkeypatch.setattr("outagefl.analysis.stats.effects._has_frozen_imports", lambda: is_forked_job)
     examined = []
     holm([0.5])  # imports statsmodels
     monkeypatch.setattr(gc, "collect", lambda: examined.append(len(gc.get_objects())))
     assert holm([0.01, 1.5]) == pytest.approx([0.02, 1])
     assert max(examined, default=0) < 1000
-    assert gc.get_freeze_count() == 0
+    assert bool(gc.get_freeze_count()) == is_forked_job
 
 
 @pytest.mark.slow
