@@ -67,7 +67,7 @@ def use(named: Iterable[str], base: Path = Path()) -> None:
             raise ConfigError(f"config: plugins: {folder}: contains no plug-in; expected a file such as {example}")
     used = list(dict.fromkeys([*folders(), *new]))
     owners: dict[str, Path] = {}  # module → the folder that has it
-    for folder in (PACKAGE, *used):
+    for folder in (PACKAGE, *used) if used else ():
         for module, file in files(folder).items():
             owner = owners.get(module, folder)
             if owner != folder and not (owner == PACKAGE and is_replaceable(PACKAGE / module)):

@@ -18,10 +18,11 @@ on the state of the network.
 
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from copy import deepcopy
 from pathlib import Path
 from typing import Any
 
-from outagefl import hooks, packaged
+from outagefl import components, hooks, packaged
 from outagefl.errors import ConfigError, Mistake, MistakeKind, require_known, unknown
 from outagefl.study.catalog_layers import SOURCES, read_catalog
 from outagefl.study.defaults import move_styles_out_of_methods, with_defaults
@@ -36,6 +37,8 @@ from outagefl.study.yaml_text import read_yaml as read_yaml  # noqa: PLC0414 (ot
 
 MORE = "+"  # the suffix of a key that appends to a list
 SCORED_ROUNDS = ("tail", "last_rounds")  # two ways to say which rounds an analysis scores
+
+_completed: dict[str, dict[str, Any]] = {}  # studies by their files' content, since a command reads each several times
 
 
 def read_claims(path: Path) -> dict[str, dict[str, Any]]:
@@ -177,7 +180,10 @@ def complete_study(study: dict[str, Any], where: str) -> dict[str, Any]:
 
 def read_study(file: Path) -> dict[str, Any]:
     """Read a study at full size, without any scale or override."""
-    return complete_study(read_yaml(file), str(file))
+    content = read_yaml(file)
+    if (key := repr((content, components.lookup_state()))) not in _completed:
+        _completed[key] = complete_study(content, str(file))
+    return deepcopy(_completed[key])
 
 
 def load(

@@ -70,8 +70,9 @@ def declared_claims(config: Settings, folder: Path) -> ClaimEntries:
                 registry[study] = {
                     name: each for name, each in registry[study].items() if each.get("experiment", "") in known
                 }
+            scales, has_objective = locator.scales, _has_objective(declared)
             for name, claim in registry[study].items():
-                check_claim(Claim(**claim), declared, locator.scales, f"{path}: {study}.{name}")
+                _check_claim(Claim(**claim), declared, scales, f"{path}: {study}.{name}", has_objective=has_objective)
             chosen[study] = chosen.get(study, {}) | registry[study]
     return chosen
 
@@ -131,6 +132,15 @@ def check_claim(claim: Claim, study: Study, scales: Iterable[str], where: str) -
     Raises:
         ConfigError: If the claim does not fit the study.
     """
+    _check_claim(claim, study, scales, where, has_objective=_has_objective(study))
+
+
+def _has_objective(study: Study) -> bool:
+    content = study.model_dump(exclude_unset=True, warnings=False)  # `as_model` leaves values of other types in it
+    return any(named_objectives(content))
+
+
+def _check_claim(claim: Claim, study: Study, scales: Iterable[str], where: str, *, has_objective: bool) -> None:
     if claim.finding:
         require_known("check", [claim.finding["check"]], study.theory, f"{where}.finding.check")
         return
@@ -157,8 +167,7 @@ def check_claim(claim: Claim, study: Study, scales: Iterable[str], where: str) -
     for levels_of in (claim.required_levels, claim.restrictions):
         for factor, levels in levels_of.items():
             require_known(f"level of {factor}", levels, map(str, factors[factor]), where)
-    content = study.model_dump(exclude_unset=True, warnings=False)  # `as_model` leaves values of other types in it
-    if not any(named_objectives(content)):  # otherwise the planned runs tell the objective
+    if not has_objective:  # otherwise the planned runs tell the objective
         check_measure(claim, study.engine, BY_ACCURACY, where)
     null = 1 if claim.ratio else 0
     if claim.says == EFFECT and claim.published is not None and claim.published <= null:

@@ -205,8 +205,9 @@ class Progress:
 def _kind_of(path: str, job: str) -> Kind:
     """Return the kind of a run, or of the runs of a search, from the readable parts of its path and its job's name."""
     study, words = Path(path).parent.name, Path(path).name.split("-")[:-1] or [""]  # without the hash
-    if path.startswith("runs/"):  # <rule>-<data set>-<scenario>-<seed>, in the job train/<study>-<data set>-<hash>
-        return job.removeprefix("train/").rpartition("-")[0], words[0], "-".join(words[:-1])
+    if path.startswith("runs/"):  # <rule>-<data set>-<scenario>-<seed>, in the job train/<study>-<data set>-…
+        dataset = job.removeprefix(f"train/{study}-").partition("-")[0]
+        return f"{study}-{dataset}", words[0], "-".join(words[:-1])
     return f"{study}-{words[-1]}", words[0], "search"  # <rule>-tuned-<data set>
 
 

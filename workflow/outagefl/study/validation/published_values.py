@@ -67,7 +67,8 @@ def published_notes(
             table = TextTable.read(packaged.find(path))
             if table.header and not table.cells:
                 yield f"{path}: has no row below its header, so no run is compared with it"
-            if rows := _own_rows(table, os.path.basename(path)):
+            is_shipped = packaged.find(path).resolve().parent == (packaged.CONFIG / "published").resolve()
+            if not is_shipped and (rows := _own_rows(table, os.path.basename(path))):
                 columns = [column for column in table.header if column not in (*own_columns, PROTOCOL)]
                 sizes = (each for get in (lambda: [study], other_sizes) for each in get())
                 problems = (
