@@ -11,12 +11,11 @@ from numpy.typing import NDArray
 from torch.utils._python_dispatch import TorchDispatchMode
 from torch.utils.flop_counter import flop_registry
 
-from outagefl.commands.common.timing import drawn_samples
+from outagefl.commands.common.timing import drawn_samples, probe_trainer
 from outagefl.data.image_data import PreparedData
 from outagefl.execution.gpu.roofline import AT_ONCE, Operations
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.initialisation import initial_model
-from outagefl.simulation.training.stacked import trainer_class
 from outagefl.study.typed_run import AnyRun
 
 FEW, MORE = 2, 4  # the batch sizes that are recorded; the counts of other sizes lie on the line through these
@@ -74,15 +73,16 @@ def _record(spec: AnyRun, data: PreparedData, steps: int, batch: int) -> tuple[b
     """Return whether clients are stacked, and the counts of a round and of an evaluation with this batch size."""
     data, every = drawn_samples(data, batch), np.arange(batch)
     module = initial_model(spec.model, data.sample_shape, len(data.classes), 0)
-    trainer_type = trainer_class(torch.device("cuda"), module)
-    options = {**dict(spec.training), "unit": "batches", "steps": steps, "batch_size": batch}
-    trainer = trainer_type(module, data, Partition((every,), (every,)), 0, torch.device("cpu"), **options)
+    new_trainer, stacks = probe_trainer(spec, module, torch.device("cuda"), "auto")
+    trainer = new_trainer(
+        data, Partition((every,), (every,)), device=torch.device("cpu"), steps=steps, batch_size=batch
+    )
     row, first = trainer.network.state.clone(), np.zeros(1, dtype=np.int64)
     with _Recorder() as training:
         trainer.train([row], first, 1, first, list(trainer.optimiser_states(1)))
     with _Recorder() as evaluation:
         trainer.measure_many([row], data.x_test, data.y_test)
-    return trainer_type.stacks, np.array(training.counts), np.array(evaluation.counts)
+    return stacks, np.array(training.counts), np.array(evaluation.counts)
 
 
 def _rows(few: Counts, more: Counts, batch: int) -> list[list[int]]:

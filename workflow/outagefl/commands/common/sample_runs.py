@@ -33,9 +33,10 @@ from outagefl.execution.costs import (
 )
 from outagefl.execution.orchestration.job_log import format_error
 from outagefl.execution.training.scratch_inputs import ScratchInputs, quietly
+from outagefl.execution.training.tiny_round import probe_spec
 from outagefl.simulation.engines.common import Checkpoint
 from outagefl.simulation.run import execute, read_input
-from outagefl.study.resolve import candidate_specs
+from outagefl.simulation.training.stacked import backend_for
 from outagefl.study.typed_run import AnyRun, typed_run
 
 FEWEST_ROUNDS = 2  # that are timed, after a first one in which code is compiled and caches fill
@@ -53,8 +54,8 @@ def time_run(plan: Plan, run: Run, inputs: ScratchInputs, device: torch.device, 
     """
     data = _data_of(plan, run, inputs)
     with _trying(run):
-        spec, samples = _playable(run), facts_of(data)
-        measured = timing.time_network(spec, samples, 1, device, backend, data)
+        spec, samples = typed_run(probe_spec(run.spec)), facts_of(data)
+        measured = timing.time_network(spec, samples, 1, device, backend_for(spec, backend), data)
         files = {what: inputs.file(plan, path) for what, path in run.inputs.items() if path in plan.inputs}
         rounds, step_ms = 0, measured["step_ms"]
         if all(files.values()) and _seconds_of_round(spec, samples, measured) <= LONGEST_ROUND:
@@ -80,7 +81,7 @@ def count_network(run: Run, data: PreparedData, samples: ImageFacts) -> CountedN
     """Count the operations of a run's network on a few of the samples in ``data``. Raises TrainingError if it fails."""
     key = operations_key(run.settings, samples)
     with _trying(run):
-        return {**key, **count_operations(_playable(run), data, key["steps"])}
+        return {**key, **count_operations(typed_run(probe_spec(run.spec)), data, key["steps"])}
 
 
 def samples_for_counting(plan: Plan, run: Run, inputs: ScratchInputs, samples: ImageFacts) -> PreparedData:
@@ -112,14 +113,6 @@ def _trying(run: Run) -> Iterator[None]:
         raise TrainingError(
             f"{name_of(run)}: cannot be timed: {format_error(error)}; `outagefl check` lists all mistakes of a study"
         ) from error
-
-
-def _playable(run: Run) -> AnyRun:
-    """Return a run's settings with a first value for what is tuned, and without weights that torchvision downloads."""
-    spec = candidate_specs(run.spec)[0]
-    if spec["model"]["kind"] == "torchvision":
-        spec = {**spec, "model": {**spec["model"], "weights": None}}
-    return typed_run(spec)
 
 
 def _data_of(plan: Plan, run: Run, inputs: ScratchInputs, *, with_holdout: bool = False) -> PreparedData:

@@ -24,11 +24,15 @@ from outagefl.conversion import accepts_mappings
 from outagefl.data.image_data import PreparedData
 from outagefl.execution.costs import DeviceCosts, ImageFacts, Network, NetworkCost, network
 from outagefl.execution.provenance.records import processor
+from outagefl.execution.training import tiny_round
 from outagefl.execution.training.train_job import peak_memory_mb
+from outagefl.simulation.objective import objective_of
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.determinism import deterministically
 from outagefl.simulation.training.devices import keep_freed_memory
 from outagefl.simulation.training.initialisation import initial_model
+from outagefl.simulation.training.local_trainer import LocalTrainer
+from outagefl.simulation.training.scoring import has_fast_loss
 from outagefl.simulation.training.stacked import trainer_for
 from outagefl.study.spec import Training
 from outagefl.study.typed_run import AnyRun, typed_run
@@ -94,11 +98,7 @@ def smallest_first(networks: Iterable[Network]) -> list[Network]:
 
 def random_images(images: ImageFacts, count: int) -> PreparedData:
     """Return a data set of so many random images, which serve for both training and tests."""
-    rng = np.random.default_rng(0)
-    x = rng.integers(0, 256, (count, *images["shape"]), dtype=np.uint8)
-    y = rng.integers(0, images["classes"], count)
-    half = (0.5,) * images["shape"][2]
-    return PreparedData(x, y, x, y, tuple(map(str, range(images["classes"]))), half, half, "")
+    return tiny_round.random_images(tuple(images["shape"]), images["classes"], count)
 
 
 def drawn_samples(data: PreparedData, count: int) -> PreparedData:
@@ -106,6 +106,17 @@ def drawn_samples(data: PreparedData, count: int) -> PreparedData:
     chosen = np.random.default_rng(0).integers(len(data.y_train), size=count)
     x, y = data.x_train[chosen], data.y_train[chosen]
     return replace(data, x_train=x, y_train=y, x_test=x, y_test=y, writers=None)
+
+
+def probe_trainer(
+    spec: AnyRun, module: torch.nn.Module, device: torch.device, backend: str
+) -> tuple[partial[LocalTrainer], bool]:
+    """Return the constructor of the trainer that a device takes for a run, and whether that stacks clients."""
+    objective = objective_of(spec.objective)
+    backend = backend if has_fast_loss(objective) else "autograd"
+    trainer_type = trainer_for(device, module, backend)
+    options = {**dict(spec.training), "unit": "batches"}
+    return partial(trainer_type, module, seed=0, backend=backend, objective=objective, **options), trainer_type.stacks
 
 
 @accepts_mappings(spec=typed_run)
@@ -132,16 +143,15 @@ def _time_network(
     spec: AnyRun, images: ImageFacts, runs: int, device: torch.device, backend: str, data: PreparedData | None
 ) -> NetworkCost:
     module = initial_model(spec.model, (data or random_images(images, 1)).sample_shape, images["classes"], 0)
-    trainer_type = trainer_for(device, module, backend)
-    max_clients = spec.clients * runs if trainer_type.stacks else 10
+    new_trainer, stacks = probe_trainer(spec, module, device, backend)
+    max_clients = spec.clients * runs if stacks else 10
     steps = _steps(spec.training, module)
-    options = {**dict(spec.training), "unit": "batches", "steps": steps}
     train_images = steps * spec.training.batch_size
     count = train_images + IMAGES
     data = drawn_samples(data, count) if data else random_images(images, count)
     x, y = data.x_test, data.y_test
     parts = (np.arange(train_images),) * max_clients
-    trainer = trainer_type(module, data, Partition(parts, parts), 0, device, backend=backend, **options)
+    trainer = new_trainer(data, Partition(parts, parts), device=device, steps=steps)
     test_images = min(IMAGES, spec.partition.get("test_images", IMAGES))
     portions = ceil(test_images / FEW_IMAGES)
 

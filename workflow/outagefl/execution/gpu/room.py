@@ -67,7 +67,8 @@ def _least_bytes(plan: Plan, run: Run, root: Path, sizes: dict[str, tuple[int, i
 
 def _sizes(plan: Plan, run: Run, root: Path) -> tuple[int, int]:
     """Return the number of trained parameters of a run's network, and the bytes of its training samples."""
-    from outagefl.simulation.training.initialisation import initial_model  # noqa: PLC0415 (torch takes seconds)
+    from outagefl.execution.training.tiny_round import probe_spec  # noqa: PLC0415 (torch takes seconds)
+    from outagefl.simulation.training.initialisation import initial_model  # noqa: PLC0415
 
     if (prepared := root / run.inputs["dataset"]).exists():
         data = image_data.load(prepared)
@@ -76,8 +77,10 @@ def _sizes(plan: Plan, run: Run, root: Path) -> tuple[int, int]:
         images = published_images(plan, run.spec)
         shape, classes = image_data.SampleShape(images["shape"]), images["classes"]
         size = images["train"] * prod(shape)
-    without_download = {**run.spec["model"], "weights": None} if run.spec["model"]["kind"] == "torchvision" else None
-    module = initial_model(without_download or run.spec["model"], shape, classes, 0)
+    model = probe_spec(run.spec)["model"]
+    if model.get("frozen_body") != run.spec["model"].get("frozen_body"):
+        return 0, size  # the probe trains more parameters than the run
+    module = initial_model(model, shape, classes, 0)
     return sum(each.numel() for each in module.parameters() if each.requires_grad), size
 
 

@@ -27,6 +27,7 @@ from outagefl.execution.training.tiny_round import (
     TinyData,
     WarningCollector,
     few_samples,
+    probe_spec,
     random_images,
     run_tiny_round,
     shrunk,
@@ -35,10 +36,9 @@ from outagefl.simulation.fleet.feasibility import describe_durations
 from outagefl.simulation.fleet.scheduler import timing_of
 from outagefl.simulation.scenario.inputs import load_array, load_partition
 from outagefl.simulation.scenario.partitions import check_partition
-from outagefl.simulation.training.initialisation import initial_model
-from outagefl.simulation.training.stacked import make_trainer
+from outagefl.simulation.training.stacked import make_trainer, network_builder
 from outagefl.study.expand import canonical_json
-from outagefl.study.resolve import choice_of, with_value
+from outagefl.study.resolve import candidate_specs
 from outagefl.study.spec import ServerRun
 from outagefl.study.typed_run import Spec, typed_run
 from outagefl.study.validation.determinism_lint import ADVICE
@@ -88,7 +88,9 @@ class SmokeTests:
             for experiment in plan.experiments.values():
                 for path, member in experiment.members:
                     if member.seed == experiment.members[0][1].seed:
-                        run = replace(plan.runs[path], spec=_first_candidate(member.spec), method=member.method)
+                        run = replace(plan.runs[path], spec=probe_spec(member.spec), method=member.method)
+                        if run.spec["model"] != candidate_specs(member.spec)[0]["model"]:
+                            self.untrained.add(run.spec["model"]["name"])
                         tiny = self._data_of(plan, run)
                         if tiny:
                             self._try_network(run, tiny)
@@ -171,7 +173,6 @@ class SmokeTests:
         self.counts["networks"] += self._is_new("model", spec["model"])
         place = f"studies.{spec['study']}: model {spec['model']['kind']!r} on {self._name_of(spec['dataset'])}"
         with self._noted(place):
-            spec["model"] = self._without_download(spec["model"])
             probe = WarningCollector()
             run_round = partial(run_tiny_round, spec, tiny, has_probability=False, checkpoint=probe)
             self._inspect(run_round(), run_round, place, "model", spec["model"]["kind"])
@@ -192,7 +193,6 @@ class SmokeTests:
                 return
             small = _with_plain_rule(shrunk(run.spec, 1))
             try:
-                small["model"] = self._without_download(small["model"])
                 trainer = make_trainer(typed_run(small), tiny.data, tiny.partition(1), "cpu", "autograd")
             except (Exception, SystemExit):  # the network's own test has reported this
                 return
@@ -219,7 +219,7 @@ class SmokeTests:
         if trains_locally and tiny:
             if not self._works(run, tiny):
                 return
-            task, data = {"model": self._without_download(spec["model"])}, tiny
+            task, data = {}, tiny
         small = shrunk(spec | task, POPULATION if cohort else CLIENTS)
         run_round = partial(run_tiny_round, small, data, has_probability=has_probability)
         with self._noted(place):
@@ -235,9 +235,7 @@ class SmokeTests:
     def _at_real_size(self, plan: Plan, run: Run, tiny: TinyData | None) -> partial[pd.DataFrame]:
         """Return a round with all of a run's clients and its graph, and with its network if that works and is small."""
         spec = shrunk(run.spec, run.spec["clients"])
-        if tiny and self._is_small_and_works(run, tiny):
-            spec["model"] = self._without_download(spec["model"])
-        else:
+        if not (tiny and self._is_small_and_works(run, tiny)):
             spec, tiny = spec | LINEAR_TASK, _linear_data()
         graph = self._inputs.file(plan, run.inputs["topology"]) if "topology" in spec else None
         edges = load_array(graph) if graph else None
@@ -247,7 +245,6 @@ class SmokeTests:
         """Return whether a run's network trains under a plain rule."""
         spec = _with_plain_rule(shrunk(run.spec, 1))
         try:
-            spec["model"] = self._without_download(spec["model"])
             run_tiny_round(spec, tiny, has_probability=False)
         except (Exception, SystemExit):  # the network's own test has reported this
             return False
@@ -256,8 +253,7 @@ class SmokeTests:
     def _is_small_and_works(self, run: Run, tiny: TinyData) -> bool:
         if not self._works(run, tiny):
             return False
-        model = self._without_download(run.spec["model"])
-        module = initial_model(model, tiny.data.sample_shape, len(tiny.data.classes), run.spec["seed"])
+        module = network_builder(run.settings, tiny.data)()
         return bool(sum(each.numel() for each in module.parameters()) * run.spec["clients"] <= MOST_NUMBERS)
 
     def _inspect(
@@ -273,21 +269,6 @@ class SmokeTests:
         if is_own and not metrics.equals(again()) and self._is_new("differs", str(file)):
             self.warnings.append(f"{place} ({file}): repeating a round gives different numbers, {ADVICE}")
 
-    def _without_download(self, model: Spec) -> Spec:
-        """Return a network's settings, without published weights that torchvision would have to download."""
-        if model["kind"] != "torchvision" or not model.get("weights"):
-            return model
-        from torch.hub import get_dir  # noqa: PLC0415 (torchvision takes a second to import)
-        from torchvision import models  # noqa: PLC0415
-
-        if model["name"] not in models.list_models(models):
-            return model
-        weights = models.get_model_weights(model["name"]).__members__.get(model["weights"])
-        if weights is None or Path(get_dir(), "checkpoints", Path(weights.url).name).exists():
-            return model
-        self.untrained.add(model["name"])
-        return model | {"weights": None}
-
 
 def _with_plain_rule(spec: Spec) -> Spec:
     """Return a spec that averages the models of all online clients."""
@@ -297,9 +278,3 @@ def _with_plain_rule(spec: Spec) -> Spec:
 
 def _linear_data() -> TinyData:
     return TinyData(random_images((8, 8, 1), 10))
-
-
-def _first_candidate(spec: Spec) -> Spec:
-    """Return a spec in which tuned hyperparameters have the values of their first trial."""
-    choice = choice_of(spec)
-    return with_value(spec, (choice.get("trials") or choice["candidates"])[0]) if choice else spec

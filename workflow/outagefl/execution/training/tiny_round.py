@@ -1,4 +1,7 @@
-"""Shrink a run to one round of one step on a few samples, and run it on the CPU with the real engine."""
+"""Build the probes with which ``check``, ``estimate`` and ``doctor`` try a run before it trains.
+
+The smallest is one round of one step on a few samples, on the CPU with the real engine.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -8,6 +11,7 @@ from typing import Any
 
 import numpy as np
 import pandas as pd
+import torch
 from numpy.typing import NDArray
 
 from outagefl import components
@@ -15,7 +19,7 @@ from outagefl.data.image_data import PreparedData
 from outagefl.simulation.engines.common import NONE, Checkpoint
 from outagefl.simulation.run import execute
 from outagefl.simulation.scenario.partitions import Partition
-from outagefl.study.resolve import FLEET
+from outagefl.study.resolve import FLEET, candidate_specs
 from outagefl.study.typed_run import Spec, typed_run
 
 SAMPLES = 4  # of a client, at most
@@ -57,11 +61,31 @@ def few_samples(data: PreparedData) -> PreparedData:
     return replace(data, x_train=x_train, y_train=y_train, x_test=x_test, y_test=y_test, writers=None)
 
 
-def random_images(shape: tuple[int, ...], classes: int) -> PreparedData:
-    """Return a data set of a few random 8-bit images of the shape (height, width, channels)."""
-    x = np.random.default_rng(0).integers(256, size=(SAMPLES, *shape), dtype=np.uint8)
-    y = np.arange(SAMPLES) % classes
+def random_images(shape: tuple[int, ...], classes: int, count: int = SAMPLES) -> PreparedData:
+    """Return a data set of random 8-bit images (height, width, channels), which serve for training and tests."""
+    x = np.random.default_rng(0).integers(256, size=(count, *shape), dtype=np.uint8)
+    y = np.arange(count) % classes
     return PreparedData(x, y, x, y, tuple(map(str, range(classes))), (0.5,) * shape[2], (0.3,) * shape[2], "")
+
+
+def probe_spec(spec: Spec) -> Spec:
+    """Return a spec that can run at once: tuned values are those of the first trial, and nothing is downloaded."""
+    spec = candidate_specs(spec)[0]
+    if _needs_download(spec["model"]):  # random weights cannot be frozen
+        return spec | {"model": spec["model"] | {"weights": None, "frozen_body": False}}
+    return spec
+
+
+def _needs_download(model: Spec) -> bool:
+    """Return whether a network has published weights that torchvision has not downloaded yet."""
+    if model["kind"] != "torchvision" or not model.get("weights"):
+        return False
+    from torchvision import models  # noqa: PLC0415 (torchvision takes a second to import)
+
+    if model["name"] not in models.list_models(models):
+        return False
+    weights = models.get_model_weights(model["name"]).__members__.get(model["weights"])
+    return weights is not None and not Path(torch.hub.get_dir(), "checkpoints", Path(weights.url).name).exists()
 
 
 def shrunk(spec: Spec, clients: int) -> Spec:
