@@ -30,13 +30,12 @@ from tests.gpu.build import build, obstacle
 
 from outagefl import components
 from outagefl.commands.common.arguments import add_config, given_settings, load_config_and_plan
-from outagefl.commands.estimate import published_images
 from outagefl.conversion import as_model
 from outagefl.data import image_data
 from outagefl.errors import TrainingError
 from outagefl.execution.cache.jobs import runs_by_job, size_of_jobs
 from outagefl.execution.cache.plan import Plan, make_input, with_needs
-from outagefl.execution.costs import ImageFacts
+from outagefl.execution.costs import ImageFacts, published_images
 from outagefl.execution.gpu.devices import one_gpu
 from outagefl.execution.gpu.sharing import Card
 from outagefl.execution.training import train_job

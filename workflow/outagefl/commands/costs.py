@@ -10,7 +10,9 @@ For runs with your own data or plug-ins, it times a few rounds.
 """
 
 import argparse
+import sys
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from textwrap import indent
@@ -37,11 +39,14 @@ from outagefl.execution.costs import (
     read_cost_file,
     read_costs,
     timing_key,
+    trains_on_gpu,
 )
 from outagefl.execution.gpu.devices import one_gpu
 from outagefl.execution.project import Project
 from outagefl.files import replacing
 from outagefl.study.expand import canonical_json
+from outagefl.study.folders import REHEARSAL
+from outagefl.study.settings import Settings
 from outagefl.study.typed_run import typed_run
 
 HEADER = "# Measured costs of training, for `outagefl estimate`. Written by `outagefl costs`.\n"
@@ -81,6 +86,23 @@ def execute(arguments: argparse.Namespace) -> int:
 def runs_and_trials(plan: Plan) -> dict[str, Run]:
     """Return a plan's runs by path, and under the path of each search a run that stands for its trials."""
     return plan.runs | {path: search.first[0] for path, search in plan.searches.items()}
+
+
+def price_for_budget(project: Project) -> None:
+    """Complete the costs of the runs among which a budget chooses, so that every command buys the same pieces."""
+    if project.resolved.budget:
+        unlimited = {"budget": None, "scale": project.scale.removesuffix(REHEARSAL)}  # it buys the real runs
+        complete_costs(project.resolved, replace(project, settings=project.settings | unlimited).plan())
+
+
+def complete_costs(settings: Settings, plan: Plan) -> None:
+    """Measure the runs that have no recorded cost, and say so."""
+    has_measured = False
+    for line in measure_unknown(plan, trains_on_gpu(settings.device), settings.backend):
+        print(f"outagefl: {line}", file=sys.stderr, flush=True)
+        has_measured = True
+    if has_measured:
+        print(f"outagefl: these runs had no recorded cost; {COSTS[0]} now keeps the measurements", file=sys.stderr)
 
 
 def measure_unknown(plan: Plan, on_gpu: bool, backend: str, file: Path = COSTS[0]) -> Iterator[str]:

@@ -18,10 +18,10 @@ from outagefl.commands.doctor_checks import dispatch
 from outagefl.commands.doctor_checks.agreement import check_training
 from outagefl.commands.doctor_checks.capacity import capacity, check_downloads
 from outagefl.commands.doctor_checks.protocol import NETWORKS, REPORT, TO_CHECK, Finding, Report
-from outagefl.errors import ConfigError
+from outagefl.errors import ConfigError, TrainingError
 from outagefl.execution.cache.jobs import batching_key, size_of_jobs
 from outagefl.execution.cache.plan import Plan, is_finished
-from outagefl.execution.costs import COSTS, Costs, ImageFacts, published_images, read_costs
+from outagefl.execution.costs import COSTS, CostModel, ImageFacts, published_images, read_costs
 from outagefl.execution.orchestration.results_lock import check_folders
 from outagefl.files import locked, write_json
 from outagefl.study.typed_run import Spec
@@ -80,14 +80,26 @@ def _findings(launch: Launch, plan: Plan) -> Iterator[Finding]:
     if report.costs and (timed := report.costs["networks"]):
         costs.store(COSTS[0], report.device, report.costs)
         yield Finding("costs", "ok", f"networks timed on {report.costs['device']}: {len(timed)}, in {COSTS[0]}")
-    for name in unknown:
-        yield Finding(
-            "costs", "warning", f"not timed on {name}", f"add the key images to {name} in config/sources.yaml"
-        )
+    on_gpu = report.device == "cuda"
+    for name in unknown if on_gpu or report.is_remote else ():
+        remedy = "run `outagefl costs` with the same flags on a machine that trains"
+        yield Finding("costs", "warning", f"the runs on {name} are timed only on this machine's CPU", remedy)
     if report.is_complete:
+        yield from _time_own_runs(plan, on_gpu, launch.project.resolved.backend)
         jobs = (report.is_remote and getattr(launch.parsed, "jobs", None)) or launch.cores
         at_once = jobs * (runs_per_job if report.gpu_memory else 1)
-        yield from capacity(plan, report, Costs(report.device if timed else "cpu"), at_once)
+        yield from capacity(plan, report, CostModel(plan, on_gpu), at_once)
+
+
+def _time_own_runs(plan: Plan, on_gpu: bool, backend: str) -> Iterator[Finding]:
+    """Measure, as ``estimate`` does, the runs with a user's data or plug-ins that have no recorded cost."""
+    try:
+        for line in costs.measure_unknown(plan, on_gpu, backend):
+            yield Finding("costs", "ok", line)
+    except ConfigError as error:  # the data are not downloaded yet
+        yield Finding("costs", "warning", str(error))
+    except TrainingError as error:
+        yield Finding("networks", "failed", str(error))
 
 
 def _fast_paths(plan: Plan, without: Collection[str]) -> list[tuple[Spec, ImageFacts]]:

@@ -111,6 +111,14 @@ RESTORED = {
     "simulation.training.stacked.Item": "simulation.training.backends.stacked.Item",
     "simulation.training.stacked.log": "compat.constants.log",
     "study.checks.COMPONENT": "study.formats.study.COMPONENT",
+    # 7d682b77
+    **_moved("commands.doctor_checks.capacity", "compat.constants", "EVALUATION_BYTES RUN_BYTES"),
+    **_moved("commands.estimate", "compat.costs", "Costs recorded_costs totals"),
+    **_moved("commands.estimate", "execution.costs", "COSTS LABEL_MIX_ONLINE MEASURED MODELS PHONES_ONLINE"),
+    **_moved("commands.estimate", "execution.costs", "data_bytes network online_share published_images"),
+    **_moved("execution.costs", "compat.costs", "Costs recorded_costs"),
+    "execution.costs.GPU_SPEEDUP": "compat.constants.GPU_SPEEDUP",
+    "execution.disk_use": "execution.costs",
 }
 MOVED = {
     **RESTORED,
@@ -518,6 +526,7 @@ CHANGED_CALLS = {
     "analysis.layout.spread": "spread",
     "analysis.stats.comparisons.comparisons": "comparisons",
     "commands.common.progress.job_seconds": "job_seconds",
+    "commands.doctor_checks.capacity.capacity": "capacity",
     "execution.cache.jobs.plan_jobs": "plan_jobs",
     **{f"analysis.claims.answers.{name}": "of_claim_result" for name in ("conditions", "describe_value")},
     **{f"compat.answers.{name}": "of_claim_result" for name in ("answer", "verdict_label")},

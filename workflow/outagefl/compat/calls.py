@@ -87,6 +87,13 @@ def job_seconds(today: Function, /, *arguments: Any, **keywords: Any) -> Any:
     return today(*arguments, **keywords)
 
 
+def capacity(today: Function, /, plan: Any, report: Any, costs: Any, at_once: int) -> Any:
+    """At 7d682b77 it took the ``Costs`` of one file."""
+    if hasattr(costs, "file"):
+        costs = resolve_name("outagefl.execution.costs.CostModel")(plan, costs.device == "cuda", [costs.file])
+    return today(plan, report, costs, at_once)
+
+
 def of_claim_result(today: Function, /, *arguments: Any, **keywords: Any) -> Any:
     """At a1b42fe these functions took a row of claims.csv, which lacks what the corrected verdicts are made from."""
     if "row" in keywords or (arguments and hasattr(arguments[0], "keys")):

@@ -16,8 +16,10 @@ CLIENT_ACCURACIES = {
     "rarely_online_accuracy": "accuracy of the quarter least online",
     "often_online_accuracy": "accuracy of the quarter most online",
 }
+EVALUATION_BYTES = 12
 FILE = "file:"
 FINAL_ACCURACIES = {"test": "final test accuracy (%)", "train": "final training accuracy (%)"}
+GPU_SPEEDUP = 500
 GUESSED = ("label", "user")
 HALVING = ("cnn", "residual_cnn")
 HEADINGS = ("Paper", "Does it hold?", "Does its idea help?", "Tested on")
@@ -25,6 +27,7 @@ NUMBERS_AT_ONCE = 1 << 21
 OF_WINDOWS = ("Thumbs.db", "desktop.ini")
 OTHER_RESULTS = "docs/evidence/"
 PERCENT_MEASURES = ("accuracy_at", "wasted_share")
+RUN_BYTES = 35_000
 SENTENCE = 118
 START_SECONDS = 1.5
 TERMINATED = "outagefl: interrupted by SIGTERM"

@@ -1,6 +1,7 @@
-"""The cost model: the time and memory of a run, from the measured times of a training step and an evaluated image.
+"""The cost model: the time, memory and disk space of a run, for every command that needs its price.
 
-On a GPU that nobody has measured, the time comes from the network's operations (``gpu.roofline``).
+Times rest on those of a training step and of an evaluated image. On a GPU that nobody has measured, they come from
+the network's operations (``gpu.roofline``).
 """
 
 from collections import Counter
@@ -10,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from math import ceil, prod
 from pathlib import Path
 from statistics import mean
-from typing import Any, TypeVar, cast
+from typing import Any, Self, TypeVar, cast
 
 from typing_extensions import TypedDict  # pydantic needs this one before Python 3.12
 
@@ -23,6 +24,7 @@ from outagefl.execution.cache.revisions import own_code
 from outagefl.execution.gpu import devices, roofline
 from outagefl.execution.gpu.sharing import MOST_JOBS
 from outagefl.study.config import read_yaml
+from outagefl.study.resolve import TUNING
 from outagefl.study.typed_run import AnyRun, Spec, typed_run
 from outagefl.study.validation.checks import check
 
@@ -33,10 +35,13 @@ MEASURED = ("parameters", "step_ms", "image_ms", "memory_mb")  # the keys of ``N
 # devices that take part in a run of 100 rounds. For the label mix it is the classes' mean, (0.5 + 0.25) / 2.
 PHONES_ONLINE, LABEL_MIX_ONLINE = 0.15, 0.375
 MODELS = {"gossip": 1, "server": 3, "events": 7}  # models held in memory per client, the optimiser's state included
-GPU_SPEEDUP = 500  # only for programs of earlier releases; ``gpu.roofline`` has replaced it
-COMPONENTS = ("model", "rule", "channel", "cohort", "clock", "availability", "speeds")  # that decide a round's time
+COMPONENTS = ("model", "objective", "rule", "channel", "cohort", "clock", "availability", "speeds")  # they take time
 EXTRAS = ("clip_norm", "nesterov", "weight_decay")  # training options that add operations to a step
 UNKNOWN_WORK = (ConfigError, LookupError, TypeError, ValueError, ArithmeticError)  # of a run with a user's options
+
+ROW_BYTES = 3  # one compressed row of metrics.parquet
+RECORD_BYTES = 10_000  # everything else in a run's folder, mostly run.json
+CELL_BYTES = {"availability": 1, "probability": 8}  # per round and client, before compression
 
 
 class ImageFacts(TypedDict):
@@ -255,7 +260,8 @@ def timing_key(plan: Plan, run: Run) -> str:
     code = own_code(components.module_name(family, settings["kind"]) for family, settings in own.items())
     trained = network(run.settings, {"shape": [], "classes": 0, "train": 0, "test": 0})
     size = spec["clients"], spec["training"]["steps"], spec["training"]["unit"]  # of a round
-    return short_hash([prepared_dataset(plan, run), trained, size, own, code])
+    objective = [spec["objective"]] if spec.get("objective") else []
+    return short_hash([prepared_dataset(plan, run), trained, size, own, code, *objective])
 
 
 def network_of(entry: NetworkCost) -> NetworkKey:
@@ -265,8 +271,33 @@ def network_of(entry: NetworkCost) -> NetworkKey:
 
 @accepts_mappings(spec=typed_run)
 def model_bytes(spec: AnyRun, measured: NetworkCost | TimedRun) -> int:
-    """Return the size of all models that a run holds in memory, in float32."""
-    return spec.clients * MODELS[spec.engine] * measured["parameters"] * 4
+    """Return the size of all models that a run may hold in memory, in float32."""
+    models = spec.clients * MODELS[spec.engine]
+    if spec.engine == "server" and spec.cohort:  # the other clients have a model only if the rule keeps one
+        rule = "server rule", spec.rule["kind"]
+        may_keep = not components.is_packaged(*rule) or components.defines(*rule, "memory")
+        models = min(models, spec.cohort["size"] * MODELS["server"] + spec.clients * may_keep)
+    return models * measured["parameters"] * 4
+
+
+def run_bytes(spec: AnyRun) -> int:
+    """Return the approximate size of a run's folder, from the number of values that its engine records."""
+    series = spec.clients + 1  # one for each client, and their mean
+    if spec.engine == "events":
+        rows = spec.horizon / spec.evaluation.every * 4 * series
+    elif spec.engine == "server":
+        rows = spec.rounds + 6 * spec.rounds / spec.evaluation.every
+    else:
+        rows = (3 * spec.rounds + 2 * spec.rounds / spec.evaluation.every) * series
+    return round(rows * ROW_BYTES) + RECORD_BYTES
+
+
+def input_bytes(plan: Plan, path: str) -> int:
+    """Return the approximate size of an input. Graphs, partitions and the like take kilobytes and count as nothing."""
+    planned = plan.inputs[path]
+    if planned.what == "dataset" and "images" in plan.sources[planned.spec["dataset"]["kind"]].entry:
+        return data_bytes(published_images(plan, planned.spec))
+    return int(CELL_BYTES.get(planned.what, 0) * planned.spec.get("rounds", 0) * planned.spec.get("clients", 0))
 
 
 def read_cost_file(file: Path) -> CostFile:
@@ -285,57 +316,6 @@ def _sections(content: CostFile) -> dict[str, DeviceCosts]:
     return {device: content[device] for device in ("cpu", "cuda") if device in content}
 
 
-class Costs:
-    """The measured costs on a device, ``cpu`` or ``cuda``, from the first of the files that has any.
-
-    Raises:
-        ConfigError: None of the files has costs for the device.
-    """
-
-    def __init__(self, device: str, files: Sequence[Path] = COSTS) -> None:
-        for file in map(packaged.find, files):
-            content = read_costs(file)
-            if device in content:
-                self.device, self.file, self.section = device, file, content[device]
-                return
-        where = " and ".join(map(str, files))
-        raise ConfigError(f"{where}: no recorded costs on {device}; `outagefl costs` measures them here")
-
-    def of(self, wanted: NetworkKey) -> NetworkCost:
-        """Return the measurements of a network; raise ConfigError if it was not measured."""
-        for entry in self.section["networks"]:
-            if network_of(entry) == wanted:
-                return entry.copy()
-        options = ", ".join(f"{key} {value}" for key, value in wanted["model"].items() if key != "kind")
-        others = ", ".join(f"{key} {wanted.get(key)}" for key in ("engine", "batch_size", "optimiser", "augmentation"))
-        raise ConfigError(
-            f"{self.file}: no recorded cost of the network {wanted['model']['kind']} ({options}) on images of "
-            f"{'×'.join(map(str, wanted['images']))} in {wanted['classes']} classes with {others}; "
-            "`outagefl costs` with the same flags measures it on this machine"
-        )
-
-    @accepts_mappings(spec=typed_run)
-    def run(self, spec: AnyRun, images: ImageFacts) -> dict[str, float]:
-        """Return the ``seconds`` and the ``memory_mb`` that a run takes."""
-        measured = self.of(network(spec, images))
-        return {"seconds": _seconds(spec, images, measured), "memory_mb": _memory_mb(spec, images, measured)}
-
-
-def _seconds(spec: AnyRun, images: ImageFacts, measured: NetworkCost | TimedRun) -> float:
-    steps, evaluated = run_workload(spec, images)
-    return (steps * measured["step_ms"] + evaluated * measured["image_ms"]) / 1000
-
-
-def _memory_mb(spec: AnyRun, images: ImageFacts, measured: NetworkCost | TimedRun) -> float:
-    return measured["memory_mb"] + (model_bytes(spec, measured) + data_bytes(images)) / 1e6
-
-
-def recorded_costs(device: str) -> Costs:
-    """Return the costs on a GPU if any were recorded and the configured ``device`` may be one, else those on a CPU."""
-    on_gpu = device != "cpu" and any(path.exists() and "cuda" in read_yaml(path) for path in map(packaged.find, COSTS))
-    return Costs("cuda" if on_gpu else "cpu")
-
-
 def trains_on_gpu(device: str) -> bool:
     """Return whether costs are those of a GPU for the configured ``device``."""
     return device == "cuda" or (device == "auto" and bool(devices.visible_devices()))
@@ -352,6 +332,8 @@ class RunCost:
         is_guess: Whether this is the cost of the most similar run, because nothing was recorded for this one.
         host_seconds: On a modelled GPU, how long it keeps the job's process busy.
         bounds: On a modelled GPU, the ``device_seconds`` by what bounds the operations.
+        model_bytes: The part of its memory that holds models, which a checkpoint stores.
+        disk_bytes: The size of its folder.
     """
 
     device_seconds: float
@@ -360,6 +342,17 @@ class RunCost:
     is_guess: bool = False
     host_seconds: float = 0.0
     bounds: Mapping[str, float] = field(default_factory=dict)
+    model_bytes: int = 0
+    disk_bytes: int = 0
+
+    @classmethod
+    def of(cls, spec: AnyRun, samples: ImageFacts, measured: NetworkCost | TimedRun, origin: str = "") -> Self:
+        """Return the cost of a run from the measurements of its network or of its rounds."""
+        steps, evaluated = run_workload(spec, samples)
+        seconds = (steps * measured["step_ms"] + evaluated * measured["image_ms"]) / 1000
+        models = model_bytes(spec, measured)
+        memory_mb = measured["memory_mb"] + (models + data_bytes(samples)) / 1e6
+        return cls(seconds, memory_mb, origin, model_bytes=models, disk_bytes=run_bytes(spec))
 
     def seconds(self, jobs: int = MOST_JOBS) -> float:
         """Return the time of a core, or of a GPU that so many jobs share."""
@@ -407,7 +400,7 @@ class CostModel:
         self.job_seconds = starts.get(self.device, starts["cpu"])
         self._batches = Counter(map(_batch_of, plan.runs.values())) if on_gpu else Counter()
         self._nearest: dict[str, Any] = {}
-        self._modelled: dict[tuple[object, ...], tuple[Counter[str], float]] = {}
+        self._costs: dict[str, RunCost] = {}
 
     def samples(self, run: Run) -> ImageFacts:
         """Return the sizes of a run's data set. Raises ConfigError unless the catalog or a timed run has them."""
@@ -419,17 +412,23 @@ class CostModel:
 
     def of(self, run: Run, samples: ImageFacts | None = None) -> RunCost:
         """Return the cost of a run of the plan or of a tuning trial, by default with its data set's ``samples``."""
-        spec, samples = run.settings, samples or self.samples(run)
+        setting = {key: value for key, value in run.spec.items() if key not in ("seed", TUNING)}
+        key = repr((setting, run.inputs["dataset"], samples))
+        if key not in self._costs:
+            self._costs[key] = self._price(run, samples or self.samples(run))
+        return self._costs[key]
+
+    def _price(self, run: Run, samples: ImageFacts) -> RunCost:
+        spec = run.settings
         if self._timed and (key := timing_key(self._plan, run)) in self._timed:
-            timed, origin = self._timed[key]
-            return RunCost(_seconds(spec, samples, timed), _memory_mb(spec, samples, timed), origin)
+            return RunCost.of(spec, samples, *self._timed[key])
         wanted = network(spec, samples)
         if self.device == "cpu":
             cost = self._measured("cpu", spec, samples, wanted)
             return replace(cost, is_guess=True) if plugins_of(run.spec) else cost
         if self._networks["cuda"] and not (cost := self._measured("cuda", spec, samples, wanted)).is_guess:
             return cost
-        return self._model(run, spec, samples, self._measured("cpu", spec, samples, wanted).memory_mb)
+        return self._model(run, spec, samples, self._measured("cpu", spec, samples, wanted))
 
     def known(self, runs: Mapping[str, Run]) -> dict[str, RunCost]:
         """Return the costs of runs by path, without those whose data have an unknown size."""
@@ -447,9 +446,9 @@ class CostModel:
         is_guess = network_of(entry) != wanted
         if is_guess:
             entry = {**entry, "step_ms": entry["step_ms"] * wanted["batch_size"] / entry["batch_size"]}
-        return RunCost(_seconds(spec, samples, entry), _memory_mb(spec, samples, entry), origin, is_guess)
+        return replace(RunCost.of(spec, samples, entry, origin), is_guess=is_guess)
 
-    def _model(self, run: Run, spec: AnyRun, samples: ImageFacts, memory_mb: float) -> RunCost:
+    def _model(self, run: Run, spec: AnyRun, samples: ImageFacts, on_cpu: RunCost) -> RunCost:
         wanted = operations_key(spec, samples)
         if (key := repr(wanted)) not in self._nearest:
             self._nearest[key] = _nearest(self._operations, wanted)
@@ -463,13 +462,13 @@ class CostModel:
             evaluated=evaluated,
             has_messages=spec.engine == "events",
         )
-        runs, precision = min(self._batches[_batch_of(run)] or 1, roofline.MOST_RUNS), spec.training.precision
-        if (case := (key, work, runs, precision)) not in self._modelled:
-            bounds = roofline.gpu_seconds(counted, work, runs, precision, self.chip)
-            self._modelled[case] = bounds, roofline.host_seconds(counted, work, runs)
-        bounds, host_seconds = self._modelled[case]
+        runs = min(self._batches[_batch_of(run)] or 1, roofline.MOST_RUNS)
+        bounds = roofline.gpu_seconds(counted, work, runs, spec.training.precision, self.chip)
+        host = roofline.host_seconds(counted, work, runs)
         is_guess = any(counted[name] != value for name, value in wanted.items())
-        return RunCost(bounds.total(), memory_mb, is_guess=is_guess, host_seconds=host_seconds, bounds=bounds)
+        return replace(
+            on_cpu, device_seconds=bounds.total(), origin="", is_guess=is_guess, host_seconds=host, bounds=bounds
+        )
 
 
 def _batch_of(run: Run) -> tuple[str, str, str]:

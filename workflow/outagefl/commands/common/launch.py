@@ -19,6 +19,7 @@ from outagefl import packaged
 from outagefl.commands.common.arguments import add_config, add_cores, enter, given_settings
 from outagefl.commands.common.display import display
 from outagefl.commands.common.progress import Progress, has_recorded_costs, job_seconds
+from outagefl.commands.costs import price_for_budget
 from outagefl.commands.estimate import count_cores
 from outagefl.errors import OutageflError
 from outagefl.execution.cache.plan import Plan
@@ -222,6 +223,7 @@ def prepare(arguments: argparse.Namespace) -> Launch:
     runs_jobs = not options or _runs_jobs(snakemake_args)
     parsed = snakemake_args if options else None
     project = Project.for_targets(given, parsed.targets if parsed else ())
+    price_for_budget(project)
     return Launch(project, cores, [*default_options(cores), *options], runs_jobs, parsed)
 
 

@@ -24,7 +24,6 @@ from outagefl.execution.costs import UNKNOWN_WORK, CostModel, ImageFacts, trains
 from outagefl.execution.orchestration import events
 from outagefl.execution.orchestration.events import Event
 from outagefl.execution.orchestration.job_log import WARNING, last_lines, training_progress, warnings_in
-from outagefl.execution.training import search_job
 from outagefl.live import View
 from outagefl.study.settings import Settings
 
@@ -239,6 +238,8 @@ def job_seconds(settings: Settings, plan: Plan, cores: int) -> Callable[[Event],
             if path in plan.runs:
                 parts[path] = known.get(path, usual) * share_left(RESULTS, path, plan.runs[path])
             elif path in plan.searches:
+                from outagefl.execution.training import search_job  # noqa: PLC0415 (pandas takes a second)
+
                 left = search_job.progress(path, plan.searches[path], RESULTS).left(RESULTS)
                 parts |= {f"{path}#{number}": known.get(path, usual) for number in range(left)}
         seconds = STEP_SECONDS.get(job.name.partition("/")[0], USUAL_SECONDS) + INPUT_SECONDS * len(job.missing)

@@ -2,19 +2,16 @@
 
 import shutil
 from collections.abc import Iterator
-from contextlib import suppress
 from pathlib import Path
 
 from outagefl.commands.common.arguments import RESULTS, format_bytes
+from outagefl.commands.costs import runs_and_trials
 from outagefl.commands.doctor_checks.protocol import Finding, Report
 from outagefl.commands.estimate import missing_downloads
-from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import Plan, is_finished
-from outagefl.execution.costs import Costs, data_bytes, model_bytes, network, published_images
-from outagefl.study.typed_run import AnyRun
+from outagefl.execution.costs import CostModel, data_bytes, input_bytes
+from outagefl.execution.training.search_job import progress
 
-RUN_BYTES = 35_000  # the size of a short run, including its share of the inputs, records and figures
-EVALUATION_BYTES = 12  # the size of one model's metrics at one evaluation
 RESOURCES = Path("resources")
 
 
@@ -33,28 +30,29 @@ def check_downloads(plan: Plan, offline: bool) -> Finding:
     return Finding("data", "ok", f"{found}; the download servers were not contacted")
 
 
-def capacity(plan: Plan, report: Report, costs: Costs, at_once: int) -> Iterator[Finding]:
+def capacity(plan: Plan, report: Report, costs: CostModel, at_once: int) -> Iterator[Finding]:
     """Yield findings on whether disk, memory and GPU memory suffice for the missing runs.
 
     Args:
         plan: The user's plan.
         report: What the doctor's job found on the machine that trains.
-        costs: The measured costs of the networks.
+        costs: The plan's cost model. Runs that it cannot price are left out, which another finding reports.
         at_once: The number of runs that train at the same time, and so have checkpoints.
     """
-    runs = [run for path, run in plan.runs.items() if not is_finished(RESULTS / path)]
+    runs = runs_and_trials(plan)
+    missing = {path: int(not is_finished(RESULTS / path)) for path in plan.runs}
+    missing |= {path: progress(path, search, RESULTS).left(RESULTS) for path, search in plan.searches.items()}
+    lasting = sum(input_bytes(plan, path) for path in plan.inputs if not (RESULTS / path).exists())
+    if (RESOURCES if RESOURCES.exists() else Path()).stat().st_dev == RESULTS.stat().st_dev:
+        lasting += sum(missing_downloads(plan).values())
     states = [0.0]
     on_host = [0.0]
     on_gpu = [0.0]
-    for run in runs:
-        with suppress(ConfigError):  # the network was not timed, which another finding reports
-            images = published_images(plan, run.spec)
-            measured = costs.of(network(run.settings, images))
-            state = model_bytes(run.settings, measured)
-            states.append(state)
-            on_gpu.append(state + data_bytes(images))
-            on_host.append(measured["memory_mb"] * 1e6 + data_bytes(images) + (0 if report.gpu_memory else state))
-    lasting = _dataset_bytes(plan) + sum(_run_bytes(run.settings) for run in runs)
+    for path, cost in costs.known({path: run for path, run in runs.items() if missing[path]}).items():
+        lasting += missing[path] * cost.disk_bytes
+        states.append(cost.model_bytes)
+        on_gpu.append(cost.model_bytes + data_bytes(costs.samples(runs[path])))
+        on_host.append(cost.memory_mb * 1e6 - (cost.model_bytes if report.gpu_memory else 0))
     # The extra state is for a checkpoint that is being replaced, which briefly exists twice.
     yield disk(report.free_disk, lasting, sum(sorted(states)[-at_once:]) + max(states))
     remedy = "raise set-resources: train: mem_mb in the profile" if report.is_remote else "take a smaller --scale"
@@ -95,20 +93,3 @@ def memory(check: str, needed: float, available: int, remedy: str) -> Finding:
     """
     found = f"the largest run needs about {format_bytes(needed)} of {format_bytes(available)}"
     return Finding(check, "ok", found) if needed <= available else Finding(check, "warning", found, remedy)
-
-
-def _dataset_bytes(plan: Plan) -> int:
-    """Return the bytes that the missing data sets will take on the file system of the results."""
-    is_one_disk = (RESOURCES if RESOURCES.exists() else Path()).stat().st_dev == RESULTS.stat().st_dev
-    total = sum(missing_downloads(plan).values()) if is_one_disk else 0
-    for path, planned in plan.inputs.items():
-        if planned.what == "dataset" and not (RESULTS / path).exists():
-            with suppress(ConfigError):
-                total += data_bytes(published_images(plan, planned.spec))
-    return total
-
-
-def _run_bytes(spec: AnyRun) -> float:
-    length = spec.horizon if spec.engine == "events" else spec.rounds
-    models = 1 if spec.engine == "server" else spec.clients
-    return RUN_BYTES + length / spec.evaluation.every * models * EVALUATION_BYTES
