@@ -206,9 +206,9 @@ def estimate(settings: Settings, plan: Plan, cores: int) -> str:
         )
     unmade = [path for path, made in plan.inputs.items() if made.source and not (RESULTS / path).exists()]
     if downloads := [f"{name} {format_bytes(count)}" for name, count in missing_downloads(plan).items()]:
-        prepared = sum(input_bytes(plan, path) for path in unmade if plan.inputs[path].what == "dataset")
         lines.append(f"Downloads (an upper bound where no size is published): {', '.join(downloads)}.")
-        lines.append(f"Prepared data sets take another {format_bytes(prepared)} of disk space.")
+        if prepared := sum(input_bytes(plan, path) for path in unmade if plan.inputs[path].what == "dataset"):
+            lines.append(f"Prepared data sets take another {format_bytes(prepared)} of disk space.")
     if work.origins:
         lines.append(f"Times were measured on {' and on '.join(work.origins)}.")
     if on_gpu:

@@ -53,14 +53,14 @@ def time_run(plan: Plan, run: Run, inputs: ScratchInputs, device: torch.device, 
         TrainingError: The run fails.
     """
     data = _data_of(plan, run, inputs)
+    split = _data_of(plan, run, inputs, with_holdout=True)
     with _trying(run):
         spec, samples = typed_run(probe_spec(run.spec)), facts_of(data)
         measured = timing.time_network(spec, samples, 1, device, backend_for(spec, backend), data)
         files = {what: inputs.file(plan, path) for what, path in run.inputs.items() if path in plan.inputs}
         rounds, step_ms = 0, measured["step_ms"]
         if all(files.values()) and _seconds_of_round(spec, samples, measured) <= LONGEST_ROUND:
-            loaded = {what: read_input(what, file) for what, file in files.items() if file}
-            loaded["dataset"] = _data_of(plan, run, inputs, with_holdout=True)
+            loaded = {what: read_input(what, file) for what, file in files.items() if file} | {"dataset": split}
             rounds, step_ms = _time_rounds(spec, loaded, samples, device, backend) or (rounds, step_ms)
     return {
         "key": timing_key(plan, run),

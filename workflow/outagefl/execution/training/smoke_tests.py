@@ -69,6 +69,7 @@ class SmokeTests:
     def __init__(self, inputs: ScratchInputs) -> None:
         self._inputs = inputs
         self._tried: set[str] = set()
+        self._working: set[str] = set()  # the networks that have trained
         self._causes: set[Hashable] = set()
         self._tiny_data = cache(self._read_tiny_data)
         self.counts = Counter(dict.fromkeys(("data sets", "scenarios", "networks", "rules"), 0))
@@ -88,14 +89,18 @@ class SmokeTests:
             for experiment in plan.experiments.values():
                 for path, member in experiment.members:
                     if member.seed == experiment.members[0][1].seed:
-                        run = replace(plan.runs[path], spec=probe_spec(member.spec), method=member.method)
-                        if run.spec["model"] != candidate_specs(member.spec)[0]["model"]:
-                            self.untrained.add(run.spec["model"]["name"])
-                        tiny = self._data_of(plan, run)
-                        if tiny:
-                            self._try_network(run, tiny)
-                            self._try_clock(plan, run, tiny)
-                        self._try_rule(plan, run, tiny)
+                        self._try_run(plan, replace(plan.runs[path], spec=member.spec, method=member.method))
+
+    def _try_run(self, plan: Plan, real: Run) -> None:
+        run = replace(real, spec=probe_spec(real.spec))
+        tiny = self._data_of(plan, run)
+        if tiny and run.spec["model"] != candidate_specs(real.spec)[0]["model"]:
+            self.untrained.add(run.spec["model"]["name"])
+        if tiny and self._try_network(run, tiny):
+            self._try_clock(plan, run, tiny)
+            self._try_rule(plan, run, tiny)
+        elif not (tiny and _trains_locally(run.spec)):  # such a rule would only repeat the network's mistake
+            self._try_rule(plan, run, None)
 
     def _is_new(self, *description: object) -> bool:
         """Return whether nothing with this description has been tried, and remember it."""
@@ -163,13 +168,13 @@ class SmokeTests:
         # Some networks cannot train on a batch of one sample, so a client that has only one is represented.
         return replace(tiny, smallest=1) if min(map(len, partition.train)) == 1 else tiny
 
-    def _try_network(self, run: Run, tiny: TinyData) -> None:
+    def _try_network(self, run: Run, tiny: TinyData) -> bool:
+        """Return whether a run's network trains under a plain rule."""
         spec = _with_plain_rule(shrunk(run.spec, CLIENTS))
         training = spec["training"] | {"learning_rate": None}
-        if not self._is_new(
-            "network", [spec.get(field) for field in NETWORK_FIELDS], training, tiny.smallest, tiny.has_tests
-        ):
-            return
+        key = canonical_json([[spec.get(field) for field in NETWORK_FIELDS], training, tiny.smallest, tiny.has_tests])
+        if not self._is_new("network", key):
+            return key in self._working
         self.counts["networks"] += self._is_new("model", spec["model"])
         place = f"studies.{spec['study']}: model {spec['model']['kind']!r} on {self._name_of(spec['dataset'])}"
         with self._noted(place):
@@ -177,6 +182,8 @@ class SmokeTests:
             run_round = partial(run_tiny_round, spec, tiny, has_probability=False, checkpoint=probe)
             self._inspect(run_round(), run_round, place, "model", spec["model"]["kind"])
             self.warnings += [f"{place}: {each}" for each in probe.warnings if self._is_new("warning", place, each)]
+            self._working.add(key)
+        return key in self._working
 
     def _try_clock(self, plan: Plan, run: Run, tiny: TinyData) -> None:
         """Check that updates can arrive with the run's real devices, availability, sample counts and network."""
@@ -192,10 +199,7 @@ class SmokeTests:
             if not (availability and devices and partition):
                 return
             small = _with_plain_rule(shrunk(run.spec, 1))
-            try:
-                trainer = make_trainer(typed_run(small), tiny.data, tiny.partition(1), "cpu", "autograd")
-            except (Exception, SystemExit):  # the network's own test has reported this
-                return
+            trainer = make_trainer(typed_run(small), tiny.data, tiny.partition(1), "cpu", "autograd")
             sizes = np.array([len(part) for part in load_partition(partition).train])
             numbers = len(trainer.network.state)
             buffers = numbers - len(trainer.network.trained)
@@ -204,9 +208,10 @@ class SmokeTests:
             self.notes += [note] if note not in self.notes else []
 
     def _try_rule(self, plan: Plan, run: Run, tiny: TinyData | None) -> None:
+        """Run a round with a run's rule. ``tiny`` is None unless the run's network is known to train on it."""
         spec, has_probability = run.spec, "probability" in run.inputs
         family, kind = f"{spec['engine']} rule", spec["rule"]["kind"]
-        trains_locally = components.defines(family, kind, components.LOCAL_TRAINING)
+        trains_locally = _trains_locally(spec)
         fields = (*RULE_FIELDS, *NETWORK_FIELDS) if trains_locally else RULE_FIELDS
         if not self._is_new("rule", [spec.get(field) for field in fields], has_probability):
             return
@@ -214,19 +219,14 @@ class SmokeTests:
         place = f"studies.{spec['study']}.methods.{run.method}: rule {kind!r}"
         if cohort := spec.get("cohort"):
             place += f" with cohort {cohort['kind']!r}"
-        task: Spec = LINEAR_TASK
-        data = _linear_data()
-        if trains_locally and tiny:
-            if not self._works(run, tiny):
-                return
-            task, data = {}, tiny
+        task, data = ({}, tiny) if trains_locally and tiny else (LINEAR_TASK, _linear_data())
         small = shrunk(spec | task, POPULATION if cohort else CLIENTS)
         run_round = partial(run_tiny_round, small, data, has_probability=has_probability)
         with self._noted(place):
             try:
                 metrics = run_round()
             except Exception:  # the rule may just need more clients or parameters, as a trimmed mean does
-                if trains_locally and tiny and not self._is_small_and_works(run, tiny):
+                if trains_locally and tiny and not _is_small(run, tiny):
                     raise
                 run_round = self._at_real_size(plan, run, tiny)
                 metrics = run_round()
@@ -235,26 +235,11 @@ class SmokeTests:
     def _at_real_size(self, plan: Plan, run: Run, tiny: TinyData | None) -> partial[pd.DataFrame]:
         """Return a round with all of a run's clients and its graph, and with its network if that works and is small."""
         spec = shrunk(run.spec, run.spec["clients"])
-        if not (tiny and self._is_small_and_works(run, tiny)):
+        if not (tiny and _is_small(run, tiny)):
             spec, tiny = spec | LINEAR_TASK, _linear_data()
         graph = self._inputs.file(plan, run.inputs["topology"]) if "topology" in spec else None
         edges = load_array(graph) if graph else None
         return partial(run_tiny_round, spec, tiny, has_probability="probability" in run.inputs, edges=edges)
-
-    def _works(self, run: Run, tiny: TinyData) -> bool:
-        """Return whether a run's network trains under a plain rule."""
-        spec = _with_plain_rule(shrunk(run.spec, 1))
-        try:
-            run_tiny_round(spec, tiny, has_probability=False)
-        except (Exception, SystemExit):  # the network's own test has reported this
-            return False
-        return True
-
-    def _is_small_and_works(self, run: Run, tiny: TinyData) -> bool:
-        if not self._works(run, tiny):
-            return False
-        module = network_builder(run.settings, tiny.data)()
-        return bool(sum(each.numel() for each in module.parameters()) * run.spec["clients"] <= MOST_NUMBERS)
 
     def _inspect(
         self, metrics: pd.DataFrame, again: Callable[[], pd.DataFrame], place: str, family: str, kind: str
@@ -268,6 +253,15 @@ class SmokeTests:
         is_own = components.is_plugin(family, kind)
         if is_own and not metrics.equals(again()) and self._is_new("differs", str(file)):
             self.warnings.append(f"{place} ({file}): repeating a round gives different numbers, {ADVICE}")
+
+
+def _trains_locally(spec: Spec) -> bool:
+    return components.defines(f"{spec['engine']} rule", spec["rule"]["kind"], components.LOCAL_TRAINING)
+
+
+def _is_small(run: Run, tiny: TinyData) -> bool:
+    module = network_builder(run.settings, tiny.data)()
+    return sum(each.numel() for each in module.parameters()) * run.settings.clients <= MOST_NUMBERS
 
 
 def _with_plain_rule(spec: Spec) -> Spec:
