@@ -22,12 +22,14 @@ def rehearsal_of(plan: Plan) -> Plan:
 
 
 def _shortened(spec: Spec) -> Spec:
-    """Return the spec of a run with a few rounds of one training step each. Its trials are as short."""
+    """Return the spec of a run with a few rounds of the fewest training steps. Its trials are as short."""
     length = "horizon" if "horizon" in spec else "rounds"
     evaluation = {**spec["evaluation"], "every": 1}
     if images := {"server": "train_images", "events": "images"}.get(spec["engine"]):
         evaluation[images] = min(evaluation.get(images) or IMAGES, IMAGES)
-    training = {**spec["training"], "steps": 1, "unit": "batches"}
+    clock = spec.get("clock") or {}
+    steps = 2 if clock.get("kind") == "stragglers" and clock["share"] else 1  # a straggler takes fewer than the others
+    training = {**spec["training"], "steps": steps, "unit": "batches"}
     short = {**spec, length: min(spec[length], ROUNDS), "training": training, "evaluation": evaluation}
     if setting := shared_setting(spec):
         short[TUNING] = {**spec[TUNING], SETTING: _shortened(setting)}
