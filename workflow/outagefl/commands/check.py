@@ -121,7 +121,7 @@ def _check_studies(
             with mistakes.noted():
                 project = Project.resolve(at_scale)
                 plan = project.plan()
-                result_steps(project.resolved, plan, project.folder)  # raises for invalid claims and theory checks
+                result_steps(project.resolved, plan, project.folder, with_unselected=True)  # raises for invalid ones
                 _check_published_tables(plan, valid_tables)
                 if scale == main["scale"]:  # the other scales may be meant for another machine
                     _check_machine(project, plan)
