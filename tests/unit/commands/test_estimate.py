@@ -19,7 +19,7 @@ from outagefl.commands.common.arguments import load_config_and_plan
 from outagefl.commands.estimate import Costs, duration, network, online_share, work
 from outagefl.data.datasets import cifar10, cifar100, cinic10, emnist, femnist, svhn
 from outagefl.errors import ConfigError
-from outagefl.execution.costs import rough_seconds, unshared_seconds
+from outagefl.execution.costs import model_bytes, rough_seconds, unshared_seconds
 from outagefl.study.config import parse_pairs, read_yaml
 from tests.paths import REPOSITORY
 from tests.support.recorded_results import write
@@ -112,6 +112,12 @@ def test_the_cost_of_a_run_comes_from_the_first_file_that_has_the_device(tmp_pat
     assert 600 < costs.run(GOSSIP, DIGITS)["memory_mb"] < 601
     with pytest.raises(ConfigError, match=r"no recorded costs on cpu.*`outagefl costs`"):
         Costs("cpu", (tmp_path / "none.yaml",))
+
+
+@pytest.mark.parametrize(("size", "models"), [(2, 2 * 3 + 10), (12, 12 * 3)])
+def test_a_client_outside_the_cohort_takes_the_memory_of_one_model(size: int, models: int) -> None:
+    spec = {**SERVER, "cohort": {"kind": "uniform", "size": size}}
+    assert model_bytes(spec, SECTION["networks"][0]) == models * 1000 * 4
 
 
 def test_a_network_without_recorded_cost_is_named(tmp_path: Path) -> None:

@@ -40,7 +40,7 @@ EXTRAS = ("clip_norm", "nesterov", "weight_decay")  # training options that add 
 UNKNOWN_WORK = (ConfigError, LookupError, TypeError, ValueError, ArithmeticError)  # of a run with a user's options
 
 ROW_BYTES = 3  # one compressed row of metrics.parquet
-RECORD_BYTES = 10_000  # everything else in a run's folder, mostly run.json
+RECORD_BYTES = 20_000  # everything else in a run's folder, mostly run.json
 CELL_BYTES = {"availability": 1, "probability": 8}  # per round and client, before compression
 
 
@@ -273,10 +273,8 @@ def network_of(entry: NetworkCost) -> NetworkKey:
 def model_bytes(spec: AnyRun, measured: NetworkCost | TimedRun) -> int:
     """Return the size of all models that a run may hold in memory, in float32."""
     models = spec.clients * MODELS[spec.engine]
-    if spec.engine == "server" and spec.cohort:  # the other clients have a model only if the rule keeps one
-        rule = "server rule", spec.rule["kind"]
-        may_keep = not components.is_packaged(*rule) or components.defines(*rule, "memory")
-        models = min(models, spec.cohort["size"] * MODELS["server"] + spec.clients * may_keep)
+    if spec.engine == "server" and spec.cohort:  # the rule may keep one model for each of the other clients
+        models = spec.clients + spec.cohort["size"] * (MODELS["server"] - 1)
     return models * measured["parameters"] * 4
 
 
