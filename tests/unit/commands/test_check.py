@@ -186,10 +186,11 @@ def test_data_that_are_not_downloaded_are_replaced_and_nothing_is_written(check)
     assert set(Path().rglob("*")) == before
 
 
-def test_published_weights_are_not_downloaded(check, monkeypatch, tmp_path):
+@pytest.mark.parametrize("options", [{}, {"frozen_body": True}])
+def test_published_weights_are_not_downloaded(check, monkeypatch, tmp_path, options):
     monkeypatch.setenv("TORCH_HOME", str(tmp_path / "torch"))
     monkeypatch.setattr("torch.hub.download_url_to_file", lambda *_, **__: pytest.fail("downloaded"))
-    study(model={"kind": "torchvision", "name": "squeezenet1_1", "weights": "DEFAULT", "input_size": 32})
+    study(model={"kind": "torchvision", "name": "squeezenet1_1", "weights": "DEFAULT", "input_size": 32, **options})
     status, said = check()
     assert status == 0, said
     assert "squeezenet1_1: not downloaded yet, so tried with random weights" in said

@@ -8,8 +8,11 @@ from pathlib import Path
 import pytest
 import yaml
 
+from outagefl.commands import estimate
 from outagefl.commands.common.arguments import load_config_and_plan
 from outagefl.commands.costs import runs_and_trials
+from outagefl.commands.doctor_checks.capacity import capacity
+from outagefl.commands.doctor_checks.protocol import Report
 from outagefl.execution.cache.fingerprint import PACKAGE
 from outagefl.execution.cache.jobs import JOB_SECONDS, plan_jobs, runs_by_job
 from outagefl.execution.costs import CostModel, Costs, published_images, rough_seconds, unshared_seconds
@@ -64,17 +67,32 @@ def test_a_copy_of_the_costs_from_an_earlier_release_does_not_hide_the_operation
     assert rough_seconds(plan, on_gpu=True) == before
 
 
+def test_the_seeds_of_a_setting_share_one_price(plan):
+    prices = CostModel(plan, on_gpu=False).known(plan.runs)
+    assert len(set(map(id, prices.values()))) == sum(run.spec["seed"] == 100 for run in plan.runs.values())
+
+
+def test_the_calls_of_earlier_releases_give_the_same_prices(plan):
+    Path("results").mkdir(exist_ok=True)
+    old, model = estimate.recorded_costs("cpu"), CostModel(plan, on_gpu=False)
+    report = Report(host="here", is_remote=False, memory=10**9, free_disk=10**9)
+    assert list(capacity(plan, report, old, 2)) == list(capacity(plan, report, model, 2))
+    prices = {path: old.run(run.spec, model.samples(run)) for path, run in plan.runs.items()}
+    table = estimate.totals(plan, [list(plan.runs)], prices, 5)
+    assert table["seconds"]["all"] == pytest.approx(5 + sum(rough_seconds(plan, on_gpu=False).values()))
+
+
 PLANS = """
 import sys
-from outagefl.commands.common.arguments import load_config_and_plan
-from outagefl.execution.costs import rough_seconds
-assert rough_seconds(load_config_and_plan({"scale": "quick", "studies": ["dflaa"]})[1], on_gpu=True)
-assert "torch" not in sys.modules
+from outagefl.__main__ import main
+sys.argv = ["outagefl", "estimate", "--study", "dflaa", "--device", "cuda"]
+assert main() == 0
+assert not {"torch", "pandas", "matplotlib"} & sys.modules.keys()
 """
 
 
 @pytest.mark.slow
-def test_a_gpu_is_modelled_without_torch(tmp_path, monkeypatch):
+def test_a_gpu_is_modelled_without_the_slow_imports(tmp_path, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", str(PACKAGE.parent))
     assert subprocess.run([sys.executable, "-c", PLANS], cwd=tmp_path, check=False).returncode == 0
 
