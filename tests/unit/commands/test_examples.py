@@ -30,7 +30,7 @@ EXAMPLES = sorted(file.parent.name for file in REPOSITORY.glob("examples/*/study
 
 def shrink_forecasting(study):
     """Replace the trace that would be downloaded, and search less."""
-    online = np.random.default_rng(0).random((241, 723)) < 0.1
+    online = np.random.default_rng(0).random((241, 723)) < 0.03  # in three slots, fewer phones than clients
     np.save("phones.npy", online.astype(float))
     study["experiments"]["main"]["tune"] = {
         "space": {"training.learning_rate": {"low": 0.01, "high": 0.02}},

@@ -31,6 +31,9 @@ def _shortened(spec: Spec) -> Spec:
     steps = 2 if clock.get("kind") == "stragglers" and clock["share"] else 1  # a straggler takes fewer than the others
     training = {**spec["training"], "steps": steps, "unit": "batches"}
     short = {**spec, length: min(spec[length], ROUNDS), "training": training, "evaluation": evaluation}
+    availability = spec.get("availability", {})
+    if availability.get("drop_never_online") and availability.get("replacement") == "never":
+        short["availability"] = {**availability, "replacement": "when_needed"}  # few devices are online so soon
     if setting := shared_setting(spec):
         short[TUNING] = {**spec[TUNING], SETTING: _shortened(setting)}
     return short
