@@ -37,8 +37,11 @@ from outagefl.execution.costs import (
     trains_on_gpu,
 )
 from outagefl.execution.gpu.sharing import MOST_JOBS
-from outagefl.execution.project import Project
+from outagefl.execution.project import CONFIG, Project
+from outagefl.execution.selection.scope import scope_of
 from outagefl.execution.thread_shares import speedup
+from outagefl.study.claim_files import claims_by_study
+from outagefl.study.folders import StudyLocator
 from outagefl.study.settings import Settings
 
 JOBS_PER_EXPERIMENT = 2  # its index and its comparisons
@@ -292,11 +295,14 @@ def _other_jobs(settings: Settings, plan: Plan, start: float, *, only_missing: b
     partial = [each for each in plan.experiments.values() if each.is_partial]  # these get only an index
     indices = sum(any(counts(run) for run, _ in each.members) for each in partial)
     outputs = sum(len(each.analysis.get(key, [])) for each in experiments for key in ("figures", "tables"))
-    checks = [f"{name}/theory/{check}" for name, study in settings.study_settings.items() for check in study.theory]
+    checks = {f"{name}/{check}" for name, study in settings.study_settings.items() for check in study.theory}
+    if settings.only:
+        claims = claims_by_study(settings, StudyLocator.of(settings.content, CONFIG))
+        checks &= scope_of(settings.only, settings, claims).checks
     jobs = (
         sum(any(map(counts, paths)) for paths in input_jobs(plan).values())
         + sum(map(counts, plan.choices))
-        + sum(counts(f"{scale}/{check}.csv") for check in checks)
+        + sum(counts(f"{scale}/{check.replace('/', '/theory/')}.csv") for check in checks)
         + outputs
         + indices
         + JOBS_PER_EXPERIMENT * len(experiments)
