@@ -2,7 +2,7 @@
 
 Both commits run at the same time with one core each, so that they meet the same machine. Times are CPU seconds of all
 processes, and memory is the peak of the largest. The case ``tenfold`` instead compares two dry runs of this commit:
-scale paper, and the same with ten times the seeds.
+scale paper as planned for GPUs, and the same with ten times the seeds.
 """
 
 import argparse
@@ -51,7 +51,7 @@ def contenders(case: str, against: str) -> list[Contender]:
     for name, study in Project.resolve({"scale": "paper"}).resolved.study_settings.items():
         seeds = {each: 10 * len(seeds_of(study.seeds_of_experiment(each))) for each in study.experiments}
         overrides[name] = {"experiments": {each: {"seeds": count} for each, count in seeds.items()}}
-    plain = [*CASES["dry-run"], "only=[papers]"]
+    plain = [*CASES["dry-run"][:-1], "device=cuda", "only=[papers]"]
     return [
         Contender("scale paper", "HEAD", plain),
         Contender("ten times its runs", "HEAD", [*plain, f"overrides={json.dumps(overrides)}"]),

@@ -58,8 +58,11 @@ def test_a_paper_is_reproduced_piece_by_piece(project):
     call(project, "record", *SMALL)
     assert not (project.root / "recorded/paper/small/main/partial").exists()
 
-    call(project, "report", "recorded", "--only", "small/table_2", "--output", "one")
+    printed = call(project, "report", "recorded", "--only", "small/table_2,small/P2", "--output", "one")
+    assert "one/results/paper/small/table_2.csv: Table 2, complete" in printed
+    assert 'Claim P2, "Gossip helps": ' in printed
     one = project.root / "one/results/paper"
+    assert "outagefl report FOLDER --only small/table_1<" in (one / "report.html").read_text()
     assert states(one) == {"table_1": "not selected", "table_2": "complete", "run_times": "omitted"}
     assert {file.name for file in one.glob("small/**/*.csv")} == {"table_2.csv", "runs.csv"}
     for name in ("small/table_2.csv", "claims.csv"):
@@ -88,6 +91,21 @@ def test_a_rehearsal_reaches_the_report_and_judges_nothing(project):
     assert set(pd.read_csv(results / "claims.csv")["verdict"]) == {"demonstration"}
     assert "This is a rehearsal" in (results / "report.html").read_text()
     assert "a rehearsal" in (results / "small/table_1.html").read_text()
+
+
+def test_a_selection_without_training_is_summarised_and_reported_again(project):
+    paper_study.write(project.root, paper_study.WITH_THEORY)
+    printed = call(project, "reproduce", *SMALL, "--study", "dflaa", "--offline", "--only", "small/figure_1")
+    assert "results/paper/small/figure_1.pdf: Figure 1, computed without training" in printed
+    assert "DFL-AA" not in printed
+    call(project, "report", "results/paper", "--output", "again")
+    assert states(project.root / "again/results/paper") == states(project.root / "results/paper")
+
+
+def test_a_misspelt_path_is_reported_before_missing_data(project):
+    said = project.fail("-n", "results/paper/sfg/gian.csv", scale="paper", config="offline=true")
+    assert "unknown result 'results/paper/sfg/gian.csv'" in said
+    assert "downloading" not in said
 
 
 def test_a_path_is_enough_for_snakemake(project):

@@ -31,8 +31,6 @@ OUR_RULES = "download data scenarios train choice cached describe all reproduce"
 def pipeline_of(project):
     """Plan the jobs and steps of a project's selection."""
     plan = project.plan()
-    if SETTINGS.get("offline", False):
-        jobs.require_sources(plan, RESULTS)
     settings = project.resolved
     first = [run for cell in baseline_cells(settings, plan, project.folder) for run in cell.runs]
     seconds = unshared_seconds(

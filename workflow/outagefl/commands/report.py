@@ -14,6 +14,7 @@ from outagefl.analysis.summary.studies import read_summaries
 from outagefl.analysis.summary.terminal import format_summaries
 from outagefl.commands.common.arguments import add_only, require_output_outside, show
 from outagefl.commands.common.signals import sigterm_as_interrupt
+from outagefl.commands.results import selection_lines
 from outagefl.errors import ConfigError
 from outagefl.execution.provenance.records import require_readable
 from outagefl.execution.provenance.stored import open_results, scale_folders
@@ -53,5 +54,6 @@ def execute(arguments: argparse.Namespace) -> int:
             notes = {folder.name: remake(folder, new, scopes.get(folder)) for folder in scopes or folders}
     for scale, lines in notes.items():
         made = output / "results" / scale
-        show("\n".join([*lines, "", format_summaries(read_summaries(made)), "", f"Report: {made / 'report.html'}"]))
+        files = [*(selection_lines(made, only) if only else ()), f"Report: {made / 'report.html'}"]
+        show("\n".join([*lines, "", format_summaries(read_summaries(made)), "", *files]))
     return 0

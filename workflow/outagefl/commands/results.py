@@ -3,10 +3,14 @@
 import argparse
 import os
 import shutil
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
+from outagefl.analysis.claims.outcomes import describe_outcome
+from outagefl.analysis.claims.verdict_table import read_claims
+from outagefl.analysis.claims.verdicts import from_table
 from outagefl.analysis.named.contents import CONTENTS, read_contents
+from outagefl.analysis.recorded.files import CLAIMS
 from outagefl.analysis.report.sources import what_was_read
 from outagefl.analysis.summary.studies import StudySummary, read_summaries
 from outagefl.analysis.summary.terminal import REHEARSED, WIDTH, format_summaries
@@ -74,7 +78,8 @@ def show_results(results: Path) -> None:
         show(f"{results}: no results yet; `outagefl reproduce` makes them")
     if note := note_on_figures(results):
         show(note)
-    for line in _trained_results(results):
+    stored = read_yaml(results / "config.yaml") if (results / "config.yaml").is_file() else {}
+    for line in selection_lines(results, stored.get("only") or ()):
         show(line)
     for name in files:
         if name != INDEX or REPORT not in files:
@@ -83,10 +88,16 @@ def show_results(results: Path) -> None:
         show(" ".join(steps))
 
 
-def _trained_results(results: Path) -> Iterator[str]:
-    """Yield a line for each table or figure of a paper that has trained cells."""
+def selection_lines(results: Path, only: Iterable[str]) -> Iterator[str]:
+    """Yield a line for each claim and result that ``only`` names, and for each written result with trained cells."""
+    names = {entry.partition(":")[0] for entry in only}
+    for claim in from_table(read_claims(results / CLAIMS)) if names and (results / CLAIMS).is_file() else ():
+        if f"{claim.study}/{claim.id}" in names:
+            variant = ", ".join(filter(None, [claim.protocol, claim.hyperparameters]))
+            heading = f"{claim.id} ({variant})" if variant else claim.id
+            yield f'Claim {heading}, "{claim.text}": {describe_outcome(claim)}'
     for entry in read_contents(results / CONTENTS) if (results / CONTENTS).is_file() else ():
-        if entry.trained and entry.is_written:
+        if entry.is_written and (entry.trained or f"{entry.study}/{entry.name}" in names):
             yield f"{results / entry.file}: {entry.label}, {entry.describe_state()}"
 
 

@@ -89,20 +89,21 @@ def _planned(stored: Stored, project: Path, scope: Scope | None) -> Results:
     """Return the results to write, without their claims."""
     if scope:
         stored.keep_studies(scope.studies)
-    plan, checks = stored.plan(project, may_be_empty=bool(scope)), stored.checks()
     settings, root = stored.resolved, stored.records.results
     layers = {study: stored.layers(study) for study in settings.study_settings}
     claims = stored.records.record(f"results/{stored.scale}/claims.csv")
+    is_of_selection = bool(claims and settings.only)
+    plan, checks = stored.plan(project, may_be_empty=bool(scope) or is_of_selection), stored.checks()
     computed, named = set(checks), written(root, stored.scale, NAMED)
     if scope:
         computed, named = set(scope.checks), set(scope.results)
-    elif claims and settings.only:  # the stored report has the theory that its selection asked for
+    elif is_of_selection:  # the stored report has the theory that its selection asked for
         computed = written(root, stored.scale, ["theory"])
     else:
         for study, declared in settings.study_settings.items():
             named |= {f"{study}/{name}" for name, result in declared.results.items() if not result.experiments}
     return Results(
-        settings,
+        stored.resolved,  # `checks` may have replaced options
         plan,
         {name: options for name, options in checks.items() if name in computed},
         {},

@@ -47,5 +47,5 @@ def scopes_by_folder(folders: Sequence[Path], only: Sequence[str]) -> dict[Path,
             scopes[folder] = scope_of(found, settings, claims)
     for reasons in refusals.values():
         if len(reasons) == len(folders):
-            raise ConfigError("\n".join(dict.fromkeys(reasons)))
+            raise ConfigError(max(reasons, key=len))  # that of a scale which has the study, and so can suggest names
     return scopes

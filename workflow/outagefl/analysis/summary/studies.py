@@ -1,5 +1,6 @@
 """Collect the summary of each study from a folder of results, of this release or an earlier one."""
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -8,7 +9,7 @@ from typing import Any
 import pandas as pd
 
 from outagefl.analysis.claims.verdict_table import read_claims
-from outagefl.analysis.claims.verdicts import to_table
+from outagefl.analysis.claims.verdicts import NOT_RUN, to_table
 from outagefl.analysis.recorded.quote import RecordedFinding, recorded_findings
 from outagefl.analysis.summary.finding import Finding, Statement, findings
 from outagefl.analysis.summary.methods import RankedMethods, has_comparisons, read_methods
@@ -87,6 +88,10 @@ def read_summaries(folder: Path) -> list[StudySummary]:
         _summarise(folder, name, studies.get(name, {}), evaluated, found.get(name), recorded)
         for name in dict.fromkeys([*studies, *evaluated["study"]])
     ]
+    selected = {re.split("[/:]", entry)[0] for entry in stored.get("only") or ()}
+    if selected and selected <= studies.keys():  # otherwise a group, such as headline, selects from all studies
+        tested = set(evaluated["study"][evaluated["verdict"] != NOT_RUN])
+        summaries = [each for each in summaries if each.name in selected | tested or each.experiment]
     return [replace(each, is_brief=each.is_packaged and len(summaries) > 1) for each in summaries]
 
 

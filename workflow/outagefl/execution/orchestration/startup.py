@@ -16,7 +16,7 @@ from outagefl.errors import ConfigError, OutageflError, unknown
 from outagefl.execution.cache import retrain_reasons
 from outagefl.execution.cache.collisions import require_stored_as
 from outagefl.execution.cache.fingerprint import SCRIPTS
-from outagefl.execution.cache.jobs import manifest
+from outagefl.execution.cache.jobs import manifest, require_sources
 from outagefl.execution.cache.plan import finished_runs
 from outagefl.execution.gpu.devices import commit_to_gpus
 from outagefl.execution.gpu.room import require_room
@@ -94,6 +94,8 @@ def start(workflow: Any, project: Project, pipeline: Pipeline) -> None:
 def _before_dag(workflow: Any, project: Project, pipeline: Pipeline) -> None:
     with exit_on_user_error():
         _check_targets(workflow, project, pipeline)
+        if project.config.offline:  # after the targets, because a misspelt one selects the whole scale
+            require_sources(pipeline.plan, RESULTS)
         _refuse_arrays(workflow)
         for path in sorted(finished_runs(pipeline.plan.runs, RESULTS)):
             require_stored_as(path, pipeline.plan.runs[path].spec, RESULTS)
