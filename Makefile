@@ -26,6 +26,7 @@ unexport PYTHONDONTWRITEBYTECODE
 VENV := .venv
 # Programs run as modules: the scripts in .venv/bin hold the path that this folder had when they were installed.
 RUN := $(VENV)/bin/python -m
+INSTALL := install --quiet --disable-pip-version-check --no-compile -r
 # An option with its value as one word for the shell; nothing without a value.
 flag = $(if $(2),$(1) '$(subst ','\'',$(2))')
 SETTINGS := $(call flag,--pairs,$(CONFIG)) $(call flag,--scale,$(SCALE))
@@ -54,7 +55,9 @@ setup: $(VENV)/.ready ## create .venv with the pinned dependencies
 
 $(VENV)/.ready: envs/requirements.lock envs/requirements-dev.lock $(VENV)/bin/python | $(VENV)/bin/outagefl
 	@echo 'Installing PyTorch, Snakemake and what they need into $(VENV): two to five minutes, 7 GB of disk.'
+	@$(RUN) pip $(INSTALL) envs/requirements-pip.lock
 	@PYTHONPATH=workflow $(VENV)/bin/python envs/install.py envs/requirements.lock envs/requirements-dev.lock
+	@$(VENV)/bin/python envs/precompile.py
 	@touch $@
 
 $(VENV)/bin/outagefl: | $(VENV)/bin/python
@@ -119,9 +122,9 @@ test-gpu: tests $(VENV)/.ready ## run the GPU tests and benchmark on this machin
 	@PYTHONPATH=workflow $(RUN) tests.gpu.report $(ARGS)
 
 # Tests compare our server rules with flwr's, whose requirements conflict with our lock.
-$(VENV)/flwr/.ready: envs/requirements-flwr.lock $(VENV)/bin/python
-	$(VENV)/bin/python -m venv --clear $(@D)
-	$(@D)/bin/python -m pip install --quiet --disable-pip-version-check --no-compile -r $<
+$(VENV)/flwr/.ready: envs/requirements-flwr.lock $(VENV)/bin/python | $(VENV)/.ready
+	$(RUN) venv --clear --without-pip $(@D)
+	$(RUN) pip --python $(@D) $(INSTALL) $<
 	@touch $@
 
 tests:
@@ -168,7 +171,7 @@ site: site/venv/.ready ## build the documentation site in site/html
 
 site/venv/.ready: envs/requirements-site.lock
 	$(PYTHON) -m venv --clear site/venv
-	site/venv/bin/python -m pip install --quiet --disable-pip-version-check -r $<
+	site/venv/bin/python -m pip $(INSTALL) $<
 	@touch $@
 
 lock: ## resolve pyproject.toml and envs/requirements-*.in into the lock files (needs uv)
@@ -176,6 +179,7 @@ lock: ## resolve pyproject.toml and envs/requirements-*.in into the lock files (
 	cd envs && uv pip compile --quiet --universal --python-version 3.11 --no-annotate --no-header requirements-dev.in -o requirements-dev.lock
 	cd envs && uv pip compile --quiet --universal --python-version 3.11 --no-annotate --no-header requirements-site.in -o requirements-site.lock
 	cd envs && uv pip compile --quiet --universal --python-version 3.11 --no-annotate --no-header requirements-flwr.in -o requirements-flwr.lock
+	cd envs && uv pip compile --quiet --universal --python-version 3.11 --no-annotate --no-header requirements-pip.in -o requirements-pip.lock
 
 clean-results: ## delete results/ after confirmation
 	@test -d results || { echo "There is no results/."; exit 0; }; \

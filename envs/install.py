@@ -40,4 +40,5 @@ def lines() -> Iterator[str]:
 
 
 pip = [sys.executable, "-m", "pip", "install", "--disable-pip-version-check", "--progress-bar", "off"]
+pip += ["--no-compile"]  # precompile.py compiles the part that is used
 sys.exit(follow([*pip, *(part for file in files for part in ("-r", file))], read, lines, View(), stdout=True))
