@@ -14,10 +14,9 @@ import pytest
 from hypothesis import settings
 
 from outagefl.execution.cache import fingerprint
+from tests import slow
 
 REPOSITORY = Path(__file__).parent.parent
-SLOW_FOLDERS = ("workflow", "slurm", "gpu", "docs")
-QUICK_WORKFLOW_TESTS = ("test_smoke.py", "test_rules.py")
 
 # Read by PyTorch when it is imported. More threads than cores (threads times workers) only wait for each other, and one
 # thread gives the same bits everywhere. Snakemake sets it for its jobs itself.
@@ -37,8 +36,20 @@ for name in ("MAKEFLAGS", "MAKEOVERRIDES", "MAKELEVEL", "MFLAGS", *OPTIONS):
 # In the background of a shell Ctrl-C is ignored, and what is started there inherits that; tests send it.
 signal.signal(signal.SIGINT, signal.default_int_handler)
 
+# By default Python looks for garbage after every 700 new objects, which takes a third of the time of imports.
+gc.set_threshold(50_000)
+
 settings.register_profile("repeatable", derandomize=True, deadline=None, max_examples=50)
 settings.load_profile("repeatable")
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--update-slow-list", action="store_true", help="write tests/slow.txt from the measured times")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    if config.getoption("--update-slow-list") and "PYTEST_XDIST_WORKER" not in os.environ:
+        config.pluginmanager.register(slow.Stopwatch())
 
 
 def pytest_sessionstart() -> None:
@@ -53,11 +64,8 @@ def pytest_sessionstart() -> None:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark the tests that run the whole product as slow, except for one tiny run and one dry run."""
-    for item in items:
-        folder = item.path.relative_to(REPOSITORY / "tests").parts[0]
-        if folder in SLOW_FOLDERS and item.path.name not in QUICK_WORKFLOW_TESTS:
-            item.add_marker(pytest.mark.slow)
+    """Add the marks before pytest selects tests by them."""
+    slow.mark(items)
 
 
 def pytest_collection_finish() -> None:
