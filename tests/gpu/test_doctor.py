@@ -7,6 +7,7 @@ import yaml
 
 from tests.gpu.build import build, obstacle
 from tests.gpu.faults import emulate_checks
+from tests.support.caches import own_cache
 from tests.workflow import warm
 from tests.workflow.conftest import REPOSITORY, Project, outagefl
 from tests.workflow.test_doctor import verdicts
@@ -33,7 +34,7 @@ def test_the_gpu_is_compared_with_the_cpu_and_timed(tmp_path: Path, monkeypatch:
     with (project.root / "workflow/outagefl/execution/gpu/devices.py").open("a") as module:
         module.write(EMULATED)
     emulate_checks(project.root)
-    environment = build(tmp_path) | {"CUDA_VISIBLE_DEVICES": "0", "XDG_CACHE_HOME": str(tmp_path / "cache")}
+    environment = build(tmp_path) | {"CUDA_VISIBLE_DEVICES": "0", "XDG_CACHE_HOME": own_cache(tmp_path / "cache")}
     for name, value in environment.items():
         monkeypatch.setenv(name, value)
     python = warm.start(environment, "torch._inductor.config")

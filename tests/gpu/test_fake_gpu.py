@@ -2,6 +2,7 @@
 
 import json
 import os
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -13,8 +14,9 @@ import yaml
 from outagefl.analysis.interactive.compare import SHORT
 from tests.gpu.build import build, files_on_gpu, obstacle
 from tests.gpu.faults import emulate_checks
+from tests.support.caches import own_cache
 from tests.workflow import warm
-from tests.workflow.conftest import Project
+from tests.workflow.conftest import Project, copy_folder
 
 HERE = Path(__file__).parent
 
@@ -51,8 +53,12 @@ def test_quick_gives_the_answers_of_a_cpu(
     fake_gpu: dict[str, str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Those to the headline claims. Two jobs share the GPU."""
-    on_cpu, project = (shortened_quick(tmp_path / name) for name in ("cpu", "gpu"))
+    on_cpu = shortened_quick(tmp_path / "cpu")
     on_cpu.finish("--cores", "2", "results/quick/claims.csv", scale="quick", config="device=cpu")
+    # The data and the theory checks never use a GPU, so they are made only once.
+    project = Project(copy_folder(on_cpu.root, tmp_path / "gpu"))
+    shutil.rmtree(project.root / "results/runs")
+    (project.root / "results/quick/claims.csv").unlink()
     with (project.root / "config" / "config.yaml").open("a") as settings:
         settings.write("jobs_per_gpu: 2\n")
     script = project.root / "workflow/outagefl/execution/cache/fill.py"
@@ -63,7 +69,7 @@ def test_quick_gives_the_answers_of_a_cpu(
         )
     )
     emulate_checks(project.root)
-    variables = {"PYTHONPATH": str(HERE.parents[1]), "XDG_CACHE_HOME": str(tmp_path / "cache")}
+    variables = {"PYTHONPATH": str(HERE.parents[1]), "XDG_CACHE_HOME": own_cache(tmp_path / "cache")}
     for name, value in (fake_gpu | variables).items():
         monkeypatch.setenv(name, value)
     python = warm.start(fake_gpu, "torch._inductor.config")  # which deterministic algorithms import

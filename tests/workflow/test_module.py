@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from tests.support.caches import own_cache
 from tests.workflow import warm, workspaces
 from tests.workflow.conftest import ALL_OF_IT, REPOSITORY, TINY, Project
 
@@ -81,7 +82,7 @@ def deployed(tmp_path: Path, monkeypatch) -> Project:
     """A deployment as the docs say, with the tiny scale beside the others."""
     pytest.importorskip("snakedeploy", reason="snakedeploy needs Python 3.11 or 3.12")
     publish(tmp_path / "host" / "someone" / "outagefl", monkeypatch)
-    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
+    monkeypatch.setenv("XDG_CACHE_HOME", own_cache(tmp_path / "cache"))
     monkeypatch.setenv("PYTHONPATH", str(tmp_path / LIBRARY))
     commit = subprocess.check_output(["git", "rev-parse", "HEAD"], cwd=tmp_path / "host/someone/outagefl", text=True)
     (pip, *install), _, (snakedeploy, *deploy), (_, folder), _ = printed(commit.strip())
