@@ -13,6 +13,7 @@ import write_results
 from outagefl.commands.common.arguments import load_config_and_plan
 from outagefl.study.formats.files import Config
 from tests.platforms import time_limit
+from tests.workflow import preloaded
 from tests.workflow.conftest import REPOSITORY, two_runs, whole
 
 PAGES = [REPOSITORY / "README.md", REPOSITORY / "config" / "README.md", *sorted((REPOSITORY / "docs").rglob("*.md"))]
@@ -37,7 +38,7 @@ def anchors(page: Path) -> set[str]:
 @pytest.fixture(scope="module")
 def as_it_is(tmp_path_factory):
     """A copy with the configuration of the repository, to be looked at."""
-    project = whole(tmp_path_factory.mktemp("documentation") / "project")
+    project = whole(tmp_path_factory.mktemp("documentation") / preloaded.FOLDER)
     shutil.copy(REPOSITORY / "config" / "config.yaml", project.root / "config")
     return project
 
@@ -45,7 +46,7 @@ def as_it_is(tmp_path_factory):
 @pytest.fixture(scope="module")
 def tiny_everywhere(tmp_path_factory):
     """A copy with scales of all names that take seconds."""
-    project = whole(tmp_path_factory.mktemp("documentation") / "project")
+    project = whole(tmp_path_factory.mktemp("documentation") / preloaded.FOLDER)
     project.change(two_runs)
     figures = ["self_weight", "accuracy_over_time"]
     project.change(lambda study: study["experiments"]["outages"].update(analysis={"figures": figures}))

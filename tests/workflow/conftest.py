@@ -7,7 +7,8 @@ import signal
 import subprocess
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import suppress
 from pathlib import Path
 
 import pandas as pd
@@ -15,7 +16,7 @@ import pytest
 import yaml
 
 from tests.platforms import time_limit
-from tests.workflow import warm
+from tests.workflow import preloaded, warm
 
 REPOSITORY = Path(__file__).parents[2]
 ALL_OF_IT = ("Makefile", "README.md", "CHANGELOG.md", "CITATION.cff", "LICENSE", "pyproject.toml")
@@ -86,6 +87,26 @@ def two_runs(study) -> None:
     study["experiments"]["outages"]["methods"] = ["dfedavg", "sfg"]
 
 
+def one_figure(study) -> None:
+    """For ``Project.change``, where a test needs the report but checks no figure. Drawing takes most of the time."""
+    study["experiments"]["outages"]["analysis"] = {"figures": ["paired_differences"]}
+
+
+def copy_folder(source: Path, target: Path) -> Path:
+    """Copy a folder. Byte code and digests are linked, which is faster, and safe because nothing edits them."""
+
+    def copy(file: str, new: str) -> None:
+        if "/__pycache__/" in file:
+            with suppress(OSError):  # the folders are on different disks
+                os.link(file, new)
+                return
+        shutil.copy2(file, new)
+
+    # Other processes may be writing byte code, under temporary names.
+    unfinished = shutil.ignore_patterns("*.pyc.*")
+    return shutil.copytree(source, target, symlinks=True, ignore=unfinished, copy_function=copy)
+
+
 class Project:
     """A workflow in a folder of its own, ``root``."""
 
@@ -98,7 +119,7 @@ class Project:
         """A copy of the workflow with some of its studies at the tiny scale."""
         root.mkdir(parents=True)
         for name in ("config", "workflow", "profiles", "report", "envs"):
-            shutil.copytree(REPOSITORY / name, root / name)  # with compiled modules, valid until a test edits them
+            copy_folder(REPOSITORY / name, root / name)  # with compiled modules, valid until a test edits them
         shutil.copy(REPOSITORY / "Snakefile", root)
         (root / "config" / "local.yaml").unlink(missing_ok=True)
         main = root / "config" / "config.yaml"
@@ -164,8 +185,20 @@ class Project:
 
 
 @pytest.fixture
-def project(tmp_path: Path) -> Project:
-    return Project.new(tmp_path / "project")
+def project_folder(tmp_path: Path) -> Iterator[Path]:
+    """A free path for a project, from which the warm Python has imported the library.
+
+    It is the same for all tests of a worker. After the test, the project moves to ``tmp_path``.
+    """
+    folder = tmp_path.with_name(preloaded.FOLDER)
+    yield folder
+    if folder.exists():
+        folder.rename(tmp_path / folder.name)
+
+
+@pytest.fixture
+def project(project_folder: Path) -> Project:
+    return Project.new(project_folder)
 
 
 def whole(folder: Path) -> Project:
@@ -200,9 +233,10 @@ def _finished(tmp_path_factory: pytest.TempPathFactory) -> Project:
 
 
 @pytest.fixture
-def finished(_finished: Project, tmp_path: Path) -> Project:
+def finished(_finished: Project, project_folder: Path, tmp_path: Path, request: pytest.FixtureRequest) -> Project:
     """A copy of a finished tiny reproduction, to be changed at will."""
-    return Project(shutil.copytree(_finished.root, tmp_path / "finished", symlinks=True))
+    folder = tmp_path / "finished" if "project" in request.fixturenames else project_folder
+    return Project(copy_folder(_finished.root, folder))
 
 
 def wait_for(condition, seconds: float = 300):

@@ -345,8 +345,8 @@ def test_a_finished_workspace_plans_nothing(workspace):
 
 
 @pytest.mark.parametrize("row", TABLE, ids=lambda row: row.edit)
-def test_an_edit_leads_to_what_depends_on_it_and_nothing_else(workspace, tmp_path, monkeypatch, row):
-    project = workspaces.copy(workspace, tmp_path / "project")
+def test_an_edit_leads_to_what_depends_on_it_and_nothing_else(workspace, project_folder, monkeypatch, row):
+    project = workspaces.copy(workspace, project_folder)
     options = row.change(project) or {}
     for name, value in options.pop("environment", {}).items():
         monkeypatch.setenv(name, value)

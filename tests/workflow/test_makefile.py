@@ -8,7 +8,7 @@ import venv
 
 import pytest
 
-from tests.workflow.conftest import Project, two_runs, whole
+from tests.workflow.conftest import Project, one_figure, two_runs, whole
 
 TARGETS = ("reproduce", "describe", "dry-run", "why", "estimate", "claims", "verify", "archive")
 
@@ -30,6 +30,7 @@ def at_scale(project: Project, scale: str) -> Project:
 def test_a_folder_may_be_moved_and_have_spaces_and_quotes_in_its_path(tmp_path):
     project = at_scale(whole(tmp_path / "first"), "tiny")
     project.change(two_runs)
+    project.change(one_figure)
     # An environment of the folder's own, without any script in its bin/; the packages are those of these tests.
     shutil.rmtree(project.root / ".venv")
     venv.create(project.root / ".venv", symlinks=True)
@@ -51,15 +52,15 @@ def test_a_folder_where_snakemake_cannot_run_is_named(tmp_path, name, character)
 
 
 @pytest.mark.parametrize("target", TARGETS)
-def test_every_target_names_a_typo_in_the_configured_scale(tmp_path, target):
-    done = make(at_scale(whole(tmp_path / "project"), "laptpo"), target)
+def test_every_target_names_a_typo_in_the_configured_scale(project_folder, target):
+    done = make(at_scale(whole(project_folder), "laptpo"), target)
     assert done.returncode != 0
     assert "unknown name 'laptpo'; did you mean 'laptop'?" in done.stderr
 
 
 @pytest.mark.parametrize("given", ["SCALE=", "SCALE=paper", "CONFIG=scale=paper"])
-def test_a_scale_that_make_is_given_comes_before_the_configured_one(tmp_path, given):
-    project, scale = at_scale(whole(tmp_path / "project"), "laptop"), "laptop" if given == "SCALE=" else "paper"
+def test_a_scale_that_make_is_given_comes_before_the_configured_one(project_folder, given):
+    project, scale = at_scale(whole(project_folder), "laptop"), "laptop" if given == "SCALE=" else "paper"
     assert f"results/{scale}/claims.csv: no such file" in make(project, "claims", given).stderr
     missing = f"results/{scale}: no such file or folder; expected a folder with the results"
     assert missing in make(project, "verify", given).stderr

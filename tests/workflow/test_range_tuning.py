@@ -12,7 +12,7 @@ import pandas as pd
 import pytest
 
 from tests.workflow import warm
-from tests.workflow.conftest import Project
+from tests.workflow.conftest import Project, one_figure
 
 pytestmark = pytest.mark.slow
 
@@ -46,6 +46,7 @@ def test_a_search_is_estimated_resumed_extended_and_verified(project: Project):
         return json.loads(outagefl(project, "estimate", "--json"))["missing"]["in all"]["runs"]
 
     table = "results/tiny/sfg/outages/tables/tuned_values.csv"
+    project.change(one_figure)
     project.change(with_budget(3))
     assert missing_runs() == 2 * (3 + 2)
     project.finish(table, "--cores", "1")
@@ -62,7 +63,8 @@ def test_a_search_is_estimated_resumed_extended_and_verified(project: Project):
     os.killpg(workflow.pid, signal.SIGKILL)
     workflow.wait()
     at_kill = finished()
-    assert not any(str(run.relative_to(project.root)) in outagefl(project, "orphans") for run in at_kill.keys() - first)
+    orphans = outagefl(project, "orphans")
+    assert not any(str(run.relative_to(project.root)) in orphans for run in at_kill.keys() - first)
 
     project.finish("--cores", "1")
     assert finished().items() >= at_kill.items() >= first.items()

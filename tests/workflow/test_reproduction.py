@@ -59,8 +59,8 @@ def test_what_killed_jobs_left_is_swept_in_the_folder_of_the_results_wherever_th
     for remnant in (results / "tiny" / "sfg" / ".tmp-1", results / "runs" / ".tmp-2"):
         remnant.mkdir()
         (remnant / "half.png").write_bytes(b"half a figure")
-    (results / "tiny" / "claims.csv").unlink()
-    subprocess.run([*elsewhere(finished), "--cores", "1", "--config", "scale=tiny"], cwd=tmp_path, check=True)
+    (finished.root / RUNS).unlink()
+    subprocess.run([*elsewhere(finished), RUNS, "--cores", "1", "--config", "scale=tiny"], cwd=tmp_path, check=True)
     assert not list(results.rglob(".tmp-*"))
     assert not (results / ".jobs").exists()
 

@@ -9,8 +9,8 @@ from tests.workflow.test_snakemake_options import edges
 STUDIES = ("sfg", "fedswe", "dflaa")
 
 
-def test_the_manual_shows_the_rule_graph_of_scale_paper(tmp_path):
-    project = Project.new(tmp_path / "project", STUDIES)
+def test_the_manual_shows_the_rule_graph_of_scale_paper(project_folder):
+    project = Project.new(project_folder, STUDIES)
     (project.root / "config/local.yaml").write_text("only: [papers, audits]")  # only an audit needs the rule choice
     one_seed = {study: {"seeds": 1} for study in STUDIES}
     graph = project.finish("results/paper/report.html", "--rulegraph", scale="paper", config=f"overrides={one_seed}")

@@ -17,8 +17,8 @@ WANTED = [
 ]
 
 
-def test_a_server_study_comes_out_in_tables_and_figures(tmp_path):
-    project = Project.new(tmp_path / "project", studies=("fedswe",))
+def test_a_server_study_comes_out_in_tables_and_figures(project_folder):
+    project = Project.new(project_folder, studies=("fedswe",))
     project.tiny.write_text(project.tiny.read_text().replace("runs_per_job: 4", "runs_per_job: 10"))
     project.finish("--cores", "2", *WANTED)
     results = project.root / "results" / "tiny" / "fedswe"

@@ -1,10 +1,11 @@
 """A Python that starts at once: each call is a fork of a process that has imported PyTorch and the like.
 
-These imports take longer than everything else that a job of a tiny workflow does. Tests of signals and of start-up
-call ``sys.executable`` instead.
+These imports take longer than everything else that a job of a tiny workflow does. ``preloaded.py`` adds our own
+library. Tests of signals and of start-up call ``sys.executable`` instead.
 """
 
 import atexit
+import compileall
 import gc
 import marshal
 import os
@@ -22,13 +23,18 @@ from collections.abc import Mapping
 from contextlib import suppress
 from functools import cache
 from importlib import import_module
+from itertools import islice
 from multiprocessing import get_context
 from multiprocessing.process import BaseProcess
 from pathlib import Path
 
+from tests.paths import REPOSITORY
+from tests.workflow.preloaded import Libraries
+
 SLOW_TO_IMPORT = (
     *("torch", "pandas", "pyarrow.parquet", "scipy.stats", "sklearn.datasets", "networkx", "matplotlib.pyplot"),
     *("snakemake.cli", "snakemake.report", "smart_open", "nbformat", "jsonschema", "pydantic", "jinja2"),
+    *("snakemake.workflow", "snakemake.executors.local", "snakemake.executors.dryrun", "snakemake.script", "pulp"),
     *("statsmodels.stats.weightstats", "statsmodels.stats.proportion", "statsmodels.stats.multitest", "seaborn"),
     *("matplotlib.backends.backend_pdf", "matplotlib.backends.backend_agg", "pandas.io.formats.style"),
     *(
@@ -62,9 +68,11 @@ def start(environment: Mapping[str, str], *modules: str) -> str:
     folder = Path(tempfile.mkdtemp(prefix="python-"))
     if not hasattr(os, "pidfd_open"):
         return plain(folder)
-    environment = {**environment, "PYTHONDONTWRITEBYTECODE": "1"}
+    command = [sys.executable, "-m", __name__, folder, *modules]
+    # Each call brings its own path, and must not see that of the test which happened to come first.
+    environment = {name: value for name, value in environment.items() if name != "PYTHONPATH"}
     pipe = subprocess.PIPE
-    server = subprocess.Popen([sys.executable, __file__, folder, *modules], stdin=pipe, stdout=pipe, env=environment)
+    server = subprocess.Popen(command, stdin=pipe, stdout=pipe, cwd=REPOSITORY, env=environment)
     atexit.register(server.communicate)  # closes the pipe; so does the end of this process, however it comes
     assert server.stdout.readline() == b"ready\n"
     return str(folder / "python")
@@ -81,6 +89,7 @@ def plain(folder: Path) -> str:
 
 def serve(folder: Path, modules: list[str]) -> None:
     """Fork for every call until standard input ends."""
+    gc.set_threshold(100_000)  # imports leave little garbage
     for name in (*SLOW_TO_IMPORT, *modules):
         import_module(name)
     import_module("pydantic").create_model("First", field=int)  # the first model searches all packages for plug-ins
@@ -95,6 +104,9 @@ def serve(folder: Path, modules: list[str]) -> None:
     )
     program.chmod(0o755)
     sys.executable = str(program)  # Snakemake starts its jobs with it
+    libraries = Libraries()
+    for name in [name for name in sys.modules if name.partition(".")[0] == "tests"]:
+        del sys.modules[name]  # a project may have a package of this name
     calls: dict[int, tuple[BaseProcess, socket.socket]] = {}  # by the file that is ready when the process has ended
     with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as server:
         server.bind(str(folder / "socket"))
@@ -111,7 +123,9 @@ def serve(folder: Path, modules: list[str]) -> None:
             if server in ready:
                 connection, _ = server.accept()
                 call, streams, *_ = socket.recv_fds(connection, 1 << 20, 3)
-                process = FORKS.Process(target=run, args=(*marshal.loads(call), streams))
+                arguments, directory, environment = marshal.loads(call)
+                libraries.prepare(directory, environment)
+                process = FORKS.Process(target=run, args=(arguments, directory, environment, streams, libraries))
                 process.start()
                 for stream in streams:
                     os.close(stream)
@@ -119,7 +133,20 @@ def serve(folder: Path, modules: list[str]) -> None:
     shutil.rmtree(folder)
 
 
-def run(arguments: list[str], folder: str, environment: dict[str, str], streams: list[int]) -> None:
+def keep_byte_code(imported_before: int) -> None:
+    """Compile the installed modules that a fork has imported. The set-up compiles only the common ones."""
+    # Only the last ones are touched, since a fork copies each page of memory in which a reference count changes.
+    for name in list(islice(reversed(sys.modules), max(0, len(sys.modules) - imported_before))):
+        if name.startswith("outagefl"):
+            continue
+        file = getattr(sys.modules[name], "__dict__", {}).get("__file__")
+        if isinstance(file, str) and file.startswith(sys.prefix):
+            compileall.compile_file(file, quiet=2)
+
+
+def run(
+    arguments: list[str], folder: str, environment: dict[str, str], streams: list[int], libraries: Libraries
+) -> None:
     """What Python does with a command line."""
     for number, stream in enumerate(streams):
         os.dup2(stream, number)
@@ -129,6 +156,9 @@ def run(arguments: list[str], folder: str, environment: dict[str, str], streams:
     os.environ.clear()
     os.environ.update(environment)
     sys.path[:1] = map(os.path.abspath, filter(None, environment.get("PYTHONPATH", "").split(os.pathsep)))
+    sys.meta_path.insert(0, libraries)
+    sys.dont_write_bytecode = True  # Python would miss an edit that keeps a file's size and comes within a second
+    atexit.register(keep_byte_code, len(sys.modules))
     site.execsitecustomize()
     arguments = arguments[arguments[0].startswith("-W") :]
     try:

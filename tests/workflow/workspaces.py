@@ -2,7 +2,6 @@
 
 import os
 import re
-import shutil
 from pathlib import Path
 from unittest.mock import patch
 
@@ -12,7 +11,7 @@ import yaml
 
 from outagefl.execution.orchestration import events
 from outagefl.study.config import read_yaml
-from tests.workflow.conftest import REPOSITORY, Project, made_once
+from tests.workflow.conftest import REPOSITORY, Project, copy_folder, made_once
 
 # Two seconds of training in all, with a trace of one's own, a choice on a validation seed and a theory check.
 SETTINGS = """
@@ -133,7 +132,7 @@ def finished(factory: pytest.TempPathFactory) -> Project:
 
 def copy(project: Project, root: Path) -> Project:
     """The same in another folder, to be changed at will."""
-    return Project(shutil.copytree(project.root, root, symlinks=True))
+    return Project(copy_folder(project.root, root))
 
 
 def planned(project: Project, *arguments: str, **options: str) -> list[str]:
