@@ -19,6 +19,9 @@ from pathlib import Path
 LIBRARY = Path(__file__).resolve().parents[1] / "workflow" / "outagefl"
 # Modules that our dependencies import only while they work.
 LATE_IMPORTS = (
+    "argparse_dataclass",
+    "docutils.core",
+    "docutils.parsers.rst.directives.images",
     "nbformat",
     "pandas.io.formats.csvs",
     "pandas.io.formats.style",
@@ -28,7 +31,9 @@ LATE_IMPORTS = (
     "pyarrow.dataset",
     "pyarrow.pandas_compat",
     "pyarrow.parquet",
+    "pygments.formatters.html",
     "smart_open",
+    "yte",
 )
 
 
