@@ -55,11 +55,16 @@ def write(path: str, content: str | bytes) -> None:
     Path(path).write_bytes(content if isinstance(content, bytes) else content.encode())
 
 
-def make_project(folder: Path, monkeypatch, scale: str = "quick") -> Path:
-    """A data set, a partition, two runs, a choice and what is told of them, in what becomes the current folder."""
-    for name in ("config", "workflow/outagefl", "workflow/scripts", "envs"):
+def add_code(folder: Path) -> None:
+    """Make a project a checkout, with its own copy of the code."""
+    for name in ("workflow/outagefl", "workflow/scripts", "envs"):
         shutil.copytree(REPOSITORY / name, folder / name, ignore=shutil.ignore_patterns("__pycache__"))
     shutil.copy(REPOSITORY / "workflow" / "Snakefile", folder / "workflow")
+
+
+def make_project(folder: Path, monkeypatch, scale: str = "quick") -> Path:
+    """A data set, a partition, two runs, a choice and what is told of them, in what becomes the current folder."""
+    shutil.copytree(REPOSITORY / "config", folder / "config")
     monkeypatch.chdir(folder)
     root, now = Path("results"), time.time()
 

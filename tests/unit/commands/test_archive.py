@@ -16,7 +16,7 @@ from rocrate.rocrate import ROCrate
 from outagefl.__main__ import main
 from outagefl.commands.archive import pack
 from outagefl.errors import DataError
-from tests.support.recorded_results import CHOICE, DATASET, PARTITION, make_project, run_folder, write
+from tests.support.recorded_results import CHOICE, DATASET, PARTITION, add_code, make_project, run_folder, write
 
 COMPARISONS = "results/quick/sfg/outages/comparisons.csv"
 RULE = "workflow/outagefl/simulation/rules/gossip/sfg.py"
@@ -25,6 +25,7 @@ RULE = "workflow/outagefl/simulation/rules/gossip/sfg.py"
 @pytest.fixture
 def project(tmp_path, monkeypatch):
     root = make_project(tmp_path / "project", monkeypatch)
+    add_code(root)
     (root / "results" / ".checkpoints" / "sfg").mkdir(parents=True)
     (root / "results" / ".checkpoints" / "sfg" / "sfg-s0.pt").write_bytes(b"of a run that is not finished")
     return root

@@ -17,6 +17,7 @@ from outagefl.errors import ConfigError, DataError
 from outagefl.execution.cache.fingerprint import planned_digests, step_code
 from outagefl.execution.provenance.steps import write_record
 from outagefl.plugins import PACKAGE
+from tests.paths import REPOSITORY
 from tests.support.recorded_results import CHOICE, DATASET, PARTITION, make_project, run_folder, step_of
 
 OUTAGES = "results/quick/sfg/outages"
@@ -169,7 +170,7 @@ def test_the_code_of_a_job_is_that_of_its_scripts_and_modules():
 
 def command(project: Path, *arguments: str, **environment: str) -> subprocess.CompletedProcess[str]:
     call = [sys.executable, "-m", "outagefl", "verify", *arguments]
-    environment = {**os.environ, "PYTHONPATH": str(project / "workflow"), **environment}
+    environment = {**os.environ, "PYTHONPATH": str(REPOSITORY / "workflow"), **environment}
     return subprocess.run(call, cwd=project, env=environment, capture_output=True, encoding="utf-8", check=False)
 
 
