@@ -10,7 +10,7 @@ SLOW_FOLDERS = ("tests/workflow/", "tests/slurm/", "tests/gpu/", "tests/docs/")
 ALWAYS_QUICK = ("tests/workflow/test_smoke.py", "tests/workflow/test_rules.py")  # one tiny run, and a dry run
 LIST = Path(__file__).with_name("slow.txt")
 HEADER = "# Written by `pytest --update-slow-list`: the test functions that `make test` leaves to `make test-slow`."
-SECONDS = 0.5  # for an average case of a test function, with its fixtures
+SECONDS = 0.3  # for an average case of a test function, with its fixtures
 
 
 def function_of(test: str) -> str:
