@@ -93,6 +93,9 @@ def serve(folder: Path, modules: list[str]) -> None:
     for name in (*SLOW_TO_IMPORT, *modules):
         import_module(name)
     import_module("pydantic").create_model("First", field=int)  # the first model searches all packages for plug-ins
+    # So does each of these registries. That of the executors is left to the forks, because its plug-in queries Slurm.
+    for kind in ("storage", "report", "logger", "scheduler"):
+        getattr(import_module(f"snakemake_interface_{kind}_plugins.registry"), f"{kind.title()}PluginRegistry")()
     import_module("PIL.Image").preinit()
     # PyTorch would unregister its operators at the end of every fork.
     for finalizer in weakref.finalize._registry:
