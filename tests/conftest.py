@@ -86,13 +86,20 @@ def shared() -> Path:
 def no_plugins(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     """No plug-ins but those that the test uses, of which nothing is left behind."""
     monkeypatch.setenv("OUTAGEFL_PLUGINS", "")
-    yield
     library = str(REPOSITORY / "workflow" / "outagefl")
+    before = {name: module for name, module in sys.modules.copy().items() if name.startswith("outagefl.")}
+    yield
     for name, module in list(sys.modules.items()):
         if name.startswith("outagefl.") and not str(module.__file__).startswith(library):
             del sys.modules[name]
         elif name.startswith("outagefl.") and hasattr(module, "__path__"):
             module.__path__ = [os.path.dirname(str(module.__file__))]
+    # Other tests hold the packaged modules that a plug-in has replaced. Patching these would miss a second import.
+    for name, module in before.items():
+        if sys.modules.get(name) is not module and str(module.__file__).startswith(library):
+            package, _, member = name.rpartition(".")
+            sys.modules[name] = module
+            setattr(sys.modules[package], member, module)
 
 
 @pytest.fixture
