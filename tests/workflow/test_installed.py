@@ -16,6 +16,7 @@ import yaml
 
 from outagefl import __version__
 from outagefl.analysis.recorded.quote import recorded_findings
+from tests.support.caches import copy_digests
 from tests.workflow import warm, workspaces
 from tests.workflow.test_module import publish, run
 
@@ -45,6 +46,7 @@ def test_reproduce_ends_with_the_answers_and_the_report(tmp_path, monkeypatch, k
     monkeypatch.delenv("PYTHONPATH", raising=False)
     installed = install(tmp_path, kind, monkeypatch) / "outagefl_workflow"
     assert not (installed / "config" / "local.yaml").exists()
+    copy_digests(installed / "workflow")
     (empty := tmp_path / "empty").mkdir()
 
     def call(*command, **variables) -> str:

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.support.caches import own_cache
+from tests.support.caches import copy_digests, own_cache
 from tests.workflow import warm, workspaces
 from tests.workflow.conftest import ALL_OF_IT, REPOSITORY, TINY, Project
 
@@ -88,6 +88,7 @@ def deployed(tmp_path: Path, monkeypatch) -> Project:
     (pip, *install), _, (snakedeploy, *deploy), (_, folder), _ = printed(commit.strip())
     options = ["--quiet", "--no-deps", "--no-build-isolation", "--no-index", "--target", "installed"]
     run(sys.executable, "-m", pip, *install, *options, cwd=tmp_path)
+    copy_digests(tmp_path / LIBRARY)
     run(Path(sys.executable).parent / snakedeploy, *deploy, cwd=tmp_path)
     project = Project(tmp_path / folder)
     project.tiny.write_text(yaml.safe_dump(TINY))
