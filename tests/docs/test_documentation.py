@@ -82,6 +82,10 @@ def test_the_commands_for_running_work_as_printed(as_it_is, tiny_everywhere, sub
                 assert command in (REPOSITORY / ".ci" / "run").read_text()
             elif "--profile" in command:  # submitted for real in tests/slurm
                 call(tiny_everywhere, command.replace("reproduce", "dry-run"))
+            elif "snakemake" in command and "results/paper/" in command:  # planned only, since it needs a download
+                assert "rule train:" in call(as_it_is, f"{command} --dry-run")
+            elif command.startswith("outagefl report recorded --only"):  # the runs that come with the repository
+                call(as_it_is, command.replace("recorded", shlex.quote(str(REPOSITORY / "recorded"))))
             elif re.search("--(only|budget)|(ONLY|BUDGET)=", command):  # planned only; tests/workflow trains selections
                 planned = re.sub("reproduce|dry-run", "estimate", command.replace(" --offline", ""))
                 assert "Wall time" in call(as_it_is, re.sub(r" --local \S+", "", planned))
