@@ -83,7 +83,7 @@ def assert_same_measurements(old, experiments):
 
 
 def test_a_report_that_is_ended_with_kill_leaves_nothing_behind(command, monkeypatch, capsys):
-    def killed_while_writing(_, new):
+    def killed_while_writing(_, new, _scope):
         new.mkdir()
         assert signal.getsignal(signal.SIGTERM) is not handler  # otherwise the signal would end pytest
         signal.raise_signal(signal.SIGTERM)
