@@ -96,6 +96,10 @@ def _default_font() -> FT2Font:
     return font
 
 
+# A font keeps its file open, and forked processes would move each other's position in it.
+os.register_at_fork(after_in_child=_default_font.cache_clear)
+
+
 @cache
 def _advance(character: str) -> float:
     """Return the width of a character, in em."""
