@@ -280,7 +280,8 @@ def test_the_recorded_runs_give_the_evidence(tmp_path, scale, shipped):
         if not NamedResult.model_validate(result).is_audit(packaged_study(study))
     }
     assert list(contents["file"] == "") == list(contents["state"] == "omitted")
-    assert all((remade / "results" / scale / file).is_file() for file in contents["file"] if file)
+    exists = [(remade / "results" / scale / file).is_file() for file in contents["file"]]
+    assert exists == list(contents["is_written"]) == list(~contents["state"].isin(["omitted", "not trained"]))
 
     columns = ["id", "n", "ours", "low", "high", "verdict", "calibration", "fidelity", "differences"]
     for name in (

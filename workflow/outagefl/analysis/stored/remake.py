@@ -53,6 +53,7 @@ def remake(folder: Path, project: Path, scope: Scope | None = None) -> list[str]
         stored = Stored(folder.absolute())
         results = _planned(stored, project, scope)
         trainers = " and ".join(trained_by(stored.copy_runs(root)))
+    root.mkdir(parents=True, exist_ok=True)  # results that need no training have no run to copy
     with chdir(project):  # the paths of steps are relative to the project
         _write_experiments(results, root, stored.notes)
         findings = _write_theory_checks(results)
