@@ -1,9 +1,10 @@
 """Write the tables, figures, claims and report of stored results into a new project folder."""
 
-import shutil
 from contextlib import chdir
 from dataclasses import replace
+from functools import lru_cache
 from pathlib import Path
+from typing import Any
 
 import pandas as pd
 
@@ -26,10 +27,8 @@ from outagefl.analysis.write.indexes import merge_indexes, write_index
 from outagefl.analysis.write.table import write_table
 from outagefl.analysis.write.theory import write_check
 from outagefl.errors import OutageflError, faults_named
-from outagefl.execution.provenance.records import read
 from outagefl.execution.provenance.steps import Step, recording
 from outagefl.execution.selection.scope import Scope
-from outagefl.files import RESULTS, replacing
 
 
 def remake(folder: Path, project: Path, scope: Scope | None = None) -> list[str]:
@@ -184,22 +183,15 @@ def _write_theory_checks(results: Results) -> pd.DataFrame | None:
         return None
     for step in _steps(results, "theory"):
         with recording(step):
-            if not _copy_from_other_scale(step):
-                write_check(step.output, step.params["settings"], step.wildcards["study"], step.wildcards["check"])
+            names = step.wildcards["study"], step.wildcards["check"]
+            write_check(step.output, step.params["settings"], *names, computed=_computed_checks(Path.cwd()))
     (step,) = _steps(results, "findings")
     with recording(step):
         write_findings(step.output, step.input["findings"], step.params["scale"])
     return read_findings(step.output["csv"])
 
 
-def _copy_from_other_scale(step: Step) -> bool:
-    """Copy a theory check that this report has computed with the same settings, and return whether there was one."""
-    for file in RESULTS.glob(f"provenance/theory/*/{step.wildcards['study']}/{step.wildcards['check']}.json"):
-        record = read(file)
-        if record.content["settings"] == step.settings:
-            by_name = {Path(path).name: path for path in record.made}
-            for target in step.output.values():
-                with replacing(target) as new:
-                    shutil.copyfile(by_name[Path(target).name], new)
-            return True
-    return False
+@lru_cache(1)
+def _computed_checks(_project: Path) -> dict[str, Any]:
+    """Return the theory checks that a new project folder has computed so far, which its scales share."""
+    return {}

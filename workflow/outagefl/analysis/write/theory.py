@@ -7,13 +7,21 @@ from typing import Any
 
 from outagefl import components
 from outagefl.analysis.drawing import save, theme
+from outagefl.analysis.styles import label
 from outagefl.analysis.text.figure_text import drawn_by
 from outagefl.analysis.theory.result import run, tabulate
 from outagefl.analysis.writers import write_csv
 from outagefl.randomness import generator
 
 
-def write_check(output: Mapping[str, str], settings: Mapping[str, Any], study: str, check: str) -> None:
+def write_check(
+    output: Mapping[str, str],
+    settings: Mapping[str, Any],
+    study: str,
+    check: str,
+    *,
+    computed: dict[str, Any] | None = None,
+) -> None:
     """Run a theory check, and write its findings, its figure and the figure's values.
 
     Args:
@@ -21,13 +29,18 @@ def write_check(output: Mapping[str, str], settings: Mapping[str, Any], study: s
         settings: The check's kind and options.
         study: The name of the study that declares the check.
         check: The name of the check in that study.
+        computed: The outcomes of earlier calls, which this call uses and adds to.
     """
     module = import_module(components.module_name("theory check", settings["kind"]))
     if torch := sys.modules.get("torch"):  # importing torch takes seconds, and many checks do not need it
         torch.set_num_threads(1)  # the models are tiny: several threads would mostly wait for each other
-    checked = run(settings, generator(0, f"theory {settings['kind']}"))
+    computed = {} if computed is None else computed
+    key = repr((settings, [label(method) for method in settings.get("methods", ())]))  # findings may name methods
+    if key not in computed:
+        computed[key] = run(settings, generator(0, f"theory {settings['kind']}"))
+    checked = computed[key]
     write_csv(tabulate(checked.findings, study, check), output["findings"])
     write_csv(checked.values, output["values"])
     with theme(), drawn_by("theory check", settings["kind"]):
-        figure = module.draw(checked.values)
+        figure = module.draw(checked.values.copy())
     save(figure, output["pdf"], output["png"])
