@@ -120,8 +120,8 @@ class Training(StrictModel):
     """norm to which gradients are clipped, or null for no clipping"""
     order: Literal["fresh", "persistent", "whole_epochs"] = "fresh"
     """`fresh` reshuffles every round; the others continue an epoch, and `persistent` skips its incomplete last batch"""
-    augmentation: Literal["none", "image", "batch"] = "none"
-    """whether images are cropped at random, with one draw per image or per batch"""
+    augmentation: Literal["none", "image", "batch", "flip"] = "none"
+    """whether images are cropped at random, with one draw per image or per batch; `flip` only mirrors them"""
     flip: bool = True
     """whether cropped images are also mirrored at random"""
     optimiser: Literal["sgd", "adam"] = "sgd"
@@ -236,7 +236,7 @@ class Partition(_Component, total=False):
     min_images: Count
     """minimum number of training images for a writer to become a client"""
     min_samples: Count
-    """minimum number of training samples for a user to become a client"""
+    """minimum number of training samples of a client; users with fewer are left out, and shares are redrawn"""
 
 
 @options

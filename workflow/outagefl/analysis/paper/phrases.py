@@ -15,6 +15,7 @@ OPTIONS = SYMBOLS | {
     "probability": "probability",
     "hidden": "hidden units",
     "test_images": "test samples per client",
+    "set_aside": "share of training samples held out",
 }
 OPTIONS |= {"init": "initialisation", "head_init": "initialisation of the last layer", "chunk": "chunk size"}
 OPTIONS |= {"mean_on": "mean rounds online", "mean_off": "mean rounds offline", "unknown": "unknown states"}
@@ -39,12 +40,14 @@ KINDS = {
         "barabasi_albert": "a Barabási–Albert graph",
         "directed_erdos_renyi": "a directed Erdős–Rényi graph",
         "erdos_renyi": "an Erdős–Rényi graph",
+        "nearest_neighbours": "a nearest-neighbour graph",
         "watts_strogatz": "a Watts–Strogatz graph",
     },
     "availability": {
         "": "{} outages",
         **{"always": "no outages", "bernoulli": "Bernoulli outages", "markov": "Markov outages"},
         **{"smartphone": "synthetic smartphone outages", "trace": "recorded outages"},
+        "offline_share": "outages with a target share of rounds offline",
     },
     "trace": {
         **{"flash_events": "FLASH", "flash_matrix": "derived from FLASH", "fedscale": "FedScale"},

@@ -1,4 +1,4 @@
-"""The convolutional networks of the FedSWE paper (its Table 5)."""
+"""The convolutional networks of the FedSWE paper (its Table 5) and of the SFG paper."""
 
 from math import prod
 
@@ -8,20 +8,34 @@ from outagefl.errors import ConfigError
 
 HALVES_IMAGES = True
 
+OPTION_SCHEMA = {
+    "kernel": {"type": "integer", "minimum": 1, "maximum": 31, "description": "side length of the convolutions"},
+    "padding": {"type": "integer", "minimum": 0, "maximum": 15, "description": "pixels of zeros around their inputs"},
+}
+
 
 def build(
-    image_shape: tuple[int, ...], classes: int, *, channels: list[int], hidden: list[int], dropout: float = 0
+    image_shape: tuple[int, ...],
+    classes: int,
+    *,
+    channels: list[int],
+    hidden: list[int],
+    dropout: float = 0,
+    kernel: int = 3,
+    padding: int = 1,
 ) -> nn.Module:
     """Build a network that maps images (B, C, H, W) to logits (B, classes).
 
-    Each 3×3 convolution is followed by 2×2 max-pooling and ReLU. The paper puts ReLU before the pooling. Both are
+    Each convolution is followed by 2×2 max-pooling and ReLU. FedSWE puts ReLU before the pooling. Both are
     monotone, so the order changes neither outputs nor gradients, but ReLU costs only a quarter after the pooling.
 
-    The paper's networks all have the channels [32, 32]:
+    FedSWE's networks all have the channels [32, 32]:
 
     - SVHN: hidden [128], 273,706 parameters;
     - CIFAR-10: hidden [256, 64], 551,786 parameters;
     - CINIC-10: hidden [512, 256] and dropout 0.2, 1,193,130 parameters.
+
+    SFG's has the channels [32, 64], hidden [512], kernel 5 and padding 0: 878,538 parameters on CIFAR-10.
 
     Args:
         image_shape: The shape of one image, (H, W, C).
@@ -29,17 +43,28 @@ def build(
         channels: The number of output channels of each convolution.
         hidden: The width of each hidden linear layer, which is followed by ReLU.
         dropout: The probability of dropout before every linear layer.
+        kernel: The side length of the convolutions.
+        padding: The pixels of zeros around the input of each convolution.
 
     Raises:
-        ConfigError: The images are too small to be halved once per convolution.
+        ConfigError: The images are too small for the convolutions, or there are none for their options.
     """
     # Without convolutions, the samples may have any shape.
     height, width, depth = image_dimensions(image_shape) if channels else (1, 1, prod(image_shape))
     require_halvings((height, width, depth), channels)
+    options = f"model: kernel {kernel} and padding {padding}"
+    if not channels and (kernel, padding) != (3, 1):
+        raise ConfigError(f"{options} have no effect; expected at least one entry in model.channels")
+    border = kernel - 1 - 2 * padding  # the pixels that a convolution takes off a side's length
     layers: list[nn.Module] = []
-    for channel in channels:
-        layers += [nn.Conv2d(depth, channel, 3, padding=1), nn.MaxPool2d(2), nn.ReLU()]
-        height, width, depth = height // 2, width // 2, channel
+    for number, channel in enumerate(channels, start=1):
+        if min(height, width) < border + 2:
+            raise ConfigError(
+                f"{options} need inputs of at least {border + 2}×{border + 2}, but convolution {number} gets "
+                f"{height}×{width}; expected larger images, a smaller kernel or more padding"
+            )
+        layers += [nn.Conv2d(depth, channel, kernel, padding=padding), nn.MaxPool2d(2), nn.ReLU()]
+        height, width, depth = (height - border) // 2, (width - border) // 2, channel
     layers.append(nn.Flatten())
     drop = [nn.Dropout(dropout)] if dropout else []
     size = height * width * depth

@@ -13,6 +13,14 @@ from outagefl.simulation.scenario.groups import labelled
 Indices = NDArray[np.int64]
 Floats = NDArray[np.float64]
 
+# The schema of the option ``set_aside``, for the kinds that use ``with_share_set_aside``.
+SET_ASIDE = {
+    "type": "number",
+    "minimum": 0,
+    "exclusiveMaximum": 1,
+    "description": "share of each client's training samples that is held out and never trained on",
+}
+
 
 @dataclass(frozen=True)
 class Partition:
@@ -145,6 +153,14 @@ def with_tests(
         drawn = [rng.choice(images[c], wanted[c], replace=False) for c in np.flatnonzero(wanted)]
         test.append(np.sort(np.concatenate(drawn)))
     return replace(partition, test=tuple(test))
+
+
+def with_share_set_aside(data: PreparedData, partition: Partition, share: float, rng: np.random.Generator) -> Partition:
+    """Return the partition without a random share of each client's training samples. Each keeps at least one."""
+    if not share:
+        return partition
+    kept = [rng.choice(own, max(1, round((1 - share) * len(own))), replace=False) for own in partition.train]
+    return replace(without_tests(data, kept), test=partition.test, mix=partition.mix)
 
 
 def _mirror(counts: Indices, supply: Indices, size: int) -> Indices:

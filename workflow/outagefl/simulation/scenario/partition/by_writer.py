@@ -5,10 +5,14 @@ import numpy as np
 from outagefl.data.image_data import PreparedData
 from outagefl.errors import InputError
 from outagefl.simulation.scenario.partition.by_user import of_users, with_at_least
-from outagefl.simulation.scenario.partitions import Partition
+from outagefl.simulation.scenario.partitions import SET_ASIDE, Partition, with_share_set_aside
+
+OPTION_SCHEMA = {"set_aside": SET_ASIDE}
 
 
-def split(data: PreparedData, clients: int, rng: np.random.Generator, *, min_images: int) -> Partition:
+def split(
+    data: PreparedData, clients: int, rng: np.random.Generator, *, min_images: int, set_aside: float = 0
+) -> Partition:
     """Draw a different writer for each client, among those with at least ``min_images`` training images.
 
     A client gets all training and test images of its writer. The images of the other writers are not used.
@@ -34,4 +38,4 @@ def split(data: PreparedData, clients: int, rng: np.random.Generator, *, min_ima
     for writer, test_images in zip(drawn, partition.test, strict=True):
         if not len(test_images):
             raise InputError(f"partition by_writer: writer {writers.names[writer]} has no test image")
-    return partition
+    return with_share_set_aside(data, partition, set_aside, rng)

@@ -5,11 +5,25 @@ import numpy as np
 from outagefl.data.image_data import PreparedData
 from outagefl.errors import InputError
 from outagefl.simulation.scenario.groups import require_classes
-from outagefl.simulation.scenario.partitions import Partition, with_tests, without_tests
+from outagefl.simulation.scenario.partitions import (
+    SET_ASIDE,
+    Partition,
+    with_share_set_aside,
+    with_tests,
+    without_tests,
+)
+
+OPTION_SCHEMA = {"set_aside": SET_ASIDE}
 
 
 def split(
-    data: PreparedData, clients: int, rng: np.random.Generator, *, shards: int, test_images: int | None = None
+    data: PreparedData,
+    clients: int,
+    rng: np.random.Generator,
+    *,
+    shards: int,
+    test_images: int | None = None,
+    set_aside: float = 0,
 ) -> Partition:
     """Give each client ``shards`` random shards of the training samples, and add test samples with ``with_tests``.
 
@@ -27,4 +41,5 @@ def split(
     pieces = np.array_split(images[np.argsort(data.y_train[images], kind="stable")], clients * shards)
     dealt = rng.permutation(len(pieces)).reshape(clients, shards)
     parts = [np.concatenate([pieces[number] for number in hand]) for hand in dealt]
-    return with_tests(data, without_tests(data, parts), test_images, rng)
+    partition = with_tests(data, without_tests(data, parts), test_images, rng)
+    return with_share_set_aside(data, partition, set_aside, rng)

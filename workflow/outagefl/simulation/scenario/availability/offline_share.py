@@ -1,0 +1,81 @@
+"""Independent, bursty or heterogeneous outages that are redrawn until a given share of all rounds is offline.
+
+These are the synthetic processes of the SFG paper (Appendix D).
+"""
+
+import logging
+
+import numpy as np
+from numpy.typing import NDArray
+
+log = logging.getLogger(__name__)
+
+TOLERANCE = 0.005  # by how much the realised share may miss its target
+HIGHEST_RATE = 0.98  # of a client whose rate is drawn
+
+OPTION_SCHEMA = {
+    "share": {
+        "type": "number",
+        "exclusiveMinimum": 0,
+        "exclusiveMaximum": 1,
+        "description": "target share of rounds offline; with `mean_off`, no client exceeds mean_off / (mean_off + 1)",
+    },
+    "concentration": {
+        "type": "number",
+        "minimum": 0.1,
+        "description": "sum of the two parameters of a Beta distribution of the clients' shares (default: all equal)",
+    },
+    "draws": {
+        "type": "integer",
+        "minimum": 1,
+        "maximum": 100000,
+        "description": "largest number of draws; if none comes within 0.005 of the share, the nearest is kept",
+    },
+}
+
+
+def matrix(
+    rounds: int,
+    clients: int,
+    rng: np.random.Generator,
+    *,
+    share: float,
+    mean_off: float | None = None,
+    concentration: float | None = None,
+    draws: int = 2000,
+) -> NDArray[np.bool_]:
+    """Draw who is online when, (rounds, clients). Without ``mean_off``, the rounds are independent of each other."""
+    nearest, least_error = np.zeros((rounds, clients), dtype=bool), np.inf
+    for _ in range(draws):
+        online = _draw(rounds, _rates(clients, share, concentration, rng), mean_off, rng)
+        error = abs(1 - online.mean() - share)
+        if error < least_error:
+            nearest, least_error = online, error
+        if error <= TOLERANCE:
+            break
+    log.info("offline: %.4f of all rounds, for a target of %g", 1 - nearest.mean(), share)
+    return nearest
+
+
+def _rates(clients: int, share: float, concentration: float | None, rng: np.random.Generator) -> NDArray[np.float64]:
+    """Return the share of rounds that each client should be offline, (clients,)."""
+    if concentration is None:
+        return np.full(clients, share)
+    drawn = rng.beta(concentration * share, concentration * (1 - share), clients)
+    drawn = np.maximum(drawn, np.finfo(float).tiny)  # under a tiny share, all draws can underflow to 0
+    rates: NDArray[np.float64] = np.minimum(drawn / drawn.mean() * share, HIGHEST_RATE)
+    return rates
+
+
+def _draw(
+    rounds: int, rates: NDArray[np.float64], mean_off: float | None, rng: np.random.Generator
+) -> NDArray[np.bool_]:
+    """Draw one trace. Outages keep their mean length even where a client then cannot reach its rate."""
+    uniform = rng.random((rounds, len(rates)))
+    online = uniform >= rates
+    if mean_off is not None:
+        stays = uniform >= rates / ((1 - rates) * mean_off)
+        returns = uniform < 1 / mean_off
+        for now in range(1, rounds):
+            online[now] = np.where(online[now - 1], stays[now], returns[now])
+    return online
