@@ -23,6 +23,7 @@ from outagefl.errors import ConfigError
 from outagefl.execution.cache.keys import short_hash
 from outagefl.execution.cache.plan import RESULTS as RESULTS  # noqa: PLC0414 (commands take it from here)
 from outagefl.execution.cache.plan import Plan, finished_runs, make_plan, with_described_inputs
+from outagefl.execution.cache.source_needs import absence_notes, is_absent
 from outagefl.execution.selection.narrow import selected_plan
 from outagefl.execution.selection.pieces import Claims
 from outagefl.execution.selection.rehearsal import rehearsal_of
@@ -250,10 +251,25 @@ class Project:
             wanted = {} if is_rehearsal else wanted_seeds(self.scale)
         claims = claims_by_study(self.resolved, self.shelf) if self.has_selection else {}
         plan = make_plan(self.resolved, self.catalog, wanted, self._unconcerned_studies(claims))
-        if self.has_selection:
-            finished = set() if is_rehearsal else finished_runs(plan.runs, RESULTS)
-            plan = selected_plan(plan, self.resolved, claims, finished)
-        return with_described_inputs(rehearsal_of(plan) if is_rehearsal else plan, self.resolved)
+        plan = self._selected(plan, claims)
+        plan = with_described_inputs(rehearsal_of(plan) if is_rehearsal else plan, self.resolved)
+        for source in filter(is_absent, plan.sources.values()):
+            raise ConfigError(f"config: describe: {source.name} has no download; expected --local {source.name}=PATH")
+        return plan
+
+    def _selected(self, whole: Plan, claims: Claims) -> Plan:
+        """Narrow a plan to the selection, and leave out the runs of absent sources with a note on what that costs."""
+        absent = [name for name, source in whole.sources.items() if is_absent(source)]
+        if not self.has_selection and not absent:
+            return whole
+        settings = self.resolved
+        finished = set() if settings.is_rehearsal else finished_runs(whole.runs, RESULTS)
+        without = settings.model_copy(update={"unavailable": [*settings.unavailable, *absent]})
+        plan = selected_plan(whole, without, claims, finished)
+        if absent:
+            asked = selected_plan(whole, settings.model_copy(update={"budget": None}), claims, finished)
+            plan.notes += absence_notes(asked)
+        return plan
 
     def _unconcerned_studies(self, claims: Claims) -> set[str]:
         """Return the studies that are not selected, and that have no trained runs for the report to keep."""

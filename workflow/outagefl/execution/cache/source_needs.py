@@ -1,13 +1,32 @@
 """Find out which unfinished runs need which sources, and which of these sources are not prepared yet."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 from typing import Self
 
+from outagefl.data.catalog import Source
+from outagefl.data.notes import format_count
 from outagefl.execution.cache.jobs import input_jobs, input_step, is_cached
 from outagefl.execution.cache.plan import Plan, is_finished, with_needs
+
+
+def is_absent(source: Source) -> bool:
+    """Return whether a source lacks the local path that it needs, and the catalog allows going on without it."""
+    return bool(source.entry.get("optional")) and not source.local
+
+
+def absence_notes(asked: Plan) -> Iterator[str]:
+    """Yield for each absent source of a plan which runs that costs, and how to get the source."""
+    for source in filter(is_absent, asked.sources.values()):
+        prepared = {path for path, planned in asked.inputs.items() if planned.source == source.name}
+        inputs = {path for path in asked.inputs if prepared.intersection(with_needs(asked, path))}
+        runs = sum(not inputs.isdisjoint(run.inputs.values()) for run in asked.runs.values())
+        yield (
+            f"the source {source.name} has no download and no local path, so its cells are left out "
+            f"({format_count(runs, 'run')}). {source.entry['local_only']}. Then pass --local {source.name}=PATH"
+        )
 
 
 @dataclass(frozen=True)
