@@ -18,11 +18,15 @@ from numpy.typing import NDArray
 from outagefl import components
 from outagefl.data import storage
 from outagefl.data.recipes import unread_folder
+from outagefl.data.trace_states import OFFLINE as OFFLINE  # noqa: PLC0414
+from outagefl.data.trace_states import ONLINE as ONLINE  # noqa: PLC0414
+from outagefl.data.trace_states import UNKNOWN as UNKNOWN  # noqa: PLC0414
+from outagefl.data.trace_states import States as States  # noqa: PLC0414
+from outagefl.data.trace_windows import cut_windows
 from outagefl.errors import DataError, InputError, faults_named
+from outagefl.study.spec import WINDOW, DeviceWindow
 
 log = logging.getLogger(__name__)
-
-UNKNOWN, OFFLINE, ONLINE = -1, 0, 1
 
 DAY = 86_400  # seconds
 MOST_SLOTS = 10_000_000  # ten years by the minute are 5,270,400
@@ -30,7 +34,6 @@ MOST_STATES = 1_000_000_000  # devices × slots, a byte each; FedScale by half-h
 REMARKS = ("notes", "warnings", "assumptions")
 
 Seconds = NDArray[np.float64]  # from the start of the trace
-States = NDArray[np.int8]
 
 
 @dataclass(frozen=True)
@@ -71,6 +74,8 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
 def read_checked(source: Path, settings: Mapping[str, Any]) -> Trace:
     """Read a trace with the reader that the settings name, ours or a plug-in's. Raises DataError if it is not valid."""
     read, options = components.load("trace", settings)
+    is_own_option = WINDOW in components.signatures("trace")[settings["kind"]]
+    window = None if is_own_option else options.pop(WINDOW, None)
     with faults_named(source):
         trace = read(source, **options)
     where = f"{source}: the reader {settings['kind']!r} returned"
@@ -90,7 +95,21 @@ def read_checked(source: Path, settings: Mapping[str, Any]) -> Trace:
         raise DataError(f"{where} slot_minutes {trace.slot_minutes!r}; expected a number above 0")
     counts = {what: int(count) for what, count in trace.counts.items()}
     stated = {**settings, **trace.options, **settings} if trace.options else {}
-    return replace(trace, state=state.astype(np.int8, copy=False), counts=counts, options=stated)
+    trace = replace(trace, state=state.astype(np.int8, copy=False), counts=counts, options=stated)
+    return trace if window is None else _in_windows(trace, DeviceWindow.model_validate(window))
+
+
+def _in_windows(trace: Trace, window: DeviceWindow) -> Trace:
+    state, note = cut_windows(trace.state, trace.slot_minutes, trace.start, window)
+    assumed = () if trace.start else (f"trace.{WINDOW}: the trace has no dates, so its start is taken for a midnight",)
+    return replace(
+        trace,
+        state=state,
+        slot_minutes=window.slot_minutes or trace.slot_minutes,
+        start="00:00",
+        notes=(*trace.notes, note),
+        assumptions=(*trace.assumptions, *assumed),
+    )
 
 
 def is_parquet_folder(path: Path) -> bool:

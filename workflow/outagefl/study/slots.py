@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from outagefl.study.lookup import get_dotted
-from outagefl.study.spec import SLOT_MINUTES, SLOTS
+from outagefl.study.spec import SLOT_MINUTES, SLOTS, WINDOW
 
 MINUTES_PER_DAY = 24 * 60
 
@@ -26,6 +26,7 @@ def trace_slot_minutes(spec: Mapping[str, Any]) -> float | None:
     """Return the length of the slots of a run's trace, or None if it follows none or does not state one."""
     trace = trace_of(spec)
     minutes = trace.get("slot_minutes", SLOT_MINUTES if trace.get("kind") == "flash_matrix" else None)
+    minutes = get_dotted(trace, f"{WINDOW}.slot_minutes") or minutes
     return minutes if _is_positive(minutes) else None
 
 
@@ -35,7 +36,10 @@ def with_slots(spec: Mapping[str, Any]) -> dict[str, Any]:
         return dict(spec)
     minutes, days = trace_slot_minutes(spec), trace_of(spec).get("days")
     slots = SLOTS
-    if minutes and days and _is_positive(days):
+    hours = get_dotted(trace_of(spec), f"{WINDOW}.hours")
+    if minutes and _is_positive(hours):
+        slots = round(min(60 * hours / minutes, sys.float_info.max))
+    elif minutes and days and _is_positive(days):
         # The quotient may overflow. It stays finite here, so that the limit on slots can refuse it.
         slots = math.ceil(min(float(days) * MINUTES_PER_DAY / minutes, sys.float_info.max))
     return {

@@ -30,6 +30,7 @@ TimeUnit = Literal["nanoseconds", "microseconds", "milliseconds", "seconds", "mi
 
 SLOT_MINUTES = 30  # the defaults for a server whose devices have speeds
 SLOTS = 336  # a week of such slots
+WINDOW = "device_window"  # the option of every trace that ``data.trace_windows`` applies
 
 # Without strict mode, pydantic would accept ``true`` and 2.0 as whole numbers.
 STRICT = ConfigDict(strict=True, allow_inf_nan=False)
@@ -285,6 +286,21 @@ class Channel(_Component, total=False):
     """mean number of consecutive chunks that are lost in a burst"""
 
 
+class DeviceWindow(StrictModel):
+    """The part of each device's log that is used. It begins at a midnight; devices without one are left out."""
+
+    hours: Positive
+    """length of the window"""
+    slot_minutes: Positive | None = None
+    """length of its slots, if longer than those read; a slot is online if at least half of it is"""
+    begins: Literal["first_midnight", "any_midnight"] = "first_midnight"
+    """whether only the first midnight of a device's log is tried, or each midnight until a window is eligible"""
+    min_online: Probability = 0
+    """minimum share of the window's slots in which the device is online"""
+    min_coverage: Probability = 0
+    """minimum share of the window in which the device's state is known"""
+
+
 @options
 class Trace(TableReader, total=False):
     """Recorded devices."""
@@ -297,6 +313,8 @@ class Trace(TableReader, total=False):
     """date and time of the first slot in quotes, such as '2020-01-29 00:00'"""
     idle: Literal["screen_off", "screen_locked"]
     """what counts as a phone not in use"""
+    needs_charging: bool
+    """whether a phone must be charging to count as online"""
     clock_tolerance_seconds: NotNegative
     """how far a timestamp may lie before an earlier entry of the file"""
     longest_gap_minutes: Positive
@@ -337,6 +355,10 @@ class Trace(TableReader, total=False):
     """the format of dates for strptime, such as '%d/%m/%Y'"""
     crop: bool
     """whether rows may reach outside the days that are read"""
+    unknown_outside_rows: bool
+    """whether a device's state is unknown at the times that none of its rows covers"""
+    device_window: DeviceWindow
+    """cuts a window of equal length out of each device's log"""
 
 
 @options

@@ -71,7 +71,7 @@ def _states(spans: Spans, first: Indices, after: Indices, shape: tuple[int, int]
             state *= value - spans.otherwise
             state += spans.otherwise
             continue
-        if value == OFFLINE == spans.otherwise and (both := np.count_nonzero(state[covered] == ONLINE)):
+        if value == OFFLINE and spans.otherwise != ONLINE and (both := np.count_nonzero(state[covered] == ONLINE)):
             table.warnings.append(
                 f"slots in which rows call a device both online and offline, taken as offline: {both}"
             )
@@ -127,7 +127,8 @@ def _rounding_warnings(spans: Spans, state: States, first: Indices, after: Indic
     if spans.otherwise == ONLINE:
         seconds += state.shape[1] * length - _seconds(spans, spans.start < spans.end, length)
     in_rows = seconds / slot
-    in_slots = int(np.count_nonzero(state == ONLINE if UNKNOWN in spans.state else state))  # OFFLINE is 0
+    has_unknown = spans.otherwise == UNKNOWN or UNKNOWN in spans.state
+    in_slots = int(np.count_nonzero(state == ONLINE if has_unknown else state))  # OFFLINE is 0
     matters = abs(in_rows - in_slots) > state.size / 100
     if not _differ(in_rows, in_slots) and not (matters and _differ(state.size - in_rows, state.size - in_slots)):
         return []

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from outagefl.data.notes import inferred_options
 from outagefl.data.tables.table import read_table
-from outagefl.data.trace import Trace
+from outagefl.data.trace import UNKNOWN, Trace
 from outagefl.data.trace_tables.columns import Columns, header_score, with_units
 from outagefl.data.trace_tables.headers import holds_values, require_row_per_session
 from outagefl.data.trace_tables.layouts import read_spans
@@ -50,6 +50,7 @@ def read(
     sheet: str | int | None = None,
     rows: str | None = None,
     empty_cells: str | None = None,
+    unknown_outside_rows: bool = False,
 ) -> Trace:
     """Read ``source`` into the slots of so many ``days``, or of as many as it needs; devices are sorted by name.
 
@@ -93,6 +94,8 @@ def read(
         raise DataError(f"{source}: holds no device or no slot: no row follows {','.join(table.names)[:200]!r}")
     columns = Columns(table, options)
     spans = read_spans(columns)
+    if unknown_outside_rows:
+        spans = replace(spans, otherwise=UNKNOWN)
     trace = in_slots(spans, table, options)
     stated = columns.as_options(spans.times.unit) | inferred_options(table.notes)
     return replace(trace, assumptions=tuple(columns.assumptions), options=stated)

@@ -17,7 +17,7 @@ authors' simulator. Lines without use or meaning are counted: nothing is dropped
 import json
 import re
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from pathlib import Path
 
@@ -53,13 +53,20 @@ Event = tuple[float, str]  # seconds from the start of the trace, state in lower
 
 
 def read(
-    source: Path, *, slot_minutes: float, idle: str, start: str, days: float, clock_tolerance_seconds: float
+    source: Path,
+    *,
+    slot_minutes: float,
+    idle: str,
+    start: str,
+    days: float,
+    clock_tolerance_seconds: float,
+    needs_charging: bool = True,
 ) -> Trace:
     """Read the events in ``source`` into slots from ``start`` (ISO date and time) on, for so many ``days``.
 
     ``idle``: what counts as idle, ``screen_off`` or ``screen_locked``. A line that is earlier than one before it by at
     most ``clock_tolerance_seconds`` is put in its place; DataError names file, device and both lines where one is
-    earlier still.
+    earlier still. Without ``needs_charging``, a phone is online while it is idle and on Wi-Fi.
     """
     at, begin = whole_slots(slot_minutes, days), datetime.fromisoformat(start)
     devices, counts = json.loads(source.read_bytes()), Counter(dict.fromkeys(COUNTED, 0))
@@ -67,9 +74,10 @@ def read(
     state = np.empty((len(at), len(devices)), dtype=np.int8)
     lines = Account("line", 0)
     late = 0
+    conditions = [IDLE[idle], WIFI, CHARGING] if needs_charging else [IDLE[idle], WIFI]
     for column, (device, record) in enumerate(devices.items()):
         events = _events(record["messages"], f"{source}: device {device}", begin, clock_tolerance_seconds, counts)
-        state[:, column] = _states(events, IDLE[idle], at)
+        state[:, column] = _states(events, conditions, at)
         lines.total += sum(bool(line.strip()) for line in record["messages"].split("\n"))
         within = sum(time < days * DAY for time, _ in events)
         lines.use("events", within)
@@ -118,13 +126,13 @@ def _seconds(stamp: str, begin: datetime) -> float | None:
         return None
 
 
-def _states(events: list[Event], idle: Mapping[str, int], at: Seconds) -> States:
+def _states(events: list[Event], conditions: Sequence[Mapping[str, int]], at: Seconds) -> States:
     """Return one device's states ``at`` the slots' first instants.
 
-    Online where all three signals are; offline where one is known to be offline, whatever the others; else unknown.
+    Online where all signals are; offline where one is known to be offline, whatever the others; else unknown.
     """
     signals = []
-    for meanings in (idle, CHARGING, WIFI):
+    for meanings in conditions:
         changes = [(time, meanings[name]) for time, name in events if name in meanings]
         times, states = np.array(changes).reshape(-1, 2).T
         signals.append(latest_states(times, states.astype(np.int8), at))

@@ -16,6 +16,7 @@ from outagefl.data.trace import DAY, ONLINE, Trace, is_parquet_folder, read_chec
 from outagefl.data.traces import extrasensory, flash_matrix
 from outagefl.errors import ConfigError, DataError, faults_named
 from outagefl.study.resolve import component
+from outagefl.study.spec import WINDOW
 from outagefl.study.validation.checks import check
 
 SKIPPED_DAYS = {"flash_matrix": 1, "flash_events": 1}  # most states of FLASH's first day are unknown
@@ -67,6 +68,9 @@ def read_trace(file: Path, options: Mapping[str, Any]) -> tuple[dict[str, Any], 
         settings = component({**options, "kind": kind}, "trace", {}, str(file))
         check(settings, "Trace", f"{file}: trace")
     is_whole = kind == "custom" and "days" not in options
+    if is_whole and WINDOW in options:  # the windows do not tell how long the whole table is
+        whole, _ = read_trace(file, {key: value for key, value in options.items() if key != WINDOW})
+        return read_trace(file, {**options, **whole})
     trace = read_checked(file, settings | {"days": None} if is_whole else settings)
     if is_whole:
         settings |= {"days": math.ceil(len(trace.state) * trace.slot_minutes * 60 / DAY - 1e-9)}
@@ -90,7 +94,7 @@ def read_replayed_trace(
     flags = {key: value for key, value in {"kind": kind, "slot_minutes": slot_minutes}.items() if value is not None}
     settings, trace = read_trace(file, {**(options or {}), **flags})
     day = max(1, round(DAY / 60 / trace.slot_minutes))
-    start = SKIPPED_DAYS.get(settings["kind"], 0) * day
+    start = 0 if WINDOW in settings else SKIPPED_DAYS.get(settings["kind"], 0) * day
     online = trace.state[start:] == ONLINE
     if not online.any():
         message = f"{file}: no device is online at the start of any slot of {trace.slot_minutes:g} minutes"
@@ -104,7 +108,7 @@ def read_replayed_trace(
 
 def _detect_kind(file: Path, options: Mapping[str, Any]) -> str:
     kind = "custom" if file.is_dir() else _published_format(file)
-    return "custom" if options.keys() - components.signatures("trace")[kind].keys() - {"slot_minutes"} else kind
+    return "custom" if options.keys() - components.options_of("trace", kind).keys() - {"slot_minutes"} else kind
 
 
 def _published_format(file: Path) -> str:
