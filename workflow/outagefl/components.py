@@ -57,7 +57,12 @@ FAMILIES: dict[str, tuple[str, str | None, int]] = {
 FALLBACKS = {"dataset": "data/torchvision_sets"}
 # Options that every kind of a family accepts. The caller applies them, unless the component's signature has them.
 # Only a cohort's are required.
-COMMON_OPTIONS = {"dataset": ("image_size",), "partition": ("by", "quantiles"), "cohort": ("size",)}
+COMMON_OPTIONS = {
+    "dataset": ("image_size",),
+    "partition": ("by", "quantiles"),
+    "cohort": ("size",),
+    "gossip rule": ("ipw", "catch_up"),
+}
 # A server rule may define this function beside its ``step`` or in place of it. Its options are those of both.
 LOCAL_TRAINING = "local_training"
 OF_CLAIMS = ("measure", "statistic")  # plug-ins add to these in analysis/*_measures.py and analysis/*_contrasts.py
@@ -143,6 +148,13 @@ def options_of(family: str, kind: str) -> dict[str, bool]:
     """Return a component's own options and then those of its whole family, each with whether it is required."""
     own = signatures(family)[kind]
     return own | {option: family == "cohort" for option in COMMON_OPTIONS.get(family, ()) if option not in own}
+
+
+def common_settings(family: str, settings: Mapping[str, Any]) -> dict[str, Any]:
+    """Return those of a component's settings that the caller applies; see ``COMMON_OPTIONS``."""
+    given = [option for option in COMMON_OPTIONS.get(family, ()) if option in settings]
+    own = signatures(family).get(settings["kind"], {}) if given else {}
+    return {option: settings[option] for option in given if option not in own}
 
 
 def _old_style_signatures(family: str) -> dict[str, dict[str, bool]]:

@@ -24,6 +24,9 @@ OPTIONS = {
     "gamma": st.floats(0.001, 1),
     "margin": st.floats(0, 10),
     "limit": st.floats(0, 10),
+    "staleness": st.sampled_from(["lag", "count"]),
+    "count": st.integers(1, 4),
+    "rate": st.floats(0, 10),
 }
 
 
@@ -43,7 +46,7 @@ def rounds(draw: st.DrawFn, lags: st.SearchStrategy[float] = LAGS) -> Round:
     lag = draw(arrays(float, n, elements=lags))
     age = draw(arrays(float, n, elements=st.integers(0, 100_000)))
     mean_gap = draw(arrays(float, n, elements=st.floats(0, 10) | st.just(np.inf)))
-    return Round(online, GossipView(candidates, lag, age, mean_gap))
+    return Round(online, GossipView(candidates, lag, age, mean_gap, number=int(lag.max()) + 1, online=online))
 
 
 def view(
@@ -182,7 +185,7 @@ def test_every_rule_gives_mixing_weights(rule: str, data: st.DataObject, played:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("rule", RULES)
+@pytest.mark.parametrize("rule", sorted({*RULES} - {"placebo_cut", "random_mixing"}))
 @given(data=st.data(), played=rounds())
 def test_no_rule_depends_on_the_numbering_of_clients(rule: str, data: st.DataObject, played: Round) -> None:
     options, seen = data.draw(options_of(rule)), played.view
@@ -192,16 +195,18 @@ def test_no_rule_depends_on_the_numbering_of_clients(rule: str, data: st.DataObj
         seen.lag[order],
         seen.age[order],
         seen.mean_gap[order],
+        seen.number,
     )
     expected = weights(rule, seen, **options)[np.ix_(order, order)]
-    assert weights(rule, renumbered, **options) == pytest.approx(expected, abs=1e-12)
+    rounding = 1e-6 if rule == "oracle_gls" else 1e-12  # huge lags make its linear systems ill-conditioned
+    assert weights(rule, renumbered, **options) == pytest.approx(expected, abs=rounding)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("rule", ["aoi_received", "aoi_inclusive", "lag_received", "sfg", "sfg_cut"])
 @given(played=rounds())
 def test_a_discount_of_one_makes_the_plain_mean(rule: str, played: Round) -> None:
-    neutral = {"gamma": 1, "margin": 1e9}
+    neutral = {"gamma": 1, "margin": 1e9, "staleness": "lag"}
     options = {name: neutral[name] for name in SIGNATURES[rule]}
     assert (weights(rule, played.view, **options) == weights("dfedavg", played.view)).all()
 

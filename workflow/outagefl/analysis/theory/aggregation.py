@@ -8,15 +8,15 @@ mean 0 and variance ``dispersion`` (σ²) per coordinate. Candidate 0 is the rec
 rule of *the class* has weights that are non-negative, sum to 1 and are largest for the receiver: w_0 ≥ w_j.
 """
 
+import math
 from collections.abc import Callable, Mapping
-from functools import partial
 from typing import Any
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
-from outagefl import components
 from outagefl.analysis.theory.result import Array
+from outagefl.simulation.rules.gossip_rule import load_rule
 from outagefl.simulation.rules.gossip_view import GossipView, normalise
 
 
@@ -60,17 +60,16 @@ Rule = Callable[[GossipView], NDArray[np.float64]]
 
 def gossip_rules(methods: Mapping[str, Mapping[str, Any]]) -> dict[str, Rule]:
     """The rules of these methods, ready to be used: name → scores of a view; ``methods``: name → rule and options."""
-    loaded = {name: components.load("gossip rule", rule) for name, rule in methods.items()}
-    return {name: partial(scores, **options) for name, (scores, options) in loaded.items()}
+    return {name: load_rule(rule) for name, rule in methods.items()}
 
 
 def receiver_weights(rule: Rule, lags: ArrayLike) -> Array:
     """The weights (n + 1,) that a receiver, candidate 0, gives itself and its n neighbours of these lags (n + 1,).
 
     All are online and connected to each other. An age is as long as the lag: each has missed its lag's rounds, in a
-    row, and has mixed with nobody since; nor has anyone met others before.
+    row, and has mixed with nobody since; nor has anyone met others before. The longest outage began in round 0.
     """
     stale, n = np.asarray(lags, dtype=float), np.size(lags)
     everyone = np.ones((n, n), dtype=bool)
-    view = GossipView(everyone, lag=stale, age=stale, mean_gap=np.full(n, np.inf))
+    view = GossipView(everyone, lag=stale, age=stale, mean_gap=np.full(n, np.inf), number=math.ceil(stale.max()))
     return np.asarray(normalise(rule(view), everyone)[0])

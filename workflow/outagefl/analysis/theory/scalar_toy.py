@@ -30,8 +30,8 @@ from outagefl.study.spec import Count
 class OneStep:
     """Training of the toy: a model goes up by 1."""
 
-    def train(self, rows: list[torch.Tensor], *_: object) -> None:
-        """Add 1 to each of ``rows`` in place."""
+    def train(self, rows: list[torch.Tensor], *_: object, **_longer: object) -> None:
+        """Add 1 to each of ``rows`` in place. Catch-up steps add nothing, since they do not reduce a lag."""
         for row in rows:
             row.add_(1)
 

@@ -1,4 +1,4 @@
-"""Synchronous gossip under outages (SFG article): in every round the online clients mix their models and train.
+"""Synchronous gossip under outages (SFG paper): in every round the online clients mix their models and train.
 
 A round has five steps:
 
@@ -6,7 +6,7 @@ A round has five steps:
 2. The rule scores the candidates, given their lags and ages before the round. Each client's scores, divided by their
    sum, are a row of the mixing weights W.
 3. All online clients mix at once: x_i ← Σ_j w_ij x_j.
-4. All online clients train on their own samples.
+4. All online clients train on their own samples. With the rule's option ``catch_up``, returning clients train longer.
 5. Lags and ages are updated. An online client's lag becomes the mean of its candidates' lags under the same weights,
    and training does not reset it. An offline client's lag grows by 1. A client's age becomes 0 if it trained, and
    otherwise grows by 1.
@@ -24,7 +24,7 @@ round 1.
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
 
@@ -34,12 +34,12 @@ from numpy.typing import NDArray
 from torch import Tensor
 from torch.nn.functional import embedding_bag
 
-from outagefl import components
 from outagefl.conversion import accepts_mappings
 from outagefl.errors import InputError
 from outagefl.simulation.engines import common
 from outagefl.simulation.objective import Objective
 from outagefl.simulation.objectives.classification import BY_ACCURACY
+from outagefl.simulation.rules.gossip_rule import GossipRule, load_rule
 from outagefl.simulation.rules.gossip_view import GossipView, normalise
 from outagefl.simulation.training.devices import moved
 from outagefl.simulation.training.local_trainer import LocalTrainer
@@ -47,7 +47,7 @@ from outagefl.simulation.training.threads import for_each, thread_count
 from outagefl.study.spec import GossipRun
 
 # The metrics that are recorded for every client. docs/contributing/architecture.md says how to add one.
-METRICS = ("accuracy", "loss", "online", "lag", "age", "self_weight", "neighbours", "diverged")
+METRICS = ("accuracy", "loss", "online", "lag", "age", "self_weight", "neighbours", "diverged", "steps")
 
 COLUMNS = {"cpu": 1 << 11, "cuda": 1 << 16}  # columns mixed at a time, so that they stay in a CPU's cache
 SMALL = 1 << 23  # a matrix of models with at most this many numbers is mixed in one piece, which saves copies
@@ -75,7 +75,8 @@ def run(
     - ``lag``: its lag after the round;
     - ``age``: the number of rounds since it last trained, before the round;
     - ``self_weight`` and ``neighbours``: the weight of its own model and the number of clients that it mixes with, if
-      it is online.
+      it is online;
+    - ``steps``: its number of local steps, if the rule has the option ``catch_up``.
 
     Args:
         spec: The run's settings.
@@ -97,13 +98,15 @@ def run(
             "partition: gives the clients no test samples, but the gossip engine tests each client on its own "
             "samples; expected by_user, or a partition with the option test_images, such as dirichlet"
         )
-    scores, options = components.load("gossip rule", spec.rule)
+    rule = load_rule(spec.rule)
     neighbours = adjacency(topology, clients)
     state = checkpoint.resume(GossipState) or start(trainer.network.state, clients, rounds, common.objective(trainer))
-    rule = partial(scores, **options)
+    if rule.catch_up is not None and not state.round:
+        common.metric_names(METRICS, common.objective(trainer))  # raises if the objective also has a metric "steps"
+        state.metrics["steps"] = np.full((rounds, clients), np.nan)
     while state.round < rounds:
         online = availability[state.round]
-        advance(state, rule, trainer, neighbours, online, spec.order, spec.returning)
+        advance(state, rule, trainer, neighbours, online, spec.order, spec.returning, spec.seed)
         if common.due(state.round, rounds, every=spec.evaluation.every):
             evaluate(state, trainer)
             report(state.round, common.mean_score(state.results[0]))
@@ -132,6 +135,7 @@ class GossipState:
         metrics: The values of each metric, (T, N), with NaN where nothing was measured.
         round: The number of completed rounds.
         diverged: Whether training has diverged. Models then stay as they are, but lags and ages are still updated.
+        memory: What the rule keeps between rounds.
     """
 
     models: Tensor
@@ -146,6 +150,11 @@ class GossipState:
     metrics: dict[str, NDArray[np.float64]]
     round: int = 0
     diverged: bool = False
+    memory: dict[str, NDArray[Any]] = field(default_factory=dict)
+
+    def __setstate__(self, saved: dict[str, Any]) -> None:
+        """Restore a checkpoint's state. Those of earlier releases have no memory."""
+        vars(self).update({"memory": {}} | saved)
 
     def record(self, **values: NDArray[Any]) -> None:
         """Record metrics of the last round, each with one value per client. ``METRICS`` lists the valid names."""
@@ -162,6 +171,7 @@ def adjacency(edges: NDArray[np.int64], clients: int) -> NDArray[np.bool_]:
 
 def start(row: Tensor, clients: int, rounds: int, objective: Objective = BY_ACCURACY) -> GossipState:
     """Return the state before round 1: every client is online and holds the model ``row`` (d,), with lag and age 0."""
+    of_every_run = [name for name in METRICS if name != "steps"]
     return GossipState(
         models=row.repeat(clients, 1),
         lag=np.zeros(clients),
@@ -172,7 +182,7 @@ def start(row: Tensor, clients: int, rounds: int, objective: Objective = BY_ACCU
         results=np.full((len(objective.names), clients), np.nan),
         changed=np.ones(clients, dtype=bool),
         rounds_trained=np.zeros(clients, dtype=np.int64),
-        metrics={name: np.full((rounds, clients), np.nan) for name in common.metric_names(METRICS, objective)},
+        metrics={name: np.full((rounds, clients), np.nan) for name in common.metric_names(of_every_run, objective)},
     )
 
 
@@ -184,30 +194,42 @@ def advance(
     online: NDArray[np.bool_],
     order: str,
     returning: str,
+    seed: int = 0,
 ) -> None:
     """Simulate the next round.
 
     Args:
         state: The run's state, which is updated in place.
-        rule: Scores the candidates.
+        rule: Scores the candidates. ``load_rule`` makes one from its settings.
         trainer: Trains the clients.
         neighbours: The graph's adjacency matrix, (N, N).
         online: Whether each client is online in this round, (N,).
         order: Whether clients first mix or first train; see the module's docstring.
         returning: What a client does in its first round after an outage; see the module's docstring.
+        seed: Seeds the rule's generator.
     """
     state.round += 1
+    catch_up = rule.catch_up if isinstance(rule, GossipRule) else None
     trains, mixes = roles(online, state.online, returning)
     if order == "train_then_mix":
-        train(state, trainer, trains)
-    view = GossipView(candidates(neighbours, mixes), state.lag, state.age, mean_gap(state))
-    for array in (view.candidates, view.lag, view.age):  # the rule must not change what is used again below
+        train(state, trainer, trains, catch_up)
+    view = GossipView(
+        candidates(neighbours, mixes),
+        state.lag,
+        state.age,
+        mean_gap(state),
+        number=state.round - 1,
+        seed=seed,
+        memory=state.memory,
+        online=online.copy(),
+    )
+    for array in (view.candidates, view.lag, view.age, view.online):  # the rule must not change what is used again
         array.flags.writeable = False
     weights = normalise(rule(view), view.candidates)
     if not state.diverged:
         mix(state.models, weights, mixes)
     if order == "mix_then_train":
-        train(state, trainer, trains)
+        train(state, trainer, trains, catch_up)
 
     lag = np.where(online, weights @ state.lag, state.lag + 1)
     others = view.candidates.sum(axis=1) - 1
@@ -249,13 +271,24 @@ def mean_gap(state: GossipState) -> NDArray[np.float64]:
     return mean
 
 
-def train(state: GossipState, trainer: LocalTrainer, trains: NDArray[np.bool_]) -> None:
-    """Train the clients that the mask ``trains`` (N,) marks, in place. Do nothing once training has diverged."""
+def train(state: GossipState, trainer: LocalTrainer, trains: NDArray[np.bool_], catch_up: int | None = None) -> None:
+    """Train the clients that the mask ``trains`` (N,) marks, in place. Nobody trains once training has diverged.
+
+    Each client also makes up the training of at most ``catch_up`` rounds that it has just missed.
+    """
+    clients = np.flatnonzero(trains)
+    train_clients = trainer.train
+    if catch_up is not None:
+        extra_rounds = np.minimum(state.age, catch_up).astype(np.int64)
+        train_clients = partial(trainer.train, extra_rounds=extra_rounds[trains])
+        if "steps" in state.metrics:
+            steps = np.zeros(len(trains))
+            steps[clients] = [trainer.steps(client) for client in clients]
+            state.record(steps=steps * (1 + extra_rounds))
     if state.diverged:
         return
-    clients = np.flatnonzero(trains)
     with common.divergence_noted(state):
-        trainer.train([state.models[i] for i in clients], clients, state.round, state.rounds_trained[trains])
+        train_clients([state.models[i] for i in clients], clients, state.round, state.rounds_trained[trains])
 
 
 def mix(models: Tensor, weights: NDArray[np.float64], mixes: NDArray[np.bool_]) -> None:

@@ -10,12 +10,15 @@ A rule scores every candidate of every receiver. Rows are receivers, columns are
 array([0.111, 0.444, 0.444])
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
 from outagefl.errors import RuleError
+from outagefl.randomness import generator
 from outagefl.simulation.rules.checks import require_array
 
 Floats = NDArray[np.float64]
@@ -36,12 +39,30 @@ class GossipView:
             previous round.
         mean_gap: For each client, the mean ``gap`` in lag of its candidates in earlier rounds, (N,). One freshest
             candidate per round is not counted. It is infinite until the client has mixed with a neighbour.
+        number: The round t, counted from 0.
+        seed: The run's seed.
+        memory: The NumPy arrays that the rule keeps between rounds, by name. It starts empty, and checkpoints save it.
+        online: Whether each client is online, (N,). If it is not given, all are.
     """
 
     candidates: NDArray[np.bool_]
     lag: Floats
     age: Floats
     mean_gap: Floats
+    number: int = 0
+    seed: int = 0
+    memory: dict[str, NDArray[Any]] = field(default_factory=dict)
+    online: NDArray[np.bool_] = field(default_factory=lambda: np.ones(1, dtype=bool))
+
+    @cached_property
+    def rng(self) -> np.random.Generator:
+        """The rule's own generator, which depends only on the seed and the round."""
+        return generator(self.seed, "gossip rule", self.number)
+
+    @property
+    def neighbours(self) -> NDArray[np.bool_]:
+        """The candidates without the receiver itself, (N, N)."""
+        return self.candidates & ~np.eye(len(self.candidates), dtype=bool)
 
     def gap(self, staleness: Floats) -> Floats:
         """Return how far each candidate is behind the receiver's freshest candidate, (N, N).
@@ -65,18 +86,28 @@ class GossipView:
         return self.candidates & (self.gap(self.lag) <= limit)
 
 
-# The schema of the option ``gamma``, for the rules that use ``discount``.
+# The schema of the option ``gamma``, for the rules that use ``discount``. 0 is listed apart because tuning searches
+# the first range, whose limits enter the cache keys of tuned runs.
 GAMMA = {
-    "type": "number",
-    "exclusiveMinimum": 0,
-    "maximum": 1,
+    "anyOf": [{"type": "number", "exclusiveMinimum": 0, "maximum": 1}, {"type": "number", "const": 0}],
     "description": "factor on a model's weight for each round of lag or age",
 }
+# The schema of the option ``margin``, for the rules that cut.
+MARGIN = {"type": "number", "minimum": 0, "description": "rounds that a candidate may lag behind the freshest"}
 
 
 def discount(gamma: float, staleness: Floats) -> Floats:
-    """Return the scores γ^staleness."""
+    """Return the scores γ^staleness, where 0⁰ = 1."""
+    if np.all(gamma == 0):  # a rounding error must not break a tie
+        return np.where(staleness <= ROUNDING, 1.0, 0.0)
     return np.power(gamma, staleness)
+
+
+def random_candidates(view: GossipView, count: int | NDArray[np.int64]) -> NDArray[np.bool_]:
+    """Return a mask (N, N) of ``count`` random candidates for each receiver, or of all if it has fewer."""
+    draws = np.where(view.candidates, view.rng.random(view.candidates.shape), np.inf)
+    ranks = draws.argsort(axis=1).argsort(axis=1)
+    return view.candidates & (ranks < np.reshape(count, (-1, 1)))
 
 
 def normalise(scores: Floats, candidates: NDArray[np.bool_]) -> Floats:

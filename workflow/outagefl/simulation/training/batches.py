@@ -116,11 +116,22 @@ class Feed:
             return Portion(self._draw_batches(client, round_number, rounds_done, steps), None)
         # All of them, since the moves depend on their number.
         batches = self._draw_batches(client, round_number, rounds_done, None)
-        sizes = [len(batch) for batch in batches]
-        groups = sizes if self._options.augmentation == "batch" else [1] * sum(sizes)
-        rng = generator(self._seed, "augmentation", client, round_number)
-        moves = draw_moves(groups, rng, flip=self._options.flip)
-        return Portion(batches[:steps], np.split(moves, np.cumsum(sizes)[:-1], axis=1)[:steps])
+        moves = self._draw_moves(batches, generator(self._seed, "augmentation", client, round_number))
+        return Portion(batches[:steps], moves[:steps])
+
+    def lengthened(self, portion: Portion, client: int, round_number: int, rounds: int) -> Portion:
+        """Append to a client's ``portion`` as many batches as it takes in this number of ``rounds``.
+
+        They have their own generator, so the usual batches of this and all later rounds stay those of other methods.
+        """
+        images, steps, size = self._parts[client], rounds * self.steps(client), self._options.batch_size
+        rng = generator(self._seed, "extra batches", client, round_number)
+        if self._options.order == "fresh":
+            extra = list(fresh(images, steps, size, rng))
+        else:
+            extra = list(persistent(images, steps, size, 0, lambda _: rng, keep_rest=self._keep_rest))
+        moves = None if portion.moves is None else [*portion.moves, *self._draw_moves(extra, rng)]
+        return Portion([*portion.batches, *extra], moves)
 
     def loaded(self, batches: Batches, moves: Sequence[NDArray[np.int64]] | None) -> tuple[Tensor, Tensor]:
         """Load batches, augment them by their ``moves``, and return the concatenated samples and targets."""
@@ -130,6 +141,14 @@ class Feed:
             return self._load.plain(self._x, chosen), labels
         all_moves = np.concatenate(moves, axis=1)
         return self._load.augmented(self._x, chosen, self._options.augmentation, all_moves), labels
+
+    def _draw_moves(self, batches: Batches, rng: np.random.Generator) -> list[NDArray[np.int64]]:
+        sizes = [len(batch) for batch in batches]
+        groups = sizes if self._options.augmentation == "batch" else [1] * sum(sizes)
+        moves = draw_moves(groups, rng, flip=self._options.flip)
+        if self._options.augmentation == "flip":
+            moves[:2] = PADDING  # the central crop is the whole image
+        return np.split(moves, np.cumsum(sizes)[:-1], axis=1)
 
     def _draw_batches(self, client: int, round_number: int, rounds_done: int, limit: int | None) -> Batches:
         images, whole_round, size = self._parts[client], self.steps(client), self._options.batch_size
@@ -219,7 +238,11 @@ def crop_and_flip(images: Tensor, top: NDArray[np.int64], left: NDArray[np.int64
     padded = pad(images, (0, 0, PADDING, PADDING, PADDING, PADDING))
     windows = padded.unfold(1, height, 1).unfold(2, width, 1).permute(0, 1, 2, 4, 5, 3)
     cropped = windows[tuple(moved(place, images.device) for place in (np.arange(len(images)), top, left))]
-    return torch.where(moved(flip, images.device)[:, None, None, None], cropped.flip(2), cropped)
+    return _flipped(cropped, flip)
+
+
+def _flipped(images: Tensor, flip: NDArray[np.bool_]) -> Tensor:
+    return torch.where(moved(flip, images.device)[:, None, None, None], images.flip(2), images)
 
 
 class ImageLoader:
@@ -253,11 +276,14 @@ class ImageLoader:
         """Return the images with the indices ``chosen`` (B,), cropped and flipped by ``moves`` (see ``draw_moves``).
 
         With the ``augmentation`` ``image``, images are cropped before normalisation, so the padding is black (our
-        choice). With ``batch`` they are cropped afterwards, as in FedSWE's released code.
+        choice). With ``batch`` they are cropped afterwards, as in FedSWE's released code. With ``flip`` they are
+        not cropped.
         """
         top, left, flip = moves
         pixels = self._take(x, chosen)
-        if augmentation == "image":
+        if augmentation == "flip":
+            images = self._normalise(_flipped(pixels, flip == 1))
+        elif augmentation == "image":
             images = self._normalise(crop_and_flip(pixels, top, left, flip == 1))
         else:
             images = crop_and_flip(self._normalise(pixels), top, left, flip == 1)

@@ -154,6 +154,7 @@ class LocalTrainer:
         states: Sequence[Tensor] | None = None,
         terms: Sequence[Term | None] | None = None,
         steps: NDArray[np.int64] | None = None,
+        extra_rounds: NDArray[np.int64] | None = None,
     ) -> NDArray[np.float64]:
         """Train k clients for one round each, changing their models in place.
 
@@ -166,6 +167,7 @@ class LocalTrainer:
                 optimiser starts afresh.
             terms: What the method adds to each client's gradients.
             steps: How many of its round's batches each client trains on, (k,). By default it takes all.
+            extra_rounds: How many more rounds' worth of batches each client then trains on, (k,).
 
         Returns:
             The sum of the step sizes of each client, (k,).
@@ -179,10 +181,13 @@ class LocalTrainer:
             states = self._new_states(len(clients))
         work = []  # all batches are drawn first, so that drawing does not evict training data from the CPU's caches
         limits = [None] * len(clients) if steps is None else steps.tolist()
-        numbers = (each.tolist() for each in (clients, round_numbers, rounds_done))
+        extras = np.zeros_like(clients) if extra_rounds is None else extra_rounds
+        numbers = (each.tolist() for each in (clients, round_numbers, rounds_done, extras))
         columns = zip(rows, states, terms or [None] * len(clients), limits, *numbers, strict=True)
-        for row, state, term, limit, client, number, done in columns:
+        for row, state, term, limit, client, number, done, extra in columns:
             portion = self._feed.portion(client, number, done, limit)
+            if extra:
+                portion = self._feed.lengthened(portion, client, number, extra)
             sizes, rate = portion.sizes, step_size(self.options, number)
             draws = partial(self._dropout.draws, client, number, sum(sizes))
             masks = partial(self._dropout.masks_by_step, client, number, sizes)

@@ -14,7 +14,7 @@ from outagefl import components
 from outagefl.plugins import parse_module
 from outagefl.study.formats.value_types import ANYTHING, ValueType, Variant, from_json_schema, list_of, value_type
 from outagefl.study.spec import RUNS
-from outagefl.study.validation.declarations import declared_constant
+from outagefl.study.validation.declarations import declared_options
 from outagefl.study.yaml_text import scalar
 
 Schema = Mapping[str, Any]  # the JSON Schema of one option
@@ -64,7 +64,7 @@ def coerce_options(family: str, settings: Mapping[str, Any]) -> dict[str, Any]:
     if family == "theory check":
         declared = _annotated_options(family, kind)
     else:
-        schemas: Mapping[str, Schema] = declared_constant(family, kind, "OPTION_SCHEMA", {})
+        schemas: Mapping[str, Schema] = declared_options(family, kind)
         declared = {option: from_json_schema(schema) for option, schema in schemas.items()}
     return {key: _convert(value, declared[key], key) if key in declared else value for key, value in settings.items()}
 

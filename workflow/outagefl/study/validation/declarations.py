@@ -34,6 +34,27 @@ FORMS: dict[str, tuple[Any, str]] = {  # constant → its type and an example
     "UNTRACKED": (tuple[str, ...], '("cache_dir",)'),
     "METRICS": (tuple[str, ...], '("accuracy", "loss")'),
 }
+# The ``components.COMMON_OPTIONS`` of gossip rules. They are not in ``study.spec``, because a rule's own option of the
+# same name may have any type.
+GOSSIP_ADDITIONS = {
+    "ipw": {
+        "anyOf": [{"type": "boolean"}, {"type": "string", "const": "delayed"}],
+        "description": "divides a neighbour's score by how often its link was live; `delayed` leaves out this round",
+    },
+    "catch_up": {
+        "type": "integer",
+        "minimum": 0,
+        "description": "largest number of missed rounds whose training a returning client makes up",
+    },
+}
+
+
+def declared_options(family: str, kind: str) -> dict[str, Any]:
+    """Return a component's ``OPTION_SCHEMA``, and for a gossip rule also the schemas of the additions to it."""
+    own: dict[str, Any] = declared_constant(family, kind, "OPTION_SCHEMA", {})
+    if family != "gossip rule":
+        return own
+    return own | components.common_settings(family, {"kind": kind, **GOSSIP_ADDITIONS})
 
 
 def declared_constant(family: str, kind: str, name: str, default: Any) -> Any:

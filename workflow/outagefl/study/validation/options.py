@@ -15,7 +15,7 @@ from outagefl.study.formats.descriptions import describe_values
 from outagefl.study.formats.study import COMPONENT
 from outagefl.study.formats.value_types import from_json_schema
 from outagefl.study.validation import messages
-from outagefl.study.validation.declarations import declared_constant
+from outagefl.study.validation.declarations import declared_options
 
 # Stricter than JSON Schema, which takes 2.0 for an integer and does not exclude infinity.
 NUMBERS = {
@@ -46,7 +46,7 @@ _validated: dict[str, bool] = {}  # by schema and value, since most settings of 
 def option_schemas(family: str, kind: str) -> dict[str, Any]:
     """Return the JSON Schema of each option that a component declares, with the allowed values in its description."""
     described = {}
-    for option, field in declared_constant(family, kind, "OPTION_SCHEMA", {}).items():
+    for option, field in declared_options(family, kind).items():
         phrases = (describe_values(field).replace(COMPONENT, ""), field.get("description"))
         described[option] = {**field, "description": ": ".join(filter(None, phrases))}
     return described
@@ -61,7 +61,7 @@ def option_mistakes(family: str, settings: Mapping[str, Any], where: str) -> Ite
         where: Its place in the configuration, with which each message begins.
     """
     kind = settings["kind"]
-    for option, field in declared_constant(family, kind, "OPTION_SCHEMA", {}).items():
+    for option, field in declared_options(family, kind).items():
         if option in settings and not _is_valid(field, settings[option]):
             described = option_schemas(family, kind)[option]  # only now, since every run of a plan is checked
             error = next(_Validator(described).iter_errors(settings[option]))

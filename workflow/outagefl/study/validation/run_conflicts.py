@@ -20,6 +20,8 @@ def find_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         yield "training.momentum", "0, since adam takes no momentum"
     if training["nesterov"] and not training["momentum"]:
         yield "training.momentum", "a number above 0, with nesterov"
+    if training["augmentation"] == "flip" and not training["flip"]:
+        yield "training.flip", "true, since the augmentation flip does nothing else"
     yield from unmet_needs(spec)
     yield from _local_training_conflicts(spec)
     options = components.signatures("partition")[spec["partition"]["kind"]]

@@ -1,6 +1,14 @@
-"""Discounts every model by its age of information, including the receiver's own.
+"""SFG: discounts every model by its age of information, including the receiver's own.
 
-This baseline is SFG with the age in place of the effective lag.
+This is the simplest of the paper's three proposed rules. The kind ``sfg`` is its counterpart on lags, SFG-L.
+
+@misc{wang2026discount,
+  author = {Qiyuan Wang and Ke Xiao and Christos Anagnostopoulos},
+  title = {Discount Yourself: Self-inclusive Freshness-weighted Gossip for Decentralised Learning under Client
+    Outages},
+  howpublished = {arXiv:2610.28545},
+  year = {2026},
+}
 """
 
 from outagefl.simulation.rules.gossip_view import GAMMA, Floats, GossipView, discount

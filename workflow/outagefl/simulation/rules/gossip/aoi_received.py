@@ -1,6 +1,6 @@
 """Discounts the neighbours' models by their age of information, but never the receiver's own.
 
-The SFG article argues against this rule, because it protects a stale model merely for being local.
+The SFG paper calls this baseline AoI. It argues against it, because it protects a stale model for being local.
 """
 
 import numpy as np

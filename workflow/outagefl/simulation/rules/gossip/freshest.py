@@ -1,4 +1,4 @@
-"""Averages only the freshest models. We added this baseline, which is the limit of SFG as γ → 0."""
+"""Averages only the models with the least effective lag. This is the SFG paper's Least-lagged, or SFG-L with γ = 0."""
 
 from outagefl.simulation.rules.gossip_view import Floats, GossipView
 

@@ -1,6 +1,6 @@
 """Discounts the neighbours' models by their effective lag, but never the receiver's own.
 
-We added this baseline to show what SFG gains by discounting the receiver.
+The SFG paper pins the own score in this way to show what SFG-L gains by discounting the receiver.
 """
 
 import numpy as np

@@ -1,8 +1,8 @@
 r"""Limited merging (after Danner et al., ICCCI 2023): averages only the models that are nearly the freshest.
 
 The original compares two models. If their update counts differ by more than a limit, it keeps the one with the higher
-count. Our version takes any number of candidates, and averages those whose effective lag is within the limit of the
-smallest.
+count. With ``staleness: count`` this is the SFG paper's baseline, which extends it to any number of candidates. The
+variant on effective lags is ours.
 
 @inproceedings{danner2023improving,
   author = {G{\'a}bor Danner and Istv{\'a}n Heged{\H{u}}s and M{\'a}rk Jelasity},
@@ -13,13 +13,20 @@ smallest.
 }
 """
 
+import numpy as np
+
+from outagefl.simulation.rules.gossip_staleness import counts
 from outagefl.simulation.rules.gossip_view import Floats, GossipView
 
 OPTION_SCHEMA = {
-    "limit": {"type": "number", "minimum": 0, "description": "rounds that a model may lag behind and still be merged"}
+    "limit": {"type": "number", "minimum": 0, "description": "rounds that a model may lag behind and still be merged"},
+    "staleness": {"enum": ["lag", "count"], "description": "what the limit applies to; the SFG paper uses `count`"},
 }
 
 
-def scores(view: GossipView, *, limit: float) -> Floats:
-    """Score 1 for candidates, self included, where ℓ_j − min ℓ is at most ``limit`` (rounds, at least 0), else 0."""
-    return view.within(limit).astype(float)
+def scores(view: GossipView, *, limit: float, staleness: str = "lag") -> Floats:
+    """On counts, candidate j gets n_j if max n − n_j ≤ ``limit``. On lags, it gets 1 if ℓ_j − min ℓ ≤ ``limit``."""
+    if staleness == "lag":
+        return view.within(limit).astype(float)
+    count = counts(view)
+    return np.where(view.gap(-count) <= limit, count, 0.0)

@@ -1,6 +1,7 @@
-"""Self-inclusive Freshness-weighted Gossip: discounts every model by its effective lag, including the receiver's own.
+"""SFG-L: discounts every model by its effective lag, including the receiver's own.
 
-The name follows the SFG article. The paper by Wang et al. calls this rule SFG-L.
+SFG stands for Self-inclusive Freshness-weighted Gossip. The paper calls this rule SFG on ages, SFG-L on lags, and
+SFG-counts on update counts.
 
 @misc{wang2026discount,
   author = {Qiyuan Wang and Ke Xiao and Christos Anagnostopoulos},
@@ -9,19 +10,14 @@ The name follows the SFG article. The paper by Wang et al. calls this rule SFG-L
   howpublished = {arXiv:2610.28545},
   year = {2026},
 }
-
-@misc{anonymous-sfg,
-  author = {Anonymous},
-  title = {A Stale Client Can Discount Itself---but Not Invent a Fresh Neighbor},
-  note = {Article about {SFG}. The rules used here were written from it, and differ in part from the paper's},
-}
 """
 
+from outagefl.simulation.rules.gossip_staleness import STALENESS, staleness_by
 from outagefl.simulation.rules.gossip_view import GAMMA, Floats, GossipView, discount
 
-OPTION_SCHEMA = {"gamma": GAMMA}
+OPTION_SCHEMA = {"gamma": GAMMA, "staleness": STALENESS}
 
 
-def scores(view: GossipView, *, gamma: float) -> Floats:
-    """Candidate j gets γ^{ℓ_j − min ℓ}, the minimum over the receiver's candidates; lags 2, 0, 0 give 1/9, 4/9, 4/9."""
-    return discount(gamma, view.gap(view.lag))
+def scores(view: GossipView, *, gamma: float, staleness: str = "lag") -> Floats:
+    """Candidate j gets γ^{s_j − min s}, the minimum over the receiver's candidates; lags 2, 0, 0 give 1/9, 4/9, 4/9."""
+    return discount(gamma, view.gap(staleness_by(staleness, view)))

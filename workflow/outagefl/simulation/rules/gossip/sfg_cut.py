@@ -1,8 +1,4 @@
-"""SFG-Cut: SFG that ignores the models which lag behind the freshest by more than a margin.
-
-This definition is our reading of the SFG article, which only names the rule and a "cut margin". It differs from the
-paper by Wang et al., whose equation 22 weights the models within the margin by 1 + t − ℓ_j in round t, which is nearly
-uniform.
+"""SFG-Cut: merges only the models within a margin of the least effective lag, which may exclude the receiver's own.
 
 @misc{wang2026discount,
   author = {Qiyuan Wang and Ke Xiao and Christos Anagnostopoulos},
@@ -11,24 +7,21 @@ uniform.
   howpublished = {arXiv:2610.28545},
   year = {2026},
 }
-
-@misc{anonymous-sfg,
-  author = {Anonymous},
-  title = {A Stale Client Can Discount Itself---but Not Invent a Fresh Neighbor},
-  note = {Article about {SFG}. The rules used here were written from it, and differ in part from the paper's},
-}
 """
 
 import numpy as np
 
-from outagefl.simulation.rules.gossip_view import GAMMA, Floats, GossipView, discount
+from outagefl.simulation.rules.gossip_view import GAMMA, MARGIN, Floats, GossipView, discount
 
-OPTION_SCHEMA = {
-    "gamma": GAMMA,
-    "margin": {"type": "number", "minimum": 0, "description": "rounds that a candidate may lag behind the freshest"},
-}
+OPTION_SCHEMA = {"gamma": GAMMA, "margin": MARGIN}
 
 
-def scores(view: GossipView, *, gamma: float, margin: float) -> Floats:
-    """SFG's γ^{ℓ_j − min ℓ}, but 0 where ℓ_j − min ℓ exceeds ``margin`` (rounds, at least 0)."""
-    return np.where(view.within(margin), discount(gamma, view.gap(view.lag)), 0.0)
+def scores(view: GossipView, *, gamma: float | None = None, margin: float) -> Floats:
+    """Equation 22 of the paper: in round t, candidate j gets 1 + t − ℓ_j if ℓ_j − min ℓ ≤ ``margin``, and else 0.
+
+    With ``gamma``, the candidates within the margin get SFG-L's γ^{ℓ_j − min ℓ}. That variant is not in the paper.
+    """
+    kept = view.within(margin)
+    if gamma is None:
+        return np.where(kept, 1 + view.number - view.lag, 0.0)
+    return np.where(kept, discount(gamma, view.gap(view.lag)), 0.0)

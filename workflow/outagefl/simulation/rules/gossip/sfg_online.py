@@ -1,4 +1,4 @@
-"""Our variant of SFG-Cut in which each client derives its margin from past rounds, so that it needs no tuning.
+"""Our variant of SFG-L with a cut, whose margin each client derives from past rounds, so that it needs no tuning.
 
 A candidate's gap is its effective lag minus that of the freshest candidate. A client's margin is the mean gap of its
 candidates in earlier rounds, so it ignores the models that are further behind than usual. This takes two numbers of
@@ -8,8 +8,8 @@ Gaps of 0 count, because a mean of the positive gaps would jump when rounding br
 out, since there is always a freshest candidate. The gaps of the current round do not count, or a stale candidate would
 widen its own margin.
 
-Until a client has met a neighbour, it uses SFG's weights. If all its earlier candidates were equally fresh, its margin
-is 0. The freshest candidates are never ignored.
+Until a client has met a neighbour, it uses SFG-L's weights. If all its earlier candidates were equally fresh, its
+margin is 0. The freshest candidates are never ignored.
 
 @misc{wang2026discount,
   author = {Qiyuan Wang and Ke Xiao and Christos Anagnostopoulos},
@@ -34,5 +34,5 @@ OPTION_SCHEMA = {"gamma": GAMMA}
 
 
 def scores(view: GossipView, *, gamma: float) -> Floats:
-    """SFG's γ^{ℓ_j − min ℓ}, but 0 where ℓ_j − min ℓ exceeds the receiver's mean gap so far."""
+    """SFG-L's γ^{ℓ_j − min ℓ}, but 0 where ℓ_j − min ℓ exceeds the receiver's mean gap so far."""
     return np.where(view.within(view.mean_gap), discount(gamma, view.gap(view.lag)), 0.0)
