@@ -7,7 +7,7 @@
 #               server may send. An address in a repository names a commit; one that follows a branch is only a fallback.
 #   bundled     true: the data come with a package.
 #   local_only  how to get the files; the user gives their path with the key `local` of config.yaml. `local` also
-#               replaces any download.
+#               replaces any download. Without a path, such a source is an error, or with `optional: true` costs only its runs.
 #
 # Data sets may have
 #   images      shape (height, width, channels) and number of the images. `outagefl estimate` needs them before the download.
@@ -386,6 +386,17 @@ extrasensory:
   citation: >-
     Vaizman, Y., Ellis, K., Lanckriet, G. (2017). Recognizing Detailed Human Context in the Wild from Smartphones and
     Smartwatches. IEEE Pervasive Computing 16(4). https://doi.org/10.1109/MPRV.2017.3971131
+
+stunner:
+  title: STUNner (Android phones, when plugged in and on Wi-Fi)
+  local_only: >-
+    Accept the terms at http://www.inf.u-szeged.hu/stunner, and convert its files to one table as
+    docs/how_to/own_traces.md shows
+  optional: true
+  licence: for non-profit use
+  citation: >-
+    Szabó, Z., Téglás, K., Berta, Á., Jelasity, M., Bilicki, V. (2019). Stunner: A Smart Phone Trace for Developing
+    Decentralized Edge Systems. Distributed Applications and Interoperable Systems.
 
 custom:
   title: A trace of your own

@@ -61,6 +61,7 @@ COMMON_OPTIONS = {
     "dataset": ("image_size",),
     "partition": ("by", "quantiles"),
     "cohort": ("size",),
+    "trace": ("device_window",),
     "gossip rule": ("ipw", "catch_up"),
 }
 # A server rule may define this function beside its ``step`` or in place of it. Its options are those of both.

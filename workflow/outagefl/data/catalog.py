@@ -82,6 +82,8 @@ class Source:
         """
         if self.local:
             return f"sha256:{_local_checksum(self.local)}"
+        if self.entry.get("optional"):
+            return "absent"  # its runs can be planned and counted, and ``Project.plan`` then leaves them out
         if advice := self.entry.get("local_only"):
             raise DataError(
                 f"config: local: the source {self.name!r} has no download; expected {self.name}: <path>. "

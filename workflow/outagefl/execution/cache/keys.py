@@ -167,7 +167,7 @@ def _hash_of_text(text: str) -> str:
 
 def _slug(*parts: Any) -> str:
     """Return the readable part of a path. It names components by their kinds; the hash covers their options."""
-    names = (part["kind"] if isinstance(part, Mapping) else str(part) for part in parts)
+    names = (part.get("kind", "") if isinstance(part, Mapping) else str(part) for part in parts)
     return "-".join(re.sub(r"[^\w.-]+", "_", name).strip("_") for name in names)
 
 

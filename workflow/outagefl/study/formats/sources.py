@@ -4,7 +4,7 @@ from typing import Annotated, Literal, Self
 
 from pydantic import BeforeValidator, Field, StrictBool, TypeAdapter, model_validator
 
-from outagefl.study.formats.base import FileModel, Some, Unset
+from outagefl.study.formats.base import BadKeyError, FileModel, Some, Unset
 from outagefl.study.spec import Count, Index
 
 # A Literal alone would also accept 1, even in strict mode.
@@ -50,6 +50,7 @@ class Source(FileModel):
     title: str
     bundled: OnlyTrue | Unset = Field(default=None, description="true: comes with a package, nothing is downloaded")
     local_only: str = Field(default="", description="how to get the file or folder whose path the user gives")
+    optional: OnlyTrue | Unset = Field(default=None, description="true: without a local path, its runs are left out")
     files: Some[File] | Unset = None
     images: Images | Unset = None
     published: dict[str, list[float]] = Field(default={}, description="not read; catalogs of release 0.1.0 have it")
@@ -60,4 +61,6 @@ class Source(FileModel):
     @model_validator(mode="after")
     def _has_one_origin(self) -> Self:
         self.require_one("files", "bundled", "local_only")
+        if self.optional and not self.local_only:
+            raise BadKeyError("optional", self.optional, "this key only beside local_only")
         return self
