@@ -248,7 +248,7 @@ def load(
         _locate_published(study, name, locator)
         resolved["study_settings"][name] = study
     if scale.only and not main.only:
-        resolved["only"] = [*scale.only, *_overridden_audits(main, resolved["study_settings"])]
+        resolved["only"] = [*scale.only, *_requested_by_overrides(main, resolved["study_settings"])]
     runs = sum(map(sizes.count_runs, resolved["study_settings"].values()))
     limits.RUNS.require(runs, "config: studies", " + ".join(main.studies))
     return resolved
@@ -265,12 +265,12 @@ def _for_own_copy(overlay: Mapping[str, Any], study: Mapping[str, Any]) -> dict[
     return {**overlay, "experiments": known}
 
 
-def _overridden_audits(main: Config, studies: Mapping[str, Any]) -> Iterator[str]:
-    """Yield the audits that the user's overrides mention, and so ask for."""
+def _requested_by_overrides(main: Config, studies: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the audits and experiments of an appendix that the user's overrides mention, and so ask for."""
     for name, study in studies.items():
         for experiment in (main.overrides or {}).get(name, {}).get("experiments") or {}:
             declared = study["experiments"].get(experiment, {})
-            if declared.get("audit") and not declared.get("skip"):
+            if (declared.get("audit") or declared.get("appendix")) and not declared.get("skip"):
                 yield f"{name}/{experiment}"
 
 

@@ -159,3 +159,21 @@ def test_a_training_job_is_named_after_its_experiment_methods_and_seeds(size, se
     plan = small(only=["audits"], overrides={"small": {"seeds": seeds}}).plan()
     names = {name[:-9] for name in plan_jobs(plan, RESULTS, size).by_name if name.startswith("train/")}
     assert names == {f"train/small-digits-longer-{each}" for each in expected}
+
+
+@pytest.mark.parametrize(
+    ("keys", "experiments"),
+    [
+        ({}, {"main"}),
+        ({"only": ["small"]}, {"main"}),
+        ({"only": ["appendix"]}, {"longer"}),
+        ({"only": ["small/table_9"]}, {"longer"}),
+        ({"overrides": {"small": {"experiments": {"longer": {"seeds": 1}}}}}, {"main", "longer"}),
+    ],
+)
+def test_an_appendix_is_trained_only_on_request(tmp_path, keys, experiments):
+    table = "  table_9: {title: Longer, experiment: longer, table: {rows: [method], metrics: [test]}}\n"
+    paper_study.write(tmp_path, paper_study.STUDY.replace("audit: true", "appendix: true") + table)
+    project = small(**keys)
+    assert {each.name for each in project.plan().experiments.values()} == experiments
+    assert ("table_9" in drawn(steps_of(project))) == ("longer" in experiments)

@@ -64,7 +64,8 @@ def add_config(parser: argparse.ArgumentParser) -> None:
     add_only(
         group,
         "NAME[:DATASET]",
-        "train only a part: a result, claim or experiment such as fedswe/table_2, a study, headline, papers or audits",
+        "train only a part: a result, claim or experiment such as fedswe/table_2, a study, headline, papers, "
+        "appendix or audits",
     )
     group.add_argument(
         "--budget",

@@ -10,7 +10,7 @@ from outagefl.study.config import read_yaml
 from outagefl.study.folders import FULL_SCALE
 from outagefl.study.settings import Settings
 
-HEADLINE, PAPERS, AUDITS = GROUPS = ("headline", "papers", "audits")
+HEADLINE, PAPERS, APPENDIX, AUDITS = GROUPS = ("headline", "papers", "appendix", "audits")
 THEORY = "theory"  # after the name of a study: all its theory checks
 FORMS = f"{', '.join(GROUPS)}, a study, or STUDY/NAME with the name of a result, claim or experiment"
 
@@ -40,13 +40,18 @@ def named_pieces(entries: Iterable[str], pieces: Sequence[Piece], settings: Sett
 
 
 def _names_of(piece: Piece) -> list[str]:
-    return selecting_names(piece.study, piece.name, is_audit=piece.is_audit, is_headline=piece.is_headline)
+    return selecting_names(
+        piece.study, piece.name, is_audit=piece.is_audit, is_appendix=piece.is_appendix, is_headline=piece.is_headline
+    )
 
 
-def selecting_names(study: str, name: str, *, is_audit: bool = False, is_headline: bool = False) -> list[str]:
-    """Return every name that selects a part of a study. The study's name stands for its paper, without our audits."""
-    groups = [AUDITS if is_audit else PAPERS, *([HEADLINE] if is_headline else [])]
-    whole_paper = [] if is_audit else [study]
+def selecting_names(
+    study: str, name: str, *, is_audit: bool = False, is_appendix: bool = False, is_headline: bool = False
+) -> list[str]:
+    """Return every name that selects a part of a study. The study's name stands for its paper's main text."""
+    group = AUDITS if is_audit else APPENDIX if is_appendix else PAPERS
+    groups = [group, *([HEADLINE] if is_headline else [])]
+    whole_paper = [study] if group == PAPERS else []
     return [*groups, *whole_paper, *(f"{study}/{each}" for each in (name, *groups))]
 
 

@@ -34,6 +34,7 @@ class Piece:
         dataset: The kind of its data set, such as ``cifar10``.
         is_audit: Whether it needs an experiment that is not in the paper.
         members: Its runs.
+        is_appendix: Whether it needs an experiment that only the paper's appendix has.
     """
 
     study: str
@@ -42,6 +43,7 @@ class Piece:
     dataset: str
     is_audit: bool
     members: tuple[Member, ...]
+    is_appendix: bool = False
 
     @property
     def runs(self) -> set[str]:
@@ -66,8 +68,12 @@ def pieces_of(plan: Plan, settings: Settings, claims: Claims) -> list[Piece]:
             by_dataset: dict[str, list[Member]] = {}
             for member in members:
                 by_dataset.setdefault(member[2].spec["dataset"]["kind"], []).append(member)
-            is_audit = any(declared.experiments[experiment.name].audit for experiment, _, _ in members)
-            pieces += [Piece(study, name, worth, dataset, is_audit, tuple(own)) for dataset, own in by_dataset.items()]
+            needed = [declared.experiments[each] for each in {experiment.name for experiment, _, _ in members}]
+            is_audit, is_appendix = any(each.audit for each in needed), any(each.appendix for each in needed)
+            pieces += [
+                Piece(study, name, worth, dataset, is_audit, tuple(own), is_appendix)
+                for dataset, own in by_dataset.items()
+            ]
     return sorted(pieces, key=lambda piece: piece.worth)
 
 

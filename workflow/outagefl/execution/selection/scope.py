@@ -64,14 +64,17 @@ def scope_of(entries: Iterable[str], settings: Settings, claims: Claims) -> Scop
 
 
 def _parts(study: str, declared: ResolvedStudy, claims: Mapping[str, Claim]) -> Iterator[_Part]:
-    audits = {name for name, experiment in declared.experiments.items() if experiment.audit}
+    def names_of(name: str, experiments: Iterable[str], *, is_headline: bool = False) -> list[str]:
+        needed = [declared.experiments[each] for each in experiments if each in declared.experiments]
+        is_audit, is_appendix = any(each.audit for each in needed), any(each.appendix for each in needed)
+        return selecting_names(study, name, is_audit=is_audit, is_appendix=is_appendix, is_headline=is_headline)
+
     for name in declared.experiments:
-        yield _Part(study, selecting_names(study, name, is_audit=name in audits), experiment=name)
+        yield _Part(study, names_of(name, [name]), experiment=name)
     for name, result in declared.results.items():
-        names = selecting_names(study, name, is_audit=not audits.isdisjoint(result.experiments))
-        yield _Part(study, names, result=name, check=result.theory)
+        yield _Part(study, names_of(name, result.experiments), result=name, check=result.theory)
     for name, claim in claims.items():
-        names = selecting_names(study, name, is_audit=claim.experiment in audits, is_headline=bool(claim.headline))
+        names = names_of(name, [claim.experiment], is_headline=bool(claim.headline))
         yield _Part(study, names, check=claim.finding["check"] if claim.finding else None)
     for name in declared.theory:
         yield _Part(study, selecting_names(study, THEORY), check=name)

@@ -13,7 +13,7 @@ Auto = Annotated[str, Field(pattern="^auto$")]  # in the editors' schema, a Lite
 Overlays = dict[str, dict[str, Any]]
 
 OVERLAYS = "a mapping of a study's name to settings that override the study's"
-ONLY = "a list of what to train: results, claims, experiments, studies, headline, papers or audits"
+ONLY = "a list of what to train: results, claims, experiments, studies, headline, papers, appendix or audits"
 RUNS_PER_JOB = "how many runs one training job takes, 1 or more"
 JOBS_PER_GPU = "how many training jobs share a GPU, 1 or more, or auto for as many as its memory allows"
 

@@ -268,6 +268,9 @@ class Experiment(FileModel):
     audit: bool = Field(
         default=False, description="whether it is our addition to the paper, which is trained only on request"
     )
+    appendix: bool = Field(
+        default=False, description="whether only the paper's appendix needs it, so that it is trained only on request"
+    )
     factors: dict[str, Levels] = Field(
         default={}, description="a mapping of dotted keys of the setting to lists of values"
     )
