@@ -59,6 +59,19 @@ def ordering(values: pd.DataFrame, *, order: Sequence[Names]) -> Contrasts:
     }
 
 
+def above_midpoint(values: pd.DataFrame, *, method: Names, order: Sequence[Names]) -> Contrasts:
+    """The lead of each method over the mean of the methods in ``order``, such as an upper bound and a baseline."""
+    ends = [name for group in order for name in _as_list(group)]
+    printed = labels([*_as_list(method), *ends])
+    midpoint = " and ".join(printed[name] for name in ends)
+    return {
+        f"{printed[name]} against the mean of {midpoint}": pd.concat(
+            [effects.gain(values, name, end) for end in ends], axis="columns"
+        ).mean(axis="columns", skipna=False)
+        for name in _as_list(method)
+    }
+
+
 def change(
     values: pd.DataFrame,
     *,

@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 
 from outagefl import components
-from outagefl.analysis.claims import calibration, evidence, selection, verdicts
+from outagefl.analysis.claims import calibration, evidence, own_cells, selection, verdicts
 from outagefl.analysis.claims.fidelity import AS_PUBLISHED, DEMONSTRATION, REDUCED, Fidelity
 from outagefl.analysis.claims.judgement import Analysis, Judgement, decide
 from outagefl.analysis.claims.samples import Sample
@@ -248,6 +248,9 @@ def _analyse(
     if claim.scale == FULL_SCALE and fidelity.level == REDUCED and not _admits(claim, fidelity):
         raise InsufficientDataError(f"needs the full setting, but has {fidelity.differences}")
     result = _with_fidelity(result, fidelity)
+    if claim.pooled and fidelity.coverage:
+        rows = selection.with_all_factors(runs, experiment, result.protocol, result.hyperparameters)
+        claim, result = own_cells.for_part(claim, result, experiment, rows)
     result = _check_preconditions(claim, result, experiment, runs, comparisons)
     claim = experiment.with_margin(claim)
     design = Design.of(claim, experiment.looks or [index["seed"].nunique()])

@@ -65,10 +65,12 @@ def declared_claims(config: Settings, folder: Path) -> ClaimEntries:
         for study in [study for study in registry if study in config.studies]:
             declared = as_model(Study, read_study(locator.study(study)))
             if packaged.is_packaged(path) and not packaged.is_packaged(locator.study(study)):
-                # The user's copy of the study may be older than some experiments.
-                known = ("", *declared.experiments)
+                # The user's copy of the study may be older than some experiments and checks.
                 registry[study] = {
-                    name: each for name, each in registry[study].items() if each.get("experiment", "") in known
+                    name: each
+                    for name, each in registry[study].items()
+                    if each.get("experiment") in declared.experiments
+                    or each.get("finding", {}).get("check") in declared.theory
                 }
             scales, has_objective = locator.scales, _has_objective(declared)
             for name, claim in registry[study].items():

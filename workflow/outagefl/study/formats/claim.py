@@ -31,7 +31,7 @@ PROTOCOLS = ("paper", "released")  # the levels that decide claims, unless the s
 # The keys that only a claim about an experiment may have.
 OF_EXPERIMENTS = (
     *("experiment", "statistic", "measure", "says", "ratio", "any"),
-    *("each", "where", "scale", "least", "size_within"),
+    *("each", "where", "scale", "least", "size_within", "pooled"),
 )
 
 Names = Annotated[str | Annotated[list[str], Field(min_length=1)], Field(description="a name or a list of names")]
@@ -126,6 +126,9 @@ class Claim:
         Mapping[str, Levels], Field(description="factors and the levels of them that the claim is about")
     ] = field(default_factory=dict)
     scale: Annotated[str, Field(description="the only scale whose setting matches that of the published value")] = ""
+    pooled: Annotated[
+        bool, Field(description="whether the published value is a mean over settings, which a part need not have")
+    ] = False
 
     @property
     def family(self) -> str:
@@ -223,6 +226,8 @@ def _conflicts(claim: Claim, *, has_size: bool) -> Iterator[tuple[str, str]]:
             yield key, "no such key beside 'finding': a claim rests on a finding or on an experiment"
         return
     yield "misprint", "no such key without 'finding': only a theory check can show a misprint"
+    if claim.pooled and (claim.published is None or claim.measure != {"kind": "final", "metric": "score"}):
+        yield "pooled", "no such key unless the claim has a published value and measures the final score"
     if claim.says == WINS:
         for key in ("any", "each", "ratio", "within"):
             yield key, "no such key in a claim that counts pairs"
