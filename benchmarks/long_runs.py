@@ -59,7 +59,7 @@ def specs() -> dict[str, dict[str, Any]]:
         "emnist": small(dflaa["dataset"], clients=100, hidden=100, batch_size=32),
         "dflaa": dflaa,
         "fedswe_cnn": fedavg | {"rounds": 20, "evaluation": fedavg["evaluation"] | {"last": 0}},
-        "sfg_cnn": published("sfg", "outages", "sfg_cut", task="cifar10", availability="markov", topology="regular4"),
+        "sfg_cnn": published("sfg", "main", "sfg_cut", task="cifar10", availability="bursty_0.8"),
     }
 
 

@@ -5,7 +5,7 @@
 
 Each test trains a few short runs that differ in one reading, and prints their test accuracies below the published
 values. The paths are sources as ``local`` takes them. The seeds are pilot seeds, which decide no claim. The pages
-benchmarks/readings.md and docs/explanation/sfg.md discuss the results.
+benchmarks/readings.md discusses the results.
 """
 
 from __future__ import annotations
@@ -131,7 +131,7 @@ TESTS = {
         "sfg",
         "quick",
         "digits",
-        "the best age-of-information baseline gains 1.8 points over DFedAvg",
+        "a round begins with mixing (Algorithm 1); nothing is published for this small setting",
         {"evaluation": {"every": 30}},
         {
             f"{method}, {order}": Case(method, {"order": order}, THREE_SEEDS)

@@ -2,9 +2,9 @@
 # docs/reference/claims.md lists the keys, and docs/explanation/verdicts.md explains how a claim is judged.
 
 sfg:
-  # --- The worked example and the theory, which the article states in words
+  # --- The toy of an anonymous article about the paper, and the theory in the article's words
   S1:
-    source: worked example
+    source: article, worked example
     text: With lags 2, 0, 0 and γ = 0.5 the returning client gets 11.1 % of its own aggregate
     quote: "With lags [2, 0, 0] and γ = 0.5, the receiver gets only 11.1% of the aggregate, not 33.3%."
     finding: {check: scalar_toy, statement: "With lags 2, 0, 0 and γ = 0.5 the receiver gets"}
@@ -12,7 +12,7 @@ sfg:
     within: 0.0005
     unit: share
   S1-uniform:
-    source: opening
+    source: article, opening
     text: Uniform gossip still gives a phone that returns to two neighbours one third of the vote
     quote: "Uniform gossip still gives the phone one-third of the vote."
     finding: {check: scalar_toy, statement: Uniform gossip gives}
@@ -20,129 +20,266 @@ sfg:
     within: 0.0005
     unit: share
   S1-received:
-    source: opening
+    source: article, opening
     text: A rule that discounts only received models can be worse than uniform gossip
     quote: "A rule that discounts only received models can be worse: it protects the stale model merely because it is local."
     finding: {check: scalar_toy, statement: A rule that discounts only received models can give it more}
     published: null
     unit: own weight
   S1-lag:
-    source: effective lag
+    source: article, effective lag
     text: Effective lag is what a model misses; in the toy it is the model's error
     quote: "The toy treats lag as a one-dimensional model error"
     finding: {check: scalar_toy, statement: Effective lag is the error}
     published: 0
     unit: rounds
   S2:
-    source: theory
+    source: article, theory
     text: A rule that weighs the receiver at least as much as each neighbour has an error bounded from below
     quote: "Any non-negative rule that keeps the receiver's weight at least as large as every neighbor's has an error lower bound"
     finding: {check: aggregation_bound, statement: No rule whose own weight is at least each neighbour's}
     published: null
     unit: error / bound
-    note: proven in our formalisation (docs/explanation/sfg.md), so a computation can only reveal mistakes in the code
+    note: proven in the paper's model (docs/explanation/sfg.md), so a computation can only reveal mistakes in the code
   S2-growth:
-    source: theory
+    source: article, theory
     text: As the outage grows, that bound grows without limit
     quote: "As the outage grows, that bound grows without limit."
     finding: {check: aggregation_bound, statement: The error grows without limit with the outage}
     published: null
     unit: error a round
-    note: proven in our formalisation (docs/explanation/sfg.md), for every such rule of the study
+    note: proven in the paper's model (docs/explanation/sfg.md), for every such rule of the study
   S2-fresh:
-    source: title
+    source: article, title
     text: A stale client cannot invent a fresh neighbour
     quote: "A stale client can discount itself—but not invent a fresh neighbor"
     finding: {check: aggregation_bound, statement: A fresh neighbour cannot be invented}
     published: null
     unit: error / bound
-    note: proven in our formalisation (docs/explanation/sfg.md)
-  # --- The headline results. The article chose its margin after results for two candidates were known.
+    note: proven in the paper's model (docs/explanation/sfg.md)
+  # --- The paper's results. Its numbers are means over 24 settings (`pooled`), so a part is held against its own cells of Table 12.
   S3:
-    source: results
-    text: SFG-Cut improves mean personalized accuracy over decentralized federated averaging by 4.0 points
-    quote: "SFG-Cut improves mean personalized accuracy over decentralized federated averaging by 4.0 percentage points"
+    source: Table 3
+    text: SFG-Cut improves mean personalized accuracy over decentralized federated averaging
+    quote: "SFG-Cut (L = 1) improves mean personalised accuracy over DFedAvg by +3.97 pp"
     headline: Gain of SFG-Cut over DFedAvg
     role: lead
-    experiment: outages
+    note: the paper chose its margin after results for two candidates were known
+    experiment: main
     statistic: {kind: gain, method: sfg_cut, baseline: dfedavg}
-    published: 4.0
+    published: 3.97
+    pooled: true
     unit: points
-    note: the article chose its margin after results for two candidates were known
   S3-wins:
-    source: results
-    text: SFG-Cut is ahead of decentralized federated averaging in 119 of 120 paired runs
-    quote: "by 4.0 percentage points in 119 of 120 paired runs"
+    source: Table 3
+    text: SFG-Cut is ahead of decentralized federated averaging in nearly all paired runs
+    quote: "It wins 119 of 120 paired runs"
     headline: Paired runs in which SFG-Cut beats DFedAvg
-    experiment: outages
-    statistic: {kind: gain, method: sfg_cut, baseline: dfedavg}
     says: wins
+    experiment: main
+    statistic: {kind: gain, method: sfg_cut, baseline: dfedavg}
     published: 99.2
+    pooled: true
     unit: "%"
   S3-across:
-    source: results
-    text: SFG-Cut improves accuracy on every data set and under synthetic as well as recorded outages
-    quote: "Across CIFAR-10, CIFAR-100, and FEMNIST under synthetic and smartphone-derived outages, SFG-Cut improves mean personalized accuracy"
-    experiment: outages
-    statistic: {kind: gain, method: sfg_cut, baseline: dfedavg}
+    source: Table 3
+    text: SFG-Cut improves accuracy on every data set under every outage process
+    quote: "It wins … all 24 cells"
     each: [task, availability]
+    within: 0
+    experiment: main
+    statistic: {kind: gain, method: sfg_cut, baseline: dfedavg}
     published: null
     unit: points
-  S3-self:
-    source: theory
-    text: Discounting oneself is what helps; SFG is ahead of the same rule that discounts only received models
-    quote: "No clever discount on neighbors repairs a rule that refuses to discount itself."
-    headline: Gain from discounting a client's own stale model
-    role: reason
-    experiment: outages
-    statistic: {kind: gain, method: sfg, baseline: lag_received}
-    published: null
+  S3-gap:
+    source: Tables 3 and 12
+    text: SFG-Cut closes more than half of the gap between DFedAvg with and without outages
+    quote: "It closes 56–60% of the gap to outage-free training"
+    note: the value is the lead over the middle of the gap
+    experiment: main
+    statistic: {kind: above_midpoint, method: sfg_cut, order: [always_on, dfedavg]}
+    published: 0.53
+    pooled: true
     unit: points
   S4:
-    source: results
-    text: The best baseline by age of information gains only 1.8 points
-    quote: "The best age-of-information baseline gains 1.8 points."
-    experiment: outages
-    statistic: {kind: best_gain, method: [aoi_received, aoi_inclusive], baseline: dfedavg}
+    source: Table 3
+    text: The best age-of-information rule, AoI+IPW, gains only a little over DFedAvg
+    quote: "The AoI rules recover a quarter of the gap or less … AoI + IPW +1.77 pp"
     says: about
-    published: 1.8
     within: 1
+    experiment: main
+    statistic: {kind: gain, method: aoi_ipw, baseline: dfedavg}
+    published: 1.77
+    pooled: true
     unit: points
-    note: S4-behind compares it with SFG-Cut
   S4-behind:
-    source: results
-    text: SFG-Cut is ahead of the best baseline by age of information, by 2.2 points (4.0 less 1.8)
-    quote: "SFG-Cut improves … by 4.0 percentage points … The best age-of-information baseline gains 1.8 points."
+    source: Table 3
+    text: SFG-Cut is ahead of the best age-of-information rule, AoI+IPW
+    quote: "The lag-based SFG rules roughly double the best of them."
     headline: Lead over the best age-of-information baseline
-    experiment: outages
-    statistic: {kind: ordering, order: [sfg_cut, [aoi_received, aoi_inclusive]]}
+    experiment: main
+    statistic: {kind: gain, method: sfg_cut, baseline: aoi_ipw}
     published: 2.2
+    pooled: true
     unit: points
-  # The next two need no training. A theory check counts how many returning clients find a fresher model.
+  S-lag:
+    source: Table 3
+    text: SFG-L, the smooth discount by lag, improves accuracy over DFedAvg
+    quote: "SFG-L gains +3.49 pp"
+    experiment: main
+    statistic: {kind: gain, method: sfg, baseline: dfedavg}
+    published: 3.49
+    pooled: true
+    unit: points
+  S-lag-aoi:
+    source: Table 3
+    text: SFG-L is ahead of the best age-of-information rule, AoI+IPW
+    quote: "SFG-L and SFG-Cut consistently outperform … recent age-of-information rules"
+    experiment: main
+    statistic: {kind: gain, method: sfg, baseline: aoi_ipw}
+    published: 1.72
+    pooled: true
+    unit: points
+  S-age:
+    source: Table 3
+    text: SFG, the smooth discount by age, improves accuracy over DFedAvg
+    quote: "even SFG, on plain ages, gains +2.44 pp"
+    experiment: main
+    statistic: {kind: gain, method: aoi_inclusive, baseline: dfedavg}
+    published: 2.44
+    pooled: true
+    unit: points
+  S-ipw:
+    source: Table 3
+    text: Inverse probability weighting adds to the gain of SFG-Cut
+    quote: "SFG-Cut … by +3.97 pp … With the link correction of IPW, SFG-Cut gains +4.39 pp"
+    experiment: main
+    statistic: {kind: gain, method: sfg_cut_ipw, baseline: sfg_cut}
+    published: 0.42
+    pooled: true
+    unit: points
+  S-catch-up:
+    source: Table 3
+    text: SFG-Cut gains more than catch-up training, which takes more local steps
+    quote: "SFG-Cut … by +3.97 pp … Catch-up training … gains +1.72 pp at 1.71× the computation"
+    experiment: main
+    statistic: {kind: gain, method: sfg_cut, baseline: dfedavg_catch_up}
+    published: 2.25
+    pooled: true
+    unit: points
+  S-combined:
+    source: Table 3
+    text: Catch-up training adds to the gain of SFG-Cut
+    quote: "SFG-Cut … by +3.97 pp … the two remedies combine to +5.06 pp"
+    experiment: main
+    statistic: {kind: gain, method: sfg_cut_catch_up, baseline: sfg_cut}
+    published: 1.09
+    pooled: true
+    unit: points
+  S-limited:
+    source: Table 3
+    text: Limited merging with a tight limit improves accuracy over DFedAvg too
+    quote: "Tuned limited merging … gains +3.84 pp at L = 1"
+    experiment: main
+    statistic: {kind: gain, method: limited_merge, baseline: dfedavg}
+    published: 3.84
+    pooled: true
+    unit: points
+  S-limited-equal:
+    source: Table 3
+    text: Limited merging with a tight limit is about as good as SFG-Cut
+    quote: "SFG-Cut is 0.13 pp above limited merging"
+    says: about
+    experiment: main
+    statistic: {kind: gain, method: sfg_cut, baseline: limited_merge}
+    published: 0.13
+    pooled: true
+    unit: points
+  S-receiver:
+    source: Figure 2c and Table 31
+    text: SFG-Cut is ahead of the same cut that never drops a client's own model
+    quote: "Never dropping the receiver costs −2.07 pp"
+    headline: Gain from discounting a client's own stale model
+    role: reason
+    experiment: main
+    statistic: {kind: gain, method: sfg_cut, baseline: receiver_kept}
+    published: 2.07
+    pooled: true
+    unit: points
+  S-inherited:
+    source: Figure 2c and Table 20
+    text: SFG-Cut is ahead of the same cut on ages
+    quote: "cutting on ages instead of lags −1.46 pp"
+    headline: Gain from cutting by lag and not by age
+    role: reason
+    experiment: main
+    statistic: {kind: gain, method: sfg_cut, baseline: age_cut}
+    published: 1.46
+    pooled: true
+    unit: points
+  S-steep:
+    source: Figure 2c and Table 20
+    text: SFG-Cut is ahead of the same cut with a margin of 10 rounds
+    quote: "a loose margin (L = 10) −2.00 pp"
+    headline: Gain from a tight margin
+    role: reason
+    experiment: main
+    statistic: {kind: gain, method: sfg_cut, baseline: sfg_cut_10}
+    published: 2.0
+    pooled: true
+    unit: points
+  S-placebo:
+    source: Figure 2c and Table 4
+    text: A cut that keeps as many models at random gains nothing over DFedAvg
+    quote: "a random cut of the same size gains nothing"
+    says: about
+    experiment: main
+    statistic: {kind: gain, method: placebo_cut, baseline: dfedavg}
+    published: 0
+    pooled: true
+    unit: points
+  S-placebo-behind:
+    source: Figure 2c and Table 4
+    text: SFG-Cut is ahead of a cut that keeps as many models at random
+    quote: "SFG-Cut … by +3.97 pp … the benefit lies in which candidates are kept, not in sparsity"
+    experiment: main
+    statistic: {kind: gain, method: sfg_cut, baseline: placebo_cut}
+    published: 3.97
+    pooled: true
+    unit: points
+  S3-self:
+    source: Table 31
+    text: SFG-L is ahead of the same rule that discounts only received models
+    quote: "1.73 … 3.49 … 1.76"
+    experiment: all_rules
+    statistic: {kind: gain, method: sfg, baseline: lag_received}
+    published: 1.76
+    pooled: true
+    unit: points
+  # --- The article on correlated outages. For the next two, a theory check counts how many returning clients find a fresher model.
   S5:
-    source: results
+    source: article, results
     text: The correlation of outages decides whether a returning client finds a fresh candidate
     quote: "topology and outage correlation decide whether the method has fresh candidates to use."
-    headline: Extra fresh neighbours if outages are independent
     finding: {check: fresh_candidates, statement: Returning clients find a fresher candidate more often when outages are independent}
     published: null
     unit: "% of returns"
   S5-topology:
-    source: results
+    source: article, results
     text: With four neighbours each, more returning clients find a fresh candidate than in a ring
     quote: "topology and outage correlation decide whether the method has fresh candidates to use."
     finding: {check: fresh_candidates, statement: Returning clients find a fresher candidate more often with more neighbours}
     published: null
     unit: "% of returns"
   S5-coupling:
-    source: results, and the follow-up that the article asks for
+    source: the follow-up that the article asks for
     text: Our own prediction is that SFG-Cut gains less over DFedAvg where phones of similar habits are neighbours
     quote: "topology and outage correlation decide whether the method has fresh candidates to use."
     experiment: coupling
     statistic: {kind: change, method: sfg_cut, baseline: dfedavg, factor: availability.coupling, base: 1, level: 0}
     published: null
     unit: points
-    note: the article has no such runs; this is what its explanation predicts
+    note: the paper has no such runs; this is what its explanation predicts
 
 fedswe:
   # --- Section 7.2, Table 2: final test accuracies

@@ -7,7 +7,7 @@ scale: quick
 studies: [sfg, fedswe, dflaa]
 
 # The part of the scale to train, such as [fedswe/table_2, headline], and the most hours to spend on it: GPU-hours, or
-# CPU-hours without a GPU (docs/how_to/running.md). Without these keys scale paper trains the papers, and not our audits.
+# CPU-hours without a GPU (docs/how_to/running.md). Without these keys scale paper trains the papers, without SFG's appendix and our audits.
 # only: [papers]
 # budget: 10
 

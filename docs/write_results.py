@@ -21,7 +21,8 @@ from outagefl.study.settings import Settings
 
 PAGE = packaged.ROOT / "docs" / "reference" / "results.md"
 GROUPS = {
-    "papers": "the experiments of all three papers; the default",
+    "papers": "the experiments of all three papers, without SFG's appendix; the default",
+    "appendix": "the tables of SFG's appendix",
     "headline": "the headline claims, with the audits that three of them need",
     "audits": "our audits and extensions",
 }
@@ -90,7 +91,7 @@ def _sections(prices: Prices) -> Iterator[str]:
             costs = prices.of(f"{study}/{name}") if result.experiments else [""] * len(COSTS)
             state = recorded[study, name].describe_state()
             rows.append([result.heading(name), result.title, selection, *costs, state])
-        rows.append(["All", "", f"`{study}`", *prices.of(study), ""])
+        rows.append(["By default", "", f"`{study}`", *prices.of(study), ""])
         yield f"## {settings.title}\n"
         yield _table(["in the paper", "shows", "`--only`", *COSTS, "recorded"], rows)
 

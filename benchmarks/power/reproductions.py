@@ -24,7 +24,7 @@ from power.scores import Cell, Scores, cell_key
 from power.spreads import recorded_spread
 from power.worlds import SimulatedClaim, Truth
 
-PAPERS_SEEDS = {"sfg": 10, "fedswe": 3, "dflaa": 1}  # behind each published value
+PAPERS_SEEDS = {"sfg": 5, "fedswe": 3, "dflaa": 1}  # behind each published value
 AFFIRMED = (outcomes.HOLDS, outcomes.SMALLER)
 
 Key = tuple[str, str]  # a study and the id of a claim

@@ -1,5 +1,5 @@
 # full_cpu: the papers' own networks, images and schedules, in the few settings that two cores can afford.
-# About 38 CPU-hours. No pilot has used the seeds from 300.
+# No pilot has used the seeds from 300.
 runs_per_job: {cpu: 1, gpu: 12}
 hours: 6                      # for more seeds, where headline claims of DFL-AA are open
 studies:
@@ -31,14 +31,18 @@ studies:
       interpolation: {skip: true}
       protocols: {skip: true}
       tuning: {skip: true}
-  # Both age-of-information baselines run, since the claims are about the better one.
+  # Two cells of Table 12: SFG-Cut's best case on CIFAR-10, and one of its worst.
   sfg:
     seeds: [300, 301, 302, 303, 304]
     looks: []
     experiments:
+      main:
+        skip: false
+        factors: {task: [cifar10], availability: [bursty_0.8, hetero_0.77]}
+        methods: [dfedavg, aoi_ipw, sfg_cut]
       outages:
         factors: {task: [cifar10], availability: [markov, smartphone_flash], topology: [regular4]}
-        methods: [local, dfedavg, aoi_received, aoi_inclusive, sfg_cut]
+        methods: [dfedavg, sfg_cut]
       coupling: {skip: true}
       topologies: {skip: true}
       clients: {skip: true}

@@ -13,9 +13,18 @@ studies:
       clients: 50
       rounds: 100
       partition: {kind: dirichlet, alpha: 0.3, test_images: 50}
-      training: {batch_size: 16}
+      topology: regular4
+      availability: markov
+      init: null
+      training: {steps: 5, batch_size: 16, weight_decay: null}
+      evaluation: {every: 5}
+    analysis: {tail: 0.1}
     seeds: 10
     experiments:
+      main:
+        skip: false
+        factors: {task: [emnist], availability: [bursty_0.8]}
+        methods: [dfedavg, aoi_ipw, sfg_cut, receiver_kept, age_cut, sfg_cut_10, placebo_cut]
       outages:
         factors: {task: [emnist], availability: [markov, smartphone_flash], topology: [regular4]}
         methods: [local, dfedavg, aoi_received, aoi_inclusive, lag_received, sfg, sfg_cut]

@@ -1,5 +1,5 @@
 # paper: as published, for GPUs. The studies' own numbers.
-only: [papers]                # our audits train on request: --only audits
+only: [papers]                # SFG's appendix and our audits train on request: --only appendix,audits
 # On a GPU, a job trains its runs together. 12 runs with 100 clients each are 1,200 small models at once. On a cluster with many
 # GPUs, one run per job may be faster: --config runs_per_job=1 on the command line, or config: [runs_per_job=1] in a profile.
 # A CPU trains a job's runs one after another, so there each run gets a job, and with it a core, of its own.
@@ -13,7 +13,12 @@ hours: 6.4                    # of training, for more seeds where headline claim
 studies:
   sfg:
     setting: {training: {precision: tf32}}
-    looks: [20]
+    looks: [10]
+    experiments:
+      main: {skip: false}
+      outage_free: {skip: false}
+      halves: {skip: false}
+      all_rules: {skip: false}
   fedswe:
     setting: {training: {precision: bf16}}
     use_choices: true         # the rates that the paper does not publish

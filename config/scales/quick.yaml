@@ -5,15 +5,21 @@ runs_per_job: 60
 hours: 0.1                    # for more seeds, if an override adds interim analyses (`looks`)
 # To run a skipped experiment, set overrides: {fedswe: {experiments: {protocols: {skip: false}}}}.
 studies:
-  # The 200 rounds of the full study.
+  # 200 rounds of 5 steps, where the paper has 300 of 10.
   sfg:
     results: null             # these runs cannot fill the paper's tables and figures
     setting:
       clients: 20
+      rounds: 200
+      topology: regular4
+      availability: markov
       dataset: digits
       partition: {kind: dirichlet, alpha: 0.3, test_images: 50}
       model: &small {kind: cnn, channels: [], hidden: [64]}     # one hidden layer, as at scale laptop
-      training: {batch_size: 16}
+      init: null
+      training: {steps: 5, batch_size: 16, weight_decay: null}
+      evaluation: {every: 5}
+    analysis: {tail: 0.1}
     seeds: 5
     looks: []
     methods:
@@ -22,6 +28,10 @@ studies:
       fresh_candidates: {repetitions: 20}
       aggregation_bound: {draws: 1000}
     experiments:
+      main:
+        skip: false
+        factors: {task: null, availability: [bursty_0.8]}
+        methods: [dfedavg, aoi_ipw, sfg_cut, receiver_kept]
       outages:
         factors: {task: null, availability: [markov], topology: [regular4]}
         methods: [local, dfedavg, aoi_received, aoi_inclusive, lag_received, sfg, sfg_cut]

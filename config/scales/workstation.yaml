@@ -74,6 +74,10 @@ studies:
     seeds: *five
     looks: [5, 10]
     experiments:
+      main:
+        skip: false
+        factors: {task: [cifar10], availability: [bursty_0.8, hetero_0.77]}
+        methods: [dfedavg, aoi_ipw, sfg_cut, receiver_kept, age_cut, sfg_cut_10, placebo_cut]
       outages:
         factors: {task: [cifar10], availability: [markov, smartphone_flash], topology: [regular4]}
         methods: [local, dfedavg, aoi_received, aoi_inclusive, lag_received, sfg, sfg_cut]

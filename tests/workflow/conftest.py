@@ -9,6 +9,7 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
+from functools import cache
 from pathlib import Path
 
 import pandas as pd
@@ -34,9 +35,12 @@ TINY = {
                 "partition": {"kind": "dirichlet", "alpha": 1.0, "test_images": 10},
                 "topology": "ring",
                 "model": {"kind": "cnn", "channels": [4, 4], "hidden": [8]},
-                "training": {"steps": 2, "batch_size": 8, "learning_rate": 0.2},
+                "availability": "markov",
+                "init": None,
+                "training": {"steps": 2, "batch_size": 8, "learning_rate": 0.2, "weight_decay": None},
                 "evaluation": {"every": 1},
             },
+            "analysis": {"tail": 0.1},
             "seeds": 2,
             "theory": None,
             "results": None,
@@ -79,6 +83,15 @@ TINY = {
         },
     },
 }
+
+
+@cache
+def claims_on_outages() -> str:
+    """The packaged claims, with SFG's main ones moved to the experiment that the tiny scale trains."""
+    claims = yaml.safe_load((REPOSITORY / "config" / "claims.yaml").read_text())
+    for name in ("S3", "S3-wins", "S3-across"):
+        claims["sfg"][name] |= {"experiment": "outages", "pooled": False}
+    return yaml.safe_dump(claims, sort_keys=False)
 
 
 def two_runs(study) -> None:
@@ -124,6 +137,7 @@ class Project:
         (root / "config" / "local.yaml").unlink(missing_ok=True)
         main = root / "config" / "config.yaml"
         main.write_text(yaml.safe_dump({**yaml.safe_load(main.read_text()), "studies": list(studies)}))
+        (root / "config" / "claims.yaml").write_text(claims_on_outages())
         project = cls(root)
         project.tiny.write_text(yaml.safe_dump(TINY))
         return project

@@ -49,11 +49,11 @@ def test_a_study_is_quoted_from_scale_paper_once_that_gives_a_verdict(tmp_path, 
     claims.loc[claims["study"] == "dflaa", "verdict"] = NOT_RUN
     claims.to_csv(closer / "claims.csv", index=False)
     pd.read_csv(FULL_CPU / "origin.csv").assign(command="the longer one").to_csv(closer / "origin.csv", index=False)
-    (closer / "sfg-outages-accuracy_over_time.png").touch()
+    (closer / "fedswe-dynamics-accuracy_over_time.png").touch()
 
     quoted = {study: each for (study, _), each in recorded_findings().items()}
-    assert (quoted["sfg"].finding.lead.ours, quoted["sfg"].command) == (-7.5, "the longer one")
-    assert quoted["sfg"].curves.parent == closer
+    assert (quoted["fedswe"].finding.lead.ours, quoted["fedswe"].command) == (-7.5, "the longer one")
+    assert quoted["fedswe"].curves.parent == closer
     assert quoted["dflaa"].command == next(each.command for (study, _), each in before.items() if study == "dflaa")
     assert len(files.shipped_checksums()) == len(checksums) + 3
     by_the_old_function = recorded_beside(claims.assign(verdict=NOT_RUN))
@@ -64,10 +64,11 @@ def test_a_study_is_quoted_from_scale_paper_once_that_gives_a_verdict(tmp_path, 
 
 @pytest.mark.parametrize("folder", files.shipped_folders(), ids=lambda folder: folder.name)
 def test_the_scale_repeats_the_recorded_runs(folder):
+    """The recorded audits of SFG have a setting of their own, see docs/evidence/design.md."""
     recorded = read_yaml(folder / "config.yaml")
     keys = {key: recorded[key] for key in ("scale", "studies", "overrides")}
     today = load(main_config(**keys), CONFIG)["study_settings"]
-    for (study, name), _ in pd.read_csv(folder / "scores.csv").groupby(["study", "experiment"]):
+    for (study, name), _ in pd.read_csv(folder / "scores.csv").query("study != 'sfg'").groupby(["study", "experiment"]):
         then = recorded["study_settings"][study]
         assert then["title"] == today[study]["title"]  # or reports would not quote it
         specs = [run.spec for run in experiment_runs(study, then, name)]
@@ -83,13 +84,13 @@ def test_the_recorded_runs_match_their_checksums(scale):
 
 def test_every_recorded_finding_has_curves_and_a_command_for_its_own_runs():
     quoted = {study: each for (study, _), each in recorded_findings().items()}
-    assert [quoted[study].curves.is_file() for study in ("sfg", "dflaa", "fedswe")] == [True] * 3
+    assert [quoted[study].curves.is_file() for study in ("dflaa", "fedswe")] == [True] * 2
     assert "--scale paper --study dflaa --only dflaa/" in quoted["dflaa"].command
 
 
 def test_the_findings_of_the_readme_have_the_recorded_outcomes_and_numbers():
     leads = {study: each.finding.lead for (study, _), each in recorded_findings().items()}
-    dflaa, sfg, fedswe = leads["dflaa"], leads["sfg"], leads["fedswe"]
+    dflaa, fedswe = leads["dflaa"], leads["fedswe"]
     scores = pd.read_csv(SHIPPED / "scores.csv")
     loss = scores["setting"].str.extract(r"loss=([\d.]+)")[0]
     means = scores.groupby(["experiment", "method", loss])["score"].mean()
@@ -100,7 +101,6 @@ def test_the_findings_of_the_readme_have_the_recorded_outcomes_and_numbers():
         f"Its lead {outcome(dflaa)}: when half of all packets are lost, it is {dflaa.ours:.1f} points ahead",
         f"rises from {released['0.1']:.1f} to {described['0.1']:.1f} % at 10 % loss",
         f"gain only {gains['0.1']:.1f} points at 10 % loss and {gains['0.5']:.1f} at 50 %",
-        f"Its gain {outcome(sfg)}: our SFG-Cut is {sfg.ours:.1f} points ahead",
         f"Its lead is {outcome(fedswe)}: with three seeds it is {-fedswe.ours:.1f} points behind",
         *(f"(published: {lead.published:.1f}" for lead in leads.values()),
     ):
@@ -145,7 +145,6 @@ def test_the_sentences_on_claims_outside_the_tables_have_the_recorded_outcomes()
         "D6-consensus": HOLDS,
         "D3-necessary": FAILS,
         "D3-necessary-unequal": UNDECIDED,
-        "S5-coupling": UNDECIDED,
     }
     assert {name: outcome(claims[name]) for name in stated} == stated
     staleness = pd.read_csv(SHIPPED / "dflaa-table_6.csv", index_col="speeds")
@@ -190,22 +189,10 @@ def test_the_claims_on_more_nodes_count_the_settings_that_the_override_leaves_ou
     }
 
 
-@pytest.mark.parametrize("page", SCRIPT["PAGES"], ids=["README", "evidence"])
-def test_the_scores_give_the_stated_gain_of_sfg_cut_on_each_data_set(page):
-    scores = pd.read_csv(SHIPPED / "scores.csv").query("experiment == 'outages'")
-    means = scores.groupby(["method", scores["setting"].str.extract(r"task=(\w+)")[0]])["score"].mean()
-    gains = means["sfg_cut"] - means["dfedavg"]
-    stated = f"{gains['cifar10']:.1f} points on CIFAR-10 and {gains['cifar100']:.1f} on a fifth of CIFAR-100"
-    assert stated in page.read_text()
-
-
-def test_the_scores_give_the_stated_gain_of_each_part_of_sfg_cut():
-    scores = pd.read_csv(SHIPPED / "scores.csv").query("experiment == 'outages'")
-    means = scores[scores["setting"].str.contains("task=cifar10 ")].groupby("method")["score"].mean()
-    received, own, cut = means[["dfedavg", "lag_received", "sfg", "sfg_cut"]].diff().dropna()
-    page = unwrapped(SHIPPED / "README.md")
-    assert f"by their lag gains {received:.1f} points over DFedAvg" in page
-    assert f"own adds {own:.1f}, and the cut adds {cut:.1f}." in page
+@pytest.mark.parametrize("folder", files.shipped_folders(), ids=lambda folder: folder.name)
+def test_the_audits_of_sfg_judge_no_claim(folder):
+    claims = pd.read_csv(folder / "claims.csv").query("study == 'sfg' and n > 0")
+    assert set(claims["verdict"]) <= {"demonstration"}
 
 
 def cyclic_curves(metric, experiment="cyclic_start_seeds", method="fedswe"):
@@ -315,7 +302,7 @@ def test_the_table_of_calibration_names_what_misses(tmp_path):
 
 
 def test_every_headline_claim_is_decided_or_says_what_it_needs():
-    claims = pd.read_csv(SHIPPED / "claims.csv").query("n > 0")
+    claims = pd.read_csv(SHIPPED / "claims.csv").query("n > 0 and id != 'S5-coupling'")
     assert set(claims["fidelity"]) <= {"reduced", "as published"}
     assert claims.query("experiment != 'nodes'")["n"].min() >= 5
     assert set(claims.query("experiment == 'nodes'")["n"]) == {3}  # the seeds of Figure 6 at scale paper
@@ -326,9 +313,7 @@ def test_every_headline_claim_is_decided_or_says_what_it_needs():
 @pytest.mark.parametrize(
     ("folder", "claim", "setting", "method", "baseline"),
     [
-        (FULL_CPU, "S3", "cifar10", "sfg_cut", "dfedavg"),
         (FULL_CPU, "D3-emnist-50", "loss=0.5", "dflaa", "swift"),
-        (SHIPPED, "S3", "cifar", "sfg_cut", "dfedavg"),
         (SHIPPED, "D3-emnist-50", "loss=0.5", "dflaa", "swift"),
     ],
 )

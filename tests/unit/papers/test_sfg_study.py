@@ -1,11 +1,10 @@
 """The SFG study as it is declared: the grid of its main claim, tasks, and factors that stand for several fields."""
 
-from collections import Counter
-
 import pytest
 import yaml
 
 from outagefl.analysis.outputs import describe_experiment
+from outagefl.analysis.published import published_for, read_published
 from outagefl.data.catalog import sources
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import make_plan
@@ -14,8 +13,6 @@ from outagefl.study.expand import analysis_of, check_declarations, experiment_ru
 from outagefl.study.theory_checks import declared_checks
 from tests.paths import CONFIG
 from tests.unit.study.test_config import plan_at
-
-AGE_OF_INFORMATION = {"aoi_received", "aoi_inclusive"}
 
 
 def loaded(scale="paper", **changes):
@@ -43,16 +40,32 @@ def plan():
 
 
 def test_the_main_claim_rests_on_120_pairs_of_different_runs(plan):
-    experiment = plan.experiments["sfg/outages"]
+    experiment = plan.experiments["sfg/main"]
     runs = {}
     for run, member in experiment.members:
         runs.setdefault((*member.factors.values(), member.seed), {})[member.method] = run
     assert len(runs) == 120
     assert len({(of["sfg_cut"], of["dfedavg"]) for of in runs.values()}) == 120
-    assert all(of.keys() >= {"local", "always_on", *AGE_OF_INFORMATION} for of in runs.values())
-    settings = Counter((m.spec["dataset"]["kind"], m.spec["topology"]["kind"]) for _, m in experiment.members)
-    assert len(settings) == 6
-    assert len(set(settings.values())) == 1
+    assert len({of["always_on"] for of in runs.values()}) == 15
+
+
+def test_table_12_has_one_value_for_each_cell_and_gives_the_published_gain(plan):
+    facts = read_published(CONFIG / "published" / "sfg.csv")
+    firsts = [run for _, run in plan.experiments["sfg/main"].members if run.seed == 100]
+    means = {
+        method: [published_for(facts, run.spec, method)["mean"].item() for run in firsts if run.method == method]
+        for method in ("dfedavg", "sfg_cut", "always_on")
+    }
+    assert means["dfedavg"][2] == 65.3
+    assert set(means["always_on"]) == {73.7, 33.1, 86.7}
+    assert (sum(means["sfg_cut"]) - sum(means["dfedavg"])) / 24 == pytest.approx(3.97, abs=0.02)
+
+
+def test_the_cut_with_a_discount_has_no_published_value():
+    facts = read_published(CONFIG / "published" / "sfg.csv")
+    [spec] = specs(setting={"task": "cifar10"}).values()
+    assert published_for(facts, spec, "sfg_cut")["mean"].item() == 71.8
+    assert published_for(facts, spec | {"rule": spec["rule"] | {"gamma": 0.5}}, "sfg_cut").empty
 
 
 def test_a_returning_client_mixes_the_model_that_it_froze_and_then_trains(plan):
@@ -99,38 +112,38 @@ def test_the_order_in_which_options_are_written_changes_nothing():
 def test_an_experiment_in_words(plan):
     assert (
         describe_experiment(plan.experiments["sfg/clients"])
-        == "CIFAR-10; 50, 100, 200, 300 clients; 200 rounds; 10 seeds; 200 runs"
+        == "CIFAR-10; 50, 100, 200, 300 clients; 300 rounds; 5 seeds; 100 runs"
     )
 
 
 @pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "paper"])
-def test_every_experiment_is_declared_at_every_scale_beside_local(scale):
+def test_every_experiment_is_declared_at_every_scale_and_audits_have_local(scale):
     settings = sfg(scale)
     assert settings["experiments"].keys() == sfg()["experiments"].keys()
     check_declarations("sfg", settings)
     for name, declared in settings["experiments"].items():
         assert list(experiment_runs("sfg", settings, name))
         assert analysis_of("sfg", settings, name)
-        assert "local" in declared["methods"]
+        assert "local" in declared["methods"] or not declared.get("audit")
 
 
 def test_a_task_is_data_network_and_partition():
     found = specs(factors={"task": ["cifar10", "cifar100", "femnist", "emnist"]})
     kinds = {task: (spec["dataset"]["kind"], spec["partition"]["kind"]) for (task,), spec in found.items()}
     assert kinds == {
-        "cifar10": ("cifar10", "dirichlet"),
-        "cifar100": ("cifar100", "dirichlet"),
+        "cifar10": ("cifar10", "dirichlet_over_clients"),
+        "cifar100": ("cifar100", "dirichlet_over_clients"),
         "femnist": ("femnist", "by_writer"),
-        "emnist": ("emnist", "dirichlet"),
+        "emnist": ("emnist", "dirichlet_over_clients"),
     }
-    assert specs()[()] == found["cifar10",]
+    assert [spec["training"]["augmentation"] for spec in found.values()] == ["flip", "flip", "none", "none"]
 
 
 def test_the_length_of_outages_changes_and_the_share_online_does_not():
-    found = specs(factors={"rounds_offline": [2, 16, "64"]})
+    found = specs(setting={"availability": "markov"}, factors={"rounds_offline": [2, 16, "64"]})
     assert {level: spec["availability"]["mean_off"] for (level,), spec in found.items()} == {"2": 2, "16": 16, "64": 64}
     assert {spec["availability"]["mean_on"] / spec["availability"]["mean_off"] for spec in found.values()} == {0.5}
-    assert found["16",] == specs()[()]
+    assert found["16",] == specs(setting={"availability": "markov"})[()]
 
 
 @pytest.mark.parametrize(
