@@ -11,6 +11,7 @@ rule named_table:
     input:
         runs=manifests("named_table/{scale}/{study}/{result}"),
         published=planned("named_table/{scale}/{study}/{result}", "published"),
+        theory=planned("named_table/{scale}/{study}/{result}", "values"),
     output:
         csv="results/{scale}/{study}/{result}.csv",
         tex="results/{scale}/{study}/{result}.tex",

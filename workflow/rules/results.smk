@@ -3,6 +3,9 @@
 
 # Checks one theoretical statement numerically. It reads no runs.
 rule theory:
+    input:
+        traces=manifests("theory/{scale}/{study}/{check}"),
+        published=planned("theory/{scale}/{study}/{check}", "published"),
     output:
         findings="results/{scale}/{study}/theory/{check}.csv",
         table="results/{scale}/{study}/theory/{check}_values.csv",

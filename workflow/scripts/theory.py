@@ -1,7 +1,7 @@
 """Run one theory check, and write its findings, its figure and the values in the figure."""
 
-from outagefl.analysis.write.theory import write_check
+from outagefl.analysis.write.theory import write_planned_check
 from outagefl.execution.provenance.steps import script_step
 
 with script_step(snakemake) as step:
-    write_check(step.output, step.params["settings"], step.wildcards["study"], step.wildcards["check"])
+    write_planned_check(step)

@@ -37,6 +37,7 @@ from outagefl.execution.cache.fingerprint import step_code
 from outagefl.execution.cache.jobs import metrics_file
 from outagefl.execution.cache.keys import short_hash
 from outagefl.execution.cache.plan import Experiment, Plan, to_describe
+from outagefl.execution.check_traces import is_computable, readable_traces
 from outagefl.execution.provenance.input_summaries import local_names
 from outagefl.execution.provenance.records import InvalidRecordError, read
 from outagefl.execution.provenance.steps import Step
@@ -48,7 +49,7 @@ from outagefl.study.folders import StudyLocator
 from outagefl.study.formats.claim import Claim
 from outagefl.study.settings import Settings
 from outagefl.study.styles import Styles, styles_of
-from outagefl.study.theory_checks import declared_checks, theory_modules
+from outagefl.study.theory_checks import declared_checks, replays_outages, theory_modules
 from outagefl.study.typed_run import Spec
 from outagefl.study.validation.published_values import published_warnings
 
@@ -196,7 +197,7 @@ class Results:
     Attributes:
         settings: The resolved configuration.
         plan: The runs and experiments that the configuration asks for.
-        checks: The settings of the theory checks, by ``<study>/<check>``.
+        checks: The settings of the theory checks, by ``<study>/<check>``. Those that lack all traces are dropped.
         registry: The declared claims.
         full: The studies as their files declare them, before any scale or override is applied.
         layers: The layers of each study as they were written. A figure or table that they list under an earlier name
@@ -222,6 +223,8 @@ class Results:
         given: object = self.settings
         if isinstance(given, Mapping):  # scripts may pass the dictionary
             object.__setattr__(self, "settings", as_model(Settings, given))
+        checks = {name: each for name, each in self.checks.items() if is_computable(each, self.plan, self.settings)}
+        object.__setattr__(self, "checks", checks)
 
     @property
     def folder(self) -> str:
@@ -378,13 +381,15 @@ class Results:
 
     def _named_step(self, planned: PlannedResult) -> Step:
         study, name, result = planned.entry.study, planned.entry.name, planned.result
-        family = "table" if result.table else "figure"
+        family = "table" if result.is_table else "figure"
         rows = [vars(cell) for cell in planned.cells]
         inputs: dict[str, Any] = {
             "runs": list(dict.fromkeys(metrics_file(path) for cell in planned.cells for _, path in cell.runs)),
             "published": planned.published_files,
         }
-        if result.theory:
+        if result.quantities:
+            inputs = {"values": f"{self.folder}/{study}/theory/{result.theory}_values.csv"}
+        elif result.theory:
             inputs = {suffix: f"{self.folder}/{study}/theory/{result.theory}.{suffix}" for suffix in FORMATS[family]}
         return self._step(
             f"named_{family}/{study}/{name}",
@@ -397,6 +402,7 @@ class Results:
             rows=rows,
             rows_hash=short_hash(rows),
             wildcards={"study": study, "result": name},
+            **self._data_of_check(f"{study}/{result.theory}"),
         )
 
     def _methods_step(self, study: str) -> Step:
@@ -428,14 +434,28 @@ class Results:
     def _theory_step(self, name: str) -> Step:
         study, check = name.split("/")
         path = f"{self.folder}/{study}/theory/{check}"
+        options = self.checks[name]
+        inputs = {}
+        if replays_outages(options):
+            traces = readable_traces(options, self.plan, self.settings)
+            inputs = {f"trace {row}": f"results/{trace}" for row, trace in traces.items()}
+            inputs["published"] = str(packaged.find(options["published"]))
         return self._step(
             f"theory/{name}",
             {"findings": f"{path}.csv", "values": f"{path}_values.csv", "pdf": f"{path}.pdf", "png": f"{path}.png"},
-            {},
-            theory_modules(self.checks[name], self.settings.study_settings[study].engine),
-            settings=self.checks[name],
+            inputs,
+            theory_modules(options, self.settings.study_settings[study].engine),
+            settings=options,
             wildcards={"study": study, "check": check},
+            **self._data_of_check(name),
         )
+
+    def _data_of_check(self, name: str) -> dict[str, Any]:
+        """Return the parameter ``data``, a note for captions, if a check reads other traces than official downloads."""
+        paths = readable_traces(self.checks[name], self.plan, self.settings).values() if name in self.checks else ()
+        sources = [self.plan.sources[str(self.plan.inputs[path].source)] for path in paths]
+        own = sorted({source.name for source in sources if source.local and not source.is_official_copy})
+        return {"data": f"{' and '.join(own)} from local files, not verified"} if own else {}
 
     def _claims_step(self) -> Step:
         experiments = {

@@ -23,7 +23,8 @@ from outagefl.errors import ConfigError
 from outagefl.execution.cache.keys import short_hash
 from outagefl.execution.cache.plan import RESULTS as RESULTS  # noqa: PLC0414 (commands take it from here)
 from outagefl.execution.cache.plan import Plan, finished_runs, make_plan, with_described_inputs
-from outagefl.execution.cache.source_needs import absence_notes, is_absent
+from outagefl.execution.cache.source_needs import SourceNeeds, absence_notes, is_absent
+from outagefl.execution.check_traces import add_traces, readable_traces
 from outagefl.execution.selection.narrow import selected_plan
 from outagefl.execution.selection.pieces import Claims
 from outagefl.execution.selection.rehearsal import rehearsal_of
@@ -37,6 +38,7 @@ from outagefl.study.folders import REHEARSAL, StudyLocator, replace_paths_by_nam
 from outagefl.study.formats.main import Config
 from outagefl.study.sequential import WantedSeeds, wanted_seeds
 from outagefl.study.settings import Settings
+from outagefl.study.theory_checks import declared_checks, traces_of
 from outagefl.study.validation.coercion import NO_LIST_OF_ONE, as_list
 from outagefl.study.validation.determinism_lint import plugin_notes
 from outagefl.study.validation.published_values import published_warnings, replacement_notes
@@ -250,26 +252,46 @@ class Project:
         if is_rehearsal or wanted is None:
             wanted = {} if is_rehearsal else wanted_seeds(self.scale)
         claims = claims_by_study(self.resolved, self.shelf) if self.has_selection else {}
-        plan = make_plan(self.resolved, self.catalog, wanted, self._unconcerned_studies(claims))
-        plan = self._selected(plan, claims)
+        replaying = {name.partition("/")[0] for name in self._checks_with_traces}
+        whole = make_plan(self.resolved, self.catalog, wanted, self._unconcerned_studies(claims) - replaying)
+        plan, notes = self._selected(whole, claims)
         plan = with_described_inputs(rehearsal_of(plan) if is_rehearsal else plan, self.resolved)
+        for check in self._checks_with_traces.values():
+            notes = add_traces(check, plan, whole, self.resolved) | notes
+        plan.notes += notes.values()
         for source in filter(is_absent, plan.sources.values()):
             raise ConfigError(f"config: describe: {source.name} has no download; expected --local {source.name}=PATH")
         return plan
 
-    def _selected(self, whole: Plan, claims: Claims) -> Plan:
-        """Narrow a plan to the selection, and leave out the runs of absent sources with a note on what that costs."""
+    def _selected(self, whole: Plan, claims: Claims) -> tuple[Plan, dict[str, str]]:
+        """Narrow a plan to the selection, and leave out the runs of absent sources with a note on each of them."""
         absent = [name for name, source in whole.sources.items() if is_absent(source)]
         if not self.has_selection and not absent:
-            return whole
+            return whole, {}
         settings = self.resolved
         finished = set() if settings.is_rehearsal else finished_runs(whole.runs, RESULTS)
         without = settings.model_copy(update={"unavailable": [*settings.unavailable, *absent]})
         plan = selected_plan(whole, without, claims, finished)
-        if absent:
-            asked = selected_plan(whole, settings.model_copy(update={"budget": None}), claims, finished)
-            plan.notes += absence_notes(asked)
-        return plan
+        if not absent:
+            return plan, {}
+        asked = selected_plan(whole, settings.model_copy(update={"budget": None}), claims, finished)
+        return plan, absence_notes(asked)
+
+    @cached_property
+    def _checks_with_traces(self) -> dict[str, dict[str, Any]]:
+        """The theory checks that read traces, as far as they are selected or already written."""
+        checks = {name: check for name, check in declared_checks(self.resolved).items() if traces_of(check)}
+        if not checks or not self.resolved.only:
+            return checks
+        selected = scope_of(self.resolved.only, self.resolved, claims_by_study(self.resolved, self.shelf)).checks
+        records = RESULTS / "provenance" / "theory" / self.scale
+        return {name: each for name, each in checks.items() if name in selected or (records / f"{name}.json").exists()}
+
+    def source_needs(self, plan: Plan) -> SourceNeeds:
+        """Return what the unfinished runs of one of its plans, and its theory checks, need from sources."""
+        checks = self._checks_with_traces.values()
+        traces = [path for check in checks for path in readable_traces(check, plan, self.resolved).values()]
+        return SourceNeeds.of(plan, RESULTS, traces)
 
     def _unconcerned_studies(self, claims: Claims) -> set[str]:
         """Return the studies that are not selected, and that have no trained runs for the report to keep."""

@@ -9,7 +9,7 @@ Layers of a study, from the weakest to the strongest:
 
 Mappings are merged key by key. Lists and components (mappings with a ``kind``) are replaced whole. ``methods+: [mine]``
 adds to the list ``methods``. ``null`` removes a key. In an ``analysis``, ``tail`` and ``last_rounds`` replace each
-other.
+other. A list of names under ``results`` keeps only those results.
 
 A source is unreachable if it has no ``local`` path, and either ``offline`` is true or some other source that could be
 downloaded does have a local path, as on a machine without internet. So the runs depend on the configuration alone, not
@@ -255,6 +255,11 @@ def load(
 
 
 def _with_layer(study: Mapping[str, Any], layer: Mapping[str, Any], where: str) -> dict[str, Any]:
+    if isinstance(kept := layer.get("results"), list):
+        declared = study.get("results", {})
+        require_known("result", kept, declared, f"{where}.results")
+        study = {**study, "results": {name: each for name, each in declared.items() if name in kept}}
+        layer = {key: value for key, value in layer.items() if key != "results"}
     return without_stale_margin(study, merge(study, layer, where), layer)
 
 
@@ -262,6 +267,8 @@ def _for_own_copy(overlay: Mapping[str, Any], study: Mapping[str, Any]) -> dict[
     """Return a packaged scale's changes without those to experiments that the user's copy of the study predates."""
     experiments = overlay.get("experiments", {})
     known = {name: each for name, each in experiments.items() if name in study["experiments"] or "title" in each}
+    if isinstance(kept := overlay.get("results"), list):
+        overlay = {**overlay, "results": [name for name in kept if name in study.get("results", {})]}
     return {**overlay, "experiments": known}
 
 

@@ -3,14 +3,16 @@
 from collections.abc import Mapping
 from typing import Any
 
-from outagefl import components
+from outagefl import components, packaged
 from outagefl.conversion import accepts_mappings
-from outagefl.errors import ConfigError, require_known
-from outagefl.study.resolve import COMPONENTS, chosen_option, component, expand_components
+from outagefl.errors import ConfigError, MistakesError, require_known
+from outagefl.study.resolve import COMPONENTS, chosen_option, component, expand_components, nested_components
 from outagefl.study.settings import ResolvedStudy, Settings
 from outagefl.study.spec import RUNS
 from outagefl.study.validation.checks import check
 from outagefl.study.validation.coercion import as_list, coerce_options
+from outagefl.study.validation.declarations import declared_constant
+from outagefl.study.validation.options import option_mistakes
 
 
 @accepts_mappings(config=Settings)
@@ -19,6 +21,8 @@ def declared_checks(config: Settings) -> dict[str, dict[str, Any]]:
 
     An option that is named like a field of a run's setting, such as ``topology``, is a component and is expanded to its
     full form. The option ``methods`` lists methods of the study, and becomes a mapping from each name to its rule.
+    If a check declares ``REPLAYS_OUTAGES``, its option ``availabilities`` maps names to components, and ``published``
+    names a file. That file and the prepared traces are then inputs of its step.
 
     Args:
         config: The resolved configuration.
@@ -43,8 +47,39 @@ def declared_checks(config: Settings) -> dict[str, dict[str, Any]]:
             full = components.ordered("theory check", full)
             if "methods" in options:
                 full["methods"] = _rules_of_methods(settings, as_list(options["methods"]), f"{where}.methods")
+            if replays_outages(full):
+                full["availabilities"] = _availabilities(settings, full.get("availabilities"), where)
+                if not packaged.find(str(full.get("published"))).is_file():
+                    raise ConfigError(f"{where}.published: {full.get('published')!r}: no such file")
             declared[f"{study}/{name}"] = full
     return declared
+
+
+def replays_outages(options: Mapping[str, Any]) -> bool:
+    """Return whether a check takes several availabilities, which may follow traces."""
+    return bool(declared_constant("theory check", str(options["kind"]), "REPLAYS_OUTAGES", False))
+
+
+def traces_of(options: Mapping[str, Any]) -> dict[str, Mapping[str, Any]]:
+    """Return the settings of the traces that an expanded check reads, by the names of their availabilities."""
+    availabilities = options["availabilities"] if replays_outages(options) else {}
+    return {name: each["trace"] for name, each in availabilities.items() if "trace" in each}
+
+
+def _availabilities(settings: ResolvedStudy, given: Any, where: str) -> dict[str, dict[str, Any]]:
+    if not isinstance(given, Mapping) or not given:
+        raise ConfigError(f"{where}.availabilities: {given!r}; expected a mapping of names to availabilities")
+    expanded = {}
+    for name, value in given.items():
+        place = f"{where}.availabilities.{name}"
+        availability = component(value, "availability", settings.content.get("named", {}), place)
+        check(availability, "Availability", place)
+        if mistakes := list(option_mistakes("availability", availability, place)):
+            raise MistakesError(*mistakes)
+        if nested_components(availability).keys() - {"trace"}:
+            raise ConfigError(f"{place}: {value!r}; expected an availability that needs no other input than a trace")
+        expanded[name] = availability
+    return expanded
 
 
 def _rules_of_methods(settings: ResolvedStudy, methods: Any, where: str) -> dict[str, dict[str, Any]]:
@@ -71,4 +106,6 @@ def theory_modules(options: Mapping[str, Any], engine: str) -> list[str]:
     """
     parts = {"theory check": [options], f"{engine} rule": [*options.get("methods", {}).values()]}
     parts |= {field: [options[field]] for field in COMPONENTS if field in options}
+    if replays_outages(options):
+        parts["availability"] = list(options["availabilities"].values())
     return [components.module_name(family, part["kind"]) for family, chosen in parts.items() for part in chosen]

@@ -12,14 +12,22 @@ from outagefl.analysis import drawing
 from outagefl.analysis.styles import label
 from outagefl.analysis.theory import fedavg_bias, fedswe_errata, result
 from outagefl.analysis.theory.result import Finding, findings_table, mean_interval, tabulate
+from outagefl.data import trace
 from outagefl.errors import ConfigError, InputError
 from outagefl.randomness import generator
 from outagefl.study.theory_checks import declared_checks, theory_modules
+from outagefl.study.trace_defaults import DEFAULTS
 from outagefl.study.validation.checks import check as check_file
+from tests.paths import CONFIG
 
 RULES = {"local": {"kind": "local"}, "dfedavg": {"kind": "dfedavg"}, "sfg": {"kind": "sfg", "gamma": 0.5}}
 RULES |= {"aoi_received": {"kind": "aoi_received", "gamma": 0.5}}
+REPLAY = {"published": str(CONFIG / "published/sfg_outages.csv"), "topology": {"kind": "ring"}}
+REPLAY |= {"clients": 6, "rounds": 30, "repetitions": 2}
+RECORDED = {"kind": "trace", "trace": "trace.npz", **DEFAULTS["availability", "trace"]}
 SMALL = {
+    "stale_models": REPLAY | {"availabilities": {"iid_0.6": {"kind": "bernoulli", "probability": 0.4}}},
+    "recorded_outages": REPLAY | {"availabilities": {"flash_strict": RECORDED, "stunner": None}},
     "fedavg_bias": {"probabilities": [0.2, 1], "rounds": 100, "repetitions": 200, "learning_rate": 0.1, "steps": 2},
     "mixing": {"clients": 4, "virtual_clients": [0, 1, 4], "probabilities": [0.3, 0.9], "group_rounds": 2}
     | {"group_probabilities": [[0.5, 0.5]], "example_probability": 0.5, "example_virtual_clients": 5},
@@ -65,7 +73,9 @@ def run(kind, **options):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", components.signatures("theory check"))
-def test_every_check_has_findings_that_repeat_and_a_figure_in_which_nothing_is_cut_off(kind):
+def test_every_check_has_findings_that_repeat_and_a_figure_in_which_nothing_is_cut_off(kind, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    trace.save("trace.npz", trace.Trace(generator(0, "test").integers(0, 2, (30, 8), np.int8), 60, "00:00", {}))
     checked = run(kind)
     table = tabulate(checked.findings, "study", "check")
     pd.testing.assert_frame_equal(table, tabulate(run(kind).findings, "study", "check"))

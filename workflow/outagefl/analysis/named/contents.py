@@ -54,7 +54,7 @@ class Entry:
         cls, study: str, name: str, result: NamedResult, methods: Sequence[str], trained: Sequence[str] = ()
     ) -> Self:
         """Describe a result, given the method of each cell and of each trained cell."""
-        file = "" if result.omitted else f"{study}/{name}.{'csv' if result.table else 'pdf'}"
+        file = "" if result.omitted else f"{study}/{name}.{'csv' if result.is_table else 'pdf'}"
         # The runs of a hidden baseline alone fill nothing.
         hidden = result.table.baseline if result.table and result.table.hides_baseline else None
         filled, cells = (sum(method != hidden for method in each) for each in (trained, methods))

@@ -11,8 +11,10 @@ from outagefl.execution.cache.plan import Plan
 from outagefl.study.expand import StudyContent, analysis_of, shown_methods
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.settings import ResolvedStudy, Settings
+from outagefl.study.theory_checks import replays_outages
 
 PUBLISHED = ("published", "curves")  # the keys of an analysis that name files
+NO_TRACES = "It needs recorded traces, and none was read for these results."
 
 
 @dataclass(frozen=True)
@@ -74,7 +76,11 @@ def planned_results(
             is_named = wanted is None or f"{study}/{name}" in wanted.names
             is_computed = f"{study}/{result.theory}" in checks
             if result.theory and not is_computed and (is_named or result.theory not in declared.theory):
-                continue  # a scale has removed its check
+                check = declared.content.get("theory", {}).get(result.theory)
+                if check and replays_outages(check):
+                    entry = replace(Entry.of(study, name, result, []), file="", omitted=NO_TRACES, is_written=False)
+                    yield PlannedResult(entry, result, [], {}, [])
+                continue  # otherwise a scale has removed its check
             if is_named or experiments:
                 cells = finder.cells(result)
                 entry = Entry.of(study, name, result, cells)

@@ -10,8 +10,9 @@ from outagefl.analysis.drawing import add_to_caption, save, theme
 from outagefl.analysis.named.cells import Cell, Cells
 from outagefl.analysis.named.figure import draw
 from outagefl.analysis.named.table import tabulate
+from outagefl.analysis.named.theory_table import tabulate_check
 from outagefl.analysis.runs import data_note, read_record
-from outagefl.analysis.writers import write_csv, write_html, write_latex
+from outagefl.analysis.writers import Table, write_csv, write_html, write_latex
 from outagefl.conversion import as_model
 from outagefl.execution.provenance.steps import Step
 from outagefl.files import replacing
@@ -30,29 +31,37 @@ def write_named_result(step: Step, root: Path) -> None:
         root: The results folder.
     """
     result = as_model(NamedResult, step.params["result"])
+    study, name = step.wildcards["study"], step.wildcards["result"]
+    if result.quantities:
+        table = tabulate_check(str(step.input["values"]), result.quantities, f"studies.{study}.results.{name}")
+        _write_table(table, result, step, [f"Data: {step.params['data']}."] if "data" in step.params else [])
+        return
     if result.theory:
         for suffix, target in step.output.items():
             with replacing(target) as new:
                 shutil.copyfile(str(step.input[suffix]), new)
         return
-    study, name = step.wildcards["study"], step.wildcards["result"]
     analysis = as_model(ExperimentAnalysis, step.params["analysis"])
     cells = Cells(study, step.params["full"], analysis, [Cell(**row) for row in step.params["rows"]], root)
     data = data_note(cells.index(), root)
     deviations = REHEARSAL if step.params["is_rehearsal"] else _deviations(cells)
     notes = [f"Data: {data}." if data else "", f"The runs are {deviations}." if deviations else ""]
     if result.table:
-        table = tabulate(result, cells)
-        heading, explanation = result.heading(name), " ".join(filter(None, [table.caption, result.note, *notes]))
-        caption = f"{result.title} ({heading} in the source). {explanation}"  # LaTeX gives the table its own number
-        write_csv(table.tidy, step.output["csv"])
-        write_latex(table.shown, step.output["tex"], caption, f"{study}-{name}".replace("_", "-"), table.marks)
-        write_html(table.shown, step.output["html"], f"{heading}: {result.title}. {explanation}", table.marks)
+        _write_table(tabulate(result, cells), result, step, notes)
     else:
         with theme(), distinct_looks(list(dict.fromkeys(cell.method for cell in cells.cells))):
             figure = draw(result, cells)
         add_to_caption(figure, " ".join(filter(None, notes)))
         save(figure, step.output["pdf"], step.output["png"])
+
+
+def _write_table(table: Table, result: NamedResult, step: Step, notes: list[str]) -> None:
+    study, name = step.wildcards["study"], step.wildcards["result"]
+    heading, explanation = result.heading(name), " ".join(filter(None, [table.caption, result.note, *notes]))
+    caption = f"{result.title} ({heading} in the source). {explanation}"  # LaTeX gives the table its own number
+    write_csv(table.tidy, step.output["csv"])
+    write_latex(table.shown, step.output["tex"], caption, f"{study}-{name}".replace("_", "-"), table.marks)
+    write_html(table.shown, step.output["html"], f"{heading}: {result.title}. {explanation}", table.marks)
 
 
 def _deviations(cells: Cells) -> str:

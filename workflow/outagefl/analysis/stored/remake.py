@@ -25,7 +25,7 @@ from outagefl.analysis.write.figure import write_figure
 from outagefl.analysis.write.findings import write_findings
 from outagefl.analysis.write.indexes import merge_indexes, write_index
 from outagefl.analysis.write.table import write_table
-from outagefl.analysis.write.theory import write_check
+from outagefl.analysis.write.theory import write_planned_check
 from outagefl.errors import OutageflError, faults_named
 from outagefl.execution.provenance.steps import Step, recording
 from outagefl.execution.selection.scope import Scope
@@ -183,8 +183,7 @@ def _write_theory_checks(results: Results) -> pd.DataFrame | None:
         return None
     for step in _steps(results, "theory"):
         with recording(step):
-            names = step.wildcards["study"], step.wildcards["check"]
-            write_check(step.output, step.params["settings"], *names, computed=_computed_checks(Path.cwd()))
+            write_planned_check(step, _computed_checks(Path.cwd()))
     (step,) = _steps(results, "findings")
     with recording(step):
         write_findings(step.output, step.input["findings"], step.params["scale"])

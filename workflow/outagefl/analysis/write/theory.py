@@ -3,15 +3,31 @@
 import sys
 from collections.abc import Mapping
 from importlib import import_module
+from pathlib import Path
 from typing import Any
 
 from outagefl import components
-from outagefl.analysis.drawing import save, theme
+from outagefl.analysis.drawing import add_data_note, save, theme
 from outagefl.analysis.styles import label
 from outagefl.analysis.text.figure_text import drawn_by
 from outagefl.analysis.theory.result import run, tabulate
 from outagefl.analysis.writers import write_csv
+from outagefl.execution.provenance.steps import Step
 from outagefl.randomness import generator
+from outagefl.study.theory_checks import replays_outages, traces_of
+
+
+def write_planned_check(step: Step, computed: dict[str, Any] | None = None) -> None:
+    """Run the check of a step. Its input files replace the options that describe them; see also ``write_check``."""
+    settings = step.params["settings"]
+    if replays_outages(settings):
+        availabilities = dict(settings["availabilities"])
+        for name in traces_of(settings):
+            file = step.input.get(f"trace {name}")
+            availabilities[name] = {**availabilities[name], "trace": Path(str(file))} if file else None
+        settings = {**settings, "availabilities": availabilities, "published": step.input["published"]}
+    study, check = step.wildcards["study"], step.wildcards["check"]
+    write_check(step.output, settings, study, check, computed=computed, data=step.params.get("data", ""))
 
 
 def write_check(
@@ -21,6 +37,7 @@ def write_check(
     check: str,
     *,
     computed: dict[str, Any] | None = None,
+    data: str = "",
 ) -> None:
     """Run a theory check, and write its findings, its figure and the figure's values.
 
@@ -30,6 +47,7 @@ def write_check(
         study: The name of the study that declares the check.
         check: The name of the check in that study.
         computed: The outcomes of earlier calls, which this call uses and adds to.
+        data: A note on its data, for the caption.
     """
     module = import_module(components.module_name("theory check", settings["kind"]))
     if torch := sys.modules.get("torch"):  # importing torch takes seconds, and many checks do not need it
@@ -43,4 +61,5 @@ def write_check(
     write_csv(checked.values, output["values"])
     with theme(), drawn_by("theory check", settings["kind"]):
         figure = module.draw(checked.values.copy())
+    add_data_note(figure, data)
     save(figure, output["pdf"], output["png"])

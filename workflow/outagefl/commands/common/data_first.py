@@ -46,7 +46,7 @@ def prepare_data(launch: Launch, plan: Plan) -> Prepared:
             show(warning)
         shown = len(remaining.warnings)
         launch = replace(launch, project=remaining.project)
-        needs = SourceNeeds.of(remaining.plan, RESULTS)
+        needs = remaining.project.source_needs(remaining.plan)
         has_alternatives = not needs.is_all_or_nothing or (launch.project.config.budget and needs.unprepared)
         if not has_alternatives or (launch.project.config.offline and missing_files(remaining.plan)):
             return Prepared(launch, remaining.plan, remaining.warnings)
@@ -67,7 +67,7 @@ def _run_data_jobs(launch: Launch, plan: Plan, needs: SourceNeeds) -> tuple[int,
     if not attempt.status or attempt.is_interrupted:
         return attempt.status or int(attempt.is_interrupted), {}
     reasons = {}
-    for source, jobs in SourceNeeds.of(plan, RESULTS).unprepared.items():
+    for source, jobs in launch.project.source_needs(plan).unprepared.items():
         data_logs = {LOGS / f"{job}.log" for job in jobs}
         logs = [log for log in attempt.failed_logs if log in data_logs or log.parent == LOGS / "download" / source]
         if not logs:

@@ -28,9 +28,9 @@ class Remaining:
             plan = project.plan()
         except ConfigError:  # the budget buys nothing of what is left
             return None
-        if not SourceNeeds.of(plan, RESULTS).of_runs:
-            return None
         needs = SourceNeeds.of(self.plan, RESULTS)
+        if needs.of_runs and not SourceNeeds.of(plan, RESULTS).of_runs:
+            return None
         losses = [_describe_loss(self.plan, name, why, needs.lost_without([name])) for name, why in reasons.items()]
         return Remaining(project, plan, [*self.warnings, *losses])
 
@@ -57,9 +57,12 @@ def missing_files(plan: Plan) -> dict[str, str]:
 
 def _describe_loss(plan: Plan, source: str, reason: str, runs: set[str]) -> str:
     experiments = [name for name, each in plan.experiments.items() if any(path in runs for path, _ in each.members)]
+    cost = "its rows in the results that need no training"
+    if runs:
+        cost = f"{counted(f'{len(runs):,}', 'runs')} of {', '.join(experiments)}. "
+        cost += "Their cells are not trained, and their claims are not run"
     return (
-        f"warning: the source {source} is not available, which costs {counted(f'{len(runs):,}', 'runs')} "
-        f"of {', '.join(experiments)}. Their cells are not trained, and their claims are not run.\n"
+        f"warning: the source {source} is not available, which costs {cost}.\n"
         f"  Reason: {reason}\n"
         f"  Remedy: run the same command again once this is fixed, or give a copy with --local {source}=PATH. "
         "Only the missing runs will be trained."

@@ -1,6 +1,6 @@
 """Find out which unfinished runs need which sources, and which of these sources are not prepared yet."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -8,7 +8,7 @@ from typing import Self
 
 from outagefl.data.catalog import Source
 from outagefl.data.notes import format_count
-from outagefl.execution.cache.jobs import input_jobs, input_step, is_cached
+from outagefl.execution.cache.jobs import input_jobs, input_step, is_cached, plan_jobs
 from outagefl.execution.cache.plan import Plan, is_finished, with_needs
 
 
@@ -17,16 +17,24 @@ def is_absent(source: Source) -> bool:
     return bool(source.entry.get("optional")) and not source.local
 
 
-def absence_notes(asked: Plan) -> Iterator[str]:
-    """Yield for each absent source of a plan which runs that costs, and how to get the source."""
+def absence_notes(asked: Plan) -> dict[str, str]:
+    """Return a note for each absent source of a plan, with the number of runs that it costs."""
+    notes = {}
     for source in filter(is_absent, asked.sources.values()):
         prepared = {path for path, planned in asked.inputs.items() if planned.source == source.name}
         inputs = {path for path in asked.inputs if prepared.intersection(with_needs(asked, path))}
         runs = sum(not inputs.isdisjoint(run.inputs.values()) for run in asked.runs.values())
-        yield (
-            f"the source {source.name} has no download and no local path, so its cells are left out "
-            f"({format_count(runs, 'run')}). {source.entry['local_only']}. Then pass --local {source.name}=PATH"
-        )
+        notes[source.name] = absence_note(source, runs)
+    return notes
+
+
+def absence_note(source: Source, runs: int = 0) -> str:
+    """Say what is left out without a source, and how to get it."""
+    cost = f" ({format_count(runs, 'run')})" if runs else ""
+    return (
+        f"the source {source.name} has no download and no local path, so its cells are left out{cost}. "
+        f"{source.entry['local_only']}. Then pass --local {source.name}=PATH"
+    )
 
 
 @dataclass(frozen=True)
@@ -37,14 +45,16 @@ class SourceNeeds:
         of_runs: The sources that each unfinished run reads, directly or through its scenario.
         unprepared: For each of these sources that the cache lacks, the ``data`` jobs that prepare it. Bundled sources
             are left out, because they can always be had.
+        of_checks: The unprepared sources that theory checks read. They are among the ``unprepared``, too.
     """
 
     of_runs: dict[str, frozenset[str]]
     unprepared: dict[str, list[str]]
+    of_checks: frozenset[str] = frozenset()
 
     @classmethod
-    def of(cls, plan: Plan, root: Path) -> Self:
-        """Compare a plan with the cache in the results folder ``root``."""
+    def of(cls, plan: Plan, root: Path, checked: Collection[str] = ()) -> Self:
+        """Compare a plan with the cache in the results folder ``root``. Checks read the inputs ``checked``."""
         behind = cache(lambda path: {each for each in with_needs(plan, path) if plan.inputs[each].source})
         read = {
             path: {each for direct in run.inputs.values() if direct in plan.inputs for each in behind(direct)}
@@ -61,11 +71,18 @@ class SourceNeeds:
             if lacking.intersection(paths):
                 unprepared.setdefault(str(plan.inputs[paths[0]].source), []).append(job)
         of_runs = {run: frozenset(str(plan.inputs[path].source) for path in paths) for run, paths in read.items()}
-        return cls(of_runs, unprepared)
+        checked = {path for path in checked if not is_cached(input_step(plan, path), root)}
+        if only_checked := sorted(checked - lacking):
+            makers = plan_jobs(plan, root, runs_per_job=1).maker
+            for path in only_checked:
+                unprepared.setdefault(str(plan.inputs[path].source), []).append(makers[f"results/{path}"])
+        return cls(of_runs, unprepared, frozenset(str(plan.inputs[path].source) for path in checked))
 
     @property
     def is_all_or_nothing(self) -> bool:
         """Whether all runs wait for the same sources, so that none could train if one of these failed."""
+        if self.of_checks:  # a check goes on without its traces
+            return False
         return len({sources.intersection(self.unprepared) for sources in self.of_runs.values()}) <= 1
 
     def lost_without(self, sources: Collection[str]) -> set[str]:

@@ -28,6 +28,9 @@ class NamedResult(FileModel):
     table: TableLayout | Unset = Field(default=None, description="the rows and columns of a table")
     figure: FigureLayout | Unset = Field(default=None, description="the panels and axes of a figure")
     theory: Text | Unset = Field(default=None, description="the theory check that draws it")
+    quantities: dict[str, Text] = Field(
+        default={}, description="for a table from a theory check, a mapping of the check's quantities to headings"
+    )
     omitted: Text | Unset = Field(default=None, description="why it is not reproduced")
     note: str = Field(default="", description="a sentence for its caption")
 
@@ -36,12 +39,19 @@ class NamedResult(FileModel):
         self.require_one("table", "figure", "theory", "omitted")
         if self.table and not self.experiment:
             raise MissingKeyError("experiment", "the experiment whose runs the table shows")
+        if self.quantities and not self.theory:
+            raise MissingKeyError("theory", "the theory check that computes the quantities")
         for key in ("where", "methods"):
             if getattr(self, key) and not self.experiment:
                 raise MissingKeyError("experiment", f"the experiment that {key} refers to")
         if self.experiment and (self.theory or self.omitted):
             raise BadKeyError("experiment", self.experiment, "no experiment beside theory or omitted")
         return self
+
+    @property
+    def is_table(self) -> bool:
+        """Whether it is a table, of runs or of a theory check."""
+        return bool(self.table or self.quantities)
 
     @property
     def experiments(self) -> list[str]:

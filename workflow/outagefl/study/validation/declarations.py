@@ -5,6 +5,7 @@
 - ``DIRECTED`` says whether a graph is directed. Without it, a graph is directed if its name begins with ``directed_``.
 - ``HALVES_IMAGES`` says that a network halves the size of its images once for each entry of its ``channels``.
 - ``UNTRACKED`` lists options whose files and folders are not part of cache keys.
+- ``REPLAYS_OUTAGES`` says that a theory check takes ``availabilities`` and ``published``, see ``theory_checks``.
 - ``METRICS`` lists what the runs of an engine record.
 
 ``OPTION_SCHEMA = other.OPTION_SCHEMA`` reuses the declaration of another kind of the same family. An entry may also be
@@ -31,6 +32,7 @@ FORMS: dict[str, tuple[Any, str]] = {  # constant → its type and an example
     "NEEDS": (dict[str, dict[str, list[Any]]], '{"divides by probabilities": {"availability.kind": ["independent"]}}'),
     "DIRECTED": (bool, "True"),
     "HALVES_IMAGES": (bool, "True"),
+    "REPLAYS_OUTAGES": (bool, "True"),
     "UNTRACKED": (tuple[str, ...], '("cache_dir",)'),
     "METRICS": (tuple[str, ...], '("accuracy", "loss")'),
 }
