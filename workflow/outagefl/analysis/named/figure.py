@@ -14,7 +14,7 @@ from matplotlib.ticker import MaxNLocator
 
 from outagefl.analysis import curves, drawing, runs, styles
 from outagefl.analysis.distinct_styles import distinct_looks
-from outagefl.analysis.named import figure_inputs
+from outagefl.analysis.named import figure_bars, figure_inputs
 from outagefl.analysis.named.cells import Cell, Cells
 from outagefl.analysis.named.figure_grid import Panel, grid, level_of
 from outagefl.analysis.named.figure_values import PanelValues
@@ -47,6 +47,8 @@ def draw(result: NamedResult, cells: Cells) -> Figure:
         _mark_as_empty(axes)
         return figure
     with distinct_looks(list(dict.fromkeys(cell.method for cell in cells.cells))):
+        if layout.bars:
+            return figure_bars.draw(layout.bars, cells, result.methods)
         return _Drawing(layout, cells).figure()
 
 

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from outagefl.analysis import requirements
 from outagefl.analysis.named.cells import Cell, CellFinder
 from outagefl.analysis.named.figure_grid import Panel, grid, level_of
+from outagefl.analysis.named.table_check import checked_grid
 from outagefl.analysis.score import Score
 from outagefl.errors import ConfigError, bad_value, require_known
 from outagefl.study.expand import StudyContent, experiment_runs
@@ -35,8 +36,12 @@ def check(result: NamedResult, study: StudyContent, where: str) -> None:
         return
     if not result.experiment:
         raise ConfigError(f"{where}: 'experiment' is missing (expected: the experiment whose runs the figure shows)")
+    for number, bars in enumerate(layout.bars):
+        place = f"{where}.figure.bars[{number}]"
+        rows = [each.row[0] for each in checked_grid(bars, result, study, place).places]
+        require_known("row", filter(None, [bars.line]), rows, f"{place}.line")
     # A study that is incomplete without a scale has no cells, and so nothing to check against.
-    if cells := CellFinder(ANY_STUDY, study).cells(result):
+    if not layout.bars and (cells := CellFinder(ANY_STUDY, study).cells(result)):
         _check_names(layout, cells, f"{where}.figure")
         _check_metrics(layout, cells, study["engine"], f"{where}.figure.metrics")
         for row in grid(layout, cells):

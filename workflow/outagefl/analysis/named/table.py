@@ -1,6 +1,7 @@
 """Lay out a paper's table, with the published values beside ours. ``table_values`` computes the numbers."""
 
 import math
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
@@ -10,16 +11,17 @@ import pandas as pd
 from outagefl.analysis.layout import marked, signed, spread
 from outagefl.analysis.named.cells import Cells
 from outagefl.analysis.named.table_caption import PARTIAL, caption
-from outagefl.analysis.named.table_values import Entry, Levels, Number, Value, entries
+from outagefl.analysis.named.table_grid import Levels, TableGrid
+from outagefl.analysis.named.table_values import Entry, Number, Value, entries
 from outagefl.analysis.runs import AREA, FINALS, level_names
 from outagefl.analysis.score import Score
 from outagefl.analysis.stats.comparisons import ALL
 from outagefl.analysis.stats.searches import key_name
-from outagefl.analysis.styles import label, labels
+from outagefl.analysis.styles import SEPARATOR, label, labels
 from outagefl.analysis.tables.accuracy_table import DIGITS, DIVERGED, loss_of
 from outagefl.analysis.writers import DASH, NEVER, NO_BREAK, Table
 from outagefl.study.formats.result import NamedResult
-from outagefl.study.formats.result_table import METHOD, TableLayout
+from outagefl.study.formats.result_table import GAINS, METHOD, TableBlock
 
 NOT_TRAINED = "not trained"
 OURS = "ours"
@@ -32,9 +34,19 @@ HEADINGS = {
     "age": "mean age",
     "wins": "wins",
     "pairs": "pairs",
+    "cells": "cells",
+    "steps": "local steps",
+    "gain": "gain",
+    "gain_p10": "p10",
+    "gain_q1": "least available",
+    "gain_q2": "second quartile",
+    "gain_q3": "third quartile",
+    "gain_q4": "most available",
 }
-COUNTS = ("rounds", "wins", "pairs")  # whole numbers without a standard deviation
-FIXED_DIGITS = {"age": 2, **dict.fromkeys(COUNTS, 0)}
+COUNTS = ("rounds", "wins", "pairs", "cells")  # whole numbers without a standard deviation
+FIXED_DIGITS = {"age": 2, "steps": 2, **dict.fromkeys(COUNTS, 0)}
+
+Fields = defaultdict[str, dict[Levels, float | str | None]]  # of a CSV file, by column and row
 
 
 def tabulate(result: NamedResult, cells: Cells) -> Table:
@@ -53,10 +65,14 @@ def tabulate(result: NamedResult, cells: Cells) -> Table:
     layout = result.table
     if layout is None:
         raise ValueError(f"the result {result.title!r} has no table")
-    sheet = _Sheet(layout, entries(layout, cells), cells.analysis.aided, cells.score)
-    shown, marks = sheet.shown_and_marks()
+    grids = [TableGrid(block, cells.cells, result.methods) for block in layout.blocks]
+    sheets = [
+        _Sheet(each.layout, entries(each, cells), each.columns, cells.analysis.aided, cells.score) for each in grids
+    ]
+    shown, marks = _shown_and_marks(sheets)
     is_marked = bool((marks != "").to_numpy().any())
-    return Table(sheet.tidy(), shown, caption(layout, sheet.entries, cells, is_marked=is_marked), marks)
+    every = [entry for sheet in sheets for entry in sheet.entries]
+    return Table(_tidy(sheets), shown, caption(layout, every, cells, is_marked=is_marked), marks)
 
 
 @dataclass(frozen=True)
@@ -74,6 +90,11 @@ class _Item:
         return self.value.ours if self.source == OURS else self.value.published
 
     @property
+    def is_partial(self) -> bool:
+        """Whether the content stands for only some of the entry's cells."""
+        return self.value.is_partial or (self.source == OURS and self.entry.is_partial)
+
+    @property
     def text(self) -> str:
         """The content for readers."""
         content = self.content
@@ -85,14 +106,15 @@ class _Item:
             return DASH
         elif self.value.name == "rounds" and math.isinf(content.mean):
             text = NEVER
-        elif self.value.name == "gain":
+        elif self.value.name in GAINS:
             deviation = "" if math.isnan(content.sd) else f"{NO_BREAK}±{NO_BREAK}{content.sd:.{self.digits}f}"
             text = signed(content.mean, self.digits) + deviation
+            if not math.isnan(content.low):
+                low, high = (signed(end, self.digits).removeprefix("+") for end in (content.low, content.high))
+                text += f"{NO_BREAK}[{low},{NO_BREAK}{high}]"
         else:
             text = spread(content.mean, content.sd, self.digits)
-        if self.source == OURS:
-            text += PARTIAL * self.entry.is_partial + DIVERGED * self.entry.diverged
-        return text
+        return text + PARTIAL * self.is_partial + DIVERGED * (self.source == OURS and self.entry.diverged)
 
     @property
     def plain(self) -> float | str | None:
@@ -110,51 +132,46 @@ class _Item:
 
 @dataclass(frozen=True)
 class _Sheet:
-    """The entries of a table, and their arrangement for readers and for a CSV file."""
+    """The entries of one block of a table, and their arrangement for readers and for a CSV file."""
 
-    layout: TableLayout
+    layout: TableBlock
     entries: Sequence[Entry]
+    columns: Sequence[Levels]
     aided: Sequence[str]
     score: Score
 
-    def shown_and_marks(self) -> tuple[pd.DataFrame, pd.DataFrame]:
-        """Return the table as text, and the marks of its best and second best methods."""
-        published = {(item.entry.column, item.heading) for item in self._items if item.source == PAPER}
-        texts: dict[Levels, dict[Levels, str]] = {}
-        marks: dict[Levels, dict[Levels, str]] = {}
-        for item, mark in zip(self._items, self._marks(), strict=True):
-            column = (*self._names(self.layout.columns, item.entry.column), item.heading)
-            if published:  # a column without published values needs no heading that tells ours from them
-                column += (item.source if (item.entry.column, item.heading) in published else "",)
-            row = self._names(self.layout.rows, item.entry.row) or (ALL if self.layout.mean_over else "",)
-            texts.setdefault(row, {})[column] = item.text
-            marks.setdefault(row, {})[column] = mark
-        return _frame(texts, DASH), _frame(marks, "")
+    def row_names(self) -> dict[Levels, Levels]:
+        """Return the printed names of each row."""
+        unnamed = (ALL if self.layout.mean_over else "",)
+        return {entry.row: self._names(self.layout.rows, entry.row) or unnamed for entry in self.entries}
 
-    def tidy(self) -> pd.DataFrame:
-        """Return the table for a CSV file."""
-        values: dict[Levels, dict[str, float | str | None]] = {entry.row: {} for entry in self.entries}
-        deviations: dict[Levels, dict[str, float]] = {row: {} for row in values}
-        states: dict[Levels, dict[str, int | str]] = {row: {} for row in values}
+    def fields(self) -> Iterator[tuple[Levels, _Item, str]]:
+        """Yield each item with its headings and its mark. The last heading tells ours from published values, if any."""
+        published = {(item.entry.column, item.heading) for item in self._items if item.source == PAPER}
+        for item, mark in zip(self._items, self._marks(), strict=True):
+            source = item.source if (item.entry.column, item.heading) in published else ""
+            yield (*self._column_names(item.entry), item.heading, source), item, mark
+
+    def fill(self, values: Fields, spreads: Fields, states: Fields) -> None:
+        """Add its columns to the three parts of a CSV file."""
         for item in self._items:
-            name = self._csv_name(item.entry, item.heading, PAPER if item.source == PAPER else "")
-            values[item.entry.row][name] = item.plain
-            if item.value.name not in (*COUNTS, *self.layout.best_of):
-                deviation = item.content.sd if isinstance(item.content, Number) else math.nan
-                deviations[item.entry.row][f"{name} sd"] = item.rounded(deviation)
-        for entry in self.entries:
-            states[entry.row][self._csv_name(entry, "seeds")] = entry.seeds
-            states[entry.row][self._csv_name(entry, "state")] = _state(entry)
-        rows = pd.DataFrame(list(values), columns=self.layout.rows)
-        for factor in self.layout.rows:
-            rows[factor] = rows[factor].map(labels(rows[factor], factor))
-        parts = [pd.DataFrame(list(part.values()), dtype=object) for part in (values, deviations, states)]
-        return pd.concat([rows, *parts], axis=1)
+            entry, metric = item.entry, item.value.name
+            name = self._csv_name(entry, item.heading, PAPER if item.source == PAPER else "")
+            values[name][entry.row] = item.plain
+            number = item.content if isinstance(item.content, Number) else Number()
+            if self.layout.interval and metric in GAINS:
+                spreads[f"{name} low"][entry.row] = item.rounded(number.low)
+                spreads[f"{name} high"][entry.row] = item.rounded(number.high)
+            elif metric not in (*COUNTS, "steps", *self.layout.best_of):
+                spreads[f"{name} sd"][entry.row] = item.rounded(number.sd)
+            states[self._csv_name(entry, "seeds")][entry.row] = entry.seeds
+            states[self._csv_name(entry, "state")][entry.row] = _state(entry)
 
     @cached_property
     def _items(self) -> list[_Item]:
-        """All fields of the table, row by row. A column has the paper's side if any of its values is published."""
-        values = [(entry, value, self._heading(value)) for entry in self.entries for value in entry.values]
+        """All fields, column by column. A column has the paper's side if any of its values is published."""
+        ordered = sorted(self.entries, key=lambda entry: self.columns.index(entry.column))
+        values = [(entry, value, self._heading(value)) for entry in ordered for value in entry.values]
         published = {(entry.column, heading) for entry, value, heading in values if value.published is not None}
         return [
             _Item(entry, value, source, heading, self._digits(value.name))
@@ -197,8 +214,11 @@ class _Sheet:
     def _names(self, factors: Sequence[str], levels: Levels) -> Levels:
         return tuple(self._level_names[factor].get(level, "") for factor, level in zip(factors, levels, strict=True))
 
+    def _column_names(self, entry: Entry) -> Levels:
+        return (*filter(None, [self.layout.title]), *self._names(self.layout.columns, entry.column))
+
     def _csv_name(self, entry: Entry, *words: str) -> str:
-        return " ".join(filter(None, [*self._names(self.layout.columns, entry.column), *words]))
+        return " ".join(filter(None, [*self._column_names(entry), *words]))
 
     def _marks(self) -> list[str]:
         """Return the mark of each item. Methods are ranked only where every one of them has a value."""
@@ -217,12 +237,40 @@ class _Sheet:
             levels = dict(zip(factors, (*item.entry.row, *item.entry.column), strict=True))
             method = levels.pop(METHOD, None)
             if method and method not in self.aided and item.value.name in FINALS:
-                is_final = not (item.source == OURS and item.entry.is_partial)
+                is_final = not item.is_partial
                 mean = item.rounded(item.content.mean) if isinstance(item.content, Number) and is_final else math.nan
                 goodness = -mean if item.value.name == "loss" else self.score.sign * mean
                 if item.source == OURS and item.entry.diverged and not self.score.counts_hits:
                     goodness = -math.inf
                 yield number, repr((levels, item.heading, item.source)), goodness
+
+
+def _shown_and_marks(sheets: Sequence[_Sheet]) -> tuple[pd.DataFrame, pd.DataFrame]:
+    """Return the table as text, and the marks of its best and second best methods."""
+    fields = [field for sheet in sheets for field in sheet.fields()]
+    has_published = any(item.source == PAPER for _, item, _ in fields)
+    texts: dict[Levels, dict[Levels, str]] = {}
+    marks: dict[Levels, dict[Levels, str]] = {}
+    for (*names, heading, source), item, mark in fields:
+        above = [SEPARATOR.join(names)] if len(sheets) > 1 else names  # blocks may differ in their numbers of headings
+        column = (*above, heading, source) if has_published else (*above, heading)
+        texts.setdefault(column, {})[item.entry.row] = item.text
+        marks.setdefault(column, {})[item.entry.row] = mark
+    rows = sheets[0].row_names()
+    return _frame(texts, rows, DASH), _frame(marks, rows, "")
+
+
+def _tidy(sheets: Sequence[_Sheet]) -> pd.DataFrame:
+    """Return the table for a CSV file."""
+    levels, factors = list(sheets[0].row_names()), sheets[0].layout.rows
+    parts: list[Fields] = [defaultdict(dict) for _ in range(3)]
+    for sheet in sheets:
+        sheet.fill(*parts)
+    rows = pd.DataFrame(levels, columns=factors)
+    for factor in factors:
+        rows[factor] = rows[factor].map(labels(rows[factor], factor))
+    columns = {name: [column.get(row) for row in levels] for part in parts for name, column in part.items()}
+    return pd.concat([rows, pd.DataFrame(columns, dtype=object)], axis=1)
 
 
 def _state(entry: Entry) -> str:
@@ -232,13 +280,10 @@ def _state(entry: Entry) -> str:
     return f"{state}, diverged" if entry.diverged else state
 
 
-def _frame(rows: dict[Levels, dict[Levels, str]], missing: str) -> pd.DataFrame:
-    """Turn the fields of each row into a frame with one level of headings for each part of their keys."""
-    columns = list(dict.fromkeys(column for row in rows.values() for column in row))
-    groups = list(dict.fromkeys(column[0] for column in columns))
-    columns.sort(key=lambda column: groups.index(column[0]))
-    fields = [[row.get(column, missing) for column in columns] for row in rows.values()]
-    return pd.DataFrame(fields, _headings(list(rows)), _headings(columns))
+def _frame(columns: dict[Levels, dict[Levels, str]], rows: dict[Levels, Levels], missing: str) -> pd.DataFrame:
+    """Turn the fields of each column into a frame with one level of headings for each part of their keys."""
+    fields = [[column.get(row, missing) for column in columns.values()] for row in rows]
+    return pd.DataFrame(fields, _headings(list(rows.values())), _headings(list(columns)))
 
 
 def _headings(keys: Sequence[Levels]) -> pd.Index:

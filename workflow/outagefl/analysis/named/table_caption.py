@@ -4,15 +4,21 @@ import math
 from collections.abc import Iterator, Sequence
 
 from outagefl.analysis.named.cells import Cells
-from outagefl.analysis.named.table_values import Entry, Number
+from outagefl.analysis.named.table_values import FEWEST_SEEDS, Entry, Number
 from outagefl.analysis.runs import AREA, last_rounds
 from outagefl.analysis.score import ACCURACY
 from outagefl.analysis.styles import counted, label, symbol
 from outagefl.analysis.tables.accuracy_table import DIVERGED_NOTE, area_note
 from outagefl.analysis.writers import DASH, NEVER
-from outagefl.study.formats.result_table import TableLayout
+from outagefl.study.formats.result_table import BY_CLIENT, QUARTILES, TableBlock, TableLayout
 
 PARTIAL = "*"  # follows a value that comes from only some of its cells
+MEANINGS = {
+    "gain_p10": "p10: the gain in the 10th percentile of the clients' scores, counted from the worst.",
+    **dict.fromkeys(QUARTILES, "Quartiles rank the clients of a run by their share of rounds online."),
+    "cells": "Cells: the settings with a positive mean gain.",
+    "steps": "Local steps are relative to the baseline's.",
+}
 
 
 def caption(layout: TableLayout, entries: Sequence[Entry], cells: Cells, *, is_marked: bool) -> str:
@@ -24,19 +30,49 @@ def caption(layout: TableLayout, entries: Sequence[Entry], cells: Cells, *, is_m
         cells: Its cells.
         is_marked: Whether the table marks the best methods.
     """
-    parts = [*_metrics(layout, cells), _seeds(entries), *_published(layout, entries)]
+    parts = [*explanations(layout.blocks, entries, cells), *_published(layout, entries)]
     if is_marked:
         aided = [label(method) for method in cells.analysis.aided if any(method == c.method for c in cells.cells)]
         exceptions = f" except {', '.join(aided)}" if aided else ""
         parts.append(f"Bold and underlined: the best and the second best of the methods{exceptions}.")
-    if shares := dict.fromkeys(f"{entry.trained} of {entry.cells}" for entry in entries if entry.is_partial):
-        parts.append(f"{PARTIAL}: only {' or '.join(shares)} combinations behind this value are trained.")
+    parts += gaps(entries)
     if any(entry.diverged for entry in entries):
         parts.append(DIVERGED_NOTE)
     return " ".join(parts)
 
 
-def _metrics(layout: TableLayout, cells: Cells) -> Iterator[str]:
+def explanations(blocks: Sequence[TableBlock], entries: Sequence[Entry], cells: Cells) -> Iterator[str]:
+    """Yield the sentences that say what our values are, in a table or in panels of bars."""
+    yield from dict.fromkeys(sentence for block in blocks for sentence in _metrics(block, cells))
+    if pooled := ", ".join(dict.fromkeys(symbol(name) for block in blocks for name in block.mean_over)):
+        is_uniform = all(block.mean_over == blocks[0].mean_over and not block.groups for block in blocks)
+        yield f"{'Values' if is_uniform else 'Unless a heading narrows them, values'} pool all levels of: {pooled}."
+    yield _seeds(entries)
+
+
+def gaps(entries: Sequence[Entry]) -> Iterator[str]:
+    """Yield the sentences on values that lack some of their runs."""
+    values = [value for entry in entries for value in entry.values]
+    if shares := dict.fromkeys(f"{entry.trained} of {entry.cells}" for entry in entries if entry.is_partial):
+        yield f"{PARTIAL}: only {' or '.join(shares)} combinations behind this value are trained."
+    elif any(value.is_partial for value in values):
+        yield f"{PARTIAL}: only some of the combinations behind this value have it."
+    if any(value.is_partial and value.published for value in values):
+        yield (
+            "The published value beside it is computed from the paper's rounded values for the same combinations, "
+            "and is left out if the paper does not give them."
+        )
+    of_clients = [value.ours for value in values if value.name in BY_CLIENT and isinstance(value.ours, Number)]
+    if of_clients and all(math.isnan(number.mean) for number in of_clients):
+        yield "Percentiles and quartiles need the values of single clients, which recorded runs do not keep."
+
+
+def baseline_name(layout: TableBlock) -> str:
+    """Name what a block compares with."""
+    return label(layout.baseline) if isinstance(layout.baseline, str) else "its row's baseline"
+
+
+def _metrics(layout: TableBlock, cells: Cells) -> Iterator[str]:
     """Yield a sentence for each kind of value in the table."""
     metrics = set(layout.metrics)
     tail, score = last_rounds(cells.analysis.tail), cells.score
@@ -58,13 +94,20 @@ def _metrics(layout: TableLayout, cells: Cells) -> Iterator[str]:
             f"Each number is the first round at which the test {score.label}, averaged over seeds, reaches the target "
             f"(0: the target is {easy} chance level; {NEVER}: it is never reached)."
         )
-    if layout.baseline:
+    if isinstance(layout.baseline, dict):
+        names = ", ".join(map(label, layout.baseline.values()))
+        yield f"{layout.title or 'Comparisons'}: each row has its own baseline ({names}), paired by setting and seed."
+    elif layout.baseline:
         yield (
             f"Each run is paired with the run of {label(layout.baseline)} that has the same setting and seed, and both "
             f"are scored by their {score.label} over the {tail}.{score.gain_note}"
         )
-    if layout.mean_over:
-        yield f"Values pool all levels of: {', '.join(map(symbol, layout.mean_over))}."
+    if layout.interval:
+        yield (
+            "Our intervals are 95 % t-intervals whose unit is the seed, with its gains averaged over the settings. "
+            f"They need {FEWEST_SEEDS} seeds."
+        )
+    yield from (MEANINGS[metric] for metric in layout.metrics if metric in MEANINGS)
 
 
 def _seeds(entries: Sequence[Entry]) -> str:

@@ -1,18 +1,20 @@
 """Check the layout of a paper's table against its study, before anything is trained."""
 
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import product
 
+from outagefl.analysis.named.cells import Cell
+from outagefl.analysis.named.table_grid import TableGrid, levels_of
 from outagefl.errors import ConfigError, require_known
-from outagefl.study.expand import StudyContent, analysis_of
+from outagefl.study.expand import StudyContent, analysis_of, level_label
 from outagefl.study.formats.result import NamedResult
-from outagefl.study.formats.result_table import EXPERIMENT, METHOD, TableLayout
+from outagefl.study.formats.result_table import BY_CLIENT, EXPERIMENT, METHOD, Numbers, TableBlock, row_name
 from outagefl.study.margins import named_objectives
 from outagefl.study.validation.declarations import declared_constant
 
 OF_SOME_ENGINES = {"train": "train_accuracy", "age": "age"}  # a table's metric → the metric that runs must record
-
-Grid = dict[str, list[str]]  # the levels that a table shows of one experiment, by factor, method and experiment
+OF_GOSSIP = (*BY_CLIENT, "steps")
 
 
 def check(result: NamedResult, study: StudyContent, where: str) -> None:
@@ -26,14 +28,68 @@ def check(result: NamedResult, study: StudyContent, where: str) -> None:
     layout = result.table
     if layout is None:
         return
-    where = f"{where}.table"
-    grids = [_grid(result, study, experiment) for experiment in result.experiments]
-    known = dict.fromkeys(name for grid in grids for name in grid)
+    first = checked_grid(layout, result, study, f"{where}.table")
+    rows = [row_name(place.row) for place in first.places]
+    headings = {(layout.title, column) for column in first.columns}
+    for number, block in enumerate(layout.beside):
+        key = f"{where}.table.beside[{number}]"
+        grid = checked_grid(block, result, study, key)
+        require_known("row", (row_name(place.row) for place in grid.places), rows, f"{key}.rows")
+        own = {(block.title, column) for column in grid.columns}
+        if own & headings:
+            raise ConfigError(f"{key}.title: {block.title!r} (expected: one that tells its columns from earlier ones)")
+        headings |= own
+
+
+def checked_grid(layout: TableBlock, result: NamedResult, study: StudyContent, where: str) -> TableGrid:
+    """Check one block of a table, or one panel of bars, and return its grid. The cells have no specs."""
+    cells = list(_declared_cells(result, study))
+    factors = [*dict.fromkeys(factor for cell in cells for factor in cell.levels), METHOD]
+    _check_names(layout, cells, factors, where)
+    _check_metrics(layout, result, study, where)
+    grid = TableGrid(layout, cells, result.methods)
+    if layout.baseline:
+        _check_baselines(grid, cells, where)
+    if not grid.places:
+        raise ConfigError(f"{where}: shows nothing; expected methods, levels and groups that have a cell in common")
+    if EXPERIMENT not in layout.placed and not _can_be_joined(result, study):
+        raise _no_place(EXPERIMENT, where)
+    for place in grid.places:
+        for alike in grid.split(place.cells, layout.placed).values():
+            for name in factors:
+                if len({levels_of(cell, [name]) for cell in alike}) > 1:
+                    raise _no_place(name, where)
+    _check_published(grid, where)
+    return grid
+
+
+def _declared_cells(result: NamedResult, study: StudyContent) -> Iterator[Cell]:
+    """Yield a result's cells without resolving their specs, which would take far longer than the check."""
+    for name in result.experiments:
+        declared = study["experiments"][name]
+        factors = declared.get("factors", {})
+        for combination in product(*factors.values()):
+            levels = dict(zip(factors, map(level_label, combination), strict=True))
+            yield from (Cell(name, levels, each, {}) for each in declared["methods"] if result.shows(levels, each))
+
+
+def _check_names(layout: TableBlock, cells: Sequence[Cell], factors: Sequence[str], where: str) -> None:
     for key, names in layout.axes.items():
-        require_known("factor", names, known, f"{where}.{key}")
+        require_known("factor", names, [EXPERIMENT, *factors, *layout.groups], f"{where}.{key}")
+    require_known("method", layout.methods or [], {cell.method for cell in cells}, f"{where}.methods")
+    for name, groups in layout.groups.items():
+        if name in (EXPERIMENT, *factors):
+            raise ConfigError(f"{where}.groups: {name!r} (expected: a name that no factor has)")
+        levels = {level for cell in cells for level in levels_of(cell, factors)}
+        for group, members in groups.items():
+            require_known("method or level", members, levels, f"{where}.groups.{name}.{group}")
+
+
+def _check_metrics(layout: TableBlock, result: NamedResult, study: StudyContent, where: str) -> None:
     recorded = declared_constant("engine", study["engine"], "METRICS", ())
     for metric in layout.metrics:
-        if metric in OF_SOME_ENGINES and OF_SOME_ENGINES[metric] not in recorded:
+        is_missing = metric in OF_SOME_ENGINES and OF_SOME_ENGINES[metric] not in recorded
+        if is_missing or (metric in OF_GOSSIP and study["engine"] != "gossip"):
             raise ConfigError(
                 f"{where}.metrics: {metric!r} (expected: a metric that the engine {study['engine']} records)"
             )
@@ -41,56 +97,54 @@ def check(result: NamedResult, study: StudyContent, where: str) -> None:
         for name in result.experiments:
             if not analysis_of("", study, name).get("targets"):
                 raise ConfigError(f"{where}.metrics: 'rounds' needs analysis.targets, since only accuracy has defaults")
-    if layout.baseline:
-        for grid in grids:
-            _check_baseline(layout, grid, where)
-    _require_placed(layout, grids, where)
-    _check_published(layout, grids, where)
 
 
-def _grid(result: NamedResult, study: StudyContent, experiment: str) -> Grid:
-    declared = study["experiments"][experiment]
-    grid = {EXPERIMENT: [experiment], METHOD: [method for method in declared["methods"] if result.shows({}, method)]}
-    for factor, levels in declared.get("factors", {}).items():
-        grid[factor] = [str(level) for level in levels]
-        if shown := result.restrictions.get(factor):
-            # A level that is a mapping has another name than its text, so it is found only in ``shown``.
-            grid[factor] = [level for level in shown if level in grid[factor]] or shown
-    return grid
+def _check_baselines(grid: TableGrid, cells: Sequence[Cell], where: str) -> None:
+    baseline, methods = grid.layout.baseline, {cell.method for cell in cells}
+    where = f"{where}.baseline"
+    if isinstance(baseline, dict):
+        require_known("row", baseline, [row_name(place.row) for place in grid.places], where)
+    elif methods == {baseline}:
+        raise ConfigError(f"{where}: {baseline!r} is the only method; expected another to compare with")
+    for place in grid.places:
+        if not (method := grid.layout.baseline_of(place.row)):
+            raise ConfigError(f"{where}: {row_name(place.row)!r} is missing (expected: a method for every row)")
+        require_known("method", [method], methods, where)
+        for cell in place.cells:
+            if grid.baseline(cell) is None:
+                raise ConfigError(f"{where}: {method!r} (expected: a method of the experiment {cell.experiment} too)")
 
 
-def _check_baseline(layout: TableLayout, grid: Grid, where: str) -> None:
-    require_known("method", [layout.baseline], grid[METHOD], f"{where}.baseline")
-    if len(grid[METHOD]) == 1:
-        raise ConfigError(f"{where}.baseline: {layout.baseline!r} is the only method; expected another to compare with")
+def _can_be_joined(result: NamedResult, study: StudyContent) -> bool:
+    """Return whether a result's experiments have the same setting and factors, so that levels identify a cell."""
+    experiments = [study["experiments"][name] for name in result.experiments]
+    frames = [(each.get("setting", {}), set(each.get("factors", {}))) for each in experiments]
+    return all(frame == frames[0] for frame in frames)
 
 
-def _combinations(layout: TableLayout, grids: Sequence[Grid], names: Sequence[str]) -> set[tuple[str, ...]]:
-    """Return the combinations of the levels of some factors for which the table has values."""
-    combinations: set[tuple[str, ...]] = set()
-    for grid in grids:
-        methods = [method for method in grid[METHOD] if not (layout.hides_baseline and method == layout.baseline)]
-        levels = grid | {METHOD: methods}
-        combinations.update(product(*(levels.get(name, [""]) for name in names)))
-    return combinations
+def _no_place(name: str, where: str) -> ConfigError:
+    return ConfigError(
+        f"{where}: {name!r} has several levels but no place; expected it in rows, columns, mean_over or "
+        "best_of, or a result that shows only one of its levels"
+    )
 
 
-def _require_placed(layout: TableLayout, grids: Sequence[Grid], where: str) -> None:
-    """Raise ConfigError for a factor whose levels would share a cell although the layout does not ask for that."""
-    placed = [name for names in layout.axes.values() for name in names]
-    for name in dict.fromkeys(name for grid in grids for name in grid if name not in placed):
-        among = [grids] if name == EXPERIMENT else [[grid] for grid in grids]
-        if any(len(_combinations(layout, each, [name])) > 1 for each in among):
-            raise ConfigError(
-                f"{where}: {name!r} has several levels but no place; expected it in rows, columns, mean_over or "
-                "best_of, or a result that shows only one of its levels"
-            )
+def _check_published(grid: TableGrid, where: str) -> None:
+    layout = grid.layout
+    _check_lengths(layout.published, len(grid.places), f"{where}.published")
+    counts = Counter(row_name(place.row) for place in grid.places)
+    # Blocks may share their published rows, so the baseline's row and other metrics are ignored.
+    rows = [row for row in layout.published_rows if row != layout.baseline]
+    require_known("row", rows, counts, f"{where}.published_rows")
+    shown = [*layout.metrics, *(["low", "high"] if layout.interval else [])]
+    for row, count in counts.items():
+        stated = {str(key): each for key, each in layout.published_rows.get(row, {}).items() if key in shown}
+        _check_lengths(stated, count, f"{where}.published_rows.{row}")
 
 
-def _check_published(layout: TableLayout, grids: Sequence[Grid], where: str) -> None:
-    count = len(_combinations(layout, grids, [*layout.rows, *layout.columns]))
-    for metric, values in layout.published.items():
+def _check_lengths(stated: Mapping[str, Numbers], count: int, where: str) -> None:
+    for metric, values in stated.items():
         if isinstance(values, list) and len(values) != count:
             raise ConfigError(
-                f"{where}.published.{metric}: {values} (expected: one number, or a list of {count}, one for each cell)"
+                f"{where}.{metric}: {values} (expected: one number, or a list of {count}, one for each cell)"
             )

@@ -4,26 +4,32 @@ import math
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from statistics import fmean
 
 import pandas as pd
 
 from outagefl.analysis import runs
 from outagefl.analysis.claims.fidelity import FullExperiment
 from outagefl.analysis.named.cells import Cell, Cells
+from outagefl.analysis.named.table_grid import Levels, Place, TableGrid, levels_of
+from outagefl.analysis.named.table_pairs import compare
 from outagefl.analysis.published import published_for, read_published
+from outagefl.analysis.stats.effects import t_interval
 from outagefl.analysis.tables.rounds_to_target import OTHERS, round_at_target
 from outagefl.study.expand import ExperimentRun, analysis_of
-from outagefl.study.formats.result_table import EXPERIMENT, METHOD, PAIRED, TableLayout
+from outagefl.study.formats.result_table import EXPERIMENT, GAINS, METHOD, PAIRED, Numbers, row_name
 
-Levels = tuple[str, ...]
+FEWEST_SEEDS = 3  # for an interval, as in ``effects.over_seeds``
 
 
 @dataclass(frozen=True)
 class Number:
-    """A mean and its standard deviation over seeds. Either is NaN if there is none."""
+    """A mean with its standard deviation over seeds or its 95 % interval. Each is NaN if there is none."""
 
     mean: float = math.nan
     sd: float = math.nan
+    low: float = math.nan
+    high: float = math.nan
 
 
 @dataclass(frozen=True)
@@ -35,12 +41,14 @@ class Value:
         ours: Our number or level. None if its runs are not trained.
         published: The paper's number or level. None if it is not known.
         target: The score that the metric ``rounds`` refers to.
+        is_partial: Whether ours comes from only some of the entry's cells. A published number is then of these too.
     """
 
     name: str
     ours: Number | str | None
     published: Number | str | None
     target: float | None = None
+    is_partial: bool = False
 
 
 @dataclass(frozen=True)
@@ -71,69 +79,60 @@ class Entry:
         return 0 < self.trained < self.cells
 
 
-def levels_of(cell: Cell, names: Iterable[str]) -> Levels:
-    """Return a cell's levels of some factors. Method and experiment count as factors, and a missing one is empty."""
-    levels = {**cell.levels, METHOD: cell.method, EXPERIMENT: cell.experiment}
-    return tuple(levels.get(name, "") for name in names)
-
-
-def entries(layout: TableLayout, cells: Cells) -> list[Entry]:
-    """Compute the entries of a table, row by row.
+def entries(grid: TableGrid, cells: Cells) -> list[Entry]:
+    """Compute the entries of one block of a table, row by row.
 
     Raises:
         DataError: If a run or the file of published values cannot be read.
     """
-    shown = [cell for cell in cells.cells if not (layout.hides_baseline and cell.method == layout.baseline)]
-    values = _Values(layout, cells)
-    groups = _grouped(shown, [*layout.rows, *layout.columns])
-    return [values.entry(group, position) for position, group in enumerate(groups)]
+    return list(map(_Values(grid, cells).entry, grid.places))
 
 
-def _grouped(cells: Sequence[Cell], names: Sequence[str]) -> list[list[Cell]]:
-    """Group cells by their levels of some factors. The first factor varies slowest, and levels keep their order."""
-    groups: dict[Levels, list[Cell]] = {}
-    for cell in cells:
-        groups.setdefault(levels_of(cell, names), []).append(cell)
-    orders = [list(dict.fromkeys(levels)) for levels in zip(*groups, strict=True)]
+def _over_seeds(values: Iterable[dict[int, float]], *, with_interval: bool = False) -> Number:
+    """Average the values of some cells, which are given by seed.
 
-    def ranks(levels: Levels) -> list[int]:
-        return [order.index(level) for order, level in zip(orders, levels, strict=True)]
+    Cells count equally, as in a published mean. The spread is that of each seed's mean over the cells, so it comes from
+    the seeds that all cells have.
+    """
+    table = pd.DataFrame(list(filter(None, values)), dtype=float)
+    mean, by_seed = float(table.mean(axis=1).mean()), table.dropna(axis=1).mean()
+    if not with_interval:
+        return Number(mean, float(by_seed.std()))
+    if len(by_seed) < FEWEST_SEEDS:
+        return Number(mean)
+    low, high = t_interval(by_seed.to_numpy())
+    return Number(mean, low=mean - (high - low) / 2, high=mean + (high - low) / 2)
 
-    return [groups[levels] for levels in sorted(groups, key=ranks)]
 
-
-def _over_seeds(values: Iterable[dict[int, float]]) -> Number:
-    """Average each seed's values over the cells, and return the mean and standard deviation of these averages."""
-    by_seed = pd.DataFrame(list(values), dtype=float).mean()
-    return Number(float(by_seed.mean()), float(by_seed.std()))
+def _at(stated: Numbers, position: int) -> float:
+    return stated[position] if isinstance(stated, list) else stated
 
 
 class _Values:
     """Reads the values of a table's entries from the runs and from the published values."""
 
-    def __init__(self, layout: TableLayout, cells: Cells) -> None:
-        self._layout = layout
+    def __init__(self, grid: TableGrid, cells: Cells) -> None:
+        self._grid = grid
+        self._layout = grid.layout
         self._cells = cells
-        self._setting = [EXPERIMENT, *cells.factors]
-        self._baselines = {
-            levels_of(cell, self._setting): cell for cell in cells.cells if cell.method == layout.baseline
-        }
 
-    def entry(self, cells: Sequence[Cell], position: int) -> Entry:
-        """Compute the entry of some cells. ``position`` counts the table's entries from 0."""
-        layout = self._layout
-        candidates = [[cell for cell in group if self._seeds(cell)] for group in _grouped(cells, layout.best_of)]
+    def entry(self, place: Place) -> Entry:
+        """Compute the entry at one place."""
+        layout, cells = self._layout, place.cells
+        groups = self._grid.split(cells, layout.best_of).values()
+        candidates = [[cell for cell in group if self._seeds(cell)] for group in groups]
         trained = [group for group in candidates if group]
         used = max(trained, key=self._merit, default=[])
+        is_partial = 0 < sum(map(len, trained)) < len(cells)
         values = list(self._best_levels(cells, used))
         for metric in layout.metrics:
             if metric == "rounds":
                 values += self._rounds(cells, used)
             else:
-                values.append(Value(metric, self._ours(metric, used), self._published(metric, cells, position)))
+                values.append(self._value(metric, place, used, is_partial=is_partial))
         return Entry(
-            row=levels_of(cells[0], layout.rows),
-            column=levels_of(cells[0], layout.columns),
+            row=place.row,
+            column=place.column,
             values=values,
             seeds=len({seed for cell in used for seed in self._seeds(cell)}),
             trained=sum(map(len, trained)),
@@ -141,18 +140,28 @@ class _Values:
             diverged=self._has_diverged(used),
         )
 
+    def _value(self, metric: str, place: Place, used: Sequence[Cell], *, is_partial: bool) -> Value:
+        """Compute a metric from the cells ``used``, and find the published value of exactly the cells behind it."""
+        behind = [cell for cell in used if self._by_seed(cell, metric)] or used
+        is_partial = is_partial or len(behind) < len(used)
+        published = self._stated(metric, place) or self._derived(metric, place.cells)
+        if is_partial:
+            unknown = Number() if published else None  # an empty number keeps the paper's column in the table
+            published = self._derived(metric, behind) or unknown
+        return Value(metric, self._ours(metric, behind), published, is_partial=is_partial)
+
     # Our values
 
     def _seeds(self, cell: Cell) -> list[int]:
         """Return the seeds that a cell contributes. In a table of comparisons alone, these need a partner."""
-        return list(self._gains(cell)) if self._layout.hides_baseline else [seed for seed, _ in cell.runs]
+        return list(self._gains(cell)) if self._layout.only_compares else [seed for seed, _ in cell.runs]
 
     def _merit(self, cells: Sequence[Cell]) -> float:
         """Return the number by which ``best_of`` chooses among trained candidates."""
         score = self._cells.score
         if not score.counts_hits and self._has_diverged(cells):
             return -math.inf
-        if self._layout.hides_baseline:
+        if self._layout.only_compares:
             return _over_seeds(map(self._gains, cells)).mean
         return score.sign * _over_seeds(map(self._scores, cells)).mean
 
@@ -162,14 +171,22 @@ class _Values:
     def _scores(self, cell: Cell) -> dict[int, float]:
         return self._by_seed(cell, "test")
 
-    def _gains(self, cell: Cell) -> dict[int, float]:
-        """Return a cell's lead over the baseline, for each seed that both have."""
+    def _gains(self, cell: Cell, metric: str = "gain") -> dict[int, float]:
+        """Compare a cell with its baseline, for each seed that both have."""
         root, tail = self._cells.root, self._cells.analysis.tail
-        partners = dict(self._baselines[levels_of(cell, self._setting)].runs)
-        return {seed: runs.gain(root / run, root / partners[seed], tail) for seed, run in cell.runs if seed in partners}
+        baseline = self._grid.baseline(cell)
+        partners = dict(baseline.runs if baseline else ())
+        pairs = [(seed, root / run, root / partners[seed]) for seed, run in cell.runs if seed in partners]
+        values = {seed: compare(metric, run, partner, tail) for seed, run, partner in pairs}
+        return {seed: value for seed, value in values.items() if not math.isnan(value)}
+
+    def _is_baseline(self, cell: Cell) -> bool:
+        return cell.method == self._layout.baseline_of(levels_of(cell, self._layout.rows))
 
     def _by_seed(self, cell: Cell, metric: str) -> dict[int, float]:
-        """Return a final value of each of a cell's runs that has recorded it."""
+        """Return a final value of each of a cell's runs that has recorded it. Counts such as wins are of the gain."""
+        if metric in PAIRED:
+            return self._gains(cell, metric if metric in (*GAINS, "steps") else "gain")
         values = {}
         recorded = runs.FINALS.get(metric, metric)
         tail = self._cells.analysis.tail
@@ -180,19 +197,18 @@ class _Values:
         return values
 
     def _ours(self, metric: str, cells: Sequence[Cell]) -> Number | None:
-        if not cells:
+        if not cells or (metric in PAIRED and not any(map(self._gains, cells))):
             return None
-        if metric not in PAIRED:
-            return _over_seeds(self._by_seed(cell, metric) for cell in cells)
-        if all(cell.method == self._layout.baseline for cell in cells):
+        values = [self._by_seed(cell, metric) for cell in cells]
+        if metric == "steps":
+            return Number(_over_seeds(values).mean)
+        if metric in PAIRED and all(map(self._is_baseline, cells)):
             return Number()
-        gains = [self._gains(cell) for cell in cells]
-        pairs = [gain for of_cell in gains for gain in of_cell.values()]
-        if not pairs:
-            return None
-        if metric == "gain":
-            return _over_seeds(gains)
-        return Number(sum(gain > 0 for gain in pairs) if metric == "wins" else len(pairs))
+        if metric in GAINS or metric not in PAIRED:
+            return _over_seeds(values, with_interval=self._layout.interval and metric in GAINS)
+        pairs = [gain for of_cell in values for gain in of_cell.values()]
+        counted = [fmean(of_cell.values()) for of_cell in values] if metric == "cells" else pairs
+        return Number(len(pairs) if metric == "pairs" else sum(gain > 0 for gain in counted))
 
     def _rounds(self, cells: Sequence[Cell], used: Sequence[Cell]) -> Iterator[Value]:
         """Yield the first round at each target. The study's file gives the targets, so no scale changes the columns."""
@@ -220,11 +236,40 @@ class _Values:
 
     # The published values
 
-    def _published(self, metric: str, cells: Sequence[Cell], position: int) -> Number | None:
-        stated = self._layout.published.get(metric)
-        if stated is None:
+    def _stated(self, metric: str, place: Place) -> Number | None:
+        """Return the value that the layout states for all cells of a place together."""
+        row = self._layout.published_rows.get(row_name(place.row), {})
+        stated = {str(key): values for key, values in row.items()}
+        if metric in stated:
+            mean = _at(stated[metric], place.position_in_row)
+            if metric != "gain" or not self._layout.interval:
+                return Number(mean)
+            low, high = (_at(stated.get(end, math.nan), place.position_in_row) for end in ("low", "high"))
+            return Number(mean, low=low, high=high)
+        if metric in self._layout.published and not (metric in PAIRED and all(map(self._is_baseline, place.cells))):
+            return Number(_at(self._layout.published[metric], place.position))
+        return None
+
+    def _derived(self, metric: str, cells: Sequence[Cell]) -> Number | None:
+        """Compute a value of some cells from ``analysis.published``. None unless that has every one of them."""
+        if metric in ("train", "test") and len(cells) == 1:
             return self._from_file(metric, cells)
-        return Number(stated[position] if isinstance(stated, list) else stated)
+        if metric not in ("train", "test", "gain", "cells") or len(self._grid.split(cells, self._layout.best_of)) > 1:
+            return None
+        values = []
+        for cell in cells:
+            number = self._published_gain(cell) if metric in PAIRED else self._from_file(metric, [cell])
+            if number is None:
+                return None
+            values.append(number.mean)
+        return Number(sum(value > 0 for value in values) if metric == "cells" else fmean(values))
+
+    def _published_gain(self, cell: Cell) -> Number | None:
+        baseline = self._grid.baseline(cell)
+        if baseline is None or self._is_baseline(cell):
+            return None
+        own, other = (self._from_file("test", [each]) for each in (cell, baseline))
+        return Number(self._cells.score.sign * (own.mean - other.mean)) if own and other else None
 
     def _from_file(self, metric: str, cells: Sequence[Cell], target: float | None = None) -> Number | None:
         """Look up a value in ``analysis.published``. Its rows describe single cells, never several together."""

@@ -5,6 +5,7 @@ from typing import Annotated, Any, Literal, Self
 from pydantic import Field, model_validator
 
 from outagefl.study.formats.base import BadKeyError, Distinct, FileModel, MissingKeyError, Some, Text, Unset
+from outagefl.study.formats.result_table import GAINS, TableBlock
 from outagefl.study.spec import Count, Probability
 
 # Panels and lines can be made of these as well as of factors.
@@ -42,6 +43,27 @@ class InputSample(FileModel):
         return self
 
 
+class BarPanel(TableBlock):
+    """A table of gains that is drawn as bars. Each row is a bar, and each column or metric a cluster of bars."""
+
+    line: Text | Unset = Field(default=None, description="a row that is drawn as a dashed line across each cluster")
+
+    @model_validator(mode="after")
+    def _can_be_drawn(self) -> Self:
+        if len(self.rows) != 1:
+            raise BadKeyError("rows", self.rows, "one name, such as [method]")
+        if not set(self.metrics) <= set(GAINS):
+            raise BadKeyError("metrics", self.metrics, f"some of {', '.join(GAINS)}")
+        for key in sorted(self.model_fields_set & {"best_of", "digits"}):
+            raise BadKeyError(key, getattr(self, key), f"no {key} in a panel of bars")
+        return self
+
+    @property
+    def has_clusters(self) -> bool:
+        """Whether it needs more than a plain bar for each row."""
+        return bool(self.columns or self.line) or self.metrics != ["gain"]
+
+
 class FigureLayout(FileModel):
     """The panels, axes and lines of a figure."""
 
@@ -74,12 +96,20 @@ class FigureLayout(FileModel):
     inputs: InputSample | Unset = Field(
         default=None, description="inputs to plot instead of results, such as a partition or an availability"
     )
+    bars: list[BarPanel] = Field(
+        default=[],
+        description=(
+            "a list of panels of bars to plot instead of lines; each is the layout of a table of gains, in which "
+            "`line` may name a row to draw as a dashed line"
+        ),
+    )
 
     @model_validator(mode="after")
     def _places_each_name_once(self) -> Self:
-        if self.inputs:
-            for key in sorted(self.model_fields_set - {"inputs"}):
-                raise BadKeyError(key, getattr(self, key), "no other key beside inputs")
+        if self.inputs or self.bars:
+            kind = "inputs" if self.inputs else "bars"
+            for key in sorted(self.model_fields_set - {kind}):
+                raise BadKeyError(key, getattr(self, key), f"no other key beside {kind}")
         placed: dict[str, str] = {}
         for key, names in self.places.items():
             for name in names:

@@ -1,0 +1,164 @@
+"""Draw gains as bars, with the published values beside them. A panel shows the numbers of a table."""
+
+import math
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from matplotlib.artist import Artist
+from matplotlib.axes import Axes
+from matplotlib.figure import Figure
+from matplotlib.lines import Line2D
+from matplotlib.patches import Patch
+
+from outagefl.analysis import curves, drawing, styles
+from outagefl.analysis.named import table_caption
+from outagefl.analysis.named.cells import Cells
+from outagefl.analysis.named.table import HEADINGS
+from outagefl.analysis.named.table_grid import TableGrid
+from outagefl.analysis.named.table_values import Entry, Number, Value, entries
+from outagefl.analysis.text.figure_text import literal
+from outagefl.study.formats.result_figure import BarPanel
+
+INK = "#222222"
+ROOM = 0.84  # the share of the distance between two ticks that bars take
+ROW, CLUSTERS, FRAME = 0.17, 1.6, 0.6  # inches: a horizontal bar, a panel of vertical bars, a panel's title and axis
+TICK_CHARACTERS = 88  # in the width of a panel
+HATCHES = ("", "////", "....", "xxxx", "\\\\\\\\")  # these tell apart the methods that share a colour
+PUBLISHED: dict[str, Any] = {**curves.PUBLISHED_VALUE, "markersize": 3.5, "markeredgewidth": 0.8}
+
+
+@dataclass(frozen=True)
+class _Bar:
+    """One value of a panel, with the level of its row and the printed name of its column and metric."""
+
+    row: str
+    cluster: str
+    value: Value
+
+    @property
+    def ours(self) -> Number:
+        return self.value.ours if isinstance(self.value.ours, Number) else Number()
+
+    @property
+    def published(self) -> Number:
+        return self.value.published if isinstance(self.value.published, Number) else Number()
+
+
+def draw(panels: Sequence[BarPanel], cells: Cells, methods: Sequence[str] | None) -> Figure:
+    """Draw panels below each other.
+
+    A panel with one value a row has horizontal bars. Otherwise each column or metric is a cluster of vertical bars.
+
+    Args:
+        panels: The layout of each panel.
+        cells: The result's cells.
+        methods: The result's methods, if it orders them.
+    """
+    tables = [entries(TableGrid(panel, cells.cells, methods), cells) for panel in panels]
+    all_bars = [list(_bars(panel, table)) for panel, table in zip(panels, tables, strict=True)]
+    heights = [
+        CLUSTERS if panel.has_clusters else ROW * len(bars) for panel, bars in zip(panels, all_bars, strict=True)
+    ]
+    height = sum(heights) + FRAME * len(panels) + drawing.LEGEND_ROOM
+    figure = Figure(figsize=(drawing.WIDTH, height), layout="constrained")
+    all_axes = figure.subplots(len(panels), squeeze=False, height_ratios=heights).flatten()
+    for axes, panel, bars in zip(all_axes, panels, all_bars, strict=True):
+        axes.set_title(literal(panel.title, TICK_CHARACTERS))
+        gain = cells.score.with_gain_unit(f"gain over {table_caption.baseline_name(panel)}")
+        if panel.has_clusters:
+            _draw_clusters(axes, panel, bars)
+            axes.set_ylabel(drawing.along(gain, CLUSTERS))
+        else:
+            _draw_rows(axes, panel, bars)
+            axes.set_xlabel(literal(gain, TICK_CHARACTERS))
+    if marks := list(_marks([bar for bars in all_bars for bar in bars])):
+        drawing.legend(figure, marks)
+    drawing.add_to_caption(figure, " ".join(_caption(panels, [entry for table in tables for entry in table], cells)))
+    return figure
+
+
+def _bars(panel: BarPanel, table: Sequence[Entry]) -> Iterator[_Bar]:
+    for entry in table:
+        names = list(map(styles.label, entry.column, panel.columns))
+        for value in entry.values:
+            metric = [HEADINGS[value.name]] if panel.metrics != ["gain"] else []
+            yield _Bar(entry.row[0], styles.SEPARATOR.join([*names, *metric]), value)
+
+
+def _draw_rows(axes: Axes, panel: BarPanel, bars: Sequence[_Bar]) -> None:
+    """Draw a horizontal bar for each row. Our interval lies above the published one."""
+    for y, bar in enumerate(bars):
+        if not math.isnan(bar.ours.mean):
+            axes.barh(y, bar.ours.mean, ROOM, color=styles.line_style(bar.row)["color"])
+            axes.plot([bar.ours.low, bar.ours.high], [y - 0.2] * 2, color=INK, linewidth=1.2)
+        axes.plot([bar.published.low, bar.published.high], [y + 0.15] * 2, color=INK, linewidth=0.6)
+        axes.plot(bar.published.mean, y + 0.15, color=INK, **PUBLISHED)
+    names = [styles.label(bar.row, panel.rows[0]) + table_caption.PARTIAL * bar.value.is_partial for bar in bars]
+    axes.set_yticks(range(len(bars)), [literal(name, drawing.UNBROKEN) for name in names])
+    axes.set_ylim(len(bars) - 0.4, -0.6)
+    axes.axvline(0, color=INK, linewidth=0.8)
+    axes.use_sticky_edges = False  # or a mark at zero would be cut in half
+    axes.grid(visible=False, axis="y")
+
+
+def _draw_clusters(axes: Axes, panel: BarPanel, bars: Sequence[_Bar]) -> None:
+    """Draw clusters of vertical bars, and a legend of the rows beside them."""
+    clusters = list(dict.fromkeys(bar.cluster for bar in bars))
+    names = styles.labels((bar.row for bar in bars), panel.rows[0])
+    looks = _looks([row for row in names if row != panel.line])
+    shifts = curves.side_by_side(looks, ROOM)
+    for bar in bars:
+        x, ours = clusters.index(bar.cluster) + shifts.get(bar.row, 0), bar.ours
+        if math.isnan(ours.mean):
+            if bar.row in looks and not math.isnan(bar.published.mean):  # an outline says whose mark this is
+                axes.bar(x, bar.published.mean, 0.8 * ROOM / len(looks), **_outline(looks[bar.row]))
+        elif bar.row in looks:
+            axes.bar(x, ours.mean, ROOM / len(looks), **looks[bar.row])
+        if bar.row == panel.line:
+            y, width = (bar.published.mean, 0.5) if math.isnan(ours.mean) else (ours.mean, 1.2)
+            axes.plot([x - ROOM / 2, x + ROOM / 2], [y, y], "--", color=INK, linewidth=width)
+        axes.plot([x, x], [ours.low, ours.high], color=INK, linewidth=1.2)
+        axes.plot(x, bar.published.mean, color=INK, **PUBLISHED)
+        if bar.value.is_partial and not math.isnan(ours.mean):
+            top = max(each for each in (ours.mean, ours.high, bar.published.mean) if not math.isnan(each))
+            axes.annotate(table_caption.PARTIAL, (x, top), (0, 1), textcoords="offset points", ha="center")
+    axes.set_xticks(range(len(clusters)), [literal(name, TICK_CHARACTERS // len(clusters)) for name in clusters])
+    axes.set_xlim(-0.5, len(clusters) - 0.5)
+    axes.margins(y=0.1)
+    axes.axhline(0, color=INK, linewidth=0.8)
+    axes.grid(visible=False, axis="x")
+    handles = [Patch(**looks[row]) if row in looks else Line2D([], [], 1.2, "--", INK) for row in names]
+    texts = [literal(name, drawing.NAME) for name in names.values()]
+    axes.legend(handles, texts, loc="center left", bbox_to_anchor=(1, 0.5))
+
+
+def _looks(rows: Sequence[str]) -> dict[str, dict[str, Any]]:
+    looks: dict[str, dict[str, Any]] = {}
+    for row in rows:
+        colour = styles.line_style(row)["color"]
+        alike = sum(look["facecolor"] == colour for look in looks.values())
+        looks[row] = {"facecolor": colour, "hatch": HATCHES[alike % len(HATCHES)], "edgecolor": "white", "linewidth": 0}
+    return looks
+
+
+def _outline(look: dict[str, Any]) -> dict[str, Any]:
+    return look | {"facecolor": "none", "edgecolor": look["facecolor"], "linewidth": 0.6, "alpha": 0.6}
+
+
+def _marks(bars: Sequence[_Bar]) -> Iterator[Artist]:
+    if any(not math.isnan(bar.ours.mean) for bar in bars):
+        yield Patch(color="#777777", label="ours")
+    if any(not math.isnan(bar.ours.low) for bar in bars):
+        yield Line2D([], [], color=INK, linewidth=1.2, label=curves.INTERVAL.get_label())
+    if any(not math.isnan(bar.published.mean) for bar in bars):
+        yield Line2D([], [], color=INK, label="published value", **PUBLISHED)
+
+
+def _caption(panels: Sequence[BarPanel], table: Sequence[Entry], cells: Cells) -> Iterator[str]:
+    yield from table_caption.explanations(panels, table, cells)
+    if any(not entry.trained for entry in table):
+        yield "What is not trained has no filled bar, and its mark is the published value of all its settings."
+    yield from table_caption.gaps(table)
+    if diverged := styles.labels(entry.row[0] for entry in table if entry.diverged):
+        yield f"Diverged: {'; '.join(diverged.values())}."
