@@ -275,7 +275,9 @@ class _Values:
         """Look up a value in ``analysis.published``. Its rows describe single cells, never several together."""
         if self._facts is None or len(cells) > 1:
             return None
-        for fact in published_for(self._facts, cells[0].spec, cells[0].method).to_dict("records"):
+        facts = published_for(self._facts, cells[0].spec, cells[0].method)
+        for row in facts.to_numpy():
+            fact = dict(zip(facts, row, strict=True))
             if fact["metric"] == metric and target in (None, fact["target"]):
                 return Number(fact["mean"], fact["sd"])
         return None
@@ -283,7 +285,8 @@ class _Values:
     @cached_property
     def _facts(self) -> pd.DataFrame | None:
         path = self._cells.analysis.published
-        return read_published(path) if path else None
+        # A copy holds plain objects in one array, whose rows are selected many times faster than columns of text.
+        return read_published(path).astype(object).copy() if path else None
 
     def _is_papers_choice(self, cell: Cell) -> bool:
         return any(run.method == cell.method and run.spec == cell.spec for run in self._papers_choices)
