@@ -19,6 +19,14 @@ studies:
       outage_free: {skip: false}
       halves: {skip: false}
       all_rules: {skip: false}
+      age_discounts: {skip: false}
+      variations: {skip: false}
+      skews: {skip: false}
+      lag_discounts: {skip: false}
+      pilot: {skip: false}
+      iid_shares: {skip: false}
+      iid_rates: {skip: false}
+      six_days: {skip: false}
   fedswe:
     setting: {training: {precision: bf16}}
     use_choices: true         # the rates that the paper does not publish

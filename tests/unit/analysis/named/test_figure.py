@@ -88,7 +88,7 @@ def published_lines(axes):
 
 
 def test_every_packaged_figure_is_tested():
-    assert set(FIGURES) == {*EXPECTED, *SAMPLES}
+    assert {key for key, result in FIGURES.items() if not result.figure.bars} == {*EXPECTED, *SAMPLES}
 
 
 @pytest.mark.slow

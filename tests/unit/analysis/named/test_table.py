@@ -23,7 +23,12 @@ from outagefl.study.settings import ExperimentAnalysis
 from tests.unit.study.test_config import CONFIG
 
 STUDIES = {name: read_study(CONFIG / "studies" / f"{name}.yaml") for name in ("fedswe", "dflaa", "sfg")}
-TABLES = [(study, name) for study in STUDIES for name, each in STUDIES[study]["results"].items() if "table" in each]
+TABLES = [  # test_gains.py has those of sfg
+    (study, name)
+    for study in ("fedswe", "dflaa")
+    for name, each in STUDIES[study]["results"].items()
+    if "table" in each
+]
 LARGE = [*(("fedswe", f"table_{number}") for number in (2, 6, 7)), ("dflaa", "table_3"), ("dflaa", "table_4")]
 ROUNDS = [10, 20, 1990, 2000]
 
@@ -207,10 +212,10 @@ def under_outages(cell):
 def test_gains_and_wins_count_only_runs_with_a_partner(make):
     gain, wins, best = (make("sfg", declared("sfg", name), under_outages) for name in ("gain", "wins", "aoi_gain"))
     assert gain.shown.index.to_list() == ["SFG-Cut"]
-    assert fields(gain, "SFG-Cut") == ["+2.5 ± 4.9*", "+4.0"]
+    assert fields(gain, "SFG-Cut") == ["+2.5 ± 4.9*"]
     assert gain.tidy[["seeds", "state"]].to_numpy().tolist() == [[2, "8 of 12 trained"]]
-    assert fields(wins, "SFG-Cut") == ["8*", "119", "16*", "120"]
-    assert fields(best, "all settings") == ["AoI (inclusive)*", "+2.0 ± 0.0*", "+1.8"]
+    assert fields(wins, "SFG-Cut") == ["8*", "16*"]
+    assert fields(best, "all settings") == ["SFG*", "+2.0 ± 0.0*"]
 
 
 def test_a_table_may_show_the_baseline_beside_the_gains(make):
@@ -219,7 +224,7 @@ def test_a_table_may_show_the_baseline_beside_the_gains(make):
     table = make("sfg", own("outages", layout, where=where, methods=["dfedavg", "aoi_received"]), under_outages)
     assert table.shown.columns.to_list() == ["accuracy", "gain (points)"]
     assert fields(table, ("CIFAR-10", "DFedAvg")) == ["51.0 ± 1.4", "–"]
-    assert fields(table, ("FEMNIST", "AoI (received)")) == ["52.0 ± 1.4", "not trained"]
+    assert fields(table, ("FEMNIST", "AoI")) == ["52.0 ± 1.4", "not trained"]
 
 
 def test_a_table_may_join_experiments_with_different_factors(make):
@@ -234,10 +239,9 @@ def test_a_table_may_join_experiments_with_different_factors(make):
 
 def test_the_numbers_in_the_layouts_are_those_of_the_claims():
     claims = read_yaml(CONFIG / "claims.yaml")["sfg"]
-    gain, wins, best = (declared("sfg", name).table.published for name in ("gain", "wins", "aoi_gain"))
-    assert gain["gain"] == claims["S3"]["published"]
-    assert round(100 * wins["wins"] / wins["pairs"], 1) == claims["S3-wins"]["published"]
-    assert best["gain"] == claims["S4"]["published"]
+    row = declared("sfg", "table_3").table.published_rows["sfg_cut"]
+    assert row["gain"] == claims["S3"]["published"]
+    assert round(100 * row["wins"] / row["pairs"], 1) == claims["S3-wins"]["published"]
 
 
 BY_SPEED = {"rows": ["speeds", "method"], "metrics": ["test"]}

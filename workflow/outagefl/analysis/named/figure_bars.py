@@ -80,6 +80,10 @@ def draw(panels: Sequence[BarPanel], cells: Cells, methods: Sequence[str] | None
 
 def _bars(panel: BarPanel, table: Sequence[Entry]) -> Iterator[_Bar]:
     for entry in table:
+        # Bars are read as shares of the line, so it must not stand for more settings than they do.
+        partial = {other.trained for other in table if other.column == entry.column and other.is_partial}
+        if entry.row[0] == panel.line and partial - {entry.trained}:
+            continue
         names = list(map(styles.label, entry.column, panel.columns))
         for value in entry.values:
             metric = [HEADINGS[value.name]] if panel.metrics != ["gain"] else []
@@ -88,6 +92,7 @@ def _bars(panel: BarPanel, table: Sequence[Entry]) -> Iterator[_Bar]:
 
 def _draw_rows(axes: Axes, panel: BarPanel, bars: Sequence[_Bar]) -> None:
     """Draw a horizontal bar for each row. Our interval lies above the published one."""
+    axes.use_sticky_edges = False  # or a mark at zero would be cut in half
     for y, bar in enumerate(bars):
         if not math.isnan(bar.ours.mean):
             axes.barh(y, bar.ours.mean, ROOM, color=styles.line_style(bar.row)["color"])
@@ -98,7 +103,6 @@ def _draw_rows(axes: Axes, panel: BarPanel, bars: Sequence[_Bar]) -> None:
     axes.set_yticks(range(len(bars)), [literal(name, drawing.UNBROKEN) for name in names])
     axes.set_ylim(len(bars) - 0.4, -0.6)
     axes.axvline(0, color=INK, linewidth=0.8)
-    axes.use_sticky_edges = False  # or a mark at zero would be cut in half
     axes.grid(visible=False, axis="y")
 
 
@@ -109,7 +113,7 @@ def _draw_clusters(axes: Axes, panel: BarPanel, bars: Sequence[_Bar]) -> None:
     looks = _looks([row for row in names if row != panel.line])
     shifts = curves.side_by_side(looks, ROOM)
     for bar in bars:
-        x, ours = clusters.index(bar.cluster) + shifts.get(bar.row, 0), bar.ours
+        x, ours = clusters.index(bar.cluster) + shifts.get(bar.row, -ROOM / 2), bar.ours
         if math.isnan(ours.mean):
             if bar.row in looks and not math.isnan(bar.published.mean):  # an outline says whose mark this is
                 axes.bar(x, bar.published.mean, 0.8 * ROOM / len(looks), **_outline(looks[bar.row]))
@@ -117,7 +121,7 @@ def _draw_clusters(axes: Axes, panel: BarPanel, bars: Sequence[_Bar]) -> None:
             axes.bar(x, ours.mean, ROOM / len(looks), **looks[bar.row])
         if bar.row == panel.line:
             y, width = (bar.published.mean, 0.5) if math.isnan(ours.mean) else (ours.mean, 1.2)
-            axes.plot([x - ROOM / 2, x + ROOM / 2], [y, y], "--", color=INK, linewidth=width)
+            axes.plot([x, x + ROOM], [y, y], "--", color=INK, linewidth=width)
         axes.plot([x, x], [ours.low, ours.high], color=INK, linewidth=1.2)
         axes.plot(x, bar.published.mean, color=INK, **PUBLISHED)
         if bar.value.is_partial and not math.isnan(ours.mean):
@@ -128,7 +132,8 @@ def _draw_clusters(axes: Axes, panel: BarPanel, bars: Sequence[_Bar]) -> None:
     axes.margins(y=0.1)
     axes.axhline(0, color=INK, linewidth=0.8)
     axes.grid(visible=False, axis="x")
-    handles = [Patch(**looks[row]) if row in looks else Line2D([], [], 1.2, "--", INK) for row in names]
+    dashes = Line2D([], [], linewidth=1.2, linestyle="--", color=INK)
+    handles = [Patch(**looks[row]) if row in looks else dashes for row in names]
     texts = [literal(name, drawing.NAME) for name in names.values()]
     axes.legend(handles, texts, loc="center left", bbox_to_anchor=(1, 0.5))
 
@@ -160,5 +165,7 @@ def _caption(panels: Sequence[BarPanel], table: Sequence[Entry], cells: Cells) -
     if any(not entry.trained for entry in table):
         yield "What is not trained has no filled bar, and its mark is the published value of all its settings."
     yield from table_caption.gaps(table)
+    if any(panel.line for panel in panels) and any(entry.is_partial for entry in table):
+        yield "A dashed line is left out where it would pool other settings than the bars below it."
     if diverged := styles.labels(entry.row[0] for entry in table if entry.diverged):
         yield f"Diverged: {'; '.join(diverged.values())}."

@@ -125,7 +125,7 @@ def _published(layout: TableLayout, entries: Sequence[Entry]) -> Iterator[str]:
         yield "± is the standard deviation over seeds."
     published = {value.name for value in values if value.published is not None}
     if published - set(layout.best_of):
-        has_gaps = any(value.published is None and value.name in published for value in values)
+        has_gaps = any(value.published in (None, Number()) and value.name in published for value in values)
         yield f"Paper: the published value ({DASH}: none is known)." if has_gaps else "Paper: the published value."
     if published & set(layout.best_of):
         yield "The paper's best levels are those that this study uses in its other experiments."

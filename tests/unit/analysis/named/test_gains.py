@@ -1,0 +1,231 @@
+"""Tables and bars of gains: their metrics, and the published values beside whole and partly trained results."""
+
+import json
+import math
+import re
+from dataclasses import replace
+from functools import cache
+
+import numpy as np
+import pandas as pd
+import pytest
+from pydantic import ValidationError
+
+from outagefl.analysis import drawing
+from outagefl.analysis.named import figure
+from outagefl.analysis.named.cells import CellFinder, Cells
+from outagefl.analysis.named.declared import check_result
+from outagefl.analysis.named.table import tabulate
+from outagefl.analysis.named.table_grid import TableGrid
+from outagefl.analysis.named.table_values import entries
+from outagefl.errors import ConfigError
+from outagefl.execution.provenance.records import WHOLE_METRICS
+from outagefl.study.expand import analysis_of
+from outagefl.study.formats.result import NamedResult
+from outagefl.study.settings import ExperimentAnalysis
+from tests.support.drawing import assert_nothing_is_cut_off_or_overlaps
+from tests.support.simulated_cells import packaged_study
+
+STUDY = packaged_study("sfg")
+RESULTS = {name: NamedResult.model_validate(each) for name, each in STUDY["results"].items()}
+ONLINE = np.array([0.8, 0.2, 0.6, 0.4])  # of four clients
+BURSTY, IID, HETERO = (("cifar10", name) for name in ("bursty_0.8", "iid_0.6", "hetero_0.6"))
+GAIN = "gain (points)"
+
+
+@cache
+def finder():
+    return CellFinder("sfg", STUDY)
+
+
+def write_run(folder, accuracy, *, steps=None, is_recorded=False):
+    """Write a run with one final accuracy (in %) for all clients, or one for each."""
+    metrics = {"accuracy": np.broadcast_to(accuracy, 4) / 100, "online": ONLINE}
+    if steps:
+        metrics["steps"] = steps * ONLINE
+    rows = [
+        {"round": 300, "time": 300.0, "client": client, "metric": metric, "value": value}
+        for metric, values in metrics.items()
+        for client, value in enumerate([values.mean(), *([] if is_recorded else values)], start=-1)
+    ]
+    folder.mkdir()
+    pd.DataFrame(rows).to_parquet(folder / "metrics.parquet", index=False)
+    record = {"spec": {"training": {"steps": 10}}} | ({WHOLE_METRICS: ""} if is_recorded else {})
+    (folder / "run.json").write_text(json.dumps(record))
+
+
+def cells_of(name, root, trained, **options):
+    """Fill a result's cells. ``trained`` maps settings to the accuracies of each method's seeds."""
+    cells = []
+    for cell in finder().cells(RESULTS[name]):
+        accuracies = trained.get(tuple(cell.levels.values()), {}).get(cell.method, [])
+        runs = [f"{cell.method} {accuracy}" for accuracy in accuracies]
+        for run, accuracy in zip(runs, accuracies, strict=True):
+            if not (root / run).exists():
+                write_run(root / run, accuracy, steps=25 * ("catch_up" in cell.method), **options)
+        cells.append(replace(cell, runs=list(enumerate(runs))))
+    analysis = analysis_of("sfg", STUDY, RESULTS[name].experiments[0])
+    return Cells("sfg", STUDY, ExperimentAnalysis(**analysis, content=analysis), cells, root)
+
+
+def table_of(name, root, trained, **options):
+    table = tabulate(RESULTS[name], cells_of(name, root, trained, **options))
+    return replace(table, shown=table.shown.map(lambda field: field.replace("\u00a0", " ")))
+
+
+def sides(table, row, metric, column=""):
+    return [table.shown.loc[row, (column, metric, side)] for side in ("ours", "paper")]
+
+
+def everywhere(accuracies, without=""):
+    factors = STUDY["experiments"]["main"]["factors"]
+    return {(task, each): accuracies for task in factors["task"] for each in factors["availability"] if each != without}
+
+
+def test_a_whole_row_stands_beside_the_papers_row(tmp_path):
+    table = table_of("table_3", tmp_path, everywhere({"dfedavg": [60, 60, 60], "sfg_cut_catch_up": [59, 62, 65]}))
+    assert table.shown.loc["SFG-Cut+catch-up"].to_list() == [
+        *("62.0 ± 3.0", "72.0", "62.0 ± 3.0", "31.0", "62.0 ± 3.0", "85.1"),
+        *("+2.00 [−5.45, 9.45]", "+5.06 [4.88, 5.25]", "+2.00 [−5.45, 9.45]", "+6.18"),  # 4.303 × 3 / √3 = 7.45
+        *("48", "120", "72", "120", "24", "24", "2.50", "1.71"),
+    ]
+    assert table.tidy[[f"{GAIN} low", f"{GAIN} paper high"]].iloc[-1].to_list() == [-5.45, 5.25]
+    assert sides(table, "DFedAvg", "local steps") == ["1.00", "1.00"]
+    assert sides(table, "SFG-Cut", GAIN) == ["not trained", "+3.97 [3.79, 4.15]"]
+    assert "whose unit is the seed" in table.caption
+
+
+def test_one_cell_stands_beside_its_own_published_value_or_none(tmp_path):
+    table = table_of("table_3", tmp_path, {BURSTY: {"dfedavg": [65], "sfg_cut": [72], "aoi_received": [66]}})
+    assert sides(table, "SFG-Cut", "accuracy", "CIFAR-10") == ["72.0*", "71.8 ± 0.6*"]
+    assert sides(table, "SFG-Cut", GAIN) == ["+7.00*", "+6.50*"]
+    assert sides(table, "SFG-Cut", "cells") == ["1*", "1*"]
+    assert sides(table, "SFG-Cut", "wins") == ["1*", "–"]
+    assert sides(table, "AoI", GAIN) == ["+1.00*", "–"]
+
+
+def test_the_published_gain_is_of_the_cells_that_have_a_baseline(tmp_path):
+    trained = everywhere({"sfg_cut": [64]}) | everywhere({"dfedavg": [60], "sfg_cut": [64]}, without="stunner")
+    table = table_of("table_3", tmp_path, trained)
+    assert sides(table, "SFG-Cut", "accuracy", "CIFAR-10") == ["64.0", "70.7"]
+    assert sides(table, "SFG-Cut", GAIN) == ["+4.00*", "+3.90*"]
+
+
+def test_cells_count_equally_whatever_their_numbers_of_seeds(tmp_path):
+    trained = {BURSTY: {"dfedavg": [60] * 3, "sfg_cut": [65, 66, 67]}, IID: {"dfedavg": [60], "sfg_cut": [62]}}
+    assert sides(table_of("table_3", tmp_path, trained), "SFG-Cut", GAIN) == ["+4.00*", "+5.75*"]
+
+
+BY_CLIENT = {HETERO: {"dfedavg": [(50, 60, 70, 80)], "sfg_cut": [(90, 61, 73, 82)]}}
+
+
+def test_the_percentile_ranks_clients_by_score_and_the_quartiles_by_availability(tmp_path):
+    assert sides(table_of("table_3", tmp_path, BY_CLIENT), "SFG-Cut", "p10") == ["+11.60*", "–"]  # 64.6 − 53
+    row = table_of("table_34", tmp_path, BY_CLIENT).shown.loc["SFG-Cut"]
+    assert row.to_list()[:8:2] == ["+1.00*", "+2.00*", "+3.00*", "+40.00*"]
+
+
+def test_recorded_runs_have_a_gain_but_no_percentile(tmp_path):
+    table = table_of("table_3", tmp_path, BY_CLIENT, is_recorded=True)
+    assert [sides(table, "SFG-Cut", metric)[0] for metric in (GAIN, "p10")] == ["+11.50*", "–"]
+    assert "recorded runs do not keep" in table.caption
+
+
+def test_each_row_may_have_its_own_baseline(tmp_path):
+    trained = {BURSTY: {"dfedavg": [60], "neighbours_lag": [61], "lag_received": [62], "sfg": [65]}}
+    shown = table_of("table_31", tmp_path, trained).shown
+    assert shown.loc["lags"].to_list()[:6] == ["+1.00*", "–", "+5.00*", "+6.30*", "+4.00*", "–"]
+    assert shown.loc["lags with the receiver pinned"].to_list()[:6:2] == ["+2.00*", "+5.00*", "+3.00*"]
+
+
+def test_groups_keep_their_order_in_a_table_with_gaps(tmp_path):
+    published = table_of("table_20", tmp_path, {}).shown.xs("paper", axis=1, level=2)
+    assert published.loc["lags"].to_list() == ["+3.97", "+3.81", "–", "+1.97", "–", "+3.49"]
+
+
+def marks(axes):
+    return [line.get_xydata()[0] for line in axes.lines if line.get_marker() == "D"]
+
+
+@pytest.mark.slow
+def test_a_bar_has_the_published_mark_of_its_own_cells(tmp_path):
+    trained = {BURSTY: {"dfedavg": [65], "sfg_cut": [72], "receiver_kept": [67], "always_on": [74]}}
+    with drawing.theme():
+        drawn = figure.draw(RESULTS["figure_2"], cells_of("figure_2", tmp_path, trained))
+    _, by_data_set, ablations = drawn.axes
+    assert [bar.get_width() for bar in ablations.patches] == pytest.approx([7, 2])
+    assert [x for x, _ in marks(ablations)] == pytest.approx([6.5, math.nan, 2.51, 1.97, 0], nan_ok=True)
+    assert [name.get_text() for name in ablations.get_yticklabels()][:3] == ["SFG-Cut*", "Receiver kept*", "Age cut"]
+    line = next(line for line in by_data_set.lines if line.get_linestyle() == "--")
+    assert (line.get_ydata()[0], marks(by_data_set)[-3][1]) == pytest.approx((9, 73.7 - 65.3))
+    assert_nothing_is_cut_off_or_overlaps(drawn)
+    del trained[BURSTY]["always_on"]
+    by_data_set = figure.draw(RESULTS["figure_2"], cells_of("figure_2", tmp_path, trained)).axes[1]
+    heights = [line.get_ydata()[0] for line in by_data_set.lines if line.get_linestyle() == "--"]
+    assert heights == pytest.approx([33.1 - 25.2, 86.7 - 80.8], abs=0.05)  # none above the bars of one cell
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "count"), [("figure_3c", 4), ("figure_3d", 24), ("figure_9", 56)])
+def test_untrained_bars_show_the_published_values(name, count, tmp_path):
+    (axes,) = figure.draw(RESULTS[name], cells_of(name, tmp_path, {})).axes
+    assert np.isfinite(marks(axes)).all(axis=1).sum() == count
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["figure_2", *(f"table_{n}" for n in (4, 8, 15, 18, 19, 20, 25, 27, 28, 31))])
+def test_the_stated_values_follow_from_table_12(name, tmp_path):
+    result, cells = RESULTS[name], cells_of(name, tmp_path, {})
+    compared = 0
+    for block in result.table.blocks if result.table else result.figure.bars:
+        bare = block.model_copy(update={"published": {}, "published_rows": {}})
+        both = [entries(TableGrid(each, cells.cells, result.methods), cells) for each in (block, bare)]
+        for stated, derived in zip(*both, strict=True):
+            for one, other in zip(stated.values, derived.values, strict=True):
+                if other.published:
+                    rounding = 0.03 if stated.cells > 20 else 0.1  # Table 12 has one decimal, whose errors average out
+                    assert one.published.mean == pytest.approx(other.published.mean, abs=rounding), stated
+                    compared += 1
+    assert compared
+
+
+def test_every_layout_suits_the_study():
+    for name, result in RESULTS.items():
+        check_result(result, STUDY, name)
+
+
+def test_every_result_of_the_paper_is_declared_and_the_main_text_needs_no_appendix():
+    figures = [1, 2, "3a", "3b", "3c", "3d", *range(4, 10)]
+    assert {*(f"table_{n}" for n in range(1, 36)), *(f"figure_{n}" for n in figures)} <= set(RESULTS)
+    for name in ("table_3", "figure_2", "figure_3c", "figure_3d"):
+        assert not any(STUDY["experiments"][each].get("appendix") for each in RESULTS[name].experiments)
+
+
+POOLED = {"rows": ["method"], "mean_over": ["task", "availability"], "metrics": ["gain"], "baseline": "dfedavg"}
+
+
+@pytest.mark.parametrize(
+    ("kind", "changes", "message"),
+    [
+        ("table", {"methods": ["rest"]}, "table.methods: unknown method 'rest'"),
+        ("table", {"methods": ["dfedavg"]}, "table: shows nothing"),
+        ("table", {"groups": {"kind": {"a": ["reset"]}}}, "a name that is in rows or columns"),
+        ("table", {"groups": {"method": {"a": ["reset"]}}}, "a name that no factor has"),
+        ("table", {"groups": {"kind": {"a": ["rest"]}}, "rows": ["kind"]}, "groups.kind.a: unknown method or level"),
+        ("table", {"groups": {"kind": {"a": ["reset", "self_only"]}}, "rows": ["kind"]}, "'method' has several"),
+        ("table", {"baseline": {"reset": "self_only"}}, "a method for every row"),
+        ("table", {"metrics": ["wins"], "interval": True}, "no interval without a gain"),
+        ("table", {"published_rows": {"rest": {"gain": 1}}}, "published_rows: unknown row 'rest'"),
+        ("table", {"published_rows": {"reset": {"gain": [1, 2]}}}, "published_rows.reset.gain: [1"),
+        ("table", {"beside": [POOLED]}, "beside[0].title"),
+        ("table", {"beside": [POOLED | {"baseline": "reset"}]}, "beside[0].rows: unknown row 'dfedavg'"),
+        ("figure", {"line": "always_on"}, "bars[0].line: unknown row 'always_on'"),
+        ("figure", {"metrics": ["wins"]}, "some of gain"),
+        ("figure", {"rows": []}, "one name"),
+    ],
+)
+def test_a_layout_with_a_mistake_is_refused(kind, changes, message):
+    layout = POOLED | changes
+    content = {"title": "Gains", "experiment": "halves", kind: layout if kind == "table" else {"bars": [layout]}}
+    with pytest.raises((ConfigError, ValidationError), match=re.escape(message)):
+        check_result(NamedResult.model_validate(content), STUDY, "results.mine")
