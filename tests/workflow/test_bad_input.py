@@ -113,6 +113,7 @@ def test_a_local_archive_of_class_folders_is_a_source(project, tmp_path):
         "--cores", "2", "results/tiny/sfg/outages/runs.csv", config=f"local={{cifar10: {tmp_path}/images.tar.xz}}"
     )
     assert project.planned(config=f"local={{cifar10: {tmp_path}/images.tar.xz}}").get("train") is None
+    assert project.planned(config=f"local={{cifar10: {tmp_path}/images}}").get("train") is None
 
 
 def test_a_missing_archive(project, tmp_path):

@@ -42,7 +42,7 @@ def execute(arguments: argparse.Namespace) -> int:
     order = {name: place for place, name in enumerate(steps)}
     for job in sorted(jobs, key=lambda job: (order.get(job.name, -1), job.name)):
         for path in job.missing:
-            why = why_run(path, plan.runs[path], RESULTS) if path in plan.runs else _why_input(path, plan)
+            why = why_run(path, plan.runs[path], RESULTS, plan) if path in plan.runs else _why_input(path, plan)
             if path in plan.searches:
                 why = _why_search(path, plan)
             reasons.setdefault(f"{job.name.partition('/')[0]}: {why}", []).append(path)
@@ -137,10 +137,11 @@ def _record(file: Path) -> Any:
         raise DataError(f"{file}: not readable as JSON ({error}); delete {file.parent} and run again") from None
 
 
-def why_run(path: str, run: Run, root: Path) -> str:
+def why_run(path: str, run: Run, root: Path, plan: Plan | None = None) -> str:
     """Why a missing run has to be trained: how it differs from the nearest finished run of its setting and seed.
 
-    The folders of such runs differ from its own only in the cache key.
+    The folders of such runs differ from its own only in the cache key. With the run's ``plan``, the same data under
+    another key count as no difference.
     """
     folder = root / path
     if folder.exists():
@@ -148,7 +149,8 @@ def why_run(path: str, run: Run, root: Path) -> str:
         return f"its folder lacks {' and '.join(lost)}"
     setting = folder.name.rpartition("-")[0]
     if finished := [_record(file) for file in folder.parent.glob(f"{setting}-????????/run.json")]:
-        nearest: list[str] = min((differences(record, run) for record in finished), key=len)
+        comparable = [plan.with_data_at(run, record["inputs"].get("dataset")) if plan else run for record in finished]
+        nearest: list[str] = min(map(differences, finished, comparable), key=len)
         return f"new; the nearest finished run has {'; '.join(nearest)}"
     others = folder.parent.glob(f"{setting.rpartition('-s')[0]}-s*-????????/run.json")
     if seeds := sorted({int(file.parent.name.split("-")[-2][1:]) for file in others}):

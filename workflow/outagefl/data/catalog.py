@@ -3,7 +3,8 @@
 import ast
 import hashlib
 import os
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
@@ -13,11 +14,12 @@ from outagefl import components, plugins
 from outagefl.data.symlinks import in_folder
 from outagefl.errors import ConfigError, DataError, unknown
 from outagefl.files import checksum as file_checksum
-from outagefl.files import replacing
+from outagefl.files import locked, replacing
 from outagefl.study.catalog_layers import read_catalog
 from outagefl.study.formats import sources as formats
 
 CACHE = Path("results/.cache/checksums")
+_unsaved: dict[Path, str] = {}  # the answers that ``remembered`` could not write
 
 
 @dataclass(frozen=True)
@@ -75,7 +77,7 @@ class Source:
 
     @cached_property
     def identity(self) -> str:
-        """A string that changes whenever the content of the source does, for use in cache keys.
+        """A string that changes whenever the files of the source do, for use in cache keys.
 
         Raises:
             DataError: If the source needs a local path and has none, or the path cannot be read.
@@ -102,10 +104,8 @@ class Source:
         if not self.local or not self.files:
             return False
         cached = CACHE / _sha256([self.identity, self.official_identity])
-        if not cached.exists():
-            with replacing(cached) as new:
-                new.write_text(str(_is_copy(self.local, self.files)), encoding="utf-8")
-        return cached.read_text(encoding="utf-8") == "True"
+        local = self.local
+        return remembered(cached, lambda: str(_is_copy(local, self.files))) == "True"
 
 
 def sources(file: Path, local: Mapping[str, str]) -> dict[str, Source]:
@@ -194,6 +194,34 @@ def verify(path: Path, checksum: str) -> None:
         raise DataError(f"{path}: its {algorithm} is {actual}, expected {expected}")
 
 
+def remembered(file: Path, compute: Callable[[], str]) -> str:
+    """Return the text in a cache file. If there is none, compute and store it, while other processes wait for it.
+
+    If the file cannot be written, as in a read-only folder, only this process remembers the text.
+    """
+    if text := _recall(file):
+        return text
+    with ExitStack() as stack:
+        with suppress(OSError):
+            stack.enter_context(locked(file.with_suffix(".lock")))
+        if text := _recall(file):
+            return text
+        text = compute()
+        try:
+            with replacing(file) as new:
+                new.write_text(text, encoding="utf-8")
+        except OSError:
+            _unsaved[file.absolute()] = text
+    return text
+
+
+def _recall(file: Path) -> str:
+    try:
+        return file.read_text(encoding="utf-8")
+    except OSError:
+        return _unsaved.get(file.absolute(), "")
+
+
 def _is_copy(path: Path, official: list[formats.File]) -> bool:
     copies = {file.name: file for file in path.glob("[!.]*")} if path.is_dir() else {official[0].name: path}
     if copies.keys() != {file.name for file in official}:
@@ -210,19 +238,20 @@ def _local_checksum(path: Path) -> str:
     """Return the SHA-256 of a local file, or of the names and contents of the files in a folder.
 
     Every job starts Snakemake again, which needs the checksum each time. It is therefore cached in ``CACHE``, under a
-    name that changes with the sizes and modification times of the files.
+    name that changes with the sizes and times of the files. Their ctime reveals an edit that restores the mtime.
     """
     try:
         if not path.is_file() and not path.is_dir():  # reading a named pipe would block
             raise DataError(f"config: local: {path}: no such file or folder")
         files = [path / name for name in in_folder(path).names] if path.is_dir() else [path]
-        stats = [(str(file), file.stat().st_size, file.stat().st_mtime_ns) for file in files]
-        cached = CACHE / _sha256([str(path.resolve()), stats])
-        if not cached.exists():
+        statuses = {str(file): file.stat() for file in files}
+        stats = [(name, each.st_size, each.st_mtime_ns, each.st_ctime_ns) for name, each in statuses.items()]
+
+        def compute() -> str:
             contents = [(str(file.relative_to(path)), file_checksum(file)) for file in files]
-            with replacing(cached) as new:
-                new.write_text(_sha256(contents) if path.is_dir() else contents[0][1], encoding="utf-8")
-        return cached.read_text(encoding="utf-8")
+            return _sha256(contents) if path.is_dir() else contents[0][1]
+
+        return remembered(CACHE / _sha256([str(path.resolve()), stats]), compute)
     except (OSError, ValueError) as error:  # ValueError means an invalid path, such as one with a zero byte
         raise DataError(f"config: local: {path}: cannot be read ({error})") from error
 

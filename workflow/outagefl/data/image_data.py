@@ -30,6 +30,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from outagefl import components, files
+from outagefl.data.content import COPY, LocalCopy, content_digest
 from outagefl.data.images.resize import downsample, resizing_notes
 from outagefl.data.notes import JoinedNotes, Note, NoteKind, notes_from_record, notes_to_json, typed_notes
 from outagefl.data.targets import NO_TARGET, Targets
@@ -111,6 +112,11 @@ class DataSplits:
         """The single notes in ``note``, each with its kind."""
         return typed_notes(self.note)
 
+    def digest(self) -> str:
+        """Compute the digest of the content: the samples, targets and writers in their order, and the classes."""
+        writers = (self.writers.train, self.writers.test) if self.writers else ()
+        return content_digest([*self.train, *self.test, *writers], self.classes, self.vocabulary)
+
 
 @dataclass(frozen=True)
 class PreparedData:
@@ -161,26 +167,48 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
     """Read a data set, check it, resize it if requested, and save it in the prepared format.
 
     Args:
-        spec: The input's spec. Its key ``dataset`` holds the kind of data set and its options.
+        spec: The input's spec. Its key ``dataset`` holds the kind of data set and its options. For a local copy
+            of a published data set, its key ``copy`` holds a ``LocalCopy``.
         needs: Holds the path of the ``source``, unless the data set is bundled with a package.
         target: The folder to write.
     """
     source = needs.get("source")
-    read, options = components.load("dataset", spec["dataset"])
+    settings = dict(spec["dataset"])
     size = None
-    if "image_size" in options and "image_size" not in components.signatures("dataset")[spec["dataset"]["kind"]]:
-        size = options.pop("image_size")
-    with faults_named(source or spec["dataset"]["kind"]):
-        images = read(source, **options)
-    if not isinstance(images, DataSplits):
-        found = f"the reader {spec['dataset']['kind']!r} returned a {type(images).__name__}"
-        raise DataError(f"{found}; expected an outagefl.api.Images, such as the result of from_torch")
-    _check(images, source or images.name)
+    if "image_size" in settings and "image_size" not in components.signatures("dataset")[settings["kind"]]:
+        size = settings.pop("image_size")
+    images = read_checked(settings, source)
+    if COPY in spec:
+        images = _identified(images, LocalCopy(**spec[COPY]), settings["kind"], source)
     given = {key: value for key, value in spec["dataset"].items() if value is not None}
     if images.options:  # they do not apply to a plug-in that only calls one of our readers
         inferred = {key: value for key, value in images.options.items() if key not in given or key == "ignore_columns"}
         images = replace(images, options=given | inferred if images.options.get("kind") == given["kind"] else {})
     save(target, images if size is None else _downsampled(images, size, source or images.name))
+
+
+def read_checked(settings: Mapping[str, Any], source: Path | None) -> DataSplits:
+    """Call the reader that ``settings`` name with their options. Raises DataError if the source or result is unfit."""
+    read, options = components.load("dataset", settings)
+    with faults_named(source or settings["kind"]):
+        images = read(source, **options)
+    if not isinstance(images, DataSplits):
+        found = f"the reader {settings['kind']!r} returned a {type(images).__name__}"
+        raise DataError(f"{found}; expected an outagefl.api.Images, such as the result of from_torch")
+    _check(images, source or images.name)
+    return images
+
+
+def _identified(images: DataSplits, planned: LocalCopy, kind: str, where: object) -> DataSplits:
+    """Give a local copy its notes. Raises DataError if it is not the content that its cache key stands for."""
+    found = replace(planned, digest=images.digest())
+    may_vary = components.is_plugin("dataset", kind) and not planned.is_official  # its reader may draw at random
+    if planned.digest and found != planned and not may_vary:
+        raise DataError(
+            f"{where}: its content is {found.digest}, expected {planned.digest} as when the runs were planned; run the "
+            "command again, and if the file has not changed, delete results/.cache/checksums first"
+        )
+    return replace(images, note=JoinedNotes(found.notes(images.name, images.notes)))
 
 
 def _downsampled(images: DataSplits, size: int, where: object) -> DataSplits:
@@ -332,6 +360,13 @@ def load(folder: Path) -> PreparedData:
         )
     except (OSError, ValueError, EOFError, KeyError) as error:
         raise DataError(f"{folder}: not a prepared data set ({type(error).__name__}: {error})") from error
+
+
+def prepared_digest(folder: Path) -> str:
+    """Compute the digest of a prepared data set. Unless it was resized or split again, this is that of its source."""
+    data = load(folder)
+    train, test = (data.x_train, data.y_train), (data.x_test, data.y_test)
+    return DataSplits("", data.classes, train, test, writers=data.writers, vocabulary=data.vocabulary).digest()
 
 
 def channel_statistics(images: NDArray[np.uint8]) -> tuple[NDArray[np.float64], NDArray[np.float64]]:

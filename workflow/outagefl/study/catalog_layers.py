@@ -54,7 +54,13 @@ def changed_entries(file: Path) -> Entries:
     if file.resolve() == shipped:
         return {}
     defaults = read_entries(shipped)
-    return {name: entry for name, entry in read_entries(file).items() if entry != defaults.get(name)}
+    changed = {}
+    for name, entry in read_entries(file).items():
+        default = defaults.get(name, {})
+        before_digests = {key: value for key, value in default.items() if key != "content"}  # as in earlier releases
+        if entry not in (default, before_digests):
+            changed[name] = entry
+    return changed
 
 
 def read_entries(file: Path) -> Entries:

@@ -1,6 +1,7 @@
 """The run cache: every run and input is stored under a key made from everything that can change its numbers.
 
 - ``keys``: how a key is made. ``fingerprint`` and ``revisions`` supply the part that represents code.
+- ``content_keys``: the part that represents a published data set, whatever file it came in.
 - ``plan``: the runs and inputs that a configuration asks for.
 - ``jobs``: which of them share a job, and which are missing. ``fill`` is what these jobs do.
 - ``retrain_reasons``: why a stored run with the same settings is not reused. ``legacy_keys``: the rare cases in which

@@ -126,7 +126,7 @@ def input_path(planned: Input, source_identity: str = "") -> str:
 
     Args:
         planned: The input.
-        source_identity: For a data set or trace, the checksum that identifies the files of its source.
+        source_identity: For a data set or trace, what identifies the files or the content of its source.
             For other inputs, a mark of ``legacy_keys``.
     """
     spec, settings = planned.spec, planned.spec[planned.what]

@@ -10,9 +10,8 @@ from pathlib import Path
 from typing import Any
 
 from outagefl import components, hooks
-from outagefl.data.catalog import CACHE, Source
+from outagefl.data.catalog import CACHE, Source, remembered
 from outagefl.execution.cache.keys import Input, input_path
-from outagefl.files import replacing
 from outagefl.study.expand import canonical_json
 
 MARK = " read anew"  # appended to the identity of a misread file, which changes its key
@@ -30,7 +29,7 @@ def probability_mark(spec: Mapping[str, Any]) -> str:
 
 
 def source_path(planned: Input, source: Source, already_planned: Container[str], results: Path) -> str:
-    """Return the path of a prepared data set or trace below the results folder.
+    """Return the path of an input that is identified by its files, such as a trace or the user's own data.
 
     A local copy of the official files shares the path of their download. Earlier releases gave such a copy a path of
     its own, and it keeps that path if stored runs were made from it.
@@ -52,6 +51,18 @@ def source_path(planned: Input, source: Source, already_planned: Container[str],
     if official not in already_planned and _is_in_records(own, planned.what, results):
         return own
     return official
+
+
+def stored_file_identity(planned: Input, source: Source, results: Path) -> str:
+    """Return the identity that earlier releases gave a local data set, or an empty string if no result can have it."""
+    paths = [input_path(planned, source.identity + mark) for mark in ("", MARK)]
+    records = (file.read_bytes() for file in results.glob(f"runs/*/*-{source.name}-*/run.json"))
+    # Checkpoints and tuning trials do not name the data set, but then it has been prepared.
+    signs = [each for path in paths for each in (path, f"provenance/input/{path.removeprefix('inputs/')}.json")]
+    was_prepared = any((results / each).exists() for each in signs)
+    if not was_prepared and not any(path.encode() in record for record in records for path in paths):
+        return ""
+    return source.identity + (MARK if was_misread(source, "dataset", planned.spec["dataset"]) else "")
 
 
 def _is_in_records(path: str, what: str, results: Path) -> bool:
@@ -89,12 +100,9 @@ def _was_guessed_wrongly(source: Source, what: str, settings: Mapping[str, Any])
 
 
 def _cached_answer(source: Source, what: str, settings: Mapping[str, Any]) -> bool:
-    assert source.local
+    local = source.local
+    assert local
     depends_on_options = what == "trace" or source.name in ("own_images", "own_data")
     question = [MARK, source.identity, settings if depends_on_options else source.name]
     cached = CACHE / hashlib.sha256(canonical_json(question).encode()).hexdigest()
-    if not cached.exists():
-        answer = hooks.compatibility().was_misread(what, settings, source.local)
-        with replacing(cached) as new:
-            new.write_text(str(answer), encoding="utf-8")
-    return cached.read_text(encoding="utf-8") == "True"
+    return remembered(cached, lambda: str(hooks.compatibility().was_misread(what, settings, local))) == "True"

@@ -11,6 +11,7 @@ from outagefl.conversion import accepts_mappings, as_model
 from outagefl.data.catalog import Source
 from outagefl.errors import ConfigError, unknown
 from outagefl.execution.cache.collisions import require_same
+from outagefl.execution.cache.content_keys import DataKeys, data_keys
 from outagefl.execution.cache.keys import (
     HOLDOUT_MODULE,
     INPUTS,
@@ -130,7 +131,7 @@ class Plan:
         experiments: The experiments, by ``<study>/<experiment>``.
         sources: The sources that the plan uses.
         searches: The hyperparameters that are tuned by a range search. Its trials are not among the ``runs``.
-        notes: What the user should know about the selection that this plan is the result of.
+        notes: What the user should know about the local data, and about the selection that led to this plan.
     """
 
     catalog: Mapping[str, Source] = field(default_factory=dict)
@@ -144,6 +145,10 @@ class Plan:
     searches: dict[str, RangeSearch] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
     _input_paths: dict[str, str] = field(default_factory=dict)  # the paths of inputs, by their specs and needs
+    _data_keys: dict[str, DataKeys] = field(default_factory=dict)  # of published data sets, by their settings
+    # A data set may have several paths. Variant n is a scratch plan that uses the n-th, to look for stored runs.
+    _variants: list["Plan"] = field(default_factory=list)
+    _variant: int | None = None
 
     @property
     def whole_experiments(self) -> dict[str, Experiment]:
@@ -169,6 +174,8 @@ class Plan:
             experiments=dict(experiments),
             sources={name: source for name, source in self.sources.items() if name in sources},
             searches=searches,
+            notes=list(self.notes),
+            _data_keys=self._data_keys,
         )
 
     def add_run(self, spec: Spec, method: str = "") -> str:
@@ -183,12 +190,64 @@ class Plan:
             planned += zip(self._add_seeds([member.spec for member in seeds], method), seeds, strict=True)
         return planned
 
+    def with_data_at(self, run: Run, dataset: str | None) -> Run:
+        """Return a run with the inputs that follow from this path of its data set, if that holds the same content."""
+        variants = (plan.runs[plan.add_run(run.spec, run.method)] for plan in self._variants_for(run.spec))
+        return next((each for each in variants if each.inputs["dataset"] == dataset), run)
+
     def _add_seeds(self, specs: Sequence[Spec], method: str) -> list[str]:
+        if variants := self._variants_for(specs[0]):
+            by_variant = [[(plan, path) for path in plan._add_seeds(specs, method)] for plan in variants]
+            return [self._adopt(*max(same, key=_progress)) for same in zip(*by_variant, strict=True)]
         runs = list(self._with_inputs(specs, method))
         paths = list(paths_of_seeds(runs))
         for path, run in zip(paths, runs, strict=True):
             require_same(path, self.runs.setdefault(path, run).spec, run.spec)
         return paths
+
+    def _keys_of(self, dataset: Spec) -> DataKeys | None:
+        """Return the keys of a data set that has a download, or None for any other."""
+        source = self.catalog.get(dataset["kind"])
+        if source is None or "files" not in source.entry:
+            return None
+        if (settings := repr(dataset)) not in self._data_keys:
+            keys = data_keys(Input("dataset", {"dataset": dataset}, {}, source.name), source, RESULTS)
+            self._data_keys[settings] = keys
+            if keys.note and keys.note not in self.notes:
+                self.notes.append(keys.note)
+        return self._data_keys[settings]
+
+    def _variants_for(self, spec: Spec) -> list["Plan"]:
+        """Return a plan for each key that a run may be stored under, today's first. Empty if there is only one."""
+        if self._variant is not None:
+            return []
+        specs = [spec, tuned_in(spec)] if choice_of(spec) else [spec]
+        count = max(len(keys.paths) if (keys := self._keys_of(each["dataset"])) else 1 for each in specs)
+        for variant in range(len(self._variants), count):
+            self._variants.append(Plan(self.catalog, _data_keys=self._data_keys, _variant=variant))
+        return self._variants[:count] if count > 1 else []
+
+    def _adopt(self, other: "Plan", path: str) -> str:
+        """Copy a run, input or tuning from another plan, after everything that it needs. Return its path."""
+        if run := other.runs.get(path):
+            self._adopt_all(other, run.inputs.values())
+            require_same(path, self.runs.setdefault(path, run).spec, run.spec)
+        elif planned := other.inputs.get(path):
+            self._adopt_all(other, planned.needs.values())
+            require_same(path, self.inputs.setdefault(path, planned).made_from, planned.made_from)
+            if planned.source:
+                self.sources[planned.source] = self.catalog[planned.source]
+        elif search := other.searches.get(path):
+            self._adopt_all(other, sorted(search.inputs))
+            self.searches[path] = search
+        elif path not in self.choices:
+            self._adopt_all(other, other.choices[path].runs)
+            self.choices[path] = other.choices[path]
+        return path
+
+    def _adopt_all(self, other: "Plan", paths: Iterable[str]) -> None:
+        for path in paths:
+            self._adopt(other, path)
 
     def _with_inputs(self, specs: Sequence[Spec], method: str = "") -> Iterator[Run]:
         """Plan everything that runs need, but not the runs themselves. Their specs must differ only in the seed."""
@@ -247,7 +306,13 @@ class Plan:
         mark = probability_mark(spec) if what == "probability" else ""
         if (definition := repr((planned.spec, needs, mark))) in self._input_paths:
             return self._input_paths[definition]
-        path = source_path(planned, self.sources[source], self.inputs, RESULTS) if source else input_path(planned, mark)
+        if what == "dataset" and (keys := self._keys_of(spec[what])):
+            planned = keys.planned
+            path = keys.paths[min(self._variant or 0, len(keys.paths) - 1)]
+        elif source:
+            path = source_path(planned, self.sources[source], self.inputs, RESULTS)
+        else:
+            path = input_path(planned, mark)
         require_same(path, self.inputs.setdefault(path, planned).made_from, planned.made_from)
         self._input_paths[definition] = path
         return path
@@ -276,6 +341,22 @@ class Plan:
                 require_same(name, self.runs.setdefault(name, run).spec, run.spec)
         self._choice_of[of_all_seeds] = path
         return path
+
+
+def _progress(candidate: tuple[Plan, str]) -> tuple[bool, bool, bool, int]:
+    """Rank a plan's run by what is stored: the run, its checkpoint, its tuned values, and the trials that have begun.
+
+    Training only raises the rank of the run that was chosen, so a job that plans again chooses the same.
+    """
+    plan, path = candidate
+    tuning = plan.runs[path].inputs.get("choice", "")
+    trials = plan.choices[tuning].runs if tuning in plan.choices else ()
+    if tuning in plan.searches:
+        trials = tuple(map(run_path, plan.searches[tuning].first))
+    begun = sum(checkpoint_file(RESULTS, trial).exists() or is_finished(RESULTS / trial) for trial in trials)
+    is_tuned = bool(tuning) and (RESULTS / tuning).exists()
+    has_checkpoint = checkpoint_file(RESULTS, path).exists()  # it is deleted after the run is stored, so ask first
+    return is_finished(RESULTS / path), has_checkpoint, is_tuned, begun
 
 
 @accepts_mappings(config=Settings)

@@ -69,7 +69,8 @@ def _kept_changes(record: RunRecord, run: Run) -> Iterator[str]:
 
 
 def _input_changes(record: RunRecord, run: Run, plan: Plan) -> Iterator[str]:
-    changed = {what: path for what, path in run.inputs.items() if record["inputs"].get(what) != path}
+    comparable = plan.with_data_at(run, record["inputs"].get("dataset")).inputs
+    changed = {what: path for what, path in run.inputs.items() if record["inputs"].get(what) != comparable[what]}
     if changed:
         yield f"other inputs: {', '.join(changed)}"
     behind = [each for path in changed.values() if path in plan.inputs for each in with_needs(plan, path)]

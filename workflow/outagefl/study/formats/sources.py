@@ -10,6 +10,7 @@ from outagefl.study.spec import Count, Index
 # A Literal alone would also accept 1, even in strict mode.
 OnlyTrue = Annotated[Literal[True], BeforeValidator(TypeAdapter(StrictBool).validate_python)]
 Url = Annotated[str, Field(pattern="^https?://", description="a URL that begins with https:// or http://")]
+Digest = Annotated[str, Field(pattern="^sha256:[0-9a-f]{64}$", description="sha256: followed by 64 hex digits")]
 
 
 class File(FileModel):
@@ -53,6 +54,9 @@ class Source(FileModel):
     optional: OnlyTrue | Unset = Field(default=None, description="true: without a local path, its runs are left out")
     files: Some[File] | Unset = None
     images: Images | Unset = None
+    content: Digest | Unset = Field(
+        default=None, description="the digest of the decoded download of a data set, as under data_digest in run.json"
+    )
     published: dict[str, list[float]] = Field(default={}, description="not read; catalogs of release 0.1.0 have it")
     licence: str
     citation: str
@@ -63,4 +67,6 @@ class Source(FileModel):
         self.require_one("files", "bundled", "local_only")
         if self.optional and not self.local_only:
             raise BadKeyError("optional", self.optional, "this key only beside local_only")
+        if self.content and not self.files:
+            raise BadKeyError("content", self.content, "this key only beside files")
         return self
