@@ -171,7 +171,7 @@ def test_a_repetition_is_compared_with_the_record(finished):
 
     inputs = json.loads((run / "run.json").read_text())["inputs"]
     inputs |= {what: f"inputs/{what}/other" for what in ("dataset", "partition", "availability")}
-    rewrite(run, accuracy=0.02, inputs=inputs, data_note="images JPEG-recompressed")
+    rewrite(run, accuracy=0.02, inputs=inputs, data_digest="other", data_note="images JPEG-recompressed")
     text = call(finished, "repeat", str(run), status=1)
     assert "the data set (recorded: images JPEG-recompressed; now: " in text
     assert "  the inputs: availability\n" in text  # the partition only follows from the data set

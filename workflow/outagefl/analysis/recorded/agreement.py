@@ -97,9 +97,10 @@ def compare_runs(
 def _differences(before: Mapping[str, Any], now: Mapping[str, Any], drawn_from_data: Collection[str]) -> Iterator[str]:
     """Describe the differences between the records of two runs that can change their numbers."""
     changed = [what for what, path in now["inputs"].items() if before["inputs"].get(what) != path]
-    if "dataset" in changed:
+    if "dataset" in changed and not _has_same_data(before, now):
         notes = [record["data_note"] or "no note on it" for record in (before, now)]
         yield "the data set" + (f" (recorded: {notes[0]}; now: {notes[1]})" if notes[0] != notes[1] else "")
+    if "dataset" in changed:
         changed = [what for what in changed if what not in ("dataset", *drawn_from_data)]
     if changed:
         yield f"the inputs: {', '.join(changed)}"
@@ -109,6 +110,14 @@ def _differences(before: Mapping[str, Any], now: Mapping[str, Any], drawn_from_d
     for name, value in then.items():
         if value is not None and value != today[name]:  # earlier releases recorded less
             yield f"{name} (recorded: {value}; now: {today[name]})"
+
+
+def _has_same_data(before: Mapping[str, Any], now: Mapping[str, Any]) -> bool:
+    """Return whether two runs read the same content. Earlier releases recorded only the prepared folder's checksum."""
+    if "data_digest" in before and "data_digest" in now:
+        return bool(before["data_digest"] == now["data_digest"])
+    then, today = (record["from"].get(f"results/{record['inputs'].get('dataset')}") for record in (before, now))
+    return then is not None and then == today
 
 
 def _environment(record: Mapping[str, Any]) -> dict[str, str | None]:
