@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from functools import cache
 from math import ceil, prod
 from pathlib import Path
 from statistics import mean
@@ -23,6 +24,7 @@ from outagefl.execution.cache.plan import Plan
 from outagefl.execution.cache.revisions import own_code
 from outagefl.execution.gpu import devices, roofline
 from outagefl.execution.gpu.sharing import MOST_JOBS
+from outagefl.randomness import generator
 from outagefl.study.config import read_yaml
 from outagefl.study.resolve import TUNING
 from outagefl.study.typed_run import AnyRun, Spec, typed_run
@@ -34,6 +36,9 @@ MEASURED = ("parameters", "step_ms", "image_ms", "memory_mb")  # the keys of ``N
 # The share of clients online where the options of an availability do not give it. For phones it is that of the FLASH
 # devices that take part in a run of 100 rounds. For the label mix it is the classes' mean, (0.5 + 0.25) / 2.
 PHONES_ONLINE, LABEL_MIX_ONLINE = 0.15, 0.375
+SELECTED_PHONES_ONLINE, UNPLUGGED_PHONES_ONLINE = 0.18, 0.384  # in the SFG paper's strict and relaxed regimes
+PHONES_MEAN_ON = 10  # the rounds that a FLASH phone stays online, in both regimes of the SFG paper
+SAMPLE_SHAPE, SAMPLE_DRAWS = (300, 100), 30  # rounds and clients, and draws, to estimate a share online
 MODELS = {"gossip": 1, "server": 3, "events": 7}  # models held in memory per client, the optimiser's state included
 COMPONENTS = ("model", "objective", "rule", "channel", "cohort", "clock", "availability", "speeds")  # they take time
 EXTRAS = ("clip_norm", "nesterov", "weight_decay")  # training options that add operations to a step
@@ -133,10 +138,16 @@ def online_share(availability: Mapping[str, Any]) -> float:
     """Return the mean share of clients that is online in a round, or 1 if the options do not give it."""
     share = 1.0
     match availability:
+        case {"kind": "offline_share"} if components.is_packaged("availability", "offline_share"):
+            share = _realised_share(**availability)
         case {"mean_on": on, "mean_off": off}:
             share = on / (on + off)
         case {"low": low, "high": high}:
             share = (low + high) / 2
+        case {"trace": {"kind": "flash_events", "needs_charging": False}}:
+            share = UNPLUGGED_PHONES_ONLINE
+        case {"trace": {"device_window": {}}}:
+            share = SELECTED_PHONES_ONLINE
         case {"kind": "trace" | "smartphone"}:
             share = PHONES_ONLINE
         case {"of": placed}:
@@ -147,6 +158,43 @@ def online_share(availability: Mapping[str, Any]) -> float:
         case {"probability": probability}:
             share = probability
     return share
+
+
+@cache
+def _realised_share(**availability: Any) -> float:
+    """Return the share online under ``offline_share``, where short outages can keep clients from their target."""
+    target: float = 1 - availability["share"]
+    if not (mean_off := availability.get("mean_off")):
+        return target
+    if not availability.get("concentration"):
+        return float(max(target, 1 / (1 + mean_off)))
+    # No formula gives the nearest of many draws, so a few are made at a typical size.
+    matrix, options = components.load("availability", availability)
+    options["draws"] = min(options.get("draws", SAMPLE_DRAWS), SAMPLE_DRAWS)
+    return float(matrix(*SAMPLE_SHAPE, generator(0, "costs"), **options).mean())
+
+
+def catch_up_factor(availability: Mapping[str, Any], most: float) -> float:
+    """Return by what factor the steps grow if clients make up ``most`` rounds of each outage, of geometric length."""
+    share = online_share(availability)
+    if not most or not 0 < share < 1:
+        return 1.0
+    missed = (1 - share) / share  # rounds offline for each round online
+    match availability:
+        case {"of": placed}:
+            return catch_up_factor(placed, most)
+        case {"kind": "trace" | "smartphone"}:
+            mean_off = max(PHONES_MEAN_ON * missed, 1)
+        case _:
+            mean_off = availability.get("mean_off") or 1 / share  # otherwise the rounds count as independent
+    made_up: float = 1 - (1 - 1 / mean_off) ** most  # the share of missed rounds that are early in their outage
+    return 1 + missed * made_up
+
+
+def _catch_up(spec: AnyRun) -> float:
+    """Return the most rounds that a returning client makes up, or the mean of the candidates if that is tuned."""
+    most = components.common_settings(f"{spec.engine} rule", spec.rule).get("catch_up", 0)
+    return float(mean(most["candidates"]) if isinstance(most, Mapping) else most)
 
 
 @accepts_mappings(spec=typed_run)
@@ -171,6 +219,7 @@ def run_workload(spec: AnyRun, images: ImageFacts) -> tuple[float, float]:
             tested = images["test"] * (1 + spec.evaluates_clients)
             evaluated = evaluations * (tested + (spec.evaluation.train_images or images["train"]))
         else:
+            trained *= catch_up_factor(spec.availability, _catch_up(spec))
             evaluated = evaluations * spec.clients * spec.partition.get("test_images", images["test"] / spec.clients)
     return trained * _local_steps(spec, images), evaluated
 
@@ -454,6 +503,7 @@ class CostModel:
         steps, evaluated = run_workload(spec, samples)
         # Without common rounds, a run takes as many turns as its fastest nodes.
         turns = spec.horizon / min(_intervals(spec.speeds)) if spec.engine == "events" else spec.rounds
+        turns *= 1 + _catch_up(spec)  # a stack trains until its last client has caught up
         work = roofline.Work(
             client_rounds=steps / counted["steps"] * wanted["batch_size"] / counted["batch_size"],
             clients_at_once=steps / _local_steps(spec, samples) / turns,
