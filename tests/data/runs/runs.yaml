@@ -156,6 +156,23 @@ components:
   local: {<<: *dense_gossip, rule: {kind: local}, availability: {kind: smartphone, drop_never_online: true}}
   metropolis: {<<: *dense_gossip, rule: {kind: metropolis}, topology: {kind: barabasi_albert, attachments: 2}, availability: {kind: always}}
   sfg: {<<: *dense_gossip, rule: {kind: sfg, gamma: 0.5}, availability: {kind: coupled, of: *markov, coupling: 1, communities: {kind: fluid, count: 2}}}
+  sfg_paper:                    # the setting of the SFG paper
+    <<: *dense_gossip
+    model: {kind: cnn, channels: [4], hidden: [8], kernel: 5, padding: 0}
+    partition: {kind: dirichlet_over_clients, alpha: 0.3, min_samples: 20, test_images: 20, set_aside: 0.15}
+    topology: {kind: nearest_neighbours, neighbours: 2}
+    availability: {kind: offline_share, share: 0.4, mean_off: 2, concentration: 2, draws: 5}
+    training: {<<: *plain, augmentation: flip, weight_decay: 0.0005}
+    rule: {kind: sfg_cut, margin: 1, ipw: true, catch_up: 3}
+  age_cut: {<<: *dense_gossip, rule: {kind: age_cut, margin: 0}, availability: {kind: offline_share, share: 0.375}}
+  limited_counts: {<<: *dense_gossip, rule: {kind: limited_merge, limit: 1, staleness: count}}
+  model_age: {<<: *dense_gossip, rule: {kind: model_age, catch_up: 1}, training: {<<: *plain, order: whole_epochs, augmentation: flip}}
+  neighbours_only: {<<: *dense_gossip, rule: {kind: neighbours_only, gamma: 0.5, staleness: count, ipw: delayed}}
+  oracle_gls: {<<: *dense_gossip, rule: {kind: oracle_gls, rate: 3}}
+  placebo_cut: {<<: *dense_gossip, rule: {kind: placebo_cut, margin: 0}}
+  random_mixing: {<<: *dense_gossip, rule: {kind: random_mixing, count: 1}, partition: {kind: shards, shards: 2, test_images: 20, set_aside: 0.15}}
+  receiver_kept: {<<: *dense_gossip, rule: {kind: receiver_kept, margin: 0}}
+  self_only: {<<: *dense_gossip, rule: {kind: self_only, gamma: 0}, availability: {kind: offline_share, share: 0.375, mean_off: 2}}
   fedavg_active: &dense_server
     <<: *server
     rounds: 4
