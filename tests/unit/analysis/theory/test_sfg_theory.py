@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 from hypothesis.extra.numpy import arrays
 
 from outagefl.analysis.styles import label
-from outagefl.analysis.theory import aggregation_bound, fresh_candidates, scalar_toy
+from outagefl.analysis.theory import aggregation_bound, fresh_candidates, scalar_toy, self_inclusion
 from outagefl.analysis.theory.aggregation import bound, error, floor, gossip_rules, receiver_weights
 from outagefl.analysis.theory.aggregation_bound import class_weights, random_lags
 from outagefl.analysis.theory.result import mean_interval
@@ -130,6 +130,25 @@ def test_findings_on_the_bound():
     together = values.loc["Neighbours away as long"]
     assert together.loc["sfg", "error"].tolist() == pytest.approx(together.loc["dfedavg", "error"].tolist())
     assert (together["error"] >= together["bound"] * (1 - ROUNDING)).all()
+
+
+RETURNS = {"neighbours": 6, "gamma": 0.5, "rho": 2, "draws": 200, "outages": [0, 1, 49]}
+
+
+def test_the_papers_theorems_hold_for_the_packaged_rules():
+    checked = self_inclusion.check(generator(0, "test"), **RETURNS)
+    assert [finding.holds for finding in checked.findings] == [True] * 6
+    values = checked.values.set_index("method")
+    assert values.loc["dfedavg", "error"].tolist() == pytest.approx([1, 9 / 7, 15])
+    assert values.loc["aoi_inclusive", "error"].tolist() == pytest.approx([1, 7 * 6.75 / 6.5**2, 7 / 6])
+    assert values.loc["dfedavg", "optimum"].tolist() == pytest.approx([1, 21 / 19, 693 / 595])
+
+
+def test_the_theorems_fail_if_aoi_and_sfg_are_swapped(monkeypatch):
+    monkeypatch.setattr(self_inclusion, "AOI", "aoi_inclusive")
+    monkeypatch.setattr(self_inclusion, "SFG", "aoi_received")
+    holds = [finding.holds for finding in findings(self_inclusion, **RETURNS).values()]
+    assert holds == [False, False, True, False, False, True]
 
 
 def test_an_error_below_its_bound_is_found_out(monkeypatch):

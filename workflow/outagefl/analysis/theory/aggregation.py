@@ -1,6 +1,6 @@
-"""The error of an aggregate of stale models (SFG article, theory), how low it can be, and that of each gossip rule.
+"""The error of an aggregate of stale models (SFG paper, section 4), its bounds, and that of each gossip rule.
 
-The formalisation is ours.
+The model is the paper's Assumption 1 with random-walk drift. The paper writes τ for our ℓ, and m for our n.
 
 The collaborative state z is a random walk: in a round each of its coordinates moves by a step of mean 0 and variance
 ``drift`` (δ²). Candidate j of lag ℓ_j holds z as it was ℓ_j rounds ago plus a dispersion of its own: independent, of
@@ -51,6 +51,12 @@ def bound(lags: Array, drift: float, dispersion: float) -> Array:
     """
     kept: Array = drift * (lags[..., 0] - lags.min(-1)) / lags.shape[-1] ** 2
     return floor(lags, drift, dispersion) + kept
+
+
+def least_error(lags: Array, drift: float, dispersion: float) -> float:
+    """Return 1 / (1ᵀ Σ⁻¹ 1), the error of the best weights that sum to 1 (Proposition 1), for lags (n + 1,)."""
+    covariance = dispersion * np.eye(len(lags)) + drift * np.minimum.outer(lags, lags)
+    return float(1 / np.linalg.solve(covariance, np.ones(len(lags))).sum())
 
 
 # A receiver and its neighbours as the gossip rules of the study see them

@@ -1,7 +1,7 @@
-"""How low the error of an aggregate of stale models can be (SFG article, theory).
+"""How low the error of an aggregate of stale models can be (SFG paper, section 4.2).
 
-A rule that does not discount the receiver has an error that grows without limit with its outage. The article states
-this in words; the model is our formalisation of them, see ``aggregation``.
+A rule that does not discount the receiver has an error that grows without limit with its outage. The model is the
+paper's Assumption 1, see ``aggregation``. Our bound is tighter than its Theorem 2, which ``self_inclusion`` checks.
 """
 
 from collections.abc import Mapping
@@ -60,7 +60,7 @@ def check(
         _no_less(
             "No rule whose own weight is at least each neighbour's has less error than δ² (m + (ℓ_0 − m) / (n + 1)²) + "
             "σ² / (n + 1), m = min ℓ",
-            "article, theory; our formalisation",
+            "Assumption 1; our tighter form of Theorem 2",
             error(random, lags, *model) / bound(lags, *model),
             "random rules of this class",
         ),
@@ -106,7 +106,7 @@ def _growth(name: str, rule: Rule, neighbours: int, model: tuple[float, float]) 
         holds = np.allclose([far, twice], expected, rtol=ROUNDING, atol=0)
         statement = "The error stays bounded as the outage grows and tends to that of the neighbours alone, σ² / n"
         note = f"error after {FAR:g} missed rounds, {neighbours} fresh neighbours; this rule discounts the receiver"
-    source = "article, theory; our formalisation"
+    source = "Assumption 1; Theorems 2 and 3"
     return Finding(f"{statement}: {styles.label(name)}", source, expected, computed, holds, note)
 
 
