@@ -60,6 +60,13 @@ ANY_FLEET_METRIC = Requirement(
     lambda spec: COSTS.is_met(spec) or BY_CLIENT.is_met(spec),
     f"{COSTS.expected}, or with 'evaluation: {{by_client: true}}'",
 )
+CATCH_UP = Requirement(
+    lambda spec: (
+        "catch_up" in components.common_settings(f"{spec['engine']} rule", spec["rule"])
+        or "steps" in planned_objective(spec).metrics
+    ),
+    "a gossip rule with the option 'catch_up'",
+)
 EQUAL_TIMES = Requirement(
     lambda spec: not has_devices(spec), "runs without the key 'devices', whose rounds all take the same time"
 )
@@ -69,6 +76,7 @@ OF_CLIENTS = ("worst_tenth_", "rarely_online_", "often_online_", "client_")  # t
 OF_METRICS = {
     **dict.fromkeys(("selected", "updates", "staleness", *TOTALS), COSTS),
     **dict.fromkeys(("worst_tenth_accuracy", "rarely_online_accuracy", "often_online_accuracy"), BY_CLIENT),
+    "steps": CATCH_UP,
     **dict.fromkeys(("client_accuracy", "online_share", "participations"), BY_CLIENT),
 }
 OF_MEASURES = {

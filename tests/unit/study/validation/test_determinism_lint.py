@@ -99,9 +99,9 @@ def test_the_rule_of_the_docs_is_repeatable():
     code = re.search(r"## Random numbers.*?```python\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL)[1]
     assert notes(code) == []
     scores = runpy.run_path(str(RULE))["scores"]
-    one, other = (GossipView(np.eye(3, dtype=bool), np.full(3, lag), np.zeros(3), np.zeros(3)) for lag in (0.0, 1.0))
-    assert (scores(one) == scores(one)).all()
-    assert (scores(one) != scores(other)).all()
+    one, again, other = (scores(GossipView(np.eye(3, dtype=bool), *np.zeros((3, 3)), number=t)) for t in (0, 0, 1))
+    assert (one == again).all()
+    assert (one != other).all()
 
 
 def test_check_names_file_and_line_and_finds_no_mistake(monkeypatch, capsys):
