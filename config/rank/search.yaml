@@ -25,6 +25,7 @@ gossip:
     aoi_inclusive: {gamma: {low: 0.125, high: 1}}
     lag_received: {gamma: {low: 0.125, high: 1}}
     sfg: {gamma: {low: 0.125, high: 1}}
-    sfg_cut: {margin: {low: 0.75, high: 12}}
+    sfg_cut: {margin: {low: 0.5, high: 8, min: 0.5}}         # all margins below 1 keep only the least lagged models
     sfg_online: {gamma: {low: 0.125, high: 1}}
-    limited_merge: {limit: {low: 0.75, high: 12}}
+    limited_merge: {limit: {low: 0.5, high: 8, min: 0.5}}    # likewise, since counts are whole numbers
+    neighbours_only: {gamma: {low: 0.125, high: 1}}

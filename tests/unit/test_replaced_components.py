@@ -148,4 +148,4 @@ def test_compare_trains_functions_with_the_names_of_packaged_rules():
 
 def test_compare_refuses_a_function_that_would_change_a_method_of_a_packaged_study():
     with pytest.raises(ConfigError, match="'fedau' exists already in the study fedswe"):
-        outagefl.compare(frozen_rule("fedau"), study="fedswe")
+        outagefl.compare(frozen_rule("fedau"), study="fedswe", methods=["fedau"])

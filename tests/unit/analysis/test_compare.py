@@ -63,8 +63,17 @@ def test_a_trial_has_the_metrics_of_every_run_and_the_figures_of_the_study():
     assert set(zip(accuracy["method"], accuracy["seed"], strict=True)) == {
         (method, seed) for method in ("freshest", "half_life", "patient") for seed in (100, 101)
     }
-    assert list(trial.table.index) == ["Freshest", "half life", "patient"]
+    assert list(trial.table.index) == ["Least-lagged", "half life", "patient"]
     assert {"paired_differences", "accuracy_over_time"} <= trial.figures.keys()
+
+
+def test_a_function_may_be_named_like_a_method_that_is_not_compared():
+    def age_cut(view):
+        return view.candidates & ~view.neighbours
+
+    trial = outagefl.compare(age_cut, methods=[], **SMALL)
+    assert list(trial.table.index) == ["age cut"]
+    assert (trial.metrics.query("metric == 'self_weight'")["value"] == 1).all()
 
 
 def sfg(view):
@@ -84,6 +93,7 @@ def needy(view, rounds):
         (half_life, {"tune": "yes"}, "tune: 'yes' .expected: True, or a mapping"),
         (sfg, {}, "gossip rule 'sfg' exists already"),
         (needy, {}, "gossip rule 'needy' needs the option 'rounds'"),
+        (half_life, {"training": {"augmentation": "flip", "flip": False}}, "training.flip: .*expected: true"),
     ],
 )
 def test_a_mistake_is_named_before_anything_is_trained(rule, setting, message):

@@ -16,9 +16,11 @@ from outagefl.__main__ import command_line
 from outagefl.analysis.stats import ranking
 from outagefl.commands.rank import execute, project_of
 from outagefl.errors import OutageflError
+from outagefl.execution.rank.fleet_study import packaged_study
 from outagefl.execution.rank.replayed_trace import read_replayed_trace
 from outagefl.packaged import ROOT
 from outagefl.study import tuning
+from outagefl.study.styles import packaged_studies
 from tests.workflow import warm
 
 
@@ -46,8 +48,18 @@ def test_every_rule_is_ranked_or_left_out(flags, left_out):
     specs = [run.spec for run in plan.runs.values()]
     assert plan.experiments["fleet/rules"].analysis["left_out"].keys() == left_out
     kinds = components.signatures(f"{specs[0]['engine']} rule").keys()
-    assert {spec["rule"]["kind"] for spec in specs} == kinds - left_out
+    ablations = {"age_cut", "model_age", "oracle_gls", "placebo_cut", "random_mixing", "receiver_kept", "self_only"}
+    assert {spec["rule"]["kind"] for spec in specs} == kinds - left_out - ablations
     assert {search.most_runs for search in plan.searches.values()} == {120}
+
+
+def test_gossip_rules_are_the_papers_and_keep_ipw_while_they_are_tuned():
+    methods = packaged_study("gossip")["methods"]
+    of_study = packaged_studies()["sfg"]["methods"]
+    assert all(method["rule"] == of_study[name]["rule"] for name, method in methods.items())
+    spec = first_specs("--gossip", "--methods", "dfedavg,sfg_cut_ipw")["sfg_cut_ipw"]
+    assert spec["rule"] == {"kind": "sfg_cut", "margin": 1, "ipw": True}
+    assert spec["tuning"]["axes"]["rule.margin"]["values"][:4] == [0.5, 1, 2, 4]
 
 
 def searched_keys(*flags):

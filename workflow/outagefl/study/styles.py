@@ -121,6 +121,14 @@ def _meaning(study: Mapping[str, Any], family: str, value: Any) -> Meaning:
         value = study.get("named", {}).get(family, {}).get(value, value)
     if not isinstance(value, Mapping):
         return (family, str(value))
+    if family == "rule" and study.get("engine") == "gossip":
+        # Here options select other rules: `sfg_cut` with `gamma` is not SFG-Cut. Only their numbers are ignored.
+        options = (
+            f"{key}={each}" if isinstance(each, str | bool) else str(key)
+            for key, each in value.items()
+            if key != "kind"
+        )
+        return (family, str(value.get("kind")), *sorted(options))
     followed = ("probability", "trace") if family == "availability" else ()
     inner = [_meaning(study, key, value[key]) for key in followed if key in value]
     return (family, str(value.get("kind")), *(word for meaning in inner for word in meaning))

@@ -14,6 +14,7 @@ from outagefl.simulation.engines import gossip
 from outagefl.simulation.rules.gossip_rule import GossipRule, load_rule
 from outagefl.simulation.rules.gossip_staleness import counts
 from outagefl.simulation.rules.gossip_view import GossipView, normalise
+from outagefl.study.styles import styles_of
 from outagefl.study.validation.options import bad_options
 
 RULES: dict[str, dict[str, Any]] = {
@@ -156,6 +157,12 @@ def test_random_mixing_depends_on_the_seed_and_the_round() -> None:
     candidates = (replay(RULES["DFedAvg"], GRAPH, OUTAGES) > 0).sum(axis=2)
     assert ((first > 0).sum(axis=2) == np.minimum(candidates, 2)).all()
     assert replay(rule, TRIANGLE, np.ones((200, 3), dtype=bool)).mean(axis=0) == pytest.approx(1 / 3, abs=0.06)
+
+
+@pytest.mark.parametrize(("options", "label"), [({}, "SFG-Cut"), ({"gamma": 0.5}, ""), ({"ipw": True}, "")])
+def test_only_the_papers_rule_gets_its_label(options: dict[str, Any], label: str) -> None:
+    study = {"engine": "gossip", "methods": {"sfg_cut": {"rule": {"kind": "sfg_cut", "margin": 2, **options}}}}
+    assert styles_of([study])["sfg_cut"]["label"] == label
 
 
 def first_view() -> GossipView:

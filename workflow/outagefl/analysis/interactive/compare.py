@@ -95,9 +95,10 @@ def compare(
     not depend on the number of cores.
 
     Args:
-        *rules: Functions like those in ``simulation/rules/``, for the study's engine. A rule that keeps state needs an
-            attribute ``memory``, the function that creates the initial state. A function replaces a packaged rule of
-            the same name during the call, unless a packaged study or another packaged module uses that rule.
+        *rules: Functions like those in ``simulation/rules/``, for the study's engine. A gossip rule keeps its state in
+            ``view.memory``; other rules need an attribute ``memory``, the function that creates the initial state. A
+            function replaces a packaged rule of the same name during the call, unless one of the ``methods`` or
+            another packaged module uses that rule.
         methods: The names of methods of the study. The first is the baseline.
         seeds: The number of runs of each rule and method.
         study: ``sfg`` (gossip), ``fedswe`` (server), ``dflaa`` (asynchronous), or the path of a study's folder.
@@ -136,15 +137,17 @@ def compare(
         replayed = read_replayed_trace(Path(trace), options=trace_options)
         setting["availability"] = replayed.availability
         local_sources[replayed.source] = str(trace)
+    if methods is None:
+        methods = list(METHODS.get(name, declared.methods))
+    elif isinstance(methods, str):
+        methods = [methods]
     if name in METHODS:
-        _check_rule_names(rules, name, declared)
+        _check_rule_names(rules, methods, name, declared)
     rule_notes = (note for rule in rules for note in function_notes(rule))
     for note in (*plugins.replaced_component_notes(), *plugin_notes(), *rule_notes):
         warnings.warn(note, stacklevel=2)
-    if isinstance(methods, str):
-        methods = [methods]
     own_methods = {rule.__name__: {"rule": {"kind": rule.__name__}} for rule in rules}
-    names = [*(METHODS.get(name, declared.methods) if methods is None else methods), *own_methods]
+    names = [*methods, *own_methods]
     margin = {} if equivalence_margin is None else {MARGIN: equivalence_margin}
     experiment = {"title": "Trial", "methods": names, "seeds": seeds, "analysis": {"baseline": names[:1], **margin}}
     if tune is True:
@@ -153,7 +156,8 @@ def compare(
         experiment["tune"] = dict(tune)
     elif tune is not None and tune is not False:
         raise ConfigError(f"tune: {tune!r} (expected: True, or a mapping with the key space)")
-    overrides = {"setting": setting, "methods": own_methods, "experiments": {TRIAL: experiment}}
+    own_styles = dict.fromkeys(own_methods if name in METHODS else ())  # removes the label of a packaged namesake
+    overrides = {"setting": setting, "methods": own_methods, "styles": own_styles, "experiments": {TRIAL: experiment}}
     _, settings = _load_study(study, {name: _with_defaults(overrides, SHORT.get(name, {}))})
     given = GivenObjects.of(model, dataset, setting.get("training"), objective, settings.content)
     given = given.with_rules(f"{settings.engine} rule", rules)
@@ -199,9 +203,11 @@ def _load_study(study: Path | str, overrides: Mapping[str, Any]) -> tuple[str, R
     return name, settings
 
 
-def _check_rule_names(rules: Sequence[Callable[..., Any]], name: str, study: ResolvedStudy) -> None:
-    """Raise ConfigError if a function would replace a rule of a packaged study, and so change the study's methods."""
-    taken = {method["rule"]["kind"] for method in study.content["methods"].values()}
+def _check_rule_names(
+    rules: Sequence[Callable[..., Any]], methods: Sequence[str], name: str, study: ResolvedStudy
+) -> None:
+    """Raise ConfigError if a function would replace the rule of one of the compared methods of a packaged study."""
+    taken = {method["rule"]["kind"] for key, method in study.content["methods"].items() if key in methods}
     for kind in (rule.__name__ for rule in rules):
         if kind in taken:
             raise ConfigError(

@@ -219,12 +219,17 @@ def _options(spec: Mapping[str, Any]) -> list[str]:
     """Return the options of a run's rule, including those left at their defaults, but not those that null disables."""
     rule = spec["rule"]
     declared = components.signatures(f"{spec['engine']} rule").get(rule["kind"], {})
+    if spec["engine"] == "gossip" and components.is_packaged("gossip rule", rule["kind"]):
+        # Their optional arguments and ``staleness`` select another rule of the paper, and are no hyperparameters.
+        return [key for key in rule if key not in ("kind", "staleness")]
     return [key for key in {**declared, **rule} if key != "kind" and rule.get(key, "default") is not None]
 
 
 def _changes_training(spec: Mapping[str, Any]) -> bool:
     """Return whether a run's rule changes how clients train. False if its plug-in is no longer there."""
     family, kind = f"{spec['engine']} rule", spec["rule"]["kind"]
+    if components.common_settings(family, spec["rule"]).get("catch_up"):
+        return True
     return any(components.defines(family, kind, name) for name in ("gradient_term", components.LOCAL_TRAINING))
 
 

@@ -45,7 +45,7 @@ def fleet_study(
     """
     study = merge(packaged_study(engine), {"setting": defaults or {}})
     study["setting"] |= {"availability": fleet.availability, "rounds": _rounds(fleet)}
-    study["methods"] |= {kind: {"rule": {"kind": kind}} for kind in plugin_rules(engine)}
+    _add_plugin_rules(study["methods"], plugin_rules(engine))
     study = coerce_study(merge(study, changes, where))
     search = read_yaml(packaged.find("config/rank/search.yaml"))[engine]
     check(study, "study", where, partial=True)
@@ -74,6 +74,14 @@ def packaged_study(engine: str) -> dict[str, Any]:
     """Read the study that ``config/rank`` has for an engine. It lacks the title and all that the trace determines."""
     common, of_engine = (read_yaml(packaged.find(f"config/rank/{name}.yaml")) for name in ("common", engine))
     return merge(common, of_engine)
+
+
+def _add_plugin_rules(methods: dict[str, Any], kinds: Sequence[str]) -> None:
+    """Add a method for each kind. A replaced rule loses its variant with IPW, whose options a plug-in need not have."""
+    for name, method in list(methods.items()):
+        if value_at(method, "rule.ipw") and method["rule"]["kind"] in kinds:
+            del methods[name]
+    methods |= {kind: {"rule": {"kind": kind}} for kind in kinds}
 
 
 def _check_server(setting: Mapping[str, Any]) -> None:

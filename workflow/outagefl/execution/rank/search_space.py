@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from outagefl import components
+from outagefl.simulation.rules.gossip_view import GAMMA
 from outagefl.study.config import merge
 from outagefl.study.validation.declarations import declared_constant
 
@@ -65,7 +66,8 @@ def _is_packaged(rule: Any, engine: str) -> bool:
 
 def _declared_option(rule: Mapping[str, Any], engine: str) -> dict[str, Any]:
     """Return a range for the first non-negative numeric option in a plug-in's ``OPTION_SCHEMA``."""
-    for option, schema in declared_constant(f"{engine} rule", rule["kind"], "OPTION_SCHEMA", {}).items():
+    for option, declared in declared_constant(f"{engine} rule", rule["kind"], "OPTION_SCHEMA", {}).items():
+        schema = declared["anyOf"][0] if declared == GAMMA else declared
         minimum = schema.get("minimum", schema.get("exclusiveMinimum", -1))
         if schema.get("type") not in ("number", "integer") or minimum < 0:
             continue
