@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -15,6 +16,7 @@ from outagefl.simulation.engines import gossip
 from outagefl.simulation.engines.common import Checkpoint
 from outagefl.simulation.training.initialisation import initial_model
 from outagefl.simulation.training.local_trainer import LocalTrainer
+from outagefl.simulation.training.pack import Pack
 from outagefl.simulation.training.stacked import StackedTrainer
 from tests.unit.simulation.engines.test_gossip_engine import (
     AVAILABLE,
@@ -121,3 +123,16 @@ def test_a_checkpoint_without_memory_resumes(tmp_path: Path) -> None:
     del state.memory
     checkpoint.offer(4, state)
     assert run_with(rule, checkpoint).equals(whole)
+
+
+def test_runs_with_and_without_catch_up_share_a_pack() -> None:
+    rules = [{"kind": "dfedavg"}, {"kind": "sfg_cut", "margin": 1, "catch_up": 3}]
+    packed = {}
+
+    def run_stacked(rule: dict[str, Any]) -> None:
+        spec = make_spec() | {"rule": rule}
+        packed[rule["kind"]] = gossip.run(spec, trainer_of(StackedTrainer), TRIANGLE, AVAILABLE, lambda *_: None)
+
+    assert Pack(2).run_all([partial(run_stacked, rule) for rule in rules]) == [None, None]
+    for rule in rules:
+        pd.testing.assert_frame_equal(packed[rule["kind"]], run_with(rule, Checkpoint()), atol=1e-5)

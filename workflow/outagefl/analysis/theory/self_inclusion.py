@@ -104,5 +104,5 @@ def _corollary_4(
         yield Finding(statement, "Corollary 4, under Assumption 1", printed[-1], computed[-1], agrees.all(), note)
 
 
-LABELS = "rounds the receiver missed", "error / that of a fresh client"
+LABELS = "rounds the receiver missed", "relative error"
 draw = partial(curves, x="outage", y="error", labels=LABELS, by="method", reference="optimum")
