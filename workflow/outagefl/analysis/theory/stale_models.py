@@ -67,7 +67,8 @@ def _agreement(values: pd.DataFrame) -> Finding:
     statement = f"{SUBJECTS[worst['table']]} under {worst['outages']} outages are as published"
     note = (
         f"{(used <= 1).sum()} of {len(used)} values agree within the spread between seeds and rounding; "
-        f"farthest off: {label(worst['quantity'])}, {label(worst['row'], 'availability')}"
+        f"farthest off: {label(worst['quantity'])}, {label(worst['row'], 'availability')}, "
+        f"published as {worst['published']:g}"
     )
     ends = worst["mean"] - worst["tolerance"], worst["mean"] + worst["tolerance"]
     return Finding(statement, worst["table"], worst["published"], worst["mean"], bool((used <= 1).all()), note, *ends)
@@ -79,5 +80,6 @@ def draw(values: pd.DataFrame) -> Figure:
     for axes, table in zip(panels, QUANTITIES, strict=True):
         shown = values[values["table"] == table].dropna()
         axes.axline((0, 0), slope=1, **DOTTED)
-        axes.errorbar(shown["published"], shown["mean"], shown["tolerance"], fmt=".", color=ONLY_LINE["color"])
+        x, y, bar = shown["published"], shown["mean"], shown["tolerance"]
+        axes.errorbar(x, y, bar, fmt=".", markersize=3, elinewidth=0.7, color=ONLY_LINE["color"])
     return figure

@@ -47,7 +47,7 @@ def write_check(
         study: The name of the study that declares the check.
         check: The name of the check in that study.
         computed: The outcomes of earlier calls, which this call uses and adds to.
-        data: A note on its data, for the caption.
+        data: A note on its data, for the findings and the caption.
     """
     module = import_module(components.module_name("theory check", settings["kind"]))
     if torch := sys.modules.get("torch"):  # importing torch takes seconds, and many checks do not need it
@@ -57,7 +57,10 @@ def write_check(
     if key not in computed:
         computed[key] = run(settings, generator(0, f"theory {settings['kind']}"))
     checked = computed[key]
-    write_csv(tabulate(checked.findings, study, check), output["findings"])
+    findings = tabulate(checked.findings, study, check)
+    if data:
+        findings["note"] += f"; the check read {data}"
+    write_csv(findings, output["findings"])
     write_csv(checked.values, output["values"])
     with theme(), drawn_by("theory check", settings["kind"]):
         figure = module.draw(checked.values.copy())

@@ -9,7 +9,7 @@ import sys
 import threading
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, redirect_stderr, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 import psutil
@@ -73,6 +73,7 @@ class Launch:
         options: Snakemake's command-line options.
         runs_jobs: False if the options make Snakemake run no jobs, as in a dry run.
         parsed: The user's options and profile as Snakemake parses them, or None if there are none.
+        shown_notes: The notes of the workflow that its attempts have shown so far.
     """
 
     project: Project
@@ -80,6 +81,7 @@ class Launch:
     options: list[str]
     runs_jobs: bool = True
     parsed: argparse.Namespace | None = None
+    shown_notes: set[str] = field(default_factory=set, compare=False)
 
     @property
     def is_partial(self) -> bool:
@@ -111,7 +113,10 @@ class Launch:
         """
         settings = self.project.resolved
         progress = Progress(
-            job_seconds(settings, plan, self.cores), self.cores, has_costs=has_recorded_costs(settings, plan)
+            job_seconds(settings, plan, self.cores),
+            self.cores,
+            has_costs=has_recorded_costs(settings, plan),
+            notes=self.shown_notes,
         )
         os.environ[events.VARIABLE] = "1"
         failures = events.Failures()

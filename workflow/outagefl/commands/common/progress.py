@@ -42,14 +42,23 @@ class Progress:
         share: The fraction of all work that is done. ``lines`` updates it.
     """
 
-    def __init__(self, cost: Callable[[Event], dict[str, float]], cores: int, *, has_costs: bool = True) -> None:
+    def __init__(
+        self,
+        cost: Callable[[Event], dict[str, float]],
+        cores: int,
+        *,
+        has_costs: bool = True,
+        notes: set[str] | None = None,
+    ) -> None:
         """Start with no known jobs.
 
         Args:
             cost: Returns the expected seconds of each part of a planned job (see ``job_seconds``).
             cores: The number of cores that the workflow uses.
             has_costs: Whether ``cost`` rests on measurements. If not, no time is shown until the speed is observed.
+            notes: The notes that earlier starts of Snakemake have shown. They are not repeated, and new ones are added.
         """
+        self._notes = set() if notes is None else notes
         self._has_costs = has_costs
         self._cost = cost
         self._forecast = Forecast(cores)
@@ -90,8 +99,10 @@ class Progress:
             self._shown.add(message)
         elif self._is_error and self._is_repeat:
             return True  # the first line has named the log, and the failed runs are listed above
-        if is_note or self._is_error:
+        if (is_note and line not in self._notes) or self._is_error:
             view.say(line)
+        if is_note:
+            self._notes.add(line)
         return is_note or self._is_error
 
     def show_warnings(self, view: View) -> None:
