@@ -358,7 +358,7 @@ class Trace(TableReader, total=False):
     unknown_outside_rows: bool
     """whether a device's state is unknown at the times that none of its rows covers"""
     device_window: DeviceWindow
-    """cuts a window of equal length out of each device's log"""
+    """cuts a window of equal length out of each device's log, such as `{hours: 50, min_online: 0.05}`"""
 
 
 @options

@@ -65,7 +65,7 @@ def parse_options(arguments: argparse.Namespace, flag: str, schema_name: str) ->
         if not equals:
             raise ConfigError(f"--{flag}-option: {pair!r} is not of the form key=value, such as {EXAMPLES[flag]}")
         schema = definitions()[schema_name]["properties"].get(key, {})
-        kind = schema.get("type", undeclared)
+        kind = "object" if "$ref" in schema else schema.get("type", undeclared)
         if kind == "array" and schema.get("items", {}).get("type") == "integer":
             options.setdefault(key, []).extend(parse(f"[{value.strip('[]')}]", f"--{flag}-option: {key}"))
         elif kind == "array" or (key == "label_column" and value.startswith("[")):
