@@ -42,9 +42,8 @@ def results(outcomes, seeds=10, fidelity="as published"):
 MIXED = {
     "S3": ("direction only", 3.0, 0.65),
     "S3-wins": ("reproduced", 100.0, 15.0),
-    "S3-self": ("reproduced", 1.4, 0.8),
+    "S-receiver": ("reproduced", 1.4, 0.8),
     "S4-behind": ("direction only", 1.0, 0.6),
-    "S5": ("reproduced", 19.2, 0.9),
     "F2-km": ("not reproduced", -2.04, 1.3),
     "F3": ("direction only", 4.1, 2.0),
     "FP-order": ("not reproduced", -3.3, 1.1),

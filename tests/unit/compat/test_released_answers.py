@@ -38,13 +38,13 @@ GAIN = "Gain of SFG-Cut over DFedAvg"
     ],
 )
 def test_a_paper_is_answered_by_the_verdicts_of_its_lead_and_its_reason(verdict, fidelity, word):
-    outcomes = {"S3": (verdict, 3.0, 0.5), "S3-self": (verdict, -2.0, 0.5)}
+    outcomes = {"S3": (verdict, 3.0, 0.5), "S-receiver": (verdict, -2.0, 0.5)}
     lead, reason, tested = answers(outcomes, fidelity=fidelity)["sfg"]
-    ablation = read_claims(CONFIG / "claims.yaml")["sfg"]["S3-self"]["headline"]
+    ablation = read_claims(CONFIG / "claims.yaml")["sfg"]["S-receiver"]["headline"]
     assert lead.startswith(f"{word}. {GAIN}")
     assert re.search(r": 3\.0 points\D+95 %\D+2\.5 to 3\.5\D+published 4\.0\.$", lead)
     assert reason.startswith(f"{word}. {ablation}")
-    assert re.search(r": −2\.0 points\D+95 %\D+−2\.5 to −1\.5\W*$", reason)
+    assert re.search(r": −2\.0 points\D+95 %\D+−2\.5 to −1\.5\D+published 2\.1\.$", reason)
     assert tested.split("; ") == ["EMNIST", "100 clients", "100 rounds", "10 seeds", "12.0 CPU-minutes"]
 
 

@@ -410,7 +410,7 @@ def test_everything_about_a_trace_is_in_the_address_of_what_follows_it(tmp_path,
 
 def test_every_trace_is_followed_from_its_first_slot_on_but_flash_from_its_second_midnight():
     named = load(main_config(), CONFIG)["study_settings"]["sfg"]["named"]["availability"]
-    starts = {each["trace"]: each["start_slot"] for each in named.values() if each["kind"] == "trace"}
+    starts = {each["trace"]: each["start_slot"] for each in named.values() if "start_slot" in each}
     assert starts == {"custom": 0, "fedscale": 0, "extrasensory": 0, "flash_matrix": 48, "flash_events": 48}
 
 

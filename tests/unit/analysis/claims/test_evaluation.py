@@ -180,10 +180,10 @@ def test_no_effect_is_less_than_a_published_one(runs):
 @pytest.mark.parametrize(
     ("claim", "weakest"),
     [
-        (gain(), "AoI (received)"),
-        (gain(0.0, says="at least"), "AoI (received)"),
+        (gain(), "AoI"),
+        (gain(0.0, says="at least"), "AoI"),
         (gain(4.0, says="at most"), "SFG-Cut"),
-        (gain(4.2, says="about"), "AoI (received)"),
+        (gain(4.2, says="about"), "AoI"),
         (gain(0.3, says="about"), "SFG-Cut"),
     ],
 )

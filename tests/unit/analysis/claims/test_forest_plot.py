@@ -42,7 +42,7 @@ def test_a_row_has_the_claim_in_words_with_its_value_and_outcome():
     ]
     interval, ours, published = figure.axes[0].lines[1:4]
     assert list(interval.get_xdata()) == pytest.approx([2.35, 3.65])
-    assert (ours.get_xdata()[0], published.get_xdata()[0]) == (3.0, 4.0)
+    assert (ours.get_xdata()[0], published.get_xdata()[0]) == (3.0, 3.97)
     assert RAN["sfg"] in words(figure)
     assert set(MIXED).isdisjoint(words(figure).split())
     assert legend(figure)[:4] == ["holds", "holds but smaller", "does not hold", "undecided"]

@@ -75,10 +75,10 @@ def test_labels_and_units(tmp_path, name):
         "paired_differences": ("difference to DFedAvg (points)", ""),
     }[name]
     if name == "paired_differences":
-        assert [label.get_text() for label in figure.axes[0].get_yticklabels()] == ["SFG"]
+        assert [label.get_text() for label in figure.axes[0].get_yticklabels()] == ["SFG-L"]
     else:
         interval = [] if name == "self_weight" else ["95 % interval"]  # these weights are the same for every seed
-        assert [text.get_text() for text in figure.legends[0].get_texts()] == ["DFedAvg", "SFG", *interval]
+        assert [text.get_text() for text in figure.legends[0].get_texts()] == ["DFedAvg", "SFG-L", *interval]
 
 
 @pytest.mark.parametrize("study", sorted((REPOSITORY / "config" / "studies").iterdir()), ids=lambda path: path.stem)
@@ -210,7 +210,7 @@ def test_only_drawn_methods_are_in_the_legend(tmp_path):
     weights = collect(index, tmp_path, self_weight.returns)
     only = weights[weights["method"] == "sfg"]
     figure, _ = curves.draw_panels(only, "outage", "x", "y", (0, 1), classes=True)
-    assert [text.get_text() for text in figure.legends[0].get_texts()] == ["SFG", "95 % interval"]
+    assert [text.get_text() for text in figure.legends[0].get_texts()] == ["SFG-L", "95 % interval"]
     assert not curves.draw_panels(weights[:0], "outage", "x", "y", (0, 1), classes=True, settings=["markov"])[0].legends
 
 
@@ -235,7 +235,7 @@ def test_the_lag_leaves_out_the_rule_that_never_mixes_whatever_its_method_is_cal
     for run, method in zip(index["run"], index["method"], strict=True):
         (tmp_path / run / "run.json").write_text(json.dumps({"spec": {"rule": {"kind": rules[method]}}}))
     (legend,) = effective_lag.draw(index, tmp_path).legends
-    assert [text.get_text() for text in legend.get_texts()] == [styles.label("local"), "SFG"]
+    assert [text.get_text() for text in legend.get_texts()] == [styles.label("local"), "SFG-L"]
 
 
 @pytest.mark.slow

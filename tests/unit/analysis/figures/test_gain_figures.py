@@ -53,8 +53,8 @@ def test_a_gain_is_the_mean_over_pairs_with_its_interval(sweep):
         assert all(any(abs(end - one) < 1e-9 for one in ends) for end in expected)
     assert figure.axes[0].get_ylabel() == "gain over DFedAvg (points)"
     assert [text.get_text() for text in figure.legends[0].get_texts()] == [
-        "Local only",
-        "SFG",
+        "Local",
+        "SFG-L",
         "SFG-Cut",
         "a seed",
         "95 % interval",
@@ -129,4 +129,4 @@ def test_a_heat_map_of_one_seed_has_no_deviations(tmp_path):
 def test_a_heat_map_of_a_single_cell_shows_every_method(tmp_path):
     index = grid(tmp_path, gammas=("0.5",), margins=("3",))
     titles = [axes.get_title() for axes in heat_map(index, tmp_path).axes[:-1]]
-    assert titles == ["Local only", "SFG", "SFG-Cut"]
+    assert titles == ["Local", "SFG-L", "SFG-Cut"]

@@ -88,14 +88,14 @@ def test_one_setting_has_no_rows_over_all(tmp_path):
 
 def test_shown_table(table):
     shown = comparison_table(table)
-    assert list(shown.index) == ["DFedAvg", "SFG", "AoI (received)"]
+    assert list(shown.index) == ["DFedAvg", "SFG-L", "AoI"]
     assert list(shown.columns) == [
         (where, column) for where in ("diurnal", "smartphone", ALL) for column in ("accuracy (%)", "Δ (points)")
     ]
     assert shown.loc["DFedAvg", ("diurnal", "Δ (points)")] == "–"
-    assert shown.loc["SFG", ("diurnal", "Δ (points)")].endswith("***")
+    assert shown.loc["SFG-L", ("diurnal", "Δ (points)")].endswith("***")
     row = table.iloc[1]
-    assert shown.loc["SFG", ("diurnal", "accuracy (%)")] == (f"{row['mean']:.2f}\u00a0±\u00a0{row['sd']:.2f}")
+    assert shown.loc["SFG-L", ("diurnal", "accuracy (%)")] == (f"{row['mean']:.2f}\u00a0±\u00a0{row['sd']:.2f}")
 
 
 def test_plus_minus_is_the_standard_deviation_over_seeds():
@@ -109,8 +109,8 @@ def test_plus_minus_is_the_standard_deviation_over_seeds():
 def test_a_single_seed_shows_no_interval_and_no_stars(tmp_path):
     index = read_index(write_runs(tmp_path, GAINS, seeds=1))
     shown = comparison_table(comparisons(scores(index, tmp_path), ["dfedavg"], 0.5))
-    assert "±" not in shown.loc["SFG", ("Markov outages", "accuracy (%)")]
-    assert shown.loc["SFG", ("Markov outages", "Δ (points)")].lstrip("+−").replace(".", "").isdigit()
+    assert "±" not in shown.loc["SFG-L", ("Markov outages", "accuracy (%)")]
+    assert shown.loc["SFG-L", ("Markov outages", "Δ (points)")].lstrip("+−").replace(".", "").isdigit()
 
 
 @pytest.mark.parametrize(

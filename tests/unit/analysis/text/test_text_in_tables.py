@@ -53,7 +53,7 @@ SINE = {"kind": "independent", "probability": {"kind": "sine", "base": {"kind": 
         ("site", "released", {"presets": {"site": {"released": {}}}}, "released"),
         ("protocol", "released", {"presets": {"protocol": {"released": {}}}}, "released code"),
         ("protocol", "only_clipping", {"presets": {"protocol": {"only_clipping": {}}}}, "only clipping"),
-        ("rule", "local", {}, "Local only"),
+        ("rule", "local", {}, "Local"),
     ],
 )
 def test_a_level_has_a_packaged_label_only_where_it_means_the_same(factor, level, declared, printed):
@@ -69,7 +69,7 @@ def test_a_level_that_is_added_to_a_packaged_study_leaves_its_namesake_the_label
         assert (label("hub", "availability"), label("hub", "topology")) == ("hub", "graph with hubs")
 
 
-@pytest.mark.parametrize(("rule", "printed"), [("local", "Local only"), ({"kind": "fedavg_active"}, "local")])
+@pytest.mark.parametrize(("rule", "printed"), [("local", "Local"), ({"kind": "fedavg_active"}, "local")])
 def test_a_method_has_a_packaged_label_only_with_the_same_rule(rule, printed):
     with use_styles(styles_of([{"methods": {"local": {"rule": rule}}}])):
         assert label("local") == printed

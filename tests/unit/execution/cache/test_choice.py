@@ -283,7 +283,7 @@ def test_the_table_of_chosen_values(tmp_path):
         "n": [2] * 4,
         "chosen": [True, False, False, True],
     }
-    assert list(table.shown.index) == [(name, "SFG-Cut (validated)") for name in ("small world", "ring")]
+    assert list(table.shown.index) == [(name, "Discounted cut (validated)") for name in ("small world", "ring")]
     assert list(table.shown.columns) == [("margin", 0), ("margin", 3)]
     assert table.shown.to_numpy().tolist() == [["60.00", "61.24"], ["50.00", "50.00"]]
     assert table.marks.to_numpy().tolist() == [["", "bold"], ["bold", ""]]
