@@ -171,6 +171,8 @@ def test_a_repetition_is_compared_with_the_record(finished):
 
     inputs = json.loads((run / "run.json").read_text())["inputs"]
     inputs |= {what: f"inputs/{what}/other" for what in ("dataset", "partition", "availability")}
+    rewrite(run, accuracy=0, inputs=inputs)  # the same content under another key
+    assert "the data set" not in call(finished, "repeat", str(run))
     rewrite(run, accuracy=0.02, inputs=inputs, data_digest="other", data_note="images JPEG-recompressed")
     text = call(finished, "repeat", str(run), status=1)
     assert "the data set (recorded: images JPEG-recompressed; now: " in text

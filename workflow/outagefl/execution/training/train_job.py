@@ -56,6 +56,7 @@ log = logging.getLogger(__name__)
 
 Reader = Callable[[str, Path], Any]
 _checksum_once = cache(checksum)  # inputs never change, and all runs of a job may share them
+_digest_once = cache(image_data.prepared_digest)
 
 
 def make_inputs(plan: Plan, root: Path, device: str, sources: Mapping[str, Path], backend: str = "auto") -> None:
@@ -219,6 +220,7 @@ def train(
             "inputs": run.inputs,
             "choice": choice,  # the result of tuning on validation seeds, if the run has tuned values
             "objective": objective,
+            "data_digest": _digest_once(inputs["dataset"].absolute()),
             "data_note": data.note,
             "data_notes": notes_to_json(data.notes),
             "warnings": checkpoint.warnings,
