@@ -32,6 +32,8 @@ def as_model(model: type[Model], content: Mapping[str, Any]) -> Model:
     for name, convert in _field_converters(model).items():
         if isinstance(values.get(name), Mapping):
             values[name] = convert(values[name])
+        elif name in values and get_origin(model.model_fields[name].annotation) is list:
+            values[name] = [convert(each) if isinstance(each, Mapping) else each for each in values[name]]
     if CONTENT in model.model_fields:
         values[CONTENT] = content
     return model.model_construct(**values)
@@ -39,7 +41,7 @@ def as_model(model: type[Model], content: Mapping[str, Any]) -> Model:
 
 @cache
 def _field_converters(model: type[BaseModel]) -> dict[str, Converter]:
-    """Return a converter for each field that holds a model or a dictionary of models."""
+    """Return a converter for each field that holds a model, or a dictionary or list of models."""
     converters = {name: _converter(field.annotation) for name, field in model.model_fields.items()}
     return {name: convert for name, convert in converters.items() if convert}
 
@@ -47,7 +49,7 @@ def _field_converters(model: type[BaseModel]) -> dict[str, Converter]:
 def _converter(annotation: Any) -> Converter | None:
     """Return the function that converts a mapping into the annotated type, or None if it stays a mapping."""
     origin, arguments = get_origin(annotation), get_args(annotation)
-    if origin is Annotated:
+    if origin in (Annotated, list):  # ``as_model`` converts a list item by item
         return _converter(arguments[0])
     if origin in (Union, UnionType):
         return next(filter(None, map(_converter, arguments)), None)

@@ -18,6 +18,7 @@ from outagefl.analysis.named.declared import check_result
 from outagefl.analysis.named.table import tabulate
 from outagefl.analysis.named.table_grid import TableGrid
 from outagefl.analysis.named.table_values import entries
+from outagefl.conversion import as_model
 from outagefl.errors import ConfigError
 from outagefl.execution.provenance.records import WHOLE_METRICS
 from outagefl.study.expand import analysis_of
@@ -27,7 +28,7 @@ from tests.support.drawing import assert_nothing_is_cut_off_or_overlaps
 from tests.support.simulated_cells import packaged_study
 
 STUDY = packaged_study("sfg")
-RESULTS = {name: NamedResult.model_validate(each) for name, each in STUDY["results"].items()}
+RESULTS = {name: as_model(NamedResult, each) for name, each in STUDY["results"].items()}  # as the jobs get them
 ONLINE = np.array([0.8, 0.2, 0.6, 0.4])  # of four clients
 BURSTY, IID, HETERO = (("cifar10", name) for name in ("bursty_0.8", "iid_0.6", "hetero_0.6"))
 GAIN = "gain (points)"
