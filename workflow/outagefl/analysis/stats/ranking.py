@@ -160,7 +160,8 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
         chosen = search_of[method].chosen if search_of else {}
         spec = runs.read_record(folders[0], "spec")
         options = _options(spec)
-        untuned = [key for key in options if f"rule.{key}" not in chosen] if search_of else []
+        additions = components.common_settings(f"{spec['engine']} rule", spec["rule"])
+        untuned = [key for key in options if key not in additions and f"rule.{key}" not in chosen] if search_of else []
         rows.append(
             {
                 "label": label(method),
