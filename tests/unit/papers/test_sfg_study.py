@@ -189,3 +189,13 @@ def test_a_mistake_in_an_analysis_is_told(analysis, message):
     with pytest.raises(ConfigError) as caught:
         analysis_of("sfg", sfg(experiments={"gamma_margin": experiment}), "gamma_margin")
     assert message in str(caught.value)
+
+
+def test_experiments_that_ship_switched_off_need_not_suit_an_override():
+    few = {"setting": {"clients": 6}}  # too few for the graphs of Table 16
+    catalog = sources(CONFIG / "sources.yaml", {})
+    assert list(make_plan(loaded("quick", **few), catalog).experiments) == ["sfg/main", "sfg/outages"]
+    with pytest.raises(ConfigError, match="degree"):
+        make_plan(loaded("quick", **few, experiments={"variations": {"seeds": 1}}), catalog)
+    with pytest.raises(ConfigError, match=r"age_cut.*margin"):
+        make_plan(loaded("quick", methods={"age_cut": {"rule": {"margin": -1}}}), catalog)

@@ -36,6 +36,7 @@ from outagefl.study.validation.checks import check
 from outagefl.study.validation.coercion import coerce_study
 from outagefl.study.validation.model_errors import find_mistakes
 from outagefl.study.validation.options import option_mistakes
+from outagefl.study.validation.switched_off import without_switched_off
 
 
 class Mistakes:
@@ -124,12 +125,13 @@ class Mistakes:
         where = f"studies.{name}"
         require_known("engine", [study["engine"]], RUNS, f"{where}.engine")
         self._check_setting(study, f"{where}.setting")
-        for method, declared in study["methods"].items():
+        in_use = without_switched_off(name, study)
+        for method, declared in in_use["methods"].items():
             with self.noted(), mistakes_located("rule", in_run=True):
                 _check_rule(declared["rule"], f"{study['engine']} rule", f"{where}.methods.{method}: rule")
         with self.noted():
-            expand.check_declarations(name, study)
-        for experiment, declared in study["experiments"].items():
+            expand.check_declarations(name, in_use)
+        for experiment, declared in in_use["experiments"].items():
             for method in declared["methods"]:
                 with self.noted():
                     require_known("method", [method], study["methods"], f"{where}.experiments.{experiment}.methods")

@@ -30,6 +30,7 @@ from outagefl.study.settings import ExperimentAnalysis, Settings
 from outagefl.study.slots import availability_rows
 from outagefl.study.typed_run import Spec
 from outagefl.study.validation.declarations import declared_constant
+from outagefl.study.validation.switched_off import without_switched_off
 
 CHECKPOINTS = ".checkpoints"  # below the results folder; no job has it as an output
 SOURCED = ("dataset", "trace", "device_table")  # the inputs that are read from a source in the catalog
@@ -378,8 +379,10 @@ def make_plan(
     for study, settings in config.study_settings.items():
         if study in left_out:
             continue
-        expand.check_declarations(study, settings.content)
-        for name, experiment in settings.experiments.items():
+        in_use = without_switched_off(study, settings.content)
+        expand.check_declarations(study, in_use)
+        for name in in_use["experiments"]:
+            experiment = settings.experiments[name]
             if experiment.skip:
                 expand.check_experiment_runs(study, settings.content, name)
                 expand.analysis_of(study, settings.content, name)
