@@ -256,6 +256,52 @@ sfg:
     published: 1.76
     pooled: true
     unit: points
+  # --- The paper's results that need no training
+  S2-theorem2:
+    source: Theorem 2
+    text: A rule that does not discount the receiver has an error of at least σ² (1 + ρτ) / (m + 1)²
+    quote: "No choice of neighbour discount can repair a rule that refuses to discount the receiver."
+    finding: {check: self_inclusion, statement: A receiver that weights itself at least like each neighbour}
+    published: null
+    unit: error / bound
+    note: checked for random-walk drift; the theorem covers every drift of Assumption 1
+  S2-theorem3:
+    source: Theorem 3
+    text: SFG's error has a bound that does not grow with the receiver's outage
+    quote: "SFG bounds the error of every receiver"
+    finding: {check: self_inclusion, statement: SFG's error is at most}
+    published: null
+    unit: error / bound
+  S2-corollary4:
+    source: Corollary 4
+    text: The formulas for a returning client's error under DFedAvg, AoI, SFG and the best weights are exact
+    quote: "Exact errors for a returning client"
+    finding: {check: self_inclusion, statement: A client that returns to m fresh neighbours}
+    published: null
+    unit: σ²
+  S-table6:
+    source: Table 6
+    text: Under synthetic outages, frozen models and remembered copies are as old as published
+    quote: "The neighbour’s current frozen model is only 9.7 rounds old."
+    finding: {check: stale_models, statement: Ages of frozen and remembered models under synthetic}
+    published: null
+    unit: rounds or %
+    note: the definitions of both ages were inferred from this table
+  S-table9:
+    source: Table 9
+    text: Under synthetic outages, returns, ages and lags are as published
+    quote: "Table 9 measures the premise of the paper directly from the outage traces and graphs, with no training."
+    finding: {check: stale_models, statement: "Returns, ages and lags under synthetic"}
+    published: null
+    unit: rounds or %
+    note: our readings of the graph and of the heterogeneous outages were chosen by comparison with Tables 6 and 9
+  S-stalest:                  # not run without any trace
+    source: Table 9
+    text: On real traces, a returning client is strictly the stalest candidate in 85 to 93 % of returns
+    quote: "On the three real traces of the main grid, a returning client is the strictly stalest candidate in 85–93% of returns"
+    finding: {check: recorded_outages, statement: A returning client is usually strictly the stalest}
+    published: null
+    unit: "%"
   # --- The article on correlated outages. For the next two, a theory check counts how many returning clients find a fresher model.
   S5:
     source: article, results

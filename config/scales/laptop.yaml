@@ -7,7 +7,8 @@ studies:
   # claims need. Experiments with skip: true would take hours. To run one all the same, set
   # overrides: {sfg: {experiments: {margins: {skip: false}}}}.
   sfg:
-    results: null             # these runs cannot fill the paper's tables and figures
+    results: [table_6, table_9] # these need no training; the runs below cannot fill the others
+    theory: {recorded_outages: null}
     setting:
       task: emnist
       clients: 50

@@ -7,7 +7,7 @@ hours: 0.1                    # for more seeds, if an override adds interim anal
 studies:
   # 200 rounds of 5 steps, where the paper has 300 of 10.
   sfg:
-    results: null             # these runs cannot fill the paper's tables and figures
+    results: [table_6, table_9] # these need no training; the runs below cannot fill the others
     setting:
       clients: 20
       rounds: 200
@@ -25,6 +25,7 @@ studies:
     methods:
       sfg_validated: {rule: {kind: sfg_cut, gamma: 0.5, margin: {kind: best_mean, candidates: [0, 3], seeds: [1000], tail: 0.1}}}
     theory:
+      recorded_outages: null
       fresh_candidates: {repetitions: 20}
       aggregation_bound: {draws: 1000}
     experiments:

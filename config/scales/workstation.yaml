@@ -63,7 +63,8 @@ studies:
       tuning: {skip: true}
   # The same images, with a CNN of one convolution.
   sfg:
-    results: null             # these runs cannot fill the paper's tables and figures
+    results: [table_6, table_9] # these need no training; the runs below cannot fill the others
+    theory: {recorded_outages: null}
     setting: &small {dataset: {kind: cifar10, image_size: 8}, model: small}
     presets:
       task:

@@ -455,6 +455,31 @@ experiments:
 
 # What needs no training: the paper's theory, and the toy of an article about it (docs/explanation/sfg.md).
 theory:
+  # Tables 6 and 9 follow from graph and outages alone. A trace is read only at a scale that also trains on it.
+  stale_models: &replay
+    kind: stale_models
+    published: config/published/sfg_outages.csv
+    topology: {kind: nearest_neighbours, neighbours: 6}
+    clients: 100
+    rounds: 300
+    repetitions: 10           # seeds; the paper has 3, which are too few to estimate their spread
+    availabilities:
+      # These tables fit single draws whose target is the number in the name, and not the redrawn outages of training.
+      iid_0.6: {kind: offline_share, share: 0.6, draws: 1}
+      bursty_0.6: {kind: offline_share, share: 0.6, mean_off: 10, draws: 1}
+      bursty_0.8: {kind: offline_share, share: 0.8, mean_off: 10, draws: 1}
+      hetero_0.6: {kind: offline_share, share: 0.6, mean_off: 5, concentration: 2, draws: 1}
+      hetero_0.77: {kind: offline_share, share: 0.77, mean_off: 5, concentration: 2, draws: 1}
+      flash_relaxed: flash_relaxed
+      flash_strict: flash_strict
+      stunner: stunner
+      stunner_6day: stunner_6day
+  recorded_outages:
+    <<: *replay
+    kind: recorded_outages
+    availabilities: {flash_relaxed: flash_relaxed, flash_strict: flash_strict, stunner: stunner}
+  # Theorems 2 and 3, Corollary 4 and Figure 3a. The text gives no ρ for the figure; the paper estimates 0.4 to 1.9.
+  self_inclusion: {kind: self_inclusion, neighbours: 6, gamma: 0.5, rho: 1, draws: 1000, outages: [0, 1, 2, 3, 4, 5, 6, 8, 10, 12, 16, 20, 25, 30]}
   # Variances (our choice). drift: how much the collaborative state moves in a round. dispersion: how much a client deviates.
   # sfg_online is missing, since in a first round it equals sfg.
   # Neighbours as in regular4.
@@ -532,6 +557,11 @@ results:
     note: >-
       The dashed line is DFedAvg without outages. The unit of the paper's intervals is the pair of data set and seed. Our copy
       of the paper has this figure's caption but not its image, so the choice of rules in (b) is ours.
+  figure_3a:
+    label: Figure 3a
+    title: Aggregation error of a client that returns to six fresh neighbours, relative to a fresh client's
+    theory: self_inclusion
+    note: The paper's text gives neither ρ nor the range of outages, so we chose ρ = 1. DFedAvg and AoI coincide.
   figure_3b:
     title: Accuracy of returning clients by the length of their outage
     omitted: &returns It needs a diagnostic that evaluates clients within the round of their return, which we do not build.
@@ -597,6 +627,17 @@ results:
   table_5:
     title: The cost of outages by their structure and by what they disable
     omitted: &modes It needs outages that stop only training or only communication, which the gossip engine lacks.
+  table_6:
+    title: Age of an offline neighbour's frozen model, and of the receiver's remembered copy
+    theory: stale_models
+    quantities:
+      frozen_age: frozen, mean age
+      remembered_age: copy, mean age
+      frozen_within_2: frozen, within 2 rounds (%)
+      remembered_within_2: copy, within 2 rounds (%)
+    note: >-
+      Ages include the current round, a copy ages from the last contact, and synthetic outages are single draws.
+      We inferred these readings from the published values.
   table_7:
     title: Controls for the receiver's own weight
     omitted: It is about rules with a constant own weight, which we lack.
@@ -617,9 +658,26 @@ results:
           metrics: [wins]
           baseline: {aoi_received: aoi_received, self_only: self_only, reset: reset}
           published: {wins: [58, 60, 60]}
+  table_9:
+    title: How often a returning client is the stalest, and where lags differ from ages
+    theory: stale_models
+    quantities:
+      returning: returning (%)
+      strictly_stalest: strictly stalest (%)
+      no_live_neighbour: no live neighbour (%)
+      discrepancy: lag–age discrepancy
+      age_spread: spread of ages
+      lag_spread: spread of lags
+    note: >-
+      Synthetic outages are single draws, as we inferred from the published values, so the heterogeneous ones are milder than in
+      training. The paper's last column, the gain of SFG-L over SFG, needs training: see Figure 9.
   figure_5:
     title: Distances between models before and after fine-tuning
     omitted: &distances It needs a diagnostic of the distances between models, which we do not build.
+  figure_6:
+    title: Real availability traces
+    theory: recorded_outages
+    note: Unknown states count as offline, and outages are cut off at both ends of a phone's window.
   figure_7:
     title: Distances and gains by age and by lag
     omitted: It needs the distances between models, for a diagnostic and for the rule PWG, and we build neither.
@@ -1011,10 +1069,9 @@ results:
     experiment: outages
     methods: [dfedavg, aoi_received, aoi_inclusive, sfg_cut]
     figure: {rows: [task], columns: [availability, topology]}
-    note: The article has no such figure. It shows the runs behind the gains, setting by setting.
   clients:
     label: Number of clients
     title: Gain over DFedAvg with up to 300 clients
     experiment: clients
     figure: {x: clients, baseline: dfedavg}
-    note: The article says that its experiments have at most 300 clients, but gives no results by their number.
+    note: The paper's own results for 50 and 300 clients are in Table 16.

@@ -72,7 +72,7 @@ properties:
     uniqueItems: true
   only:
     default: []
-    description: 'a list of what to train: results, claims, experiments, studies, headline, papers or audits'
+    description: 'a list of what to train: results, claims, experiments, studies, headline, papers, appendix or audits'
     items:
       type: string
     type: array

@@ -107,3 +107,8 @@ def test_an_unreachable_share_gives_the_nearest_draw_and_keeps_the_length_of_out
     single, nearest = (offline_share.matrix(300, 100, default_rng(4), draws=draws, **options) for draws in (1, 40))
     assert 1 - single.mean() < 1 - nearest.mean() < 0.78
     assert mean_outage(nearest) == pytest.approx(5, rel=0.06)
+
+
+def test_a_share_that_no_client_can_reach_is_refused():
+    with pytest.raises(InputError, match=r"availability\.share: 0\.9 .* expected at most 0\.667"):
+        offline_share.matrix(10, 10, default_rng(0), share=0.9, mean_off=2)

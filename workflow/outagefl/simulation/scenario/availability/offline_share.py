@@ -3,12 +3,10 @@
 These are the synthetic processes of the SFG paper (Appendix D).
 """
 
-import logging
-
 import numpy as np
 from numpy.typing import NDArray
 
-log = logging.getLogger(__name__)
+from outagefl.errors import InputError
 
 TOLERANCE = 0.005  # by how much the realised share may miss its target
 HIGHEST_RATE = 0.98  # of a client whose rate is drawn
@@ -44,7 +42,16 @@ def matrix(
     concentration: float | None = None,
     draws: int = 2000,
 ) -> NDArray[np.bool_]:
-    """Draw who is online when, (rounds, clients). Without ``mean_off``, the rounds are independent of each other."""
+    """Draw who is online when, (rounds, clients). Without ``mean_off``, the rounds are independent of each other.
+
+    Raises:
+        InputError: The outages are too short for the share, since a client is online for a round between two of them.
+    """
+    if mean_off is not None and share > (most := mean_off / (mean_off + 1)):
+        raise InputError(
+            f"availability.share: {share:g} is out of reach with outages of {mean_off:g} rounds; "
+            f"expected at most {most:.3g}, or a larger availability.mean_off"
+        )
     nearest, least_error = np.zeros((rounds, clients), dtype=bool), np.inf
     for _ in range(draws):
         online = _draw(rounds, _rates(clients, share, concentration, rng), mean_off, rng)
@@ -53,7 +60,6 @@ def matrix(
             nearest, least_error = online, error
         if error <= TOLERANCE:
             break
-    log.info("offline: %.4f of all rounds, for a target of %g", 1 - nearest.mean(), share)
     return nearest
 
 
