@@ -27,7 +27,7 @@ def tabulate_check(file: str, headings: Mapping[str, str], where: str) -> Table:
     require_known("quantity", headings, values["quantity"].unique(), f"{where}.quantities")
     values["row"] = values["row"].map(labels(values["row"], "availability"))
     seeds = values.groupby("row", sort=False)["seeds"].max()
-    tidy = {}
+    tidy: dict[str, pd.Series] = {}
     shown = {}
     for quantity, heading in headings.items():
         own = values[values["quantity"] == quantity].set_index("row").reindex(seeds.index)

@@ -222,8 +222,8 @@ def _packaged_results(name: str, stored: StudyContent, scale: str) -> dict[str, 
         return {}
     at_scale = read_yaml(scale_file)["studies"].get(name, {}) if scale_file.is_file() else {"results": None}
     has_results = "results" in stored or "results" not in at_scale
-    if isinstance(at_scale.get("results"), list):
-        study["results"] = {key: study["results"][key] for key in at_scale["results"]}
+    if isinstance(kept := at_scale.get("results"), list):
+        study["results"] = {key: study["results"][key] for key in kept}
     return {**stored.get("results", {}), **study.get("results", {})} if has_results else {}
 
 

@@ -73,13 +73,13 @@ def _equal_scores(view: GossipView) -> Array:
 
 def _of_candidates(online: Mask, age: Array, lag: Array) -> Iterator[tuple[str, NDArray[Any]]]:
     """Yield the cases of Table 9. Arrays have a row for each round, and a receiver's column before its neighbours'."""
-    has_neighbour = online[:, 1:].any(axis=1)
+    has_neighbour = np.any(online[:, 1:], axis=1)
     yield "no_live_neighbour", 100 * ~has_neighbour[online[:, 0]]
     mixes = online[:, 0] & has_neighbour
     age = np.where(online, age, np.nan)[mixes]
     lag = np.where(online, lag, np.nan)[mixes]
     is_returning = age[:, 0] >= 1
-    is_stalest = ~(age[:, 1:] >= age[:, :1]).any(axis=1)
+    is_stalest = ~np.any(age[:, 1:] >= age[:, :1], axis=1)
     yield "returning", 100 * is_returning
     yield "strictly_stalest", 100 * is_stalest[is_returning]
     relative_age = age - np.nanmin(age, axis=1, keepdims=True)

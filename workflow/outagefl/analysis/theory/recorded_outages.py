@@ -99,7 +99,7 @@ def _statistics(title: str, trace: Trace, expected: Mapping[str, float]) -> Iter
 
 def _curves(trace: Trace) -> Iterator[tuple[str, Array, Array]]:
     if (hourly := hourly_share(trace)) is not None:
-        yield "hour", np.arange(len(hourly)) + 0.5, hourly
+        yield "hour", np.arange(0.5, len(hourly), dtype=np.float64), hourly
     hours = runs(trace.state, OFFLINE) * trace.slot_minutes / 60
     for panel, sample in {"outage": hours, "device": 100 * device_means(trace.state)}.items():
         distinct, smaller = np.unique(np.sort(sample), return_index=True)

@@ -283,7 +283,7 @@ def train(state: GossipState, trainer: LocalTrainer, trains: NDArray[np.bool_], 
         train_clients = partial(trainer.train, extra_rounds=extra_rounds[trains])
         if "steps" in state.metrics:
             steps = np.zeros(len(trains))
-            steps[clients] = [trainer.steps(client) for client in clients]
+            steps[clients] = [trainer.steps(client) for client in clients.tolist()]
             state.record(steps=steps * (1 + extra_rounds))
     if state.diverged:
         return
