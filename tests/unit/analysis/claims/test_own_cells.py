@@ -60,3 +60,10 @@ def test_a_cell_in_which_the_paper_has_no_effect_cannot_refute_it(tmp_path):
 def test_a_pooled_claim_needs_a_published_value():
     with pytest.raises(ConfigError, match=r"pooled.*has a published value"):
         check({"sfg": {"S3": CLAIMS["sfg"]["S3"] | {"published": None}}}, "claims", "claims")
+
+
+def test_runs_on_other_data_have_no_published_value(tmp_path):
+    quick = load(main_config(studies=["sfg"]), CONFIG)["study_settings"]["sfg"]
+    runs = packaged_runs(tmp_path, "sfg", quick, "main", lambda run: {200: 80 + len(run.method)})
+    found = evaluate({"sfg": {"S3": CLAIMS["sfg"]["S3"]}}, {"sfg/main": runs}, None, "quick")
+    assert found["published"].isna().all()

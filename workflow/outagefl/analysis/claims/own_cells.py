@@ -65,8 +65,9 @@ def _published_statistic(claim: Claim, experiment: Experiment, rows: pd.DataFram
     for row in cells.to_dict("records"):
         spec = runs.read_record(experiment.root / row["run"], "spec")
         ours = ExperimentRun({name: row[name] for name in factors}, row["method"], row["seed"], spec)
-        fitting = published_for(facts, (experiment.full.counterpart(ours) or ours).spec, ours.method)
-        if fitting.empty:
+        papers = (experiment.full.counterpart(ours) or ours).spec
+        fitting = published_for(facts, papers, ours.method)
+        if fitting.empty or papers["dataset"]["kind"] != spec["dataset"]["kind"]:
             return math.nan
         scores.append(fitting["mean"].iloc[0])
     values = cells[[*factors, "method"]].assign(seed=0, value=scores)

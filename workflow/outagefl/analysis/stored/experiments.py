@@ -43,13 +43,19 @@ class Stored:
         self.project = folder.parent.parent
         self.used: dict[str, Record] = {}
         self.notes: list[str] = []
+        self._later: set[tuple[str, str]] = set()  # study and name of the theory checks that were added since
         self.settings = read_yaml(self._verified_file(f"results/{self.scale}/config.yaml")) | {"scale": self.scale}
         for name, study in self.settings["study_settings"].items():
             file = ROOT / "config" / "studies" / f"{name}.yaml"
             if file.is_file() and (caveats := read_yaml(file).get("caveats")):
                 study.setdefault("caveats", caveats)  # up to a1b42fe, studies had no caveats
+            stored_results = study.get("results", {})
             if results := _packaged_results(name, study, self.scale):
                 study["results"] = results
+                for check, options in _later_checks(name, stored_results, results).items():
+                    if study.get("theory") and check not in study["theory"]:
+                        study["theory"][check] = options
+                        self._later.add((name, check))
 
     @property
     def resolved(self) -> RecordedSettings:
@@ -196,7 +202,8 @@ class Stored:
         if name not in packaged.get("theory", {}):
             self.notes.append(f"{note} It is left out.")
             return {}
-        self.notes.append(f"{note} It is computed with this release's options.")
+        if (study, name) not in self._later:
+            self.notes.append(f"{note} It is computed with this release's options.")
         settings["theory"][name] = packaged["theory"][name]
         return declared(packaged)
 
@@ -225,6 +232,13 @@ def _packaged_results(name: str, stored: StudyContent, scale: str) -> dict[str, 
     if isinstance(kept := at_scale.get("results"), list):
         study["results"] = {key: study["results"][key] for key in kept}
     return {**stored.get("results", {}), **study.get("results", {})} if has_results else {}
+
+
+def _later_checks(name: str, stored: Collection[str], results: StudyContent) -> dict[str, dict[str, Any]]:
+    """Return the theory checks behind the named results that a packaged study has gained since it was stored."""
+    study = read_yaml(ROOT / "config" / "studies" / f"{name}.yaml")
+    needed = {result.get("theory") for key, result in results.items() if key not in stored}
+    return {check: options for check, options in study.get("theory", {}).items() if check in needed}
 
 
 def without_outputs(study: StudyContent) -> StudyContent:
