@@ -9,6 +9,7 @@ from outagefl.commands.common.missing_sources import without_missing_files
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.jobs import seconds_of_runs
 from outagefl.execution.project import Project
+from outagefl.execution.selection.narrow import finished_plan
 from tests.support import paper_study
 
 
@@ -192,8 +193,21 @@ def test_offline_a_budget_goes_to_the_data_that_are_there(tmp_path):
 
 def test_a_result_at_a_scale_without_results_or_of_another_study_gets_the_remedy():
     with pytest.raises(
-        ConfigError, match="only: dflaa/table_6: scale quick has no named results of dflaa; add --scale paper"
+        ConfigError, match="only: dflaa/table_6: scale quick does not make the result table_6; add --scale paper"
     ):
         project(scale="quick", studies=["dflaa"], only=["dflaa/table_6"]).plan()
     with pytest.raises(ConfigError, match="the study dflaa is not among the configured ones"):
         project(only=["dflaa/table_6"]).plan()
+
+
+def test_a_result_that_lacks_only_the_cells_of_an_absent_source_stays_finished():
+    grid = {"factors": {"task": ["cifar10"], "availability": ["bursty_0.8", "stunner"]}}
+    overrides = {"sfg": {"seeds": 1, "looks": [], "experiments": {"main": grid, "all_rules": {"skip": True}}}}
+    earlier, later = (
+        project(studies=["sfg"], only=[f"sfg/{name}"], overrides=overrides) for name in ("table_3", "figure_3a")
+    )
+    runs = set(earlier.plan().runs)
+    assert len(runs) == 12
+    finish(runs)
+    assert set(later.plan().runs) == runs
+    assert set(finished_plan(later.whole_plan(), later.resolved, {}, runs).runs) == runs

@@ -84,7 +84,7 @@ def _refuse_packaged_name(study: str, part: str, settings: Settings) -> None:
         raise ConfigError(f"only: the study {study} is not among the configured ones; add --study {study}")
     if part in read_yaml(packaged.CONFIG / "studies" / f"{study}.yaml").get("results", {}):
         raise ConfigError(
-            f"only: {study}/{part}: scale {settings.scale} has no named results of {study}; add --scale {FULL_SCALE}"
+            f"only: {study}/{part}: scale {settings.scale} does not make the result {part}; add --scale {FULL_SCALE}"
         )
 
 

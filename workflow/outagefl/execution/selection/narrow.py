@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from outagefl.execution.cache.jobs import seconds_of_runs
 from outagefl.execution.cache.plan import Plan, with_needs
+from outagefl.execution.cache.source_needs import is_absent
 from outagefl.execution.selection.budget import Budget, hours_unit
 from outagefl.execution.selection.chances import chance_notes
 from outagefl.execution.selection.names import named_pieces
@@ -42,15 +43,21 @@ def selected_plan(whole: Plan, settings: Settings, claims: Claims, finished: Col
     if settings.scale == FULL_SCALE:
         notes += chance_notes(piece for piece in taken if any(path not in finished for path in piece.runs))
     available |= _further_seeds(whole, [piece for piece in taken if piece.is_headline], budget, finished)
-    plan = _narrowed(whole, [*taken, *(piece for piece in pieces if piece.runs <= available)], available)
+    plan = _narrowed(whole, [*taken, *_complete(pieces, whole, settings, available)], available)
     plan.notes += notes
     return plan
 
 
 def finished_plan(whole: Plan, settings: Settings, claims: Claims, finished: Collection[str]) -> Plan:
     """Return the plan of the pieces whose runs are all finished. The arguments are those of ``selected_plan``."""
-    pieces = [piece for piece in pieces_of(whole, settings, claims) if all(path in finished for path in piece.runs)]
-    return _narrowed(whole, pieces, finished)
+    return _narrowed(whole, _complete(pieces_of(whole, settings, claims), whole, settings, finished), finished)
+
+
+def _complete(pieces: Sequence[Piece], plan: Plan, settings: Settings, runs: Collection[str]) -> list[Piece]:
+    """Return the pieces that need only these runs, once the cells of unavailable and absent sources are removed."""
+    absent = [name for name, source in plan.sources.items() if is_absent(source)]
+    possible = _without_sources(pieces, plan, [*settings.unavailable, *absent], runs)
+    return [piece for piece in possible if all(path in runs for path in piece.runs)]
 
 
 def _cell(member: Member) -> Cell:
