@@ -113,6 +113,8 @@ def write_latex(
 
 
 def _tabular(text: pd.DataFrame) -> str:
+    while text.columns.nlevels > 1 and not any(text.columns.get_level_values(0)):  # headings of another block only
+        text = text.droplevel(0, axis="columns")
     tabular = text.style.to_latex(
         hrules=True,
         column_format="l" * text.index.nlevels + "r" * text.shape[1],

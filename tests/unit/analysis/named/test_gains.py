@@ -18,6 +18,7 @@ from outagefl.analysis.named.declared import check_result
 from outagefl.analysis.named.table import tabulate
 from outagefl.analysis.named.table_grid import TableGrid
 from outagefl.analysis.named.table_values import entries
+from outagefl.analysis.writers import write_latex
 from outagefl.conversion import as_model
 from outagefl.errors import ConfigError
 from outagefl.execution.provenance.records import WHOLE_METRICS
@@ -171,6 +172,7 @@ def test_a_bar_has_the_published_mark_of_its_own_cells(tmp_path):
 def test_untrained_bars_show_the_published_values(name, count, tmp_path):
     (axes,) = figure.draw(RESULTS[name], cells_of(name, tmp_path, {})).axes
     assert np.isfinite(marks(axes)).all(axis=1).sum() == count
+    assert not axes.patches
 
 
 @pytest.mark.slow
@@ -230,3 +232,12 @@ def test_a_layout_with_a_mistake_is_refused(kind, changes, message):
     content = {"title": "Gains", "experiment": "halves", kind: layout if kind == "table" else {"bars": [layout]}}
     with pytest.raises((ConfigError, ValidationError), match=re.escape(message)):
         check_result(NamedResult.model_validate(content), STUDY, "results.mine")
+
+
+def test_table_3_has_no_empty_heading_and_does_not_average_over_one_round(tmp_path):
+    table = table_of("table_3", tmp_path, {})
+    write_latex(table.shown, tmp_path / "table.tex", table.caption, "table")
+    text = (tmp_path / "table.tex").read_text()
+    assert "{c}{}" not in text
+    assert "Accuracies are in \\%, after the last round." in text
+    assert "over the last round" not in text

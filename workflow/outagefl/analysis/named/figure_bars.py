@@ -114,16 +114,16 @@ def _draw_clusters(axes: Axes, panel: BarPanel, bars: Sequence[_Bar]) -> None:
     shifts = curves.side_by_side(looks, ROOM)
     for bar in bars:
         x, ours = clusters.index(bar.cluster) + shifts.get(bar.row, -ROOM / 2), bar.ours
-        if math.isnan(ours.mean):
-            if bar.row in looks and not math.isnan(bar.published.mean):  # an outline says whose mark this is
-                axes.bar(x, bar.published.mean, 0.8 * ROOM / len(looks), **_outline(looks[bar.row]))
+        mark = PUBLISHED
+        if bar.row in looks and math.isnan(ours.mean):  # without a bar, the colour says whose mark this is
+            mark = PUBLISHED | {"markerfacecolor": looks[bar.row]["facecolor"], "markersize": 5, "markeredgewidth": 0.4}
         elif bar.row in looks:
             axes.bar(x, ours.mean, ROOM / len(looks), **looks[bar.row])
         if bar.row == panel.line:
             y, width = (bar.published.mean, 0.5) if math.isnan(ours.mean) else (ours.mean, 1.2)
             axes.plot([x, x + ROOM], [y, y], "--", color=INK, linewidth=width)
         axes.plot([x, x], [ours.low, ours.high], color=INK, linewidth=1.2)
-        axes.plot(x, bar.published.mean, color=INK, **PUBLISHED)
+        axes.plot(x, bar.published.mean, color=INK, **mark)
         if bar.value.is_partial and not math.isnan(ours.mean):
             top = max(each for each in (ours.mean, ours.high, bar.published.mean) if not math.isnan(each))
             axes.annotate(table_caption.PARTIAL, (x, top), (0, 1), textcoords="offset points", ha="center")
@@ -147,10 +147,6 @@ def _looks(rows: Sequence[str]) -> dict[str, dict[str, Any]]:
     return looks
 
 
-def _outline(look: dict[str, Any]) -> dict[str, Any]:
-    return look | {"facecolor": "none", "edgecolor": look["facecolor"], "linewidth": 0.6, "alpha": 0.6}
-
-
 def _marks(bars: Sequence[_Bar]) -> Iterator[Artist]:
     if any(not math.isnan(bar.ours.mean) for bar in bars):
         yield Patch(color="#777777", label="ours")
@@ -163,7 +159,7 @@ def _marks(bars: Sequence[_Bar]) -> Iterator[Artist]:
 def _caption(panels: Sequence[BarPanel], table: Sequence[Entry], cells: Cells) -> Iterator[str]:
     yield from table_caption.explanations(panels, table, cells)
     if any(not entry.trained for entry in table):
-        yield "What is not trained has no filled bar, and its mark is the published value of all its settings."
+        yield "What is not trained has no bar, and its mark is the published value of all its settings."
     yield from table_caption.gaps(table)
     if any(panel.line for panel in panels) and any(entry.is_partial for entry in table):
         yield "A dashed line is left out where it would pool other settings than the bars below it."

@@ -10,6 +10,7 @@ from outagefl.analysis.score import ACCURACY
 from outagefl.analysis.styles import counted, label, symbol
 from outagefl.analysis.tables.accuracy_table import DIVERGED_NOTE, area_note
 from outagefl.analysis.writers import DASH, NEVER
+from outagefl.study.expand import LAST_ROUND
 from outagefl.study.formats.result_table import BY_CLIENT, QUARTILES, TableBlock, TableLayout
 
 PARTIAL = "*"  # follows a value that comes from only some of its cells
@@ -76,13 +77,16 @@ def _metrics(layout: TableBlock, cells: Cells) -> Iterator[str]:
     """Yield a sentence for each kind of value in the table."""
     metrics = set(layout.metrics)
     tail, score = last_rounds(cells.analysis.tail), cells.score
+    is_final = cells.analysis.tail <= LAST_ROUND
+    when = f"after the {tail}" if is_final else f"over the {tail}"
+    averaged = when if is_final else f"averaged {when}"
     if layout.best_of:
-        yield f"Best: with the {score.highest} mean test {score.label} over the {tail}."
+        yield f"Best: with the {score.highest} mean test {score.label} {when}."
     if metrics & {"train", "test"}:
         values = "Accuracies are in %" if score == ACCURACY else f"Values are the {score.heading}"
-        yield f"{values}, averaged over the {tail}."
+        yield f"{values}, {averaged}."
     if "loss" in metrics:
-        yield f"Loss: the test loss, averaged over the {tail}."
+        yield f"Loss: the test loss, {averaged}."
     if AREA in metrics:
         yield area_note(score)
     if "age" in metrics:
@@ -100,7 +104,7 @@ def _metrics(layout: TableBlock, cells: Cells) -> Iterator[str]:
     elif layout.baseline:
         yield (
             f"Each run is paired with the run of {label(layout.baseline)} that has the same setting and seed, and both "
-            f"are scored by their {score.label} over the {tail}.{score.gain_note}"
+            f"are scored by their {score.label} {when}.{score.gain_note}"
         )
     if layout.interval:
         yield (
