@@ -284,16 +284,16 @@ sfg:
     text: Under synthetic outages, frozen models and remembered copies are as old as published
     quote: "The neighbour’s current frozen model is only 9.7 rounds old."
     finding: {check: stale_models, statement: Ages of frozen and remembered models under synthetic}
-    published: null
-    unit: rounds or %
+    published: 20             # 5 rows of 4 values; ours counts those that agree
+    unit: matching values
     note: the definitions of both ages were inferred from this table
   S-table9:
     source: Table 9
     text: Under synthetic outages, returns, ages and lags are as published
     quote: "Table 9 measures the premise of the paper directly from the outage traces and graphs, with no training."
     finding: {check: stale_models, statement: "Returns, ages and lags under synthetic"}
-    published: null
-    unit: rounds or %
+    published: 30             # 5 rows of 6 values
+    unit: matching values
     note: our readings of the graph and of the heterogeneous outages were chosen by comparison with Tables 6 and 9
   S-stalest:                  # not run without any trace
     source: Table 9

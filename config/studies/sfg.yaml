@@ -669,6 +669,9 @@ results:
       age_spread: spread of ages
       lag_spread: spread of lags
     note: >-
+      A candidate's gap is how many rounds it is behind a client's freshest candidate. The discrepancy is the mean absolute
+      difference between the gaps in lag and in age, and a spread is the largest gap. Both are averaged over the rounds and
+      the online clients with a live neighbour.
       Synthetic outages are single draws, as we inferred from the published values, so the heterogeneous ones are milder than in
       training. The paper's last column, the gain of SFG-L over SFG, needs training: see Figure 9.
   figure_5:

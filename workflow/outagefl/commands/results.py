@@ -9,7 +9,7 @@ from pathlib import Path
 from outagefl.analysis.claims.outcomes import describe_outcome
 from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import from_table
-from outagefl.analysis.named.contents import CONTENTS, read_contents
+from outagefl.analysis.named.contents import COMPUTED, CONTENTS, read_contents
 from outagefl.analysis.recorded.files import CLAIMS
 from outagefl.analysis.report.sources import what_was_read
 from outagefl.analysis.summary.studies import StudySummary, read_summaries
@@ -89,7 +89,10 @@ def show_results(results: Path) -> None:
 
 
 def selection_lines(results: Path, only: Iterable[str]) -> Iterator[str]:
-    """Yield a line for each claim and result that ``only`` names, and for each written result with trained cells."""
+    """Yield a line for each claim and result that ``only`` names, and for each written result with trained cells.
+
+    Without a selection, the tables that need no training get a line too.
+    """
     names = {entry.partition(":")[0] for entry in only}
     for claim in from_table(read_claims(results / CLAIMS)) if names and (results / CLAIMS).is_file() else ():
         if f"{claim.study}/{claim.id}" in names:
@@ -97,7 +100,8 @@ def selection_lines(results: Path, only: Iterable[str]) -> Iterator[str]:
             heading = f"{claim.id} ({variant})" if variant else claim.id
             yield f'Claim {heading}, "{claim.text}": {describe_outcome(claim)}'
     for entry in read_contents(results / CONTENTS) if (results / CONTENTS).is_file() else ():
-        if entry.is_written and (entry.trained or f"{entry.study}/{entry.name}" in names):
+        is_computed_table = not names and entry.state == COMPUTED and entry.file.endswith(".csv")
+        if entry.is_written and (entry.trained or is_computed_table or f"{entry.study}/{entry.name}" in names):
             yield f"{results / entry.file}: {entry.label}, {entry.describe_state()}"
 
 

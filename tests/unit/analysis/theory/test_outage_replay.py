@@ -64,6 +64,7 @@ def checked(kind, **availabilities):
 def test_the_published_row_tells_the_right_outages_from_similar_ones(share, holds, tmp_path):
     outcome = checked("stale_models", **{"iid_0.6": {"kind": "offline_share", "share": share}, "stunner": None})
     assert [finding.holds for finding in outcome.findings] == [holds, holds]
+    assert [(each.expected, each.computed == each.expected) for each in outcome.findings] == [(4, holds), (6, holds)]
     outcome.values.to_csv(tmp_path / "values.csv")
     table = tabulate_check(tmp_path / "values.csv", {"returning": "back"}, "table_9")
     assert table.shown["back", "paper"].tolist() == ["59.9", "7.0"]

@@ -61,17 +61,17 @@ def check(
 
 
 def _agreement(values: pd.DataFrame) -> Finding:
-    """Return the finding that all values are within their tolerances, with the one that uses most of its own."""
+    """Return the finding that all values are within their tolerances, which counts those that are."""
     used = (values["mean"] - values["published"]).abs() / values["tolerance"]
+    agreeing = int((used <= 1).sum())
     worst = values.iloc[int(used.argmax())]
     statement = f"{SUBJECTS[worst['table']]} under {worst['outages']} outages are as published"
     note = (
-        f"{(used <= 1).sum()} of {len(used)} values agree within the spread between seeds and rounding; "
+        f"{agreeing} of {len(used)} values agree within the spread between seeds and rounding; "
         f"farthest off: {label(worst['quantity'])}, {label(worst['row'], 'availability')}, "
-        f"published as {worst['published']:g}"
+        f"{worst['mean']:.2f} ± {worst['tolerance']:.2f} for a published {worst['published']:g}"
     )
-    ends = worst["mean"] - worst["tolerance"], worst["mean"] + worst["tolerance"]
-    return Finding(statement, worst["table"], worst["published"], worst["mean"], bool((used <= 1).all()), note, *ends)
+    return Finding(statement, worst["table"], len(used), agreeing, agreeing == len(used), note)
 
 
 def draw(values: pd.DataFrame) -> Figure:
