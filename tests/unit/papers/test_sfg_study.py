@@ -3,15 +3,22 @@
 import pytest
 import yaml
 
+from outagefl import plugins
+from outagefl.analysis.named.cells import CellFinder
+from outagefl.analysis.named.contents import CONTENTS, Entry, write_contents
 from outagefl.analysis.outputs import describe_experiment
 from outagefl.analysis.published import published_for, read_published
+from outagefl.commands.results import selection_lines
 from outagefl.data.catalog import sources
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import make_plan
 from outagefl.study.config import load
 from outagefl.study.expand import analysis_of, check_declarations, experiment_runs
+from outagefl.study.formats.result import NamedResult
+from outagefl.study.resolve import assemble
 from outagefl.study.theory_checks import declared_checks
 from tests.paths import CONFIG
+from tests.support.simulated_cells import packaged_study
 from tests.unit.study.test_config import plan_at
 
 
@@ -199,3 +206,37 @@ def test_experiments_that_ship_switched_off_need_not_suit_an_override():
         make_plan(loaded("quick", **few, experiments={"variations": {"seeds": 1}}), catalog)
     with pytest.raises(ConfigError, match=r"age_cut.*margin"):
         make_plan(loaded("quick", methods={"age_cut": {"rule": {"margin": -1}}}), catalog)
+
+
+def test_the_runs_of_the_main_text_fill_the_tables_of_the_appendix(plan):
+    study = packaged_study("sfg")
+    finder = CellFinder("sfg", study, [plan.experiments["sfg/main"]])
+    for name, filled in {"table_12": 7 * 24 + 3, "table_4": 13 * 24, "table_20": 7 * 24}.items():
+        cells = finder.cells(NamedResult.model_validate(study["results"][name]))
+        assert [len(cell.runs) for cell in cells if cell.runs] == [5] * filled
+
+
+def test_the_additions_are_factors_of_a_rule_that_does_not_set_them():
+    runs = specs(factors={"rule.ipw": [False, True], "rule.catch_up": [2]})
+    assert [(spec["rule"]["ipw"], spec["rule"]["catch_up"]) for spec in runs.values()] == [(False, 2), (True, 2)]
+
+
+def test_varying_a_plugins_own_ipw_changes_no_other_rule(tmp_path, no_plugins):
+    folder = tmp_path / "simulation/rules/gossip"
+    folder.mkdir(parents=True)
+    (folder / "mine.py").write_text("def scores(view, *, ipw=1):\n    return view.candidates * ipw\n")
+    plugins.use([str(tmp_path)])
+    rules = [{"kind": "dfedavg"}, {"kind": "mine"}, {"kind": "mine", "ipw": 1}]
+    changed = [assemble({"engine": "gossip"}, {"rule": rule}, {"rule.ipw": 2}, "")[0]["rule"] for rule in rules]
+    assert changed == [*rules[:2], {"kind": "mine", "ipw": 2}]
+
+
+def test_an_addition_beside_the_rule_gets_a_hint():
+    with pytest.raises(ConfigError, match="belongs under rule"):
+        check_declarations("sfg", sfg(methods={"sfg_cut": {"ipw": True}}))
+
+
+def test_the_summary_points_to_tables_that_need_no_training(tmp_path):
+    write_contents(tmp_path / CONTENTS, [Entry("sfg", "table_6", "Table 6", "Ages", "sfg/table_6.csv", 0, 0, "")])
+    assert list(selection_lines(tmp_path, [])) == [f"{tmp_path}/sfg/table_6.csv: Table 6, computed without training"]
+    assert not list(selection_lines(tmp_path, ["sfg/table_3"]))

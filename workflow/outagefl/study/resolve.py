@@ -92,7 +92,7 @@ def assemble(
         if f"training.{option}" in changes and isinstance(spec.get("training"), dict):
             spec["training"].setdefault(option, default)
     layers = [*(presets[field][name] for field, name in chosen.items()), changes]
-    unused = {key for layer in layers for key, value in layer.items() if not _assign(spec, key, value)}
+    unused = {key for layer in layers for key, value in layer.items() if not _assign(spec, key, value, engine)}
     touched = {key.partition(".")[0] for layer in layers for key in layer}
     changed = {field: value for field, value in spec.items() if field in touched}
     spec |= expand_components(changed, engine, named, where)
@@ -276,17 +276,20 @@ def walk_components(family: str, settings: Mapping[str, Any]) -> Iterator[tuple[
         yield from walk_components(*part)
 
 
-def _assign(spec: dict[str, Any], key: str, value: Any) -> bool:
+def _assign(spec: dict[str, Any], key: str, value: Any, engine: str) -> bool:
     """Set a key and return whether it was set. A dotted key is set only if the spec has that option.
 
-    An optional component has all options of its kind, including those that are left at their defaults.
+    An optional component has all options of its kind, including those that are left at their defaults. A rule
+    has the additions of its family.
     """
     *parents, last = key.split(".")
     for part in parents:
         spec = spec.get(part, {}) if isinstance(spec, dict) else {}
     family = ".".join(parents)
     common: Iterable[str] = components.COMMON_OPTIONS.get(family, ())
-    if family in OPTIONAL and isinstance(spec, dict):
+    if family == "rule":
+        common = rule_additions(engine)
+    elif family in OPTIONAL and isinstance(spec, dict):
         common = (
             components.options_of(family, spec["kind"]) if spec.get("kind") in [*components.signatures(family)] else ()
         )
@@ -294,6 +297,19 @@ def _assign(spec: dict[str, Any], key: str, value: Any) -> bool:
         return False
     spec[last] = _copy(value)
     return True
+
+
+def rule_additions(engine: str) -> list[str]:
+    """Return the options that a dotted key sets in every rule of an engine, such as ``ipw``.
+
+    A name that a plug-in has as its own option is left out, so that varying it does not change the other rules.
+    """
+    family = f"{engine} rule"
+    return [
+        option
+        for option in components.COMMON_OPTIONS.get(family, ())
+        if not any(option in own for own in components.signatures(family).values())
+    ]
 
 
 def chosen_option(spec: Any) -> str | None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import numpy as np
@@ -14,6 +15,7 @@ import torch
 from outagefl.execution.training import checkpoints
 from outagefl.simulation.engines import gossip
 from outagefl.simulation.engines.common import Checkpoint
+from outagefl.simulation.rules.gossip_rule import GossipRule
 from outagefl.simulation.training.initialisation import initial_model
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.pack import Pack
@@ -136,3 +138,17 @@ def test_runs_with_and_without_catch_up_share_a_pack() -> None:
     assert Pack(2).run_all([partial(run_stacked, rule) for rule in rules]) == [None, None]
     for rule in rules:
         pd.testing.assert_frame_equal(packed[rule["kind"]], run_with(rule, Checkpoint()), atol=1e-5)
+
+
+def test_a_numpy_scalar_in_the_memory_reaches_a_checkpoint(tmp_path: Path) -> None:
+    def scores(view: Any) -> Any:
+        view.memory["total"] = view.memory.get("total", 0) + np.ones(3).sum()
+        return np.eye(3)
+
+    view: Any = SimpleNamespace(memory={})
+    for _ in range(2):
+        GossipRule(scores)(view)
+    checkpoint = AfterRoundFour(tmp_path / "state")
+    checkpoint.offer(4, view.memory)
+    total = checkpoint.resume()["total"]
+    assert (total, total.shape) == (6, ())

@@ -40,6 +40,9 @@ class GossipRule:
             scores = scores / _link_estimates(view, delayed=self.ipw == "delayed")
         if self.update_memory and view.memory:
             self.update_memory(view, normalise(scores, view.candidates))
+        for name, value in view.memory.items():
+            if isinstance(value, np.generic):  # what sums and arithmetic on arrays without dimensions return
+                view.memory[name] = np.asarray(value)
         require_memory(view.memory, np.ndarray)
         for name, array in view.memory.items():
             require_array(f"memory[{name!r}]", array, np.ndarray, array.shape)

@@ -17,6 +17,7 @@ _ENGINES = {model.__name__: engine for engine, model in RUNS.items()}
 _KNOWN_ELSEWHERE = {
     **dict.fromkeys(("clients_per_round", "cohort_size", "fraction_fit"), "in a server study, use cohort.size"),
     **dict.fromkeys(("deadline", "quorum", "over_selection", "buffer"), "it belongs under a server's clock"),
+    **dict.fromkeys(("ipw", "catch_up"), "it belongs under rule, in a gossip study"),
 }
 
 
