@@ -51,6 +51,25 @@ def after_a_round(trainer: LocalTrainer) -> tuple[Tensor, Tensor]:
     return rows.cpu(), trainer.measure_many(list(rows), trainer.data.x_test, trainer.data.y_test)[:, 1].cpu()
 
 
+class Tutorial(nn.Module):
+    def __init__(self) -> None:
+        super().__init__()
+        self.head, self.convolution = nn.Linear(48, 10), nn.Conv2d(3, 3, 3, padding="same")
+
+    def forward(self, x: Tensor) -> Tensor:
+        x = nn.functional.max_pool2d(self.convolution(x).relu(), 2).view(x.size(0), -1)
+        return self.head(nn.functional.dropout(x, 0.3, self.training))
+
+
+def test_a_class_is_stacked_and_trains_as_with_autograd() -> None:
+    torch.manual_seed(0)
+    module = Tutorial()
+    fast = fastest_trainer(GPU, module, 8)
+    plain = LocalTrainer(module, fast.data, fast.partition, 0, GPU, backend="autograd", **dict(fast.options))
+    assert fast.backend.name == "stacked"
+    torch.testing.assert_close(after_a_round(fast), after_a_round(plain), rtol=1e-5, atol=1e-6)
+
+
 def residual_network() -> nn.Module:
     """As with DFL-AA's, ten classes make the number of its parameters no multiple of four."""
     return initial_model({"kind": "residual_cnn", "channels": [4, 8, 8], "hidden": [8]}, (8, 8, 3), 10, 0)

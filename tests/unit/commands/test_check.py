@@ -71,6 +71,21 @@ def network(line, layers="nn.Linear(64, classes)"):
 
 
 @pytest.mark.parametrize(
+    ("line", "flags", "backends"),
+    [
+        ("pass", (), "compiled on a CPU; stacked on a GPU"),
+        ("x = x.tanh()", (), "autograd on a CPU, because there is no kernel for Tanh(); stacked on a GPU"),
+        ("x = x.sin()", (), "autograd, because it uses sin"),
+        ("pass", ("--config", "backend=autograd"), "autograd, because the setting backend asks for it"),
+    ],
+)
+def test_the_back_end_is_named_with_the_reason_for_autograd(check, line, flags, backends):
+    study(model="own")
+    network(line)
+    assert check(*flags)[1].count(f"  back end of model 'own' on digits: {backends}\n") == 1
+
+
+@pytest.mark.parametrize(
     ("line", "cause"), [("memory['absent']", "KeyError: 'absent'"), ("sys.exit(f'size {size}')", "SystemExit: size 1")]
 )
 def test_an_exception_of_a_rule_is_one_mistake_with_its_line(check, line, cause):

@@ -52,9 +52,11 @@ def execute(arguments: argparse.Namespace) -> int:
         if not lines:
             inputs = ScratchInputs(RESULTS, Path(scratch))
             plans: list[Plan] = []
-            lines = list(_check_studies(given_settings(arguments), inputs, plans, mistakes))
+            given = given_settings(arguments)
+            lines = list(_check_studies(given, inputs, plans, mistakes))
             if not mistakes.messages and not getattr(arguments, "no_trial", False):  # older programs omit the flag
-                lines += _try_plans(plans, inputs, mistakes)
+                backend = main_settings(given).get("backend", "auto")
+                lines += _try_plans(plans, inputs, mistakes, backend)
     if mistakes.messages:
         show("\n".join([*mistakes.messages, counted(str(len(mistakes.messages)), "mistakes") + "."]))
         return 1
@@ -141,16 +143,17 @@ def _check_machine(project: Project, plan: Plan) -> None:
         require_room(plan, RESULTS, settings.jobs_per_gpu)
 
 
-def _try_plans(plans: list[Plan], inputs: ScratchInputs, mistakes: Mistakes) -> Iterator[str]:
+def _try_plans(plans: list[Plan], inputs: ScratchInputs, mistakes: Mistakes, backend: str) -> Iterator[str]:
     """Try the plans' inputs, networks and rules, record the failures, and yield what was tried and what was not."""
     from outagefl.execution.training.smoke_tests import SmokeTests  # noqa: PLC0415 (other commands start without PyTorch)
 
-    tests = SmokeTests(inputs)
+    tests = SmokeTests(inputs, backend)
     for plan in plans:
         tests.try_plan(plan)
     mistakes.messages += tests.mistakes
     tried = ", ".join(counted(str(count), noun) for noun, count in tests.counts.items())
     yield f"Tried in tiny rounds on the CPU: {tried}"
+    yield from (f"  back end of {line}" for line in tests.backends)
     not_downloaded = {
         "tried with random images of the same shape": inputs.replaced,
         "tried with random weights": tests.untrained,

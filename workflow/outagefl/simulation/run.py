@@ -34,6 +34,7 @@ from outagefl.simulation.engines.common import NONE, Checkpoint
 from outagefl.simulation.scenario.inputs import load_array, load_partition
 from outagefl.simulation.training.determinism import deterministically
 from outagefl.simulation.training.devices import keep_freed_memory, resolve
+from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.precision import set_tf32
 from outagefl.simulation.training.stacked import make_trainer
 from outagefl.study.typed_run import AnyRun, typed_run
@@ -55,6 +56,7 @@ def execute(
     read: Callable[[str, Path], Any] = read_input,
     checkpoint: Checkpoint = NONE,
     backend: str = "auto",
+    on_trainer: Callable[[LocalTrainer], None] = lambda _: None,
 ) -> pd.DataFrame:
     """Train and evaluate one run, and return its metrics.
 
@@ -71,12 +73,14 @@ def execute(
         read: Loads an input, given its name and path.
         checkpoint: Saves the state after a round, and restores it when the run is resumed.
         backend: ``auto`` or ``autograd``, see ``LocalTrainer``.
+        on_trainer: Called with the run's trainer before the first round.
     """
     keep_freed_memory()
     set_tf32(False)
     torch.set_num_threads(1)
     threadpool_limits(1, "blas")  # limits NumPy and SciPy
-    return deterministically(resolve(device), partial(_execute, spec, files, device, report, read, checkpoint, backend))
+    work = partial(_execute, spec, files, device, report, read, checkpoint, backend, on_trainer)
+    return deterministically(resolve(device), work)
 
 
 def _execute(
@@ -87,6 +91,7 @@ def _execute(
     read: Callable[[str, Path], Any],
     checkpoint: Checkpoint,
     backend: str,
+    on_trainer: Callable[[LocalTrainer], None],
 ) -> pd.DataFrame:
     run, _ = components.load("engine", {"kind": spec.engine})
     loaded = {what: read(what, path) for what, path in files.items()}
@@ -94,6 +99,7 @@ def _execute(
         raise InputError(f"{files['probability']}: has probabilities that are not finite; delete it and run again")
     with _named(NetworkError, "model", spec.model["kind"]), _named(RuleError, f"{spec.engine} rule", spec.rule["kind"]):
         trainer = make_trainer(spec, loaded.pop("dataset"), loaded.pop("partition"), device, backend)
+        on_trainer(trainer)
         checkpoint.trained_by(trainer.backend.name)
         checkpoint.warn(trainer.warnings)
         with _named(SelectionError, "cohort", (getattr(spec, "cohort", None) or {}).get("kind", "")):

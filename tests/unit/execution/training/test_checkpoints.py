@@ -393,6 +393,12 @@ def test_a_state_of_another_back_end_is_not_used_but_one_of_an_earlier_release_i
     assert second.resume() == resumed
 
 
+def test_a_class_that_an_earlier_release_left_to_autograd_goes_on_compiled(tmp_path):
+    header = {"made_with": {"backend": "autograd"}}
+    checkpoints.write(tmp_path / "run.pt", header, "state")
+    assert checkpoints.read(tmp_path / "run.pt", {"backend": "compiled"}, ()) == (header, "state")
+
+
 def test_cpu_time_adds_up_over_a_resumed_run_and_leaves_out_waiting(tmp_path, monkeypatch):
     clock = {"cpu": 100.0}
     monkeypatch.setattr(time, "process_time", lambda: clock["cpu"])

@@ -16,7 +16,9 @@ from outagefl.errors import ConfigError, NetworkError
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.dropout import Dropout
 from outagefl.simulation.training.local_trainer import LocalTrainer
-from outagefl.simulation.training.stacked import StackedTrainer, trainer_class
+from outagefl.simulation.training.recognition.chain import UnsupportedError
+from outagefl.simulation.training.recognition.recognise import recognise
+from outagefl.simulation.training.stacked import StackedTrainer
 from tests.support.networks import (
     CLASSES,
     CPU,
@@ -250,7 +252,9 @@ def test_dropout_that_a_network_keeps_in_evaluation_mode_drops_nothing():
         def train(self, mode=True):
             return super().train(False)
 
-    with_layer, without = (trained_row(trainer_of(dense(Off(*layers)), "vectors")) for layers in ([nn.Dropout()], []))
+    with_layer, without = (
+        trained_row(trainer_of(dense(Off(*layers), nn.Tanh()), "vectors")) for layers in ([nn.Dropout()], [])
+    )
     assert torch.equal(with_layer, without)
 
 
@@ -304,9 +308,10 @@ def test_dense_networks_on_floats_are_compiled_or_stacked_and_agree_with_autogra
         np.testing.assert_allclose(trainer.evaluate(models, clients, 1), plain.evaluate(models, clients, 1), rtol=1e-5)
 
 
-@pytest.mark.parametrize("make", [*ON_IMAGES, *ON_VECTORS[1:3], *ON_VECTORS[-6:]])
+@pytest.mark.parametrize("make", [*ON_IMAGES, *ON_VECTORS[1:3], *ON_VECTORS[-5:]])
 def test_a_gpu_leaves_networks_that_it_cannot_stack_to_autograd(make):
-    assert trainer_class(torch.device("cuda"), nn.Sequential(make())) is LocalTrainer
+    with pytest.raises(UnsupportedError):
+        recognise(nn.Sequential(make()), torch.ones(3, WIDTH), 5)
 
 
 @pytest.mark.parametrize("probabilities", [(0.1, 0.5), (0, 0.3, 0), (1, 0.2), (0, 0), ()])

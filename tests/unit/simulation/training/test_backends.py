@@ -23,6 +23,8 @@ from outagefl.simulation.training.initialisation import initial_model
 from outagefl.simulation.training.kernels import machine_code
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.proximal import Proximal
+from outagefl.simulation.training.recognition.chain import UnsupportedError
+from outagefl.simulation.training.recognition.recognise import recognise
 from outagefl.simulation.training.stacked import StackedTrainer
 
 CLIENTS = np.arange(2)
@@ -344,7 +346,7 @@ def unusual() -> dict[str, nn.Module]:
     hooked.register_forward_hook(lambda _layer, _inputs, output: 2 * output)
     one_bias = nn.Linear(4, 4)
     one_bias.bias = nn.Parameter(torch.zeros(1))
-    convolutions = {"circular padding": {"padding_mode": "circular"}, "padding by name": {"padding": "same"}}
+    convolutions = {"circular padding": {"padding_mode": "circular"}, "dilation": {"padding": "same", "dilation": 2}}
     layers = {
         "unknown layer": [nn.Flatten(), nn.Linear(4, 4), nn.BatchNorm1d(4)],
         "subclass": [nn.Flatten(), Doubled(4, 4)],
@@ -363,12 +365,13 @@ def unusual() -> dict[str, nn.Module]:
             for name, options in convolutions.items()
         },
     }
-    return {"no sequence": nn.Linear(4, 4), **{name: nn.Sequential(*several) for name, several in layers.items()}}
+    return {"never flat": nn.Linear(4, 4), **{name: nn.Sequential(*several) for name, several in layers.items()}}
 
 
 @pytest.mark.parametrize("name", unusual())
 def test_whatever_is_unusual_is_left_to_autograd(name: str) -> None:
-    assert not compiled.supports(unusual()[name])
+    with pytest.raises(UnsupportedError):
+        compiled.require_support(recognise(unusual()[name], IMAGE, 5), make().setup)
 
 
 def float_samples(width):

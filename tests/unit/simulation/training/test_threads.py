@@ -66,6 +66,7 @@ def packaged(**model):
 ON_THREADS = {
     "compiled mlp": (packaged(kind="mlp", hidden=[8], dropout=0.2), "images"),
     "compiled cnn": (packaged(kind="cnn", channels=[4], hidden=[8], dropout=0.2), "images"),
+    "F.dropout": (lambda: Own(lambda own, x: nn.functional.dropout(x, 0.3, own.training)), "vectors"),
     "BatchNorm": (packaged(kind="residual_cnn", channels=[4, 4], hidden=[8], dropout=0.2), "images"),
     "frozen weights": (with_frozen_weights, "vectors"),
 }

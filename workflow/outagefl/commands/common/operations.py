@@ -15,6 +15,7 @@ from outagefl.commands.common.timing import drawn_samples, probe_trainer
 from outagefl.data.image_data import PreparedData
 from outagefl.execution.gpu.roofline import AT_ONCE, Operations
 from outagefl.simulation.scenario.partitions import Partition
+from outagefl.simulation.training.backends.stacked import Stacked
 from outagefl.simulation.training.initialisation import initial_model
 from outagefl.study.typed_run import AnyRun
 
@@ -73,7 +74,7 @@ def _record(spec: AnyRun, data: PreparedData, steps: int, batch: int) -> tuple[b
     """Return whether clients are stacked, and the counts of a round and of an evaluation with this batch size."""
     data, every = drawn_samples(data, batch), np.arange(batch)
     module = initial_model(spec.model, data.sample_shape, len(data.classes), 0)
-    new_trainer, stacks = probe_trainer(spec, module, torch.device("cuda"), "auto")
+    new_trainer = probe_trainer(spec, module, torch.device("cuda"), "auto")
     trainer = new_trainer(
         data, Partition((every,), (every,)), device=torch.device("cpu"), steps=steps, batch_size=batch
     )
@@ -82,7 +83,7 @@ def _record(spec: AnyRun, data: PreparedData, steps: int, batch: int) -> tuple[b
         trainer.train([row], first, 1, first, list(trainer.optimiser_states(1)))
     with _Recorder() as evaluation:
         trainer.measure_many([row], data.x_test, data.y_test)
-    return stacks, np.array(training.counts), np.array(evaluation.counts)
+    return isinstance(trainer.backend, Stacked), np.array(training.counts), np.array(evaluation.counts)
 
 
 def _rows(few: Counts, more: Counts, batch: int) -> list[list[int]]:

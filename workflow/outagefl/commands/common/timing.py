@@ -28,6 +28,7 @@ from outagefl.execution.training import tiny_round
 from outagefl.execution.training.train_job import peak_memory_mb
 from outagefl.simulation.objective import objective_of
 from outagefl.simulation.scenario.partitions import Partition
+from outagefl.simulation.training.backends.stacked import Stacked
 from outagefl.simulation.training.determinism import deterministically
 from outagefl.simulation.training.devices import keep_freed_memory
 from outagefl.simulation.training.initialisation import initial_model
@@ -41,6 +42,7 @@ from outagefl.study.typed_run import AnyRun, typed_run
 ENOUGH = 0.3
 IMAGES = 512  # the maximum number of images that each model evaluates
 FEW_IMAGES = 32
+UNSTACKED_CLIENTS = 10  # the most that are timed if they train one by one
 MOST_STEPS = 10
 GROWTH = 4  # the factor between successive amounts of work
 
@@ -108,15 +110,13 @@ def drawn_samples(data: PreparedData, count: int) -> PreparedData:
     return replace(data, x_train=x, y_train=y, x_test=x, y_test=y, writers=None)
 
 
-def probe_trainer(
-    spec: AnyRun, module: torch.nn.Module, device: torch.device, backend: str
-) -> tuple[partial[LocalTrainer], bool]:
-    """Return the constructor of the trainer that a device takes for a run, and whether that stacks clients."""
+def probe_trainer(spec: AnyRun, module: torch.nn.Module, device: torch.device, backend: str) -> partial[LocalTrainer]:
+    """Return the constructor of the trainer that a device takes for a run."""
     objective = objective_of(spec.objective)
     backend = backend if has_fast_loss(objective) else "autograd"
     trainer_type = trainer_for(device, module, backend)
     options = {**dict(spec.training), "unit": "batches"}
-    return partial(trainer_type, module, seed=0, backend=backend, objective=objective, **options), trainer_type.stacks
+    return partial(trainer_type, module, seed=0, backend=backend, objective=objective, **options)
 
 
 @accepts_mappings(spec=typed_run)
@@ -143,15 +143,15 @@ def _time_network(
     spec: AnyRun, images: ImageFacts, runs: int, device: torch.device, backend: str, data: PreparedData | None
 ) -> NetworkCost:
     module = initial_model(spec.model, (data or random_images(images, 1)).sample_shape, images["classes"], 0)
-    new_trainer, stacks = probe_trainer(spec, module, device, backend)
-    max_clients = spec.clients * runs if stacks else 10
+    new_trainer = probe_trainer(spec, module, device, backend)
     steps = _steps(spec.training, module)
     train_images = steps * spec.training.batch_size
     count = train_images + IMAGES
     data = drawn_samples(data, count) if data else random_images(images, count)
     x, y = data.x_test, data.y_test
-    parts = (np.arange(train_images),) * max_clients
+    parts = (np.arange(train_images),) * max(spec.clients * runs, UNSTACKED_CLIENTS)
     trainer = new_trainer(data, Partition(parts, parts), device=device, steps=steps)
+    max_clients = spec.clients * runs if isinstance(trainer.backend, Stacked) else UNSTACKED_CLIENTS
     test_images = min(IMAGES, spec.partition.get("test_images", IMAGES))
     portions = ceil(test_images / FEW_IMAGES)
 

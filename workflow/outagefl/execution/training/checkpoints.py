@@ -137,6 +137,7 @@ class RunCheckpoint(Checkpoint):
         begun = time.monotonic()
         header = {
             "made_with": self._made_with,
+            "recognises_classes": True,
             "round": round_number,
             "seconds": round(self.seconds_before + begun - self._started, 2),
             "cpu_seconds": self.cpu_seconds,
@@ -246,6 +247,8 @@ def read(path: Path, made_with: Mapping[str, Any], classes: Sequence[type]) -> t
         stream.seek(DIGEST + 1)
         try:
             header = json.loads(stream.readline())
+            if not header.get("recognises_classes") and header["made_with"].get("backend") == "autograd":
+                made_with = {**made_with, "backend": ANY}  # that release had no other back end for a user's class
             mismatches = [
                 f"{key} {old}" for key, old in header["made_with"].items() if not _is_compatible(key, old, made_with)
             ]

@@ -36,7 +36,7 @@ from outagefl.simulation.fleet.feasibility import describe_durations
 from outagefl.simulation.fleet.scheduler import timing_of
 from outagefl.simulation.scenario.inputs import load_array, load_partition
 from outagefl.simulation.scenario.partitions import check_partition
-from outagefl.simulation.training.stacked import make_trainer, network_builder
+from outagefl.simulation.training.stacked import describe_backends, make_trainer, network_builder, why_plain
 from outagefl.study.expand import canonical_json
 from outagefl.study.resolve import candidate_specs
 from outagefl.study.spec import ServerRun
@@ -63,19 +63,22 @@ class SmokeTests:
         mistakes: One line for each cause of a failure.
         warnings: One line for each suspicious network, and for each round that diverged or was not repeatable.
         notes: One line for each setting with devices, on how long its rounds take.
+        backends: For each network, the back ends that will train it, with the reason for autograd.
         untrained: The networks that were tried with random weights, because their own are not downloaded yet.
     """
 
-    def __init__(self, inputs: ScratchInputs) -> None:
+    def __init__(self, inputs: ScratchInputs, backend: str = "auto") -> None:
+        self._backend = backend
         self._inputs = inputs
         self._tried: set[str] = set()
-        self._working: set[str] = set()  # the networks that have trained
+        self._working: dict[str, str] = {}  # the networks that have trained, with their fastest back ends
         self._causes: set[Hashable] = set()
         self._tiny_data = cache(self._read_tiny_data)
         self.counts = Counter(dict.fromkeys(("data sets", "scenarios", "networks", "rules"), 0))
         self.mistakes: list[str] = []
         self.warnings: list[str] = []
         self.notes: list[str] = []
+        self.backends: list[str] = []
         self.untrained: set[str] = set()
 
     def try_plan(self, plan: Plan) -> None:
@@ -96,7 +99,8 @@ class SmokeTests:
         tiny = self._data_of(plan, run)
         if tiny and run.spec["model"] != candidate_specs(real.spec)[0]["model"]:
             self.untrained.add(run.spec["model"]["name"])
-        if tiny and self._try_network(run, tiny):
+        if tiny and (fastest := self._try_network(run, tiny)):
+            self._note_backends(run, fastest)
             self._try_clock(plan, run, tiny)
             self._try_rule(plan, run, tiny)
         elif not (tiny and _trains_locally(run.spec)):  # such a rule would only repeat the network's mistake
@@ -168,22 +172,30 @@ class SmokeTests:
         # Some networks cannot train on a batch of one sample, so a client that has only one is represented.
         return replace(tiny, smallest=1) if min(map(len, partition.train)) == 1 else tiny
 
-    def _try_network(self, run: Run, tiny: TinyData) -> bool:
-        """Return whether a run's network trains under a plain rule."""
+    def _try_network(self, run: Run, tiny: TinyData) -> str | None:
+        """Describe the fastest back ends for a run's network, or return None unless it trains under a plain rule."""
         spec = _with_plain_rule(shrunk(run.spec, CLIENTS))
         training = spec["training"] | {"learning_rate": None}
         key = canonical_json([[spec.get(field) for field in NETWORK_FIELDS], training, tiny.smallest, tiny.has_tests])
         if not self._is_new("network", key):
-            return key in self._working
+            return self._working.get(key)
         self.counts["networks"] += self._is_new("model", spec["model"])
         place = f"studies.{spec['study']}: model {spec['model']['kind']!r} on {self._name_of(spec['dataset'])}"
         with self._noted(place):
             probe = WarningCollector()
             run_round = partial(run_tiny_round, spec, tiny, has_probability=False, checkpoint=probe)
-            self._inspect(run_round(), run_round, place, "model", spec["model"]["kind"])
+            fastest: list[str] = []
+            metrics = run_round(on_trainer=lambda trainer: fastest.append(describe_backends(trainer)))
+            self._inspect(metrics, run_round, place, "model", spec["model"]["kind"])
             self.warnings += [f"{place}: {each}" for each in probe.warnings if self._is_new("warning", place, each)]
-            self._working.add(key)
-        return key in self._working
+            self._working[key] = fastest[0]
+        return self._working.get(key)
+
+    def _note_backends(self, run: Run, fastest: str) -> None:
+        reason = why_plain(run.settings, self._backend)
+        network = f"model {run.spec['model']['kind']!r} on {run.spec['dataset']['kind']}"
+        line = f"{network}: {f'autograd, because {reason}' if reason else fastest}"
+        self.backends += [line] if self._is_new("back end", line) else []
 
     def _try_clock(self, plan: Plan, run: Run, tiny: TinyData) -> None:
         """Check that updates can arrive with the run's real devices, availability, sample counts and network."""

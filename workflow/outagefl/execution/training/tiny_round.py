@@ -3,7 +3,7 @@
 The smallest is one round of one step on a few samples, on the CPU with the real engine.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from itertools import combinations, permutations
 from pathlib import Path
@@ -19,6 +19,7 @@ from outagefl.data.image_data import PreparedData
 from outagefl.simulation.engines.common import NONE, Checkpoint
 from outagefl.simulation.run import execute
 from outagefl.simulation.scenario.partitions import Partition
+from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.study.resolve import FLEET, candidate_specs
 from outagefl.study.typed_run import Spec, typed_run
 
@@ -124,6 +125,7 @@ def run_tiny_round(
     has_probability: bool,
     edges: NDArray[np.int64] | None = None,
     checkpoint: Checkpoint = NONE,
+    on_trainer: Callable[[LocalTrainer], None] = lambda _: None,
 ) -> pd.DataFrame:
     """Execute a shrunk run and return its metrics.
 
@@ -135,6 +137,7 @@ def run_tiny_round(
         has_probability: Whether the real run knows each client's probability of being online.
         edges: The graph, if the engine has one. The default is a complete graph.
         checkpoint: Receives the warnings about the network.
+        on_trainer: Receives the trainer.
     """
     clients = spec["clients"]
     inputs: dict[str, Any] = {"dataset": tiny.data, "partition": tiny.partition(clients)}
@@ -153,4 +156,6 @@ def run_tiny_round(
         inputs["links"] = np.full(len(inputs["topology"]), LOSS_RATE)
         inputs["speeds"] = np.full(clients, 2.0)  # longer than the horizon, so every node is active once
     files = dict.fromkeys(inputs, Path())
-    return execute(typed_run(spec), files, "cpu", lambda *_: None, lambda what, _: inputs[what], checkpoint, "autograd")
+    return execute(
+        typed_run(spec), files, "cpu", lambda *_: None, lambda what, _: inputs[what], checkpoint, "autograd", on_trainer
+    )

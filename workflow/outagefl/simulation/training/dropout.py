@@ -15,8 +15,13 @@ from numpy.typing import NDArray
 from torch import Tensor, nn
 from torch.nn.functional import dropout
 
+from outagefl.data.global_random import seeded
 from outagefl.simulation.training.devices import torch_seed
 from outagefl.simulation.training.network import layers_met
+
+
+class FunctionalDropout(nn.Dropout):
+    """Stands for a call of ``F.dropout`` among the layers of a traced network."""
 
 
 class Dropout:
@@ -34,6 +39,21 @@ class Dropout:
             return []
         generator = self._generator(client, round_number)
         return [torch.rand(images, *shape, generator=generator, device=self._device) for shape in self._shapes]
+
+    def functional_draws(self, seed: int, sizes: Sequence[int]) -> list[Tensor]:
+        """Like ``draws``, but for the masks of ``F.dropout`` in batches of these sizes, after seeding with ``seed``."""
+        draws = [torch.ones(sum(sizes), *shape, device=self._device) for shape in self._shapes]
+        steps = zip(*(draw.split(list(sizes)) for draw in draws), strict=True)
+        calls = [call for step in steps for call in zip(step, self.layers, strict=True)]
+        if self._device.type == "cpu":
+            generator = torch.Generator().manual_seed(seed)  # not the global one, which threads share
+            for part, layer in calls:
+                part.bernoulli_(1 - layer.p, generator=generator)
+            return draws
+        with seeded(seed, self._device):  # a GPU's kernel takes no generator, and its masks depend on the alignment
+            for part, layer in calls:
+                part.copy_(dropout(part.clone(), layer.p))
+        return draws
 
     def masks(self, draws: Iterable[Sequence[Tensor]]) -> list[Tensor]:
         """Turn the draws of several clients into one mask for each layer. This overwrites the draws."""

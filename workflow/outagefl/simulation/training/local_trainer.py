@@ -1,8 +1,10 @@
 """Local training and evaluation of clients, in place on their rows of the model matrix."""
 
+import logging
 import math
 from collections.abc import Sequence
-from functools import partial
+from dataclasses import replace
+from functools import cached_property, partial
 from typing import Any
 
 import numpy as np
@@ -34,7 +36,11 @@ from outagefl.simulation.training.network import (
 from outagefl.simulation.training.network_probe import warnings_about
 from outagefl.simulation.training.optimisers import make_optimiser, step_size
 from outagefl.simulation.training.precision import trained_in
+from outagefl.simulation.training.recognition.chain import Chain, UnsupportedError
+from outagefl.simulation.training.recognition.recognise import recognise
 from outagefl.study.spec import Training
+
+log = logging.getLogger(__name__)
 
 BACKENDS = ("auto", "autograd")  # the values of the setting ``backend``
 NUMBERS_IN_CACHE = 1 << 22  # convolutions are slower when a layer's output has more numbers
@@ -97,7 +103,7 @@ class LocalTrainer:
             load = ImageLoader(data, device, channels_last=True)
         self._no_state = torch.empty(0, len(self.network.trained), device=device)
         self._feed = Feed(data, partition, seed, self.options, load)
-        self._dropout = Dropout(module, samples, seed)
+        self._samples = samples
         self.setup = setup = Setup(
             network=self.network,
             data=data,
@@ -105,16 +111,16 @@ class LocalTrainer:
             optimiser=self._optimiser,
             load=load,
             feed=self._feed,
-            dropout=self._dropout,
+            dropout=Dropout(module, samples, seed),
             numbers=trained_in(self.options.precision, device),
             at_once=images_at_once(module, samples),
             evaluation_seed=torch_seed(seed, "evaluation") // 2,  # leaves room for a batch's offset
             objective=objective,
         )
         self._autograd = Autograd(setup)
-        self.backend = self._autograd if is_plain else self._fastest(setup)
+        self.backend, self._backend_setup = (self._autograd, setup) if is_plain else self._fastest()
         self.stacks = self.stacks or self.backend.stacks
-        self._worker = self._evaluator = _on_threads(self.backend, setup)
+        self._worker = self._evaluator = _on_threads(self.backend, self._backend_setup)
         if objective != BY_ACCURACY and not is_plain:
             self._evaluator = _on_threads(self._autograd, setup)
 
@@ -135,11 +141,26 @@ class LocalTrainer:
         objective_check.check_functions(objective, data, outputs, targets)
         return objective_check.chance_values(objective, data, outputs.shape[1:])
 
-    def _fastest(self, setup: Setup) -> Backend:
+    @cached_property
+    def chain(self) -> Chain:
+        """The network as the fast back ends take it. Raises UnsupportedError, with the reason, if it is no chain."""
+        return recognise(self.network.module, self._samples, self.options.batch_size)
+
+    def _fastest(self) -> tuple[Backend, Setup]:
+        try:
+            setup = replace(self.setup, chain=self.chain, dropout=Dropout(self.chain.layers, self._samples, self.seed))
+            return self._fast_backend(setup), setup
+        except UnsupportedError as reason:
+            log.debug("autograd trains the network, because %s", reason)
+            return self._autograd, self.setup
+
+    def _fast_backend(self, setup: Setup) -> Backend:
         from outagefl.simulation.training.backends import compiled  # noqa: PLC0415 (analysis imports engines, and needs no LLVM)
 
-        fits = self.device.type == "cpu" and compiled.can_train(setup)
-        return compiled.Compiled(setup) if fits else Autograd(setup)
+        compiled.require_support(self.chain, setup)
+        if not compiled.is_available(self.chain):
+            raise UnsupportedError("the kernels do not compile on this machine")
+        return compiled.Compiled(setup)
 
     def optimiser_states(self, clients: int) -> Tensor:
         """Return the clients' initial optimiser states, (clients, s, p), with s values for each of p parameters."""
@@ -180,6 +201,7 @@ class LocalTrainer:
         if states is None:
             states = self._new_states(len(clients))
         work = []  # all batches are drawn first, so that drawing does not evict training data from the CPU's caches
+        dropout, chain = self._backend_setup.dropout, self._backend_setup.chain
         limits = [None] * len(clients) if steps is None else steps.tolist()
         extras = np.zeros_like(clients) if extra_rounds is None else extra_rounds
         numbers = (each.tolist() for each in (clients, round_numbers, rounds_done, extras))
@@ -189,10 +211,12 @@ class LocalTrainer:
             if extra:
                 portion = self._feed.lengthened(portion, client, number, extra)
             sizes, rate = portion.sizes, step_size(self.options, number)
-            draws = partial(self._dropout.draws, client, number, sum(sizes))
-            masks = partial(self._dropout.masks_by_step, client, number, sizes)
+            draws = partial(dropout.draws, client, number, sum(sizes))
+            masks = partial(dropout.masks_by_step, client, number, sizes)
             steps_before = self.steps(client) * done if keeps_states else 0
             seed = partial(torch_seed, self.seed, "forward", client, number)
+            if chain and chain.has_functional_dropout:
+                draws = partial(dropout.functional_draws, seed(), sizes)
             work.append(Work(row, state, portion, rate, steps_before, draws, masks, term, seed))
         busy = [place for place, one in enumerate(work) if len(one.portion.batches)]
         sums = self._worker.train([work[place] for place in busy])

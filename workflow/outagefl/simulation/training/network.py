@@ -37,7 +37,7 @@ def takes_channels_last(module: nn.Module) -> bool:
 def is_unmodified(layer: nn.Module) -> bool:
     """Return whether a layer does only what its class does: it has no hooks and no ``forward`` of its own."""
     hooks = (layer._forward_hooks, layer._forward_pre_hooks, layer._backward_hooks, layer._backward_pre_hooks)
-    on_gradients = [each._backward_hooks for each in layer.parameters(recurse=False)]
+    on_gradients = [each._backward_hooks or each._post_accumulate_grad_hooks for each in layer.parameters(False)]
     return not any(hooks) and not any(on_gradients) and "forward" not in vars(layer)
 
 

@@ -13,12 +13,12 @@ from outagefl.simulation.rules.server_rule import trains_locally
 from outagefl.simulation.scenario.partitions import Partition, check_partition
 from outagefl.simulation.training.backends.autograd import Autograd
 from outagefl.simulation.training.backends.interface import Backend, Setup
-from outagefl.simulation.training.backends.stacked import Stacked
+from outagefl.simulation.training.backends.stacked import Stacked, require_support
 from outagefl.simulation.training.devices import resolve
 from outagefl.simulation.training.initialisation import initial_model
 from outagefl.simulation.training.local_trainer import LocalTrainer
+from outagefl.simulation.training.recognition.chain import UnsupportedError
 from outagefl.simulation.training.scoring import has_fast_loss
-from outagefl.simulation.training.stacked_network import supports
 from outagefl.study.spec import GossipRun, ServerRun
 from outagefl.study.typed_run import AnyRun, typed_run
 
@@ -27,9 +27,10 @@ def trainer_class(device: torch.device, module: nn.Module) -> type[LocalTrainer]
     """Return the class of the fastest trainer for a network on a device.
 
     Stacking helps where launching an operation takes longer than its arithmetic, which holds for small networks on a
-    GPU. Networks with BatchNorm are not stacked, but are large enough to keep a GPU busy one client at a time.
+    GPU. Networks with buffers, such as BatchNorm's, are not stacked, but are large enough to keep a GPU busy one client
+    at a time. For the others the trainer decides, since recognising a network takes samples.
     """
-    return StackedTrainer if device.type != "cpu" and supports(module) else LocalTrainer
+    return LocalTrainer if device.type == "cpu" or list(module.buffers()) else StackedTrainer
 
 
 def trainer_for(device: torch.device, module: nn.Module, backend: str) -> type[LocalTrainer]:
@@ -39,10 +40,37 @@ def trainer_for(device: torch.device, module: nn.Module, backend: str) -> type[L
 
 def backend_for(spec: AnyRun, backend: str) -> str:
     """Return the setting ``backend`` that a run trains with: ``autograd`` if only plain PyTorch can train it."""
-    if backend != "auto":
-        return backend
-    has_own_training = isinstance(spec, ServerRun) and hasattr(spec, "rule") and trains_locally(spec.rule)
-    return backend if has_fast_loss(objective_of(spec.objective)) and not has_own_training else "autograd"
+    return "autograd" if backend == "auto" and why_plain(spec, backend) else backend
+
+
+def why_plain(spec: AnyRun, backend: str) -> str:
+    """Return why a run trains with autograd whatever its network, or an empty string."""
+    if backend == "autograd":
+        return "the setting backend asks for it"
+    if isinstance(spec, ServerRun) and hasattr(spec, "rule") and trains_locally(spec.rule):
+        return f"the rule {spec.rule['kind']!r} has its own local training"
+    return "" if has_fast_loss(objective_of(spec.objective)) else "the loss is not the plain cross-entropy"
+
+
+def describe_backends(trainer: LocalTrainer) -> str:
+    """Say which back ends ``auto`` gives the network of a trainer on the CPU, and why if one is autograd."""
+    from outagefl.simulation.training.backends import compiled  # noqa: PLC0415 (analysis needs no LLVM)
+
+    try:
+        chain = trainer.chain
+    except UnsupportedError as reason:
+        return f"{Autograd.name}, because {reason}"
+    phrases = []
+    for device, name, require in (
+        ("CPU", compiled.Compiled.name, compiled.require_support),
+        ("GPU", Stacked.name, require_support),
+    ):
+        try:
+            require(chain, trainer.setup)
+            phrases.append(f"{name} on a {device}")
+        except UnsupportedError as reason:
+            phrases.append(f"{Autograd.name} on a {device}, because {reason}")
+    return "; ".join(phrases)
 
 
 def network_builder(spec: AnyRun, data: PreparedData) -> Callable[[], nn.Module]:
@@ -72,8 +100,6 @@ def make_trainer(
 class StackedTrainer(LocalTrainer):
     """A trainer whose fastest back end is ``Stacked``, on any device."""
 
-    stacks = True
-
-    def _fastest(self, setup: Setup) -> Backend:
-        # ``trainer_class`` has checked this, but a program may construct this class itself, with any network.
-        return Stacked(setup) if supports(setup.network.module) else Autograd(setup)
+    def _fast_backend(self, setup: Setup) -> Backend:
+        require_support(self.chain, setup)
+        return Stacked(setup)

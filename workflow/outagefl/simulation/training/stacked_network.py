@@ -20,33 +20,12 @@ from torch.overrides import TorchFunctionMode
 from outagefl.simulation.training.batches import ImageLoader
 from outagefl.simulation.training.devices import moved
 from outagefl.simulation.training.dropout import Dropout
-from outagefl.simulation.training.network import FlatNetwork, is_unmodified, layers_met
+from outagefl.simulation.training.network import FlatNetwork, layers_met
 from outagefl.simulation.training.precision import forward
+from outagefl.simulation.training.recognition.chain import Chain
 
 MEASURED = 4096  # the largest number of images that are evaluated at once, summed over all models
 MEASURED_NUMBERS = 1 << 28  # the largest number of activations that these images may have in one layer (1 GiB)
-# Layers that work under vmap, have no buffers, and use no random numbers except the masks of ``Dropout``.
-LAYERS = (
-    *(nn.Sequential, nn.Identity, nn.Flatten, nn.Dropout, nn.Linear, nn.LayerNorm, nn.Conv2d, nn.MaxPool2d),
-    *(nn.ReLU, nn.LeakyReLU, nn.GELU, nn.SiLU, nn.Tanh, nn.Sigmoid),
-)
-
-
-def supports(module: nn.Module) -> bool:
-    """Return whether a network can be stacked. Any other is left to autograd."""
-    parameters = [each for _, each in module.named_parameters(remove_duplicate=False)]
-    return (
-        all(type(layer) in LAYERS and is_unmodified(layer) for layer in module.modules())
-        and all(_can_unfold(layer) for layer in module.modules() if isinstance(layer, nn.Conv2d))
-        and len(set(parameters)) == len(parameters)
-        and all(each.requires_grad for each in parameters)
-        and not list(module.buffers())
-    )
-
-
-def _can_unfold(layer: nn.Conv2d) -> bool:
-    is_padded_with_zeros = layer.padding_mode == "zeros" and not isinstance(layer.padding, str)
-    return is_padded_with_zeros and layer.dilation == (1, 1) and layer.groups == 1
 
 
 def widest_layer(module: nn.Module, images: Tensor) -> int:
@@ -60,10 +39,12 @@ def widest_layer(module: nn.Module, images: Tensor) -> int:
 
 
 class StackedNetwork:
-    """Runs k copies of a network with different weights. ``supports`` must accept the network."""
+    """Runs k copies of a network with different weights. ``dropout`` belongs to the layers of its chain."""
 
-    def __init__(self, network: FlatNetwork, dropout: Dropout) -> None:
+    def __init__(self, network: FlatNetwork, chain: Chain, dropout: Dropout) -> None:
         self._network, self._dropout = network, dropout
+        self._layers = chain.layers
+        self._name_in_chain = dict(zip(chain.names, dict(chain.layers.named_parameters()), strict=True))
 
     def gradients(
         self, rows: Tensor, x: Tensor, y: Tensor, shares: Tensor, masks: Sequence[Tensor], numbers: torch.dtype
@@ -79,7 +60,7 @@ class StackedNetwork:
             numbers: The type that the layers compute with.
         """
         weights = {name: view.detach().requires_grad_() for name, view in self._network.views(rows).items()}
-        self._network.module.train()
+        self._layers.train()
         with forward(numbers, x.device):
             logits = self._logits(weights, x, list(masks), numbers, shared=False)
         losses = cross_entropy(logits.flatten(0, 1).float(), y.flatten(), reduction="none")
@@ -94,7 +75,7 @@ class StackedNetwork:
             x: A batch of samples for each network, (k, b, …), or one batch for all, (b, …).
             y: Their labels, (k, b) or (b,).
         """
-        self._network.module.eval()
+        self._layers.eval()
         logits = self._logits(self._network.views(rows), x, None, torch.float32, shared=y.ndim == 1)
         labels = y.expand(logits.shape[:2])
         losses = cross_entropy(logits.flatten(0, 1), labels.flatten(), reduction="none")
@@ -107,8 +88,9 @@ class StackedNetwork:
 
         def one(weights: dict[str, Tensor], images: Tensor, masks: list[Tensor] | None) -> Any:
             with self._dropout.using(masks) if masks else nullcontext():
-                return functional_call(self._network.module, weights, (images,))
+                return functional_call(self._layers, weights, (images,))
 
+        weights = {self._name_in_chain[name]: each for name, each in weights.items()}
         dims = (0, None if shared else 0, None if masks is None else 0)
         with Unfolding(kind):
             logits: Tensor = vmap(one, in_dims=dims)(weights, x, masks)

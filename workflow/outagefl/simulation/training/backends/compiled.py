@@ -1,4 +1,4 @@
-"""The fast back end of a CPU, for sequential networks: convolutions with pooling and ReLU, ``Flatten``, dense layers.
+"""The fast back end of a CPU, for a chain of layers: convolutions with pooling and ReLU, ``Flatten``, dense layers.
 
 A step of a small network takes autograd several times as long as its arithmetic. Here a client's whole round is one
 call of compiled code. Only a method's gradient term, which is Python, needs a call for each step. The kernels compute
@@ -16,31 +16,35 @@ from outagefl.simulation.training.backends import convolutions, dense_layers
 from outagefl.simulation.training.backends.convolutions import Convolutions
 from outagefl.simulation.training.backends.dense_layers import DenseLayers
 from outagefl.simulation.training.backends.interface import Backend, Ids, Pixels, Setup, Term, Work
+from outagefl.simulation.training.backends.row_order import RowOrder
 from outagefl.simulation.training.batches import Portion
 from outagefl.simulation.training.kernels import machine_code
-from outagefl.simulation.training.network import is_unmodified
 from outagefl.simulation.training.proximal import Proximal
+from outagefl.simulation.training.recognition.chain import Chain, UnsupportedError
 
 SMALL = 1 << 20  # the size of a model with its gradient and optimiser state up to which a call's overhead matters
 
 
-def supports(module: nn.Module) -> bool:
-    """Return whether this back end can train a network. Anything unusual is left to autograd."""
-    if type(module) is not nn.Sequential:
-        return False
-    kinds = [type(layer) for layer in module]
-    front, dense = _split_at_flatten(module)
-    parameters = [parameter for layer in module for parameter in layer.parameters()]
-    return (
-        convolutions.supports(front)
-        and dense_layers.KINDS.keys() >= set(map(type, dense))
-        and nn.Linear in kinds
-        and all(map(_is_usual, module.modules()))
-        and len(set(parameters)) == len(parameters)  # no layers share parameters
-        and all(each.device.type == "cpu" and each.dtype == torch.float32 for each in parameters)
-        and all(each.requires_grad and each.numel() for each in parameters)
-        and not list(module.buffers())
-    )
+def require_support(chain: Chain, setup: Setup) -> None:
+    """Raise UnsupportedError unless the kernels can train a chain on a run's samples. This compiles nothing."""
+    front, dense = _split_at_flatten(chain.layers)
+    x, kinds = setup.data.x_train, {type(layer) for layer in chain.layers}
+    for layer in chain.layers:
+        known = dense_layers.KINDS if layer in dense else (*convolutions.KINDS, nn.Flatten)
+        if type(layer) not in known or not _is_usual(layer):
+            place = " before Flatten" if layer in front and type(layer) in dense_layers.KINDS else ""
+            raise UnsupportedError(f"there is no kernel for {layer}{place}")
+    for start in range(0, len(front), len(convolutions.KINDS)):
+        block = front[start : start + len(convolutions.KINDS)]
+        if not convolutions.supports(block):
+            found = ", ".join(map(str, block))
+            raise UnsupportedError(f"the kernels need a Conv2d of stride 1 with MaxPool2d(2) and ReLU, not {found}")
+    if nn.Linear not in kinds or not (x.ndim == 2 or nn.Flatten in kinds):
+        raise UnsupportedError("it has no Linear layer on flattened samples")
+    if front and x.dtype != np.uint8:
+        raise UnsupportedError("the kernels for Conv2d read only 8-bit images")
+    if front and setup.numbers != torch.float32:
+        raise UnsupportedError("the kernels for Conv2d compute only in float32")
 
 
 def _split_at_flatten(module: Any) -> tuple[list[nn.Module], list[nn.Module]]:
@@ -50,21 +54,14 @@ def _split_at_flatten(module: Any) -> tuple[list[nn.Module], list[nn.Module]]:
     return layers[: max(place, 0)], layers[place + 1 :]
 
 
-def can_train(setup: Setup) -> bool:
-    """Whether this back end ``supports`` a run's network, reads its samples, and compiles on this machine."""
-    module = setup.network.module
-    if not supports(module):
-        return False
-    x, kinds = setup.data.x_train, {type(layer) for layer in module.children()}
-    if nn.Conv2d not in kinds:
-        is_flat = x.ndim == 2 or nn.Flatten in kinds
-        return is_flat and x.dtype in (np.uint8, np.float32) and machine_code.is_available("dense")
-    # The kernels compute in float32, so convolutions in bfloat16 are left to autograd.
-    return x.dtype == np.uint8 and setup.numbers == torch.float32 and machine_code.is_available("convolutional")
+def is_available(chain: Chain) -> bool:
+    """Return whether the kernels for a chain compile on this machine."""
+    front, _ = _split_at_flatten(chain.layers)
+    return machine_code.is_available("convolutional" if front else "dense")
 
 
 def _is_usual(layer: Any) -> bool:
-    if not is_unmodified(layer) or (type(layer) is not nn.Sequential and list(layer.children())):
+    if not all(each.is_cpu and each.dtype == torch.float32 and each.numel() for each in layer.parameters()):
         return False
     names = [name for name, _ in layer.named_parameters(recurse=False)]
     dimensions = {nn.Conv2d: 4, nn.Linear: 2, nn.LayerNorm: 1}.get(type(layer))
@@ -78,14 +75,16 @@ def _is_usual(layer: Any) -> bool:
 
 
 class Compiled(Backend):
-    """Trains one client after the other, with a network that it ``supports``."""
+    """Trains one client after the other, with a chain that has passed ``require_support``."""
 
     name = "compiled"
     part_size = 1024
 
     def __init__(self, setup: Setup) -> None:
         self._setup = setup
-        front, dense = _split_at_flatten(setup.network.module)
+        assert setup.chain is not None
+        self._order = RowOrder(setup.network.module, setup.chain)
+        front, dense = _split_at_flatten(setup.chain.layers)
         self._convolutions = Convolutions(front, setup.data.x_train.shape[1:]) if front else None
         self._dense = DenseLayers(setup, dense, self._convolutions)
         self.stacks = not front and len(setup.network.state) * (2 + setup.optimiser.state_size) <= SMALL
@@ -94,18 +93,19 @@ class Compiled(Backend):
         """See ``Backend``."""
         sums = []
         for one in work:
-            model = one.row.contiguous()
-            state = one.state.contiguous()
+            model = self._order.for_kernels("model", one.row)
+            state = self._order.for_kernels("state", one.state)
             self._dense.begin(model, state, one.step_size, one.steps_done)
             masks = self._setup.dropout.masks([one.draws()]) if self._setup.dropout.layers else []
-            if one.term is None or isinstance(one.term, Proximal):
-                self._take_steps(one.portion, masks, one.term)
+            term = self._order.term_for_kernels(one.term)
+            if term is None or isinstance(term, Proximal):
+                self._take_steps(one.portion, masks, term)
             else:
-                self._step_by_step(one.portion, masks, one.term, model)
+                self._step_by_step(one.portion, masks, term, model)
             if model is not one.row:
-                one.row.copy_(model)
+                self._order.copy_back(model, one.row)
             if state is not one.state:
-                one.state.copy_(state)
+                self._order.copy_back(state, one.state)
             sums.append(self._dense.model_sum())
         return sums
 
@@ -116,15 +116,15 @@ class Compiled(Backend):
     def measure_each(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Sequence[Ids]) -> Tensor:
         """See ``Backend``."""
         split = self._dense.split(x, y)
-        pairs = zip(rows, chosen, strict=True)
-        totals = [self._dense.measure(row.contiguous(), split, np.asarray(own)) for row, own in pairs]
+        pairs = zip((self._order.for_kernels("model", row) for row in rows), chosen, strict=True)
+        totals = [self._dense.measure(row, split, np.asarray(own)) for row, own in pairs]
         counts = torch.tensor([len(own) for own in chosen])
         return torch.tensor(totals, dtype=torch.float64).view(len(rows), 2) / counts[:, None]
 
     def measure_part(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids, start: int) -> Tensor:
         """See ``threaded.Divisible``."""
         part = np.asarray(chosen[start : start + self.part_size])
-        totals = self._dense.measure(row.contiguous(), self._dense.split(x, y), part)
+        totals = self._dense.measure(self._order.for_kernels("model", row), self._dense.split(x, y), part)
         return torch.tensor(totals, dtype=torch.float64)
 
     def _take_steps(self, portion: Portion, masks: Sequence[Tensor], term: Tensor | Proximal | None) -> None:

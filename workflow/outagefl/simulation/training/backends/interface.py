@@ -16,6 +16,7 @@ from outagefl.simulation.training.batches import Feed, ImageLoader, Portion
 from outagefl.simulation.training.dropout import Dropout
 from outagefl.simulation.training.network import FlatNetwork
 from outagefl.simulation.training.optimisers import Adam, Sgd
+from outagefl.simulation.training.recognition.chain import Chain
 from outagefl.study.spec import Training
 
 Ids: TypeAlias = NDArray[np.int64]  # indices of samples, or their labels
@@ -40,6 +41,7 @@ class Setup:
         evaluation_seed: Seeds any random numbers that the network draws in evaluation.
         objective: The loss and metrics. Only autograd reads it. The other back ends always use the cross-entropy and
             the accuracy.
+        chain: The network as the fast back ends take it. If it is given, ``dropout`` belongs to its layers.
     """
 
     network: FlatNetwork
@@ -53,6 +55,7 @@ class Setup:
     at_once: int
     evaluation_seed: int = 0
     objective: Objective = BY_ACCURACY
+    chain: Chain | None = None
 
 
 @dataclass(frozen=True)

@@ -17,6 +17,7 @@ from outagefl.simulation.training.backends.interface import Backend, Ids, Pixels
 from outagefl.simulation.training.devices import moved
 from outagefl.simulation.training.pack import TRAINING, together
 from outagefl.simulation.training.precision import products
+from outagefl.simulation.training.recognition.chain import Chain, UnsupportedError
 from outagefl.simulation.training.stacked_network import (
     MEASURED,
     MEASURED_NUMBERS,
@@ -28,6 +29,12 @@ from outagefl.simulation.training.stacked_network import (
 log = logging.getLogger(__name__)
 
 Item = TypeVar("Item")
+
+
+def require_support(chain: Chain, setup: Setup) -> None:
+    """Raise UnsupportedError unless a chain can be stacked in a run."""
+    if chain.has_functional_dropout and setup.options.precision == "bf16":
+        raise UnsupportedError("the masks of F.dropout depend on the precision")
 
 
 class Stacked(Backend):
@@ -46,9 +53,10 @@ class Stacked(Backend):
     def __init__(self, setup: Setup) -> None:
         self._setup = setup
         self._most_models = sys.maxsize  # the size of a stack, which is halved if memory runs out
-        self._stack = StackedNetwork(setup.network, setup.dropout)
+        assert setup.chain is not None
+        self._stack = StackedNetwork(setup.network, setup.chain, setup.dropout)
         image = setup.load.plain(setup.data.x_train, np.zeros(1, dtype=np.int64))
-        self._widest = widest_layer(setup.network.module, image)
+        self._widest = widest_layer(setup.chain.layers, image)
         self._most_images = min(MEASURED_NUMBERS // self._widest, MEASURED)  # evaluated at once, over all models
 
     def measure(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids) -> Tensor:
