@@ -41,6 +41,10 @@ _FIGURES, _TABLES, _SOURCES, _SIMULATION, _THEORY = (
 )
 # Part of MOVED: names that some releases lacked or gave another meaning. They do not extend what ``reached`` returns.
 RESTORED = {
+    **{f"simulation.training.backends.compiled.{old}": "compat.backends.can_compile" for old in ("knows", "supports")},
+    **{f"simulation.training.stacked_network.{old}": "compat.backends.can_stack" for old in ("knows", "supports")},
+    "simulation.training.backends.compiled.can_train": "compat.backends.can_train",
+    "simulation.training.stacked_network.LAYERS": "simulation.training.recognition.chain.LAYERS",
     **_moved("__main__", "compat.command_modules", "COMMANDS GROUPS name_of"),  # 7d682b77
     # 93484b3: figures and tables
     "analysis.audit": "analysis.tables.audit",
@@ -463,10 +467,8 @@ RENAMED_MEMBERS = {
     "simulation.engines.common": {"guessing": "chance_accuracy_and_loss"},
     "simulation.engines.events": {"play": "process_events"},
     "simulation.fleet.scheduler": {"Scheduler.play": "run_round"},
-    "simulation.training.backends.compiled": {"knows": "supports"},
     "simulation.training.backends.convolutions": {"knows": "supports"},
     "simulation.training.pack": {"Pack.play": "run_all", "seat": "current_run"},
-    "simulation.training.stacked_network": {"knows": "supports"},
 }
 # A module → the methods that its classes get from compat.methods.
 RESTORED_METHODS = {

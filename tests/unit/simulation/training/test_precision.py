@@ -122,7 +122,8 @@ def test_tf32_is_on_in_networks_alone_and_off_in_float32(
 ) -> None:
     set_tf32(before)
     work, seen = trainer(kind, model, precision=precision), []
-    work.network.module.register_forward_hook(lambda *_: seen.append(switches()))
+    module = work.chain.layers if kind is StackedTrainer else work.network.module
+    module.register_forward_hook(lambda *_: seen.append(switches()))
     work.train([work.network.state.clone()], np.array([0]), 1, np.array([0]))
     assert {*seen} == {(precision != "float32",) * 2}
     seen.clear()

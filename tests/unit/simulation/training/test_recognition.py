@@ -13,6 +13,8 @@ import torch.nn.functional as F
 from torch import nn
 
 from outagefl.data import global_random
+from outagefl.simulation.training import stacked_network
+from outagefl.simulation.training.backends import compiled
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.proximal import Proximal
 from outagefl.simulation.training.recognition.chain import UnsupportedError
@@ -194,3 +196,10 @@ def test_recognition_changes_neither_the_network_nor_the_generators():
 
 def test_tracing_patches_nothing_that_other_threads_see():
     assert recognise(Net(middle=lambda _, x: x if nn.Module.__call__ is CALL else x.sin()), BATCH, 5).names
+
+
+def test_the_released_tests_of_support_still_answer():
+    for activation, compiles, stacks in [(nn.ReLU(), True, True), (nn.Tanh(), False, True), (nn.ELU(), False, False)]:
+        module = nn.Sequential(nn.Flatten(), activation, nn.Linear(144, CLASSES))
+        assert compiled.supports(module) == compiled.can_train(make(module).setup) == compiles
+        assert stacked_network.supports(module) == stacks

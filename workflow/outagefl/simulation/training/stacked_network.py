@@ -39,12 +39,13 @@ def widest_layer(module: nn.Module, images: Tensor) -> int:
 
 
 class StackedNetwork:
-    """Runs k copies of a network with different weights. ``dropout`` belongs to the layers of its chain."""
+    """Runs k copies of a network with different weights. ``dropout`` belongs to the ``chain``, if one is given."""
 
-    def __init__(self, network: FlatNetwork, chain: Chain, dropout: Dropout) -> None:
+    def __init__(self, network: FlatNetwork, dropout: Dropout, chain: Chain | None = None) -> None:
         self._network, self._dropout = network, dropout
-        self._layers = chain.layers
-        self._name_in_chain = dict(zip(chain.names, dict(chain.layers.named_parameters()), strict=True))
+        self.layers = chain.layers if chain else network.module
+        names = [name for name, _ in self.layers.named_parameters()]
+        self._name_in_chain = dict(zip(chain.names if chain else names, names, strict=True))
 
     def gradients(
         self, rows: Tensor, x: Tensor, y: Tensor, shares: Tensor, masks: Sequence[Tensor], numbers: torch.dtype
@@ -60,7 +61,7 @@ class StackedNetwork:
             numbers: The type that the layers compute with.
         """
         weights = {name: view.detach().requires_grad_() for name, view in self._network.views(rows).items()}
-        self._layers.train()
+        self.layers.train()
         with forward(numbers, x.device):
             logits = self._logits(weights, x, list(masks), numbers, shared=False)
         losses = cross_entropy(logits.flatten(0, 1).float(), y.flatten(), reduction="none")
@@ -75,7 +76,7 @@ class StackedNetwork:
             x: A batch of samples for each network, (k, b, …), or one batch for all, (b, …).
             y: Their labels, (k, b) or (b,).
         """
-        self._layers.eval()
+        self.layers.eval()
         logits = self._logits(self._network.views(rows), x, None, torch.float32, shared=y.ndim == 1)
         labels = y.expand(logits.shape[:2])
         losses = cross_entropy(logits.flatten(0, 1), labels.flatten(), reduction="none")
@@ -88,7 +89,7 @@ class StackedNetwork:
 
         def one(weights: dict[str, Tensor], images: Tensor, masks: list[Tensor] | None) -> Any:
             with self._dropout.using(masks) if masks else nullcontext():
-                return functional_call(self._layers, weights, (images,))
+                return functional_call(self.layers, weights, (images,))
 
         weights = {self._name_in_chain[name]: each for name, each in weights.items()}
         dims = (0, None if shared else 0, None if masks is None else 0)

@@ -20,15 +20,14 @@ from outagefl.simulation.training.backends.row_order import RowOrder
 from outagefl.simulation.training.batches import Portion
 from outagefl.simulation.training.kernels import machine_code
 from outagefl.simulation.training.proximal import Proximal
-from outagefl.simulation.training.recognition.chain import Chain, UnsupportedError
+from outagefl.simulation.training.recognition.chain import Chain, UnsupportedError, listed_chain
 
 SMALL = 1 << 20  # the size of a model with its gradient and optimiser state up to which a call's overhead matters
 
 
-def require_support(chain: Chain, setup: Setup) -> None:
-    """Raise UnsupportedError unless the kernels can train a chain on a run's samples. This compiles nothing."""
+def require_kernels(chain: Chain) -> None:
+    """Raise UnsupportedError unless there are kernels for the layers of a chain."""
     front, dense = _split_at_flatten(chain.layers)
-    x, kinds = setup.data.x_train, {type(layer) for layer in chain.layers}
     for layer in chain.layers:
         known = dense_layers.KINDS if layer in dense else (*convolutions.KINDS, nn.Flatten)
         if type(layer) not in known or not _is_usual(layer):
@@ -39,6 +38,13 @@ def require_support(chain: Chain, setup: Setup) -> None:
         if not convolutions.supports(block):
             found = ", ".join(map(str, block))
             raise UnsupportedError(f"the kernels need a Conv2d of stride 1 with MaxPool2d(2) and ReLU, not {found}")
+
+
+def require_support(chain: Chain, setup: Setup) -> None:
+    """Raise UnsupportedError unless the kernels can train a chain on a run's samples. This compiles nothing."""
+    require_kernels(chain)
+    front, _ = _split_at_flatten(chain.layers)
+    x, kinds = setup.data.x_train, {type(layer) for layer in chain.layers}
     if nn.Linear not in kinds or not (x.ndim == 2 or nn.Flatten in kinds):
         raise UnsupportedError("it has no Linear layer on flattened samples")
     if front and x.dtype != np.uint8:
@@ -82,9 +88,9 @@ class Compiled(Backend):
 
     def __init__(self, setup: Setup) -> None:
         self._setup = setup
-        assert setup.chain is not None
-        self._order = RowOrder(setup.network.module, setup.chain)
-        front, dense = _split_at_flatten(setup.chain.layers)
+        chain = setup.chain or listed_chain(setup.network.module)
+        self._order = RowOrder(setup.network.module, chain)
+        front, dense = _split_at_flatten(chain.layers)
         self._convolutions = Convolutions(front, setup.data.x_train.shape[1:]) if front else None
         self._dense = DenseLayers(setup, dense, self._convolutions)
         self.stacks = not front and len(setup.network.state) * (2 + setup.optimiser.state_size) <= SMALL

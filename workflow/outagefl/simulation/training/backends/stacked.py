@@ -53,10 +53,9 @@ class Stacked(Backend):
     def __init__(self, setup: Setup) -> None:
         self._setup = setup
         self._most_models = sys.maxsize  # the size of a stack, which is halved if memory runs out
-        assert setup.chain is not None
-        self._stack = StackedNetwork(setup.network, setup.chain, setup.dropout)
+        self._stack = StackedNetwork(setup.network, setup.dropout, setup.chain)
         image = setup.load.plain(setup.data.x_train, np.zeros(1, dtype=np.int64))
-        self._widest = widest_layer(setup.chain.layers, image)
+        self._widest = widest_layer(self._stack.layers, image)
         self._most_images = min(MEASURED_NUMBERS // self._widest, MEASURED)  # evaluated at once, over all models
 
     def measure(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Ids) -> Tensor:

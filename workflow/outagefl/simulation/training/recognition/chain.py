@@ -1,6 +1,6 @@
 """The form in which the fast back ends take a network: layers of which each reads the output of the one before."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from copy import deepcopy
 from dataclasses import dataclass
 
@@ -58,6 +58,21 @@ def require_plain_parts(module: nn.Module) -> None:
             raise UnsupportedError(f"{name} is frozen")
         if first_names.setdefault(parameter, name) != name:
             raise UnsupportedError(f"{name} is shared with {first_names[parameter]}")
+
+
+def unnested(module: nn.Module) -> Iterator[nn.Module]:
+    """Yield the layers of nested ``Sequential``s in their order, or else the module itself."""
+    if type(module) is nn.Sequential:
+        for layer in module:
+            yield from unnested(layer)
+    else:
+        yield module
+
+
+def listed_chain(module: nn.Module) -> Chain:
+    """Return the chain of a network that needs no tracing, or raise UnsupportedError."""
+    require_plain_parts(module)
+    return chain_of(module, list(unnested(module)))
 
 
 def chain_of(module: nn.Module, called: Sequence[nn.Module]) -> Chain:

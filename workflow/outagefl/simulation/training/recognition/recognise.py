@@ -1,6 +1,5 @@
 """Translate a network into a chain, and trust the translation only once it has agreed with the network."""
 
-from collections.abc import Iterator
 from copy import deepcopy
 from itertools import zip_longest
 
@@ -11,7 +10,13 @@ from torch.linalg import vector_norm
 from outagefl.data import global_random
 from outagefl.simulation.training.dropout import Dropout
 from outagefl.simulation.training.network import logits_of
-from outagefl.simulation.training.recognition.chain import Chain, UnsupportedError, chain_of, require_plain_parts
+from outagefl.simulation.training.recognition.chain import (
+    Chain,
+    UnsupportedError,
+    chain_of,
+    require_plain_parts,
+    unnested,
+)
 from outagefl.simulation.training.recognition.python_state import python_state
 from outagefl.simulation.training.recognition.tracing import Tracer
 
@@ -35,7 +40,7 @@ def recognise(module: nn.Module, samples: Tensor, batch_size: int) -> Chain:
     require_plain_parts(module)
     if samples.dtype != torch.float32:
         raise UnsupportedError("its samples are tokens")
-    listed = list(_unnested(module))
+    listed = list(unnested(module))
     if all(type(layer).__module__.startswith("torch.nn.") for layer in listed):  # it has no code of a user
         return chain_of(module, listed)
     samples = samples.cpu().clone(memory_format=torch.contiguous_format)
@@ -51,14 +56,6 @@ def recognise(module: nn.Module, samples: Tensor, batch_size: int) -> Chain:
         raise
     except Exception as error:  # a user's code may raise anything when it gets a proxy
         raise UnsupportedError(f"tracing it raised {type(error).__name__}: {' '.join(str(error).split())}") from error
-
-
-def _unnested(module: nn.Module) -> Iterator[nn.Module]:
-    if type(module) is nn.Sequential:
-        for layer in module:
-            yield from _unnested(layer)
-    else:
-        yield module
 
 
 def _traced(module: nn.Module, samples: Tensor, batch_size: int) -> list[nn.Module]:
