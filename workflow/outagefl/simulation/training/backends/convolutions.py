@@ -88,7 +88,8 @@ class Convolutions:
         layer.outputs, channels, kernel_rows, kernel_columns = module.weight.shape
         layer.taps = channels * kernel_rows * kernel_columns
         layer.span = channels * kernel_columns
-        layer.is_winograd = depth > 0 and channels >= WINOGRAD_FROM and kernel_rows == kernel_columns == 3
+        layer.is_winograd = depth > 0 and channels >= WINOGRAD_FROM and module.weight.shape[2:] in ((3, 3), (5, 5))
+        layer.kernel_columns = kernel_columns
         layer.weight = self.parameters
         layer.bias = ABSENT if module.bias is None else self.parameters + module.weight.numel()
         self.parameters += sum(parameter.numel() for parameter in module.parameters())
@@ -125,9 +126,10 @@ class Convolutions:
         padded_outputs = target.blocks * LANES
         layer.by_block = self._zeros(padded_outputs * layer.taps)
         layer.padded_bias = self._zeros(padded_outputs)
-        layer.transformed_weights = self._zeros(padded_outputs * TILE_POINTS * source.channels)
+        points = (layer.kernel_columns + 1) ** 2 if layer.is_winograd else 0
+        layer.transformed_weights = self._zeros(padded_outputs * points * source.channels)
         layer.tiles = self._zeros(TILE_POINTS * TILE * source.blocks * LANES)
-        layer.tile_sums = self._zeros(TILE_POINTS * TILE * LANES)
+        layer.tile_sums = self._zeros(2 * TILE * TILE_POINTS * LANES)
         layer.by_patch = self._zeros(padded_outputs * layer.patch_vectors * LANES)
         layer.weight_gradient = self._zeros(padded_outputs * layer.patch_vectors * LANES)
         layer.bias_gradient = self._zeros(padded_outputs)

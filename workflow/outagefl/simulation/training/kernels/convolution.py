@@ -1,21 +1,27 @@
 """The forward pass of a convolution with the 2 × 2 max-pooling and the ReLU after it, for one image.
 
 The four pixels of a pooling window are summed in registers, and only the largest is stored, with its place in the
-window. ``winograd`` has a faster form for 3 × 3 kernels, and ``convolution_backward`` the backward pass.
+window. ``winograd`` has a faster form for 3 × 3 and 5 × 5 kernels, and ``convolution_backward`` the backward pass.
 """
 
+from collections.abc import Callable
+
 from outagefl.simulation.training.kernels.language import (
+    IS_WIDE,
     Vector,
-    fma,
+    add_product,
     if_above,
     kernel,
     load,
+    local_vectors,
     nth,
     splat,
     store,
     store_bytes,
 )
 from outagefl.simulation.training.kernels.layouts import ABSENT, CUT_OFF, LANES, Bytes, Convolution, Floats
+
+WINDOWS = 2 if IS_WIDE else 1  # pooling windows that share each load of a weight
 
 
 @kernel
@@ -44,29 +50,48 @@ def pool(c0: Vector, c1: Vector, c2: Vector, c3: Vector, y: Floats, winners: Byt
     store(y, if_above(top, splat(0), top, splat(0)))
 
 
+def _forward_of(blocks: int) -> Callable[[Convolution, Floats, Floats, Bytes, int], None]:
+    """Compile the forward pass for this number of neighbouring blocks of output channels."""
+
+    @kernel
+    def forward_blocks(layer: Convolution, x: Floats, y: Floats, winners: Bytes, first_block: int) -> None:
+        source, target = nth(layer.maps, 0), nth(layer.maps, 1)
+        right, down = source.pixel_stride, source.row_stride
+        taps, offsets, corners = layer.taps, layer.tap_offsets, layer.window_corners
+        area = target.height * target.width
+        weights = layer.by_block + first_block * taps * LANES
+        sums = local_vectors()  # (blocks, WINDOWS, 4 pixels)
+        for first in range(0, area, WINDOWS):
+            for i in range(blocks * WINDOWS * 4):
+                store(sums + i * LANES, load(layer.padded_bias + (first_block + i // (WINDOWS * 4)) * LANES))
+            for tap in range(taps):
+                for pixel in range(WINDOWS * 4):
+                    corner = corners[min(first + pixel // 4, area - 1)]  # a short group repeats its last window
+                    patch = x + corner + (pixel >> 1 & 1) * down + (pixel & 1) * right
+                    value = splat(patch[offsets[tap]])
+                    for block in range(blocks):
+                        weight = load(weights + (block * taps + tap) * LANES)
+                        add_product(sums + (block * WINDOWS * 4 + pixel) * LANES, value, weight)
+            for i in range(blocks * WINDOWS):
+                block, window = first_block + i // WINDOWS, min(first + i % WINDOWS, area - 1)
+                c = sums + i * 4 * LANES
+                output = y + block * target.block_stride + layer.window_outputs[window]
+                winner = winners + (block * area + window) * LANES
+                pool(load(c), load(c + LANES), load(c + 2 * LANES), load(c + 3 * LANES), output, winner)
+
+    return forward_blocks
+
+
+_one_block = _forward_of(1)
+_two_blocks = _forward_of(2) if IS_WIDE else _one_block
+
+
 @kernel
 def forward(layer: Convolution, x: Floats, y: Floats, winners: Bytes) -> None:
     """Read an image from the frame ``x``. Write the output to the frame ``y``, and the indices to ``winners``."""
-    source, target = nth(layer.maps, 0), nth(layer.maps, 1)
-    right, down = source.pixel_stride, source.row_stride
-    taps, offsets = layer.taps, layer.tap_offsets
-    height, width = target.height, target.width
-    for block in range(target.blocks):
-        weights = layer.by_block + block * taps * LANES
-        for row in range(height):
-            y_row = y + target.origin + block * target.block_stride + row * target.row_stride
-            winners_row = winners + (block * height + row) * width * LANES
-            for column in range(width):
-                x0 = x + 2 * (row * down + column * right)
-                x1 = x0 + right
-                x2 = x0 + down
-                x3 = x2 + right
-                c0 = c1 = c2 = c3 = load(layer.padded_bias + block * LANES)
-                for tap in range(taps):
-                    weight = load(weights + tap * LANES)
-                    offset = offsets[tap]
-                    c0 = fma(splat(x0[offset]), weight, c0)
-                    c1 = fma(splat(x1[offset]), weight, c1)
-                    c2 = fma(splat(x2[offset]), weight, c2)
-                    c3 = fma(splat(x3[offset]), weight, c3)
-                pool(c0, c1, c2, c3, y_row + column * LANES, winners_row + column * LANES)
+    blocks = nth(layer.maps, 1).blocks
+    paired = blocks - blocks % 2 if IS_WIDE else 0
+    for block in range(0, paired, 2):
+        _two_blocks(layer, x, y, winners, block)
+    for block in range(paired, blocks):
+        _one_block(layer, x, y, winners, block)

@@ -2,12 +2,25 @@
 
 Only the winner of each pooling window has a gradient, and only if the ReLU's output was positive. Skipping the zeros
 leaves about an eighth of the arithmetic. The remaining gradients of each output channel are therefore first collected
-in a list, each with the offset of its input patch. A patch is read as whole vectors, in groups of three.
+in a list, each with the offset of its input patch. A patch is read as whole vectors, in groups of three, or a
+whole 5 × 5 square at once where the registers hold it.
 
 ``first_convolution`` has the backward pass of a network's first layer.
 """
 
-from outagefl.simulation.training.kernels.language import fma, kernel, load, nth, prefetch, splat, store, total
+from outagefl.simulation.training.kernels.language import (
+    IS_WIDE,
+    add_product,
+    fma,
+    kernel,
+    load,
+    local_vectors,
+    nth,
+    prefetch,
+    splat,
+    store,
+    total,
+)
 from outagefl.simulation.training.kernels.layouts import (
     ABSENT,
     CUT_OFF,
@@ -19,6 +32,9 @@ from outagefl.simulation.training.kernels.layouts import (
     Ints,
     Offsets,
 )
+
+SIDE = 5
+SQUARE = SIDE * SIDE
 
 
 @kernel
@@ -109,6 +125,54 @@ def _add_group(
 
 
 @kernel
+def _add_square_to_weights(x: Floats, down: int, slopes: Floats, corners: Offsets, count: int, sums: Floats) -> None:
+    """Add a channel's terms to the gradient of its weights, for one block of inputs."""
+    square = local_vectors()
+    for j in range(SQUARE):
+        store(square + j * LANES, load(sums + j * LANES))
+    for i in range(count):
+        slope, patch = splat(slopes[i]), x + corners[i]
+        for row in range(SIDE):
+            for column in range(SIDE):
+                add_product(square + (row * SIDE + column) * LANES, slope, load(patch + row * down + column * LANES))
+    for j in range(SQUARE):
+        store(sums + j * LANES, load(square + j * LANES))
+
+
+@kernel
+def _add_square_to_input(
+    x_gradient: Floats, down: int, slopes: Floats, corners: Offsets, count: int, weights: Floats
+) -> None:
+    """Add a channel's terms to the gradient of one block of inputs."""
+    square = local_vectors()
+    for j in range(SQUARE):
+        store(square + j * LANES, load(weights + j * LANES))
+    for i in range(count):
+        slope, patch = splat(slopes[i]), x_gradient + corners[i]
+        for row in range(SIDE):
+            for column in range(SIDE):
+                add_product(patch + row * down + column * LANES, slope, load(square + (row * SIDE + column) * LANES))
+
+
+@kernel
+def _add_squares(layer: Convolution, x: Floats, first: int, lanes: int) -> None:
+    """Add the listed terms of a block of channels. The two gradients take turns, so that each stays in the cache."""
+    source = nth(layer.maps, 0)
+    down = source.row_stride
+    for block in range(source.blocks):
+        start = block * source.block_stride
+        for turn in range(2):
+            for lane in range(lanes):
+                listed = lane * layer.list_room
+                terms = layer.slopes + listed, layer.corners + listed, layer.counts[lane]
+                place = ((first + lane) * layer.patch_vectors + block * SQUARE) * LANES
+                if turn == 0:
+                    _add_square_to_weights(x + start, down, *terms, layer.weight_gradient + place)
+                else:
+                    _add_square_to_input(source.gradient + start, down, *terms, layer.by_patch + place)
+
+
+@kernel
 def _sum_slopes(slopes: Floats, count: int) -> float:
     sums = splat(0)
     for i in range(0, count, LANES):
@@ -139,6 +203,9 @@ def backward(layer: Convolution, x: Floats, y_gradient: Floats, winners: Bytes) 
             )
         for lane in range(lanes):
             layer.bias_gradient[first + lane] += _sum_slopes(slopes + lane * room, counts[lane])
+        if IS_WIDE and layer.kernel_columns == SIDE and layer.taps == SQUARE * source.channels:
+            _add_squares(layer, x, first, lanes)
+            continue
         for group in range(0, vectors, GROUP):
             offsets = layer.vector_offsets + group
             for lane in range(lanes):

@@ -5,7 +5,20 @@ long as the arithmetic. Here the patches of a band of pooling windows are copied
 channel reads the patch of its window's winner.
 """
 
-from outagefl.simulation.training.kernels.language import fma, if_above, kernel, load, load_bytes, nth, splat, store
+from collections.abc import Callable
+
+from outagefl.simulation.training.kernels.language import (
+    IS_WIDE,
+    add_product,
+    if_above,
+    kernel,
+    load,
+    load_bytes,
+    local_vectors,
+    nth,
+    splat,
+    store,
+)
 from outagefl.simulation.training.kernels.layouts import BAND, CUT_OFF, LANES, Bytes, Convolution, Floats
 
 
@@ -40,23 +53,29 @@ def _gate_slopes(layer: Convolution, y_gradient: Floats, winners: Bytes, first: 
     store(layer.bias_gradient + block * LANES, sums)
 
 
-@kernel
-def _add_to_weights(patches: Floats, patch: int, slopes: Floats, winners: Bytes, windows: int, sums: Floats) -> None:
-    """Add a band's terms to two vectors of the weights' gradient, for two neighbouring channels."""
-    a0, a1 = load(sums), load(sums + LANES)
-    b0, b1 = load(sums + patch), load(sums + patch + LANES)
-    for window in range(windows):
-        of_window = patches + 4 * window * patch
-        slope, source = splat(slopes[window * LANES]), of_window + winners[window * LANES] * patch
-        a0 = fma(slope, load(source), a0)
-        a1 = fma(slope, load(source + LANES), a1)
-        slope, source = splat(slopes[window * LANES + 1]), of_window + winners[window * LANES + 1] * patch
-        b0 = fma(slope, load(source), b0)
-        b1 = fma(slope, load(source + LANES), b1)
-    store(sums, a0)
-    store(sums + LANES, a1)
-    store(sums + patch, b0)
-    store(sums + patch + LANES, b1)
+def _addition_of(vectors: int) -> Callable[[Floats, int, Floats, Bytes, int, Floats], None]:
+    """Compile the addition of a band's terms to so many vectors of the weights' gradient, for two channels."""
+
+    @kernel
+    def add(patches: Floats, patch: int, slopes: Floats, winners: Bytes, windows: int, gradient: Floats) -> None:
+        sums = local_vectors()
+        for i in range(2 * vectors):
+            store(sums + i * LANES, load(gradient + i // vectors * patch + i % vectors * LANES))
+        for window in range(windows):
+            of_window = patches + 4 * window * patch
+            for lane in range(2):
+                slope = splat(slopes[window * LANES + lane])
+                source = of_window + winners[window * LANES + lane] * patch
+                for i in range(vectors):
+                    add_product(sums + (lane * vectors + i) * LANES, slope, load(source + i * LANES))
+        for i in range(2 * vectors):
+            store(gradient + i // vectors * patch + i % vectors * LANES, load(sums + i * LANES))
+
+    return add
+
+
+_add_two = _addition_of(2)
+_add_five = _addition_of(5)  # a whole patch of 5 × 5 colour pixels
 
 
 @kernel
@@ -65,8 +84,10 @@ def backward(layer: Convolution, x: Floats, y_gradient: Floats, winners: Bytes) 
     target = nth(layer.maps, 1)
     area = target.height * target.width
     patch = layer.patch_vectors * LANES
-    for first in range(0, area, BAND):
-        windows = min(BAND, area - first)
+    band = BAND if layer.patch_vectors == 2 else BAND // 2  # its patches should stay in the cache
+    is_five = IS_WIDE and 4 * LANES < layer.taps <= 5 * LANES
+    for first in range(0, area, band):
+        windows = min(band, area - first)
         _copy_patches(layer, x, first, windows)
         # A window marked CUT_OFF reads the next window's first patch and multiplies it by 0. The last window has no
         # successor, so it gets a patch of zeros.
@@ -77,5 +98,8 @@ def backward(layer: Convolution, x: Floats, y_gradient: Floats, winners: Bytes) 
             _gate_slopes(layer, y_gradient + block * target.block_stride, of_band, first, windows, block)
             for lane in range(0, min(LANES, layer.outputs - block * LANES), 2):
                 sums = layer.weight_gradient + (block * LANES + lane) * patch
+                if is_five:
+                    _add_five(layer.patches, patch, layer.slopes + lane, of_band + lane, windows, sums)
+                    continue
                 for i in range(0, patch, 2 * LANES):
-                    _add_to_weights(layer.patches + i, patch, layer.slopes + lane, of_band + lane, windows, sums + i)
+                    _add_two(layer.patches + i, patch, layer.slopes + lane, of_band + lane, windows, sums + i)

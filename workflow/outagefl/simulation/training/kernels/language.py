@@ -6,12 +6,12 @@ written order regardless of memory alignment, and NaN propagates as in PyTorch.
 
 import ctypes
 import operator
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Annotated, Any, TypeAlias, TypeVar, cast
 
 from llvmlite import ir
 from numba import njit, types
-from numba.core.cgutils import get_or_insert_function
+from numba.core.cgutils import alloca_once, get_or_insert_function
 from numba.core.typing.templates import ConcreteTemplate, infer_global
 from numba.extending import lower_builtin, models, register_model
 from numpy import dtype
@@ -30,9 +30,14 @@ from outagefl.simulation.training.kernels.layouts import (
     Layers,
     Offsets,
 )
+from outagefl.simulation.training.kernels.machine_code import has_wide_registers
 
 Vector: TypeAlias = Annotated[Any, "vector"]
 Function = TypeVar("Function", bound=Callable[..., Any])
+
+# AVX-512 has registers for 32 vectors, whereas those of AVX2 and NEON hold 8. Kernels keep more sums at once there.
+IS_WIDE = has_wide_registers()
+LOCAL_VECTORS = 36
 
 _INDEX = ir.IntType(32)
 _INDICES = ir.VectorType(_INDEX, LANES)
@@ -183,6 +188,12 @@ def store_first(builder: Any, target: Any, vector: Any, count: Any) -> None:
             _call(builder, f"masked.store.{_SUFFIX}.p0", ir.VoidType(), vector, target, _INDEX(4), mask)
 
 
+@_primitive(Floats)
+def local_vectors(builder: Any) -> Any:
+    """Return room for LOCAL_VECTORS vectors. They can stay in registers if only loops of constant length index them."""
+    return builder.bitcast(alloca_once(builder, _VECTOR, LOCAL_VECTORS), ir.FloatType().as_pointer())
+
+
 @_primitive(Floats, int)
 def floats_at(builder: Any, address: Any) -> Any:
     """Convert an integer address into a pointer to floats."""
@@ -202,6 +213,34 @@ def prefetch(builder: Any, source: Any) -> None:
 def fma(builder: Any, a: Any, b: Any, c: Any) -> Any:
     """Return a · b + c, in one instruction if the processor has it."""
     return _call(builder, f"fmuladd.{_SUFFIX if a.type == _VECTOR else 'f32'}", a.type, a, b, c)
+
+
+@_primitive(None, Floats, Vector, Vector)
+def add_product(builder: Any, target: Any, a: Any, b: Any) -> None:
+    """Add a · b to the vector at ``target``."""
+    store(builder, target, fma(builder, a, b, load(builder, target)))
+
+
+def linear_map(matrix: Sequence[Sequence[float]], order: Sequence[int] = ()) -> Callable[..., Any]:
+    """Return a primitive that multiplies a column of vectors by a constant matrix, and skips the matrix's zeros.
+
+    It takes the source, its stride, the target and its stride. The terms are added in the ``order`` of their columns.
+    """
+
+    @_primitive(None, Floats, int, Floats, int)
+    def multiply(builder: Any, source: Any, source_stride: Any, target: Any, target_stride: Any) -> None:
+        def at(pointer: Any, stride: Any, place: int) -> Any:
+            return _advance(builder, pointer, builder.mul(stride, stride.type(place)))
+
+        vectors = {i: load(builder, at(source, source_stride, i)) for i in order or range(len(matrix[0]))}
+        for place, row in enumerate(matrix):
+            first, *others = [(_VECTOR([float(row[i])] * LANES), vector) for i, vector in vectors.items() if row[i]]
+            result = builder.fmul(*first)
+            for factor, vector in others:
+                result = fma(builder, factor, vector, result)
+            store(builder, at(target, target_stride, place), result)
+
+    return multiply
 
 
 @_primitive(Vector, Vector)

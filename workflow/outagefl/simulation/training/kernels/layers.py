@@ -9,6 +9,7 @@ from outagefl.simulation.training.kernels.language import (
     kernel,
     load,
     load_first,
+    prefetch,
     root,
     splat,
     store,
@@ -16,9 +17,10 @@ from outagefl.simulation.training.kernels.language import (
 )
 from outagefl.simulation.training.kernels.layouts import ABSENT, LANES, STRIPE, Dense, Floats, Layer
 from outagefl.simulation.training.kernels.matrices import padded, product
-from outagefl.simulation.training.kernels.updates import descend, is_plain
+from outagefl.simulation.training.kernels.updates import is_plain, plain_step
 
 WIDE = 1024  # from this many inputs on, a column of a linear layer's weights no longer stays in the cache
+ROWS_AHEAD = 8  # the rows of a stripe lie too far apart for the processor to fetch them ahead by itself
 
 
 @kernel
@@ -41,7 +43,7 @@ def sum_over_images(net: Dense, panels: Floats, images: int, width: int, paramet
             sums += load(panels + image * width + i * LANES)
         gradient[i] = total(sums)
     if is_plain(net):
-        descend(net.model + parameter, gradient, width, net.rate)
+        plain_step(net, parameter, width)
 
 
 @kernel
@@ -49,13 +51,14 @@ def linear_forward(net: Dense, layer: Layer, images: int) -> None:
     """Compute Y = W X for the weights W (m, n)."""
     m, n = layer.outputs, layer.inputs
     weight = net.model + layer.weight
-    product(m, n, padded(images), weight, n, 1, layer.x, n * LANES, layer.y, LANES, m * LANES, False, 0)
+    product(m, n, padded(images), weight, n, 1, layer.x, n * LANES, layer.y, LANES, m * LANES, False, 0, 0)
 
 
 @kernel
 def _copy_stripe(weights: Floats, rows: int, stride: int, width: int, stripe: Floats) -> None:
     for row in range(rows):
         for i in range(0, width, LANES):
+            prefetch(weights + (row + ROWS_AHEAD) * stride + i)
             store(stripe + row * STRIPE + i, load_first(weights + row * stride + i, width - i))
 
 
@@ -77,6 +80,7 @@ def linear_backward(net: Dense, layer: Layer, images: int, strips: Floats, passe
             store(by_output + i * lanes + image, slope)
             store(copy + image * m + i * LANES, slope)
     target = weight if is_plain(net) else net.gradient + layer.weight
+    step = is_plain(net), -net.rate, net.weight_decay
     is_wide = passes_on and n >= WIDE
     for first in range(0, n if is_wide else 1, STRIPE):  # a narrow layer is one stripe
         width = min(STRIPE, n - first) if is_wide else n
@@ -84,13 +88,10 @@ def linear_backward(net: Dense, layer: Layer, images: int, strips: Floats, passe
             _copy_stripe(weight + first, m, n, width, net.stripe)
         if passes_on:
             columns, stride = (net.stripe, STRIPE) if is_wide else (weight, n)
-            product(
-                width, m, lanes, columns, 1, stride, copy, m * LANES, slopes + first * LANES, LANES, n * LANES, False, 0
-            )
+            of_inputs = slopes + first * LANES
+            product(width, m, lanes, columns, 1, stride, copy, m * LANES, of_inputs, LANES, n * LANES, False, 0, 0)
         x = strips + first * lanes
-        product(
-            m, images, width, by_output, lanes, 1, x, lanes * LANES, target + first, n, LANES, is_plain(net), -net.rate
-        )
+        product(m, images, width, by_output, lanes, 1, x, lanes * LANES, target + first, n, LANES, *step)
 
 
 @kernel

@@ -19,9 +19,9 @@ from typing import Annotated, Any, TypeAlias, TypeVar
 
 LANES = 16
 TILE = 6  # rows of a product that are summed at once: they take 12 of AVX2's 16 registers
-TILE_POINTS = 16  # values in Winograd's transform of 4 × 4 pixels
+TILE_POINTS = 36  # the most values in Winograd's transform of a tile
 GROUP = 3  # vectors of a patch that the backward pass of a convolution takes at once
-BAND = 32  # pooling windows whose patches the first convolution's backward pass copies at once
+BAND = 32  # the most pooling windows whose patches the first convolution's backward pass copies at once
 STRIPE = 96  # inputs of a wide linear layer that its backward pass takes at once: a multiple of TILE and LANES
 CUT_OFF = 4  # stored in place of a pooling window's winner if the ReLU's output is 0
 LINEAR, LAYER_NORM, RELU, DROPOUT = range(4)
@@ -150,6 +150,7 @@ class Convolution(Structure):
     weight: int  # the weights' offset in a model
     bias: int
     is_winograd: int
+    kernel_columns: int
 
     tap_offsets: Ints  # each tap's offset from the corner of a patch, in the input's frame
     patch_vectors: int  # the vectors that cover a patch: an even number in the first layer, else a multiple of GROUP
@@ -165,9 +166,9 @@ class Convolution(Structure):
     # Scratch memory of the forward pass
     by_block: Floats  # the weights, (blocks, taps, LANES)
     padded_bias: Floats
-    transformed_weights: Floats  # (blocks, TILE_POINTS, input channels, LANES)
-    tiles: Floats  # the transformed input tiles, (TILE_POINTS, TILE, input blocks, LANES)
-    tile_sums: Floats  # (TILE_POINTS, TILE, LANES)
+    transformed_weights: Floats  # (blocks, points, input channels, LANES)
+    tiles: Floats  # the transformed input tiles, (points, tiles, input blocks, LANES)
+    tile_sums: Floats  # (up to 2 blocks, tiles, points, LANES)
 
     # Scratch memory of the backward pass
     by_patch: Floats  # the weights, (padded outputs, patch_vectors, LANES)

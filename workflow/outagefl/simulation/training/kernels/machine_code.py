@@ -116,6 +116,11 @@ def _processor() -> tuple[str, str, str]:
     return llvm.get_process_triple(), llvm.get_host_cpu_name(), features
 
 
+def has_wide_registers() -> bool:
+    """Return whether the kernels are compiled for a processor with AVX-512."""
+    return "+avx512f" in _processor()[2].split(",")
+
+
 def _machine() -> Any:
     llvm.initialize_native_target()
     llvm.initialize_native_asmprinter()

@@ -4,12 +4,17 @@ BLAS first copies both factors into a layout of its own, which for a small batch
 Here activations have that layout already, and weights are read where they lie.
 """
 
+from collections.abc import Callable
+
 from outagefl.simulation.training.kernels.language import (
+    IS_WIDE,
     Vector,
+    add_product,
     fma,
     kernel,
     load,
     load_first,
+    local_vectors,
     splat,
     store,
     store_first,
@@ -18,6 +23,7 @@ from outagefl.simulation.training.kernels.language import (
 from outagefl.simulation.training.kernels.layouts import LANES, TILE, Floats
 
 HALF = LANES // 2
+ADDRESS = (1 << 48) - 1  # the bits that an offset in memory can have
 
 
 @kernel
@@ -26,12 +32,62 @@ def padded(count: int) -> int:
     return (count + LANES - 1) // LANES * LANES
 
 
+def _tile_of(blocks: int) -> Callable[..., None]:
+    """Compile the product of up to TILE rows of A with this number of blocks of B. The arguments are ``product``'s."""
+
+    @kernel
+    def tile(
+        rows: int,
+        depth: int,
+        columns: int,
+        a: Floats,
+        a_row: int,
+        a_column: int,
+        b: Floats,
+        b_block: int,
+        c: Floats,
+        c_row: int,
+        c_block: int,
+        adds: bool,
+        factor: float,
+        decay: float,
+    ) -> None:
+        sums = local_vectors()  # (TILE, blocks)
+        for i in range(TILE * blocks):
+            store(sums + i * LANES, splat(0))
+        place = 0
+        for k in range(depth):
+            for row in range(TILE):
+                of_row = a + min(row, rows - 1) * a_row  # a short tile repeats its last row
+                value = splat(of_row[place])
+                for block in range(blocks):
+                    add_product(sums + (row * blocks + block) * LANES, value, load(b + block * b_block + k * LANES))
+            place = (place + a_column) & ADDRESS  # without the mask, LLVM advances a pointer for each row
+        if rows >= TILE and columns >= blocks * LANES:
+            for i in range(TILE * blocks):
+                target = c + i // blocks * c_row + i % blocks * c_block
+                result = load(sums + i * LANES)
+                store(target, _added(load(target), result, factor, decay) if adds else result)
+            return
+        edge = local_vectors()  # a copy, since a loop of variable length would force the sums out of their registers
+        for i in range(TILE * blocks):
+            store(edge + i * LANES, load(sums + i * LANES))
+        for i in range(min(rows, TILE) * blocks):
+            target = c + i // blocks * c_row + i % blocks * c_block
+            count = columns - i % blocks * LANES
+            result = load(edge + i * LANES)
+            store_first(target, _added(load_first(target, count), result, factor, decay) if adds else result, count)
+
+    return tile
+
+
 @kernel
-def _put(target: Floats, sums: Vector, count: int, adds: bool, factor: float) -> None:
-    if adds:
-        before = load(target) if count >= LANES else load_first(target, count)
-        sums = fma(splat(factor), sums, before)
-    store_first(target, sums, count)
+def _added(before: Vector, sums: Vector, factor: float, decay: float) -> Vector:
+    return fma(splat(factor), fma(splat(decay), before, sums), before)
+
+
+_one_block = _tile_of(1)
+_two_blocks = _tile_of(2) if IS_WIDE else _one_block
 
 
 @kernel
@@ -49,45 +105,25 @@ def product(
     c_block: int,
     adds: bool,
     factor: float,
+    decay: float,
 ) -> None:
-    """Compute C = A B, or C += factor · A B if ``adds`` is set, for A (rows, depth) and B (depth, columns).
+    """Compute C = A B, or C += factor (A B + decay C) if ``adds`` is set, for A (rows, depth) and B (depth, columns).
 
     The arguments after each matrix are its strides. B and C are stored in blocks of LANES columns, and each block of B
     is a contiguous array (depth, LANES).
     """
     for row in range(0, rows, TILE):
-        last = min(rows - row, TILE) - 1  # a short tile repeats its last row
-        a0 = a + row * a_row
-        a1 = a0 + min(1, last) * a_row
-        a2 = a0 + min(2, last) * a_row
-        a3 = a0 + min(3, last) * a_row
-        a4 = a0 + min(4, last) * a_row
-        a5 = a0 + last * a_row
-        for block in range(padded(columns) // LANES):
-            c0 = c1 = c2 = c3 = c4 = c5 = splat(0)
-            source = b + block * b_block
-            for k in range(depth):
-                vector = load(source + k * LANES)
-                place = k * a_column
-                c0 = fma(splat(a0[place]), vector, c0)
-                c1 = fma(splat(a1[place]), vector, c1)
-                c2 = fma(splat(a2[place]), vector, c2)
-                c3 = fma(splat(a3[place]), vector, c3)
-                c4 = fma(splat(a4[place]), vector, c4)
-                c5 = fma(splat(a5[place]), vector, c5)
-            target = c + row * c_row + block * c_block
-            count = columns - block * LANES
-            _put(target, c0, count, adds, factor)
-            if last >= 1:
-                _put(target + c_row, c1, count, adds, factor)
-            if last >= 2:
-                _put(target + 2 * c_row, c2, count, adds, factor)
-            if last >= 3:
-                _put(target + 3 * c_row, c3, count, adds, factor)
-            if last >= 4:
-                _put(target + 4 * c_row, c4, count, adds, factor)
-            if last >= 5:
-                _put(target + 5 * c_row, c5, count, adds, factor)
+        block = 0
+        while block * LANES < columns:
+            left = columns - block * LANES
+            of_a, of_b, of_c = a + row * a_row, b + block * b_block, c + row * c_row + block * c_block
+            tile = (rows - row, depth, left, of_a, a_row, a_column, of_b, b_block, of_c, c_row, c_block)
+            if IS_WIDE and left > LANES:
+                _two_blocks(*tile, adds, factor, decay)
+                block += 2
+            else:
+                _one_block(*tile, adds, factor, decay)
+                block += 1
 
 
 @kernel

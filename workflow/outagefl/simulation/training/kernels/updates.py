@@ -14,9 +14,9 @@ EPS = 1e-8
 
 @kernel
 def is_plain(net: Dense) -> bool:
-    """Return whether a step is just w ← w − η g. The backward pass then updates w directly, without storing g."""
+    """Return whether a step is just w ← w − η (g + λ w). The backward pass then updates w without storing g."""
     has_memory = net.is_adam != 0 or net.momentum != 0
-    return not has_memory and net.weight_decay == 0 and net.has_term == 0 and net.clip_norm == math.inf
+    return not has_memory and net.has_term == 0 and net.clip_norm == math.inf
 
 
 @kernel
@@ -24,6 +24,15 @@ def descend(weights: Floats, gradient: Floats, count: int, rate: float) -> None:
     """Step w ← w − η g."""
     for i in range(count):
         weights[i] = fma(-rate, gradient[i], weights[i])
+
+
+@kernel
+def plain_step(net: Dense, first: int, count: int) -> None:
+    """Step w ← w − η (g + λ w) for ``count`` parameters from the offset ``first`` on."""
+    weights, gradient = net.model + first, net.gradient + first
+    rate, decay = net.rate, net.weight_decay
+    for i in range(count):
+        weights[i] = fma(-rate, fma(decay, weights[i], gradient[i]), weights[i])
 
 
 @kernel
@@ -85,7 +94,7 @@ def update(net: Dense) -> None:
     weights = net.model
     gradient = net.gradient
     if is_plain(net):
-        descend(weights, gradient, net.front, net.rate)
+        plain_step(net, 0, net.front)
         return
     scale = 1.0
     if net.clip_norm < math.inf:

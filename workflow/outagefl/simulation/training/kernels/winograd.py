@@ -1,148 +1,186 @@
-"""The forward pass of a 3 × 3 convolution by Winograd's F(2 × 2, 3 × 3), for one image.
+"""The forward pass of a 3 × 3 or 5 × 5 convolution by Winograd's algorithm (Lavin and Gray 2016), for one image.
 
-A tile of 4 × 4 input pixels gives exactly one pooling window, with 16 products for each pair of channels in place of
-36. With the kernel g and the tile d, the window is Aᵀ [Σ (G g Gᵀ) ⊙ (Bᵀ d B)] A, summed over the input channels:
-
-    Bᵀ = 1  0 −1  0     G = 1    0    0      Aᵀ = 1  1  1  0
-         0  1  1  0         1/2  1/2  1/2         0  1 −1 −1
-         0 −1  1  0         1/2 −1/2  1/2
-         0  1  0 −1         0    0    1
-
-Each of the 16 sums is a matrix product of tiles and weights.
+A tile of 4 × 4 or 6 × 6 input pixels gives exactly one pooling window. Each pair of channels then takes 16 products in
+place of 36, or 36 in place of 100. With the kernel g and the tile d, the window is Aᵀ [Σ (G g Gᵀ) ⊙ (Bᵀ d B)] A, summed
+over the input channels. At each *point* of the transformed tile, that sum is a matrix product of tiles and weights.
 """
 
+from collections.abc import Callable
+from dataclasses import dataclass
+
 from outagefl.simulation.training.kernels.convolution import pool
-from outagefl.simulation.training.kernels.language import Vector, fma, kernel, load, nth, splat, store
-from outagefl.simulation.training.kernels.layouts import LANES, TILE, TILE_POINTS, Bytes, Convolution, Floats
+from outagefl.simulation.training.kernels.language import (
+    IS_WIDE,
+    add_product,
+    kernel,
+    linear_map,
+    load,
+    local_vectors,
+    nth,
+    splat,
+    store,
+)
+from outagefl.simulation.training.kernels.layouts import LANES, TILE, Bytes, Convolution, Floats
 
 
-@kernel
-def _store_weight_row(target: Floats, stride: int, left: Vector, middle: Vector, right: Vector) -> None:
-    """Multiply a row of G g by Gᵀ."""
-    store(target, left)
-    store(target + stride, (left + right + middle) * splat(0.5))
-    store(target + 2 * stride, (left + right - middle) * splat(0.5))
-    store(target + 3 * stride, right)
+@dataclass(frozen=True)
+class _Algorithm:
+    """The side length of a kernel, the number of tiles to multiply at once, and the matrices Bᵀ, G and Aᵀ."""
+
+    size: int
+    at_once: int
+    of_tile: list[list[float]]
+    of_kernel: list[list[float]]
+    of_sums: list[list[float]]
+
+
+_THREE = _Algorithm(
+    size=3,
+    at_once=TILE,
+    of_tile=[[1, 0, -1, 0], [0, 1, 1, 0], [0, -1, 1, 0], [0, 1, 0, -1]],
+    of_kernel=[[1, 0, 0], [0.5, 0.5, 0.5], [0.5, -0.5, 0.5], [0, 0, 1]],
+    of_sums=[[1, 1, 1, 0], [0, 1, -1, -1]],
+)
+_FIVE = _Algorithm(
+    size=5,
+    at_once=5,  # the usual network for 32 × 32 images has 25 windows
+    of_tile=[
+        [4, 0, -5, 0, 1, 0],
+        [0, -4, -4, 1, 1, 0],
+        [0, 4, -4, -1, 1, 0],
+        [0, -2, -1, 2, 1, 0],
+        [0, 2, -1, -2, 1, 0],
+        [0, 4, 0, -5, 0, 1],
+    ],
+    of_kernel=[
+        [1 / 4, 0, 0, 0, 0],
+        [-1 / 6, -1 / 6, -1 / 6, -1 / 6, -1 / 6],
+        [-1 / 6, 1 / 6, -1 / 6, 1 / 6, -1 / 6],
+        [1 / 24, 1 / 12, 1 / 6, 1 / 3, 2 / 3],
+        [1 / 24, -1 / 12, 1 / 6, -1 / 3, 2 / 3],
+        [0, 0, 0, 0, 1],
+    ],
+    of_sums=[[1, 1, 1, 1, 1, 0], [0, 1, -1, 2, -2, 1]],
+)
+
+
+def _weight_transform(algorithm: _Algorithm) -> Callable[[Convolution], None]:
+    size, side = algorithm.size, algorithm.size + 1
+    # Neighbouring rows of G share the sum of their even terms.
+    times_g = linear_map(algorithm.of_kernel, order=[*range(0, size, 2), *range(1, size, 2)])
+
+    @kernel
+    def transform(layer: Convolution) -> None:
+        channels = nth(layer.maps, 0).channels
+        stride = channels * LANES
+        half_done = local_vectors()  # G g
+        for block in range(nth(layer.maps, 1).blocks):
+            for channel in range(channels):
+                g = layer.by_block + (block * channels + channel) * size * size * LANES
+                target = layer.transformed_weights + block * side * side * stride + channel * LANES
+                for column in range(size):
+                    times_g(g + column * LANES, size * LANES, half_done + column * LANES, size * LANES)
+                for row in range(side):
+                    times_g(half_done + row * size * LANES, LANES, target + row * side * stride, stride)
+
+    return transform
+
+
+def _multiplication(algorithm: _Algorithm, blocks: int) -> Callable[[Convolution, int], None]:
+    """Compile the sums over the input channels, for the transformed tiles and this number of blocks of outputs."""
+    points, at_once = (algorithm.size + 1) ** 2, algorithm.at_once
+
+    @kernel
+    def multiply(layer: Convolution, first_block: int) -> None:
+        channels, tile_stride = nth(layer.maps, 0).channels, nth(layer.maps, 0).blocks * LANES
+        sums, results = local_vectors(), layer.tile_sums
+        for point in range(points):
+            tiles = layer.tiles + point * at_once * tile_stride
+            weights = layer.transformed_weights + (first_block * points + point) * channels * LANES
+            for i in range(blocks * at_once):
+                store(sums + i * LANES, splat(0))
+            for channel in range(channels):
+                for tile in range(at_once):
+                    value = splat((tiles + tile * tile_stride)[channel])
+                    for block in range(blocks):
+                        weight = load(weights + (block * points * channels + channel) * LANES)
+                        add_product(sums + (block * at_once + tile) * LANES, value, weight)
+            for i in range(blocks * at_once):
+                store(results + (i * points + point) * LANES, load(sums + i * LANES))
+
+    return multiply
+
+
+def _forward_pass(algorithm: _Algorithm) -> Callable[[Convolution, Floats, Floats, Bytes], None]:
+    side, at_once = algorithm.size + 1, algorithm.at_once
+    times_b, times_a = linear_map(algorithm.of_tile), linear_map(algorithm.of_sums)
+    one_block = _multiplication(algorithm, 1)
+    two_blocks = _multiplication(algorithm, 2) if IS_WIDE else one_block
+
+    @kernel
+    def transform_tile(corner: Floats, down: int, target: Floats, stride: int) -> None:
+        half_done = local_vectors()  # Bᵀ d
+        for column in range(side):
+            times_b(corner + column * LANES, down, half_done + column * LANES, side * LANES)
+        for row in range(side):
+            times_b(half_done + row * side * LANES, LANES, target + row * side * stride, stride)
+
+    @kernel
+    def finish_window(sums: Floats, bias: Floats, y: Floats, winners: Bytes) -> None:
+        half_done, c = local_vectors(), local_vectors()
+        for row in range(side):
+            times_a(sums + row * side * LANES, LANES, half_done + row * 2 * LANES, LANES)
+        for column in range(2):
+            second_row = half_done + (2 + column) * LANES  # Aᵀ adds it to both rows of the window
+            store(second_row, load(second_row) + load(bias))
+            times_a(half_done + column * LANES, 2 * LANES, c + column * LANES, 2 * LANES)
+        pool(load(c), load(c + LANES), load(c + 2 * LANES), load(c + 3 * LANES), y, winners)
+
+    @kernel
+    def forward_pass(layer: Convolution, x: Floats, y: Floats, winners: Bytes) -> None:
+        source, target = nth(layer.maps, 0), nth(layer.maps, 1)
+        tile_stride = source.blocks * LANES
+        windows = target.height * target.width
+        paired = target.blocks - target.blocks % 2 if IS_WIDE else 0
+        for first in range(0, windows, at_once):
+            count = min(at_once, windows - first)  # any remaining slots hold earlier tiles, whose sums are ignored
+            for tile in range(count):
+                for block in range(source.blocks):
+                    corner = x + layer.window_corners[first + tile] + block * source.block_stride
+                    transformed = layer.tiles + tile * tile_stride + block * LANES
+                    transform_tile(corner, source.row_stride, transformed, at_once * tile_stride)
+            for block in range(target.blocks):
+                in_pair = block % 2 if block < paired else 0
+                if block >= paired:
+                    one_block(layer, block)
+                elif in_pair == 0:
+                    two_blocks(layer, block)
+                for tile in range(count):
+                    sums = layer.tile_sums + (in_pair * at_once + tile) * side * side * LANES
+                    pixel = y + block * target.block_stride + layer.window_outputs[first + tile]
+                    winner = winners + (block * windows + first + tile) * LANES
+                    finish_window(sums, layer.padded_bias + block * LANES, pixel, winner)
+
+    return forward_pass
+
+
+_transform_three, _transform_five = _weight_transform(_THREE), _weight_transform(_FIVE)
+_forward_three, _forward_five = _forward_pass(_THREE), _forward_pass(_FIVE)
 
 
 @kernel
 def transform_weights(layer: Convolution) -> None:
     """Compute G g Gᵀ from the packed weights."""
-    channels = nth(layer.maps, 0).channels
-    stride = channels * LANES
-    half = splat(0.5)
-    for block in range(nth(layer.maps, 1).blocks):
-        for channel in range(channels):
-            g = layer.by_block + (block * channels + channel) * 9 * LANES
-            top0, top1, top2 = load(g), load(g + LANES), load(g + 2 * LANES)
-            middle0, middle1, middle2 = load(g + 3 * LANES), load(g + 4 * LANES), load(g + 5 * LANES)
-            bottom0, bottom1, bottom2 = load(g + 6 * LANES), load(g + 7 * LANES), load(g + 8 * LANES)
-            outer0, outer1, outer2 = top0 + bottom0, top1 + bottom1, top2 + bottom2
-            target = layer.transformed_weights + block * TILE_POINTS * stride + channel * LANES
-            _store_weight_row(target, stride, top0, top1, top2)
-            target = target + 4 * stride
-            _store_weight_row(
-                target, stride, (outer0 + middle0) * half, (outer1 + middle1) * half, (outer2 + middle2) * half
-            )
-            target = target + 4 * stride
-            _store_weight_row(
-                target, stride, (outer0 - middle0) * half, (outer1 - middle1) * half, (outer2 - middle2) * half
-            )
-            _store_weight_row(target + 4 * stride, stride, bottom0, bottom1, bottom2)
-
-
-@kernel
-def _store_tile_row(target: Floats, stride: int, first: Floats, second: Floats, sign: float) -> None:
-    """Multiply a row of Bᵀ d, which is the row ``first`` plus ``sign`` times the row ``second``, by B."""
-    t0 = fma(splat(sign), load(second), load(first))
-    t1 = fma(splat(sign), load(second + LANES), load(first + LANES))
-    t2 = fma(splat(sign), load(second + 2 * LANES), load(first + 2 * LANES))
-    t3 = fma(splat(sign), load(second + 3 * LANES), load(first + 3 * LANES))
-    store(target, t0 - t2)
-    store(target + stride, t1 + t2)
-    store(target + 2 * stride, t2 - t1)
-    store(target + 3 * stride, t1 - t3)
-
-
-@kernel
-def _transform_tile(corner: Floats, down: int, target: Floats, stride: int) -> None:
-    """Compute Bᵀ d B for a block of channels."""
-    _store_tile_row(target, stride, corner, corner + 2 * down, -1)
-    _store_tile_row(target + 4 * stride, stride, corner + down, corner + 2 * down, 1)
-    _store_tile_row(target + 8 * stride, stride, corner + 2 * down, corner + down, -1)
-    _store_tile_row(target + 12 * stride, stride, corner + down, corner + 3 * down, -1)
-
-
-@kernel
-def _multiply(tiles: Floats, tile_stride: int, weights: Floats, channels: int, sums: Floats) -> None:
-    """Compute one of the 16 sums, for TILE tiles and a block of output channels."""
-    t1 = tiles + tile_stride
-    t2 = t1 + tile_stride
-    t3 = t2 + tile_stride
-    t4 = t3 + tile_stride
-    t5 = t4 + tile_stride
-    c0 = c1 = c2 = c3 = c4 = c5 = splat(0)
-    for channel in range(channels):
-        weight = load(weights + channel * LANES)
-        c0 = fma(splat(tiles[channel]), weight, c0)
-        c1 = fma(splat(t1[channel]), weight, c1)
-        c2 = fma(splat(t2[channel]), weight, c2)
-        c3 = fma(splat(t3[channel]), weight, c3)
-        c4 = fma(splat(t4[channel]), weight, c4)
-        c5 = fma(splat(t5[channel]), weight, c5)
-    store(sums, c0)
-    store(sums + LANES, c1)
-    store(sums + 2 * LANES, c2)
-    store(sums + 3 * LANES, c3)
-    store(sums + 4 * LANES, c4)
-    store(sums + 5 * LANES, c5)
-
-
-@kernel
-def _left(row: Floats) -> Vector:
-    """A row of the sums times the first column of A."""
-    return load(row) + load(row + TILE * LANES) + load(row + 2 * TILE * LANES)
-
-
-@kernel
-def _right(row: Floats) -> Vector:
-    """A row of the sums times the second column of A."""
-    return load(row + TILE * LANES) - load(row + 2 * TILE * LANES) - load(row + 3 * TILE * LANES)
-
-
-@kernel
-def _finish_window(sums: Floats, bias: Vector, y: Floats, winners: Bytes) -> None:
-    down = 4 * TILE * LANES
-    left1, left2 = _left(sums + down) + bias, _left(sums + 2 * down)
-    c0 = _left(sums) + left1 + left2
-    c2 = left1 - left2 - _left(sums + 3 * down)
-    right1, right2 = _right(sums + down) + bias, _right(sums + 2 * down)
-    c1 = _right(sums) + right1 + right2
-    c3 = right1 - right2 - _right(sums + 3 * down)
-    pool(c0, c1, c2, c3, y, winners)
+    if layer.kernel_columns == 3:
+        _transform_three(layer)
+    else:
+        _transform_five(layer)
 
 
 @kernel
 def forward(layer: Convolution, x: Floats, y: Floats, winners: Bytes) -> None:
     """As ``convolution.forward``, for an input in blocks of channels."""
-    source, target = nth(layer.maps, 0), nth(layer.maps, 1)
-    channels = source.channels
-    tile_stride = source.blocks * LANES
-    point_stride = TILE * tile_stride
-    windows = target.height * target.width
-    tiles, sums = layer.tiles, layer.tile_sums
-    for first in range(0, windows, TILE):
-        count = min(TILE, windows - first)  # any remaining slots hold earlier tiles, whose sums are ignored
-        for tile in range(count):
-            corner = x + layer.window_corners[first + tile]
-            for block in range(source.blocks):
-                transformed = tiles + tile * tile_stride + block * LANES
-                _transform_tile(corner + block * source.block_stride, source.row_stride, transformed, point_stride)
-        for block in range(target.blocks):
-            for point in range(TILE_POINTS):
-                weights = layer.transformed_weights + (block * TILE_POINTS + point) * channels * LANES
-                _multiply(tiles + point * point_stride, tile_stride, weights, channels, sums + point * TILE * LANES)
-            bias = load(layer.padded_bias + block * LANES)
-            for tile in range(count):
-                pixel = y + block * target.block_stride + layer.window_outputs[first + tile]
-                _finish_window(sums + tile * LANES, bias, pixel, winners + (block * windows + first + tile) * LANES)
+    if layer.kernel_columns == 3:
+        _forward_three(layer, x, y, winners)
+    else:
+        _forward_five(layer, x, y, winners)
