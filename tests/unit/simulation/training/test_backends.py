@@ -5,6 +5,10 @@ from __future__ import annotations
 import copy
 import dataclasses
 import inspect
+import os
+import subprocess
+import sys
+from functools import cache
 from typing import Any
 from unittest.mock import Mock
 
@@ -110,6 +114,41 @@ def require_as_autograd(module, data=None, kind=LocalTrainer, term=None, **optio
     for found, expected in zip(play(fast, term), play(reference, term), strict=True):
         largest = float(expected.abs().max()) if expected.numel() else 0
         torch.testing.assert_close(found, expected, rtol=1e-4, atol=1e-6 + 1e-5 * largest)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("shape", "channels", "padding"),
+    [((32, 32, 3), [32, 64], 0), ((28, 28, 1), [32, 64], 0), ((13, 18, 3), [19, 33], 2), ((16, 20, 2), [5, 16], 0)],
+)
+def test_5x5_convolutions_with_flips_and_weight_decay_agree_with_autograd(shape, channels, padding):
+    model = {"kind": "cnn", "channels": channels, "hidden": [20], "kernel": 5, "padding": padding}
+    module = initial_model(model, shape, CLASSES, 0)
+    require_as_autograd(module, images(shape), steps=1, batch_size=19, augmentation="flip", weight_decay=0.1)
+
+
+NARROW = """
+import sys
+from outagefl.simulation.training.kernels import machine_code
+triple = machine_code._processor()[0]
+machine_code._processor = lambda: (triple, "haswell", "+avx2,+fma")
+from outagefl.simulation.training.kernels import compiler, convolutional
+open(sys.argv[1], "wb").write(compiler.object_file(convolutional.EXPORTS, machine_code._machine()))
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not machine_code.has_wide_registers(), reason="the other tests already use narrow registers")
+def test_the_kernels_for_avx2_agree_with_autograd(tmp_path, monkeypatch):
+    environment = os.environ | {"PYTHONPATH": str(machine_code.HERE.parents[3])}
+    subprocess.run([sys.executable, "-c", NARROW, tmp_path / "narrow.o"], env=environment, check=True)
+    monkeypatch.setattr(machine_code, "cached", lambda *_: (tmp_path / "narrow.o").read_bytes())
+    for name in ("_engine", "function"):
+        monkeypatch.setattr(machine_code, name, cache(getattr(machine_code, name).__wrapped__))
+    for kernel in (3, 5):
+        model = {"kind": "cnn", "channels": [19, 33], "hidden": [20], "kernel": kernel}
+        module = initial_model(model, (16, 20, 3), CLASSES, 0)
+        require_as_autograd(module, images((16, 20, 3)), steps=1, batch_size=19, weight_decay=0.1)
 
 
 @st.composite

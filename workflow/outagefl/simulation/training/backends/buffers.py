@@ -1,13 +1,23 @@
 """Validate the memory that is passed to the kernels, which check nothing themselves."""
 
+from collections.abc import Iterable, Mapping
+from itertools import accumulate
 from typing import Any
 
 import numpy as np
 import torch
 from numpy.typing import NDArray
-from torch import Tensor
+from torch import Tensor, nn
 
 from outagefl.errors import InputError
+
+ParameterOffsets = Mapping[nn.Parameter, int]  # where each parameter begins in a model
+
+
+def offsets_of(modules: Iterable[nn.Module], first: int = 0) -> ParameterOffsets:
+    """Return the offsets of parameters that lie one after the other, from the offset ``first`` on."""
+    parameters = [each for module in modules for each in module.parameters()]
+    return dict(zip(parameters, accumulate((each.numel() for each in parameters), initial=first), strict=False))
 
 
 def address(what: str, tensor: Tensor, *shape: int) -> int:

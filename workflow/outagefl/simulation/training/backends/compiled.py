@@ -13,10 +13,10 @@ import torch
 from torch import Tensor, nn
 
 from outagefl.simulation.training.backends import convolutions, dense_layers
+from outagefl.simulation.training.backends.buffers import offsets_of
 from outagefl.simulation.training.backends.convolutions import Convolutions
 from outagefl.simulation.training.backends.dense_layers import DenseLayers
 from outagefl.simulation.training.backends.interface import Backend, Ids, Pixels, Setup, Term, Work
-from outagefl.simulation.training.backends.row_order import RowOrder
 from outagefl.simulation.training.batches import Portion
 from outagefl.simulation.training.kernels import machine_code
 from outagefl.simulation.training.proximal import Proximal
@@ -89,29 +89,32 @@ class Compiled(Backend):
     def __init__(self, setup: Setup) -> None:
         self._setup = setup
         chain = setup.chain or listed_chain(setup.network.module)
-        self._order = RowOrder(setup.network.module, chain)
+        declared = dict(setup.network.module.named_parameters())  # in the order of a row
+        in_row = offsets_of([setup.network.module])
+        offsets = {
+            each: in_row[declared[name]] for name, each in zip(chain.names, chain.layers.parameters(), strict=True)
+        }
         front, dense = _split_at_flatten(chain.layers)
-        self._convolutions = Convolutions(front, setup.data.x_train.shape[1:]) if front else None
-        self._dense = DenseLayers(setup, dense, self._convolutions)
+        self._convolutions = Convolutions(front, setup.data.x_train.shape[1:], offsets) if front else None
+        self._dense = DenseLayers(setup, dense, self._convolutions, offsets)
         self.stacks = not front and len(setup.network.state) * (2 + setup.optimiser.state_size) <= SMALL
 
     def train(self, work: Sequence[Work]) -> list[float]:
         """See ``Backend``."""
         sums = []
         for one in work:
-            model = self._order.for_kernels("model", one.row)
-            state = self._order.for_kernels("state", one.state)
+            model = one.row.contiguous()
+            state = one.state.contiguous()
             self._dense.begin(model, state, one.step_size, one.steps_done)
             masks = self._setup.dropout.masks([one.draws()]) if self._setup.dropout.layers else []
-            term = self._order.term_for_kernels(one.term)
-            if term is None or isinstance(term, Proximal):
-                self._take_steps(one.portion, masks, term)
+            if one.term is None or isinstance(one.term, Proximal):
+                self._take_steps(one.portion, masks, one.term)
             else:
-                self._step_by_step(one.portion, masks, term, model)
+                self._step_by_step(one.portion, masks, one.term, model)
             if model is not one.row:
-                self._order.copy_back(model, one.row)
+                one.row.copy_(model)
             if state is not one.state:
-                self._order.copy_back(state, one.state)
+                one.state.copy_(state)
             sums.append(self._dense.model_sum())
         return sums
 
@@ -122,15 +125,15 @@ class Compiled(Backend):
     def measure_each(self, rows: Sequence[Tensor], x: Pixels, y: Ids, chosen: Sequence[Ids]) -> Tensor:
         """See ``Backend``."""
         split = self._dense.split(x, y)
-        pairs = zip((self._order.for_kernels("model", row) for row in rows), chosen, strict=True)
-        totals = [self._dense.measure(row, split, np.asarray(own)) for row, own in pairs]
+        pairs = zip(rows, chosen, strict=True)
+        totals = [self._dense.measure(row.contiguous(), split, np.asarray(own)) for row, own in pairs]
         counts = torch.tensor([len(own) for own in chosen])
         return torch.tensor(totals, dtype=torch.float64).view(len(rows), 2) / counts[:, None]
 
     def measure_part(self, row: Tensor, x: Pixels, y: Ids, chosen: Ids, start: int) -> Tensor:
         """See ``threaded.Divisible``."""
         part = np.asarray(chosen[start : start + self.part_size])
-        totals = self._dense.measure(self._order.for_kernels("model", row), self._dense.split(x, y), part)
+        totals = self._dense.measure(row.contiguous(), self._dense.split(x, y), part)
         return torch.tensor(totals, dtype=torch.float64)
 
     def _take_steps(self, portion: Portion, masks: Sequence[Tensor], term: Tensor | Proximal | None) -> None:

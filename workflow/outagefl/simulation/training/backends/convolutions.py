@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 from torch import Tensor, nn
 
 from outagefl.errors import InputError
-from outagefl.simulation.training.backends.buffers import scratch
+from outagefl.simulation.training.backends.buffers import ParameterOffsets, offsets_of, scratch
 from outagefl.simulation.training.kernels.layouts import (
     ABSENT,
     BAND,
@@ -55,16 +55,19 @@ class Convolutions:
     Attributes:
         layers: The structures that the kernels read, one for each convolution.
         features: The number of values that the last one gives for an image.
-        parameters: The number of their weights and biases, which come first in a model.
+        parameters: The number of their weights and biases.
     """
 
-    def __init__(self, modules: Sequence[Any], image_shape: tuple[int, ...]) -> None:
+    def __init__(
+        self, modules: Sequence[Any], image_shape: tuple[int, ...], offsets: ParameterOffsets | None = None
+    ) -> None:
         """Lay out the layers for images of the shape (H, W, C). Raise InputError if the shape does not fit."""
         convolutions = [module for module in modules if type(module) is nn.Conv2d]
         self.layers = (Convolution * len(convolutions))()
         self._maps = _feature_maps(convolutions, image_shape)
         self.features = self._maps[-1].channels * self._maps[-1].height * self._maps[-1].width
         self.parameters = 0
+        self._offsets = offsets or offsets_of(modules)
         self._fixed: list[Tensor | NDArray[Any]] = []  # keeps alive the memory that the structures point to
         self._of_batch: list[Tensor] = []
         for depth, (layer, module) in enumerate(zip(self.layers, convolutions, strict=True)):
@@ -90,8 +93,8 @@ class Convolutions:
         layer.span = channels * kernel_columns
         layer.is_winograd = depth > 0 and channels >= WINOGRAD_FROM and module.weight.shape[2:] in ((3, 3), (5, 5))
         layer.kernel_columns = kernel_columns
-        layer.weight = self.parameters
-        layer.bias = ABSENT if module.bias is None else self.parameters + module.weight.numel()
+        layer.weight = self._offsets[module.weight]
+        layer.bias = ABSENT if module.bias is None else self._offsets[module.bias]
         self.parameters += sum(parameter.numel() for parameter in module.parameters())
 
         channel, row, column = np.indices((channels, kernel_rows, kernel_columns)).reshape(3, -1)

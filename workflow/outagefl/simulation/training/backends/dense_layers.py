@@ -12,7 +12,7 @@ from numpy.typing import DTypeLike
 from torch import Tensor, nn
 
 from outagefl.errors import InputError
-from outagefl.simulation.training.backends.buffers import address, indices, scratch
+from outagefl.simulation.training.backends.buffers import ParameterOffsets, address, indices, offsets_of, scratch
 from outagefl.simulation.training.backends.convolutions import Convolutions
 from outagefl.simulation.training.backends.interface import Ids, Pixels, Setup
 from outagefl.simulation.training.batches import PADDING
@@ -44,7 +44,13 @@ class Split:
 class DenseLayers:
     """A network's dense layers, of the types in ``KINDS``, and any ``convolutions`` before them."""
 
-    def __init__(self, setup: Setup, modules: Sequence[nn.Module], convolutions: Convolutions | None) -> None:
+    def __init__(
+        self,
+        setup: Setup,
+        modules: Sequence[nn.Module],
+        convolutions: Convolutions | None,
+        offsets: ParameterOffsets | None = None,
+    ) -> None:
         options = setup.options
         self._shape = setup.data.x_train.shape[1:]
         self._dtype = setup.data.x_train.dtype
@@ -52,7 +58,7 @@ class DenseLayers:
         self._kernels = "convolutional" if convolutions else "dense"
         self._width = convolutions.features if convolutions else math.prod(self._shape)
         front = convolutions.parameters if convolutions else 0
-        self._layers = _describe(modules, self._width, front)
+        self._layers = _describe(modules, self._width, offsets or offsets_of(modules, front))
         self._dropouts = [layer for layer in self._layers if layer.kind == layouts.DROPOUT]
         self._state_size = setup.optimiser.state_size
         self._training = self.split(setup.data.x_train, setup.data.y_train)
@@ -69,6 +75,7 @@ class DenseLayers:
             convolution_count=len(convolutions.layers) if convolutions else 0,
             parameters=len(self._gradient),
             front=front,
+            first_trained=ABSENT if front else [layer.weight != ABSENT for layer in self._layers].index(True),
             gradient=address("gradient", self._gradient, len(self._gradient)),
             is_adam=options.optimiser == "adam",
             is_nesterov=options.nesterov,
@@ -211,7 +218,7 @@ class DenseLayers:
         self._capacity = capacity
 
 
-def _describe(modules: Sequence[Any], width: int, offset: int) -> "ctypes.Array[Layer]":
+def _describe(modules: Sequence[Any], width: int, offsets: ParameterOffsets) -> "ctypes.Array[Layer]":
     """Return the kernels' structures for the layers. Sizes come from the weights, since attributes may be wrong."""
     layers = (Layer * len(modules))()
     for layer, module in zip(layers, modules, strict=True):
@@ -223,6 +230,5 @@ def _describe(modules: Sequence[Any], width: int, offset: int) -> "ctypes.Array[
         layer.eps = getattr(module, "eps", 0)
         layer.weight = layer.bias = ABSENT
         for name, parameter in module.named_parameters():
-            setattr(layer, name, offset)
-            offset += parameter.numel()
+            setattr(layer, name, offsets[parameter])
     return layers

@@ -15,8 +15,8 @@ from outagefl.simulation.training.kernels import (
     winograd,
 )
 from outagefl.simulation.training.kernels.language import kernel, load, nth, prefetch, store
-from outagefl.simulation.training.kernels.layouts import LANES, Dense, FeatureMap, Floats
-from outagefl.simulation.training.kernels.updates import update
+from outagefl.simulation.training.kernels.layouts import ABSENT, LANES, Dense, FeatureMap, Floats
+from outagefl.simulation.training.kernels.updates import is_plain, plain_step, update
 
 
 @kernel
@@ -138,7 +138,12 @@ def _backward(net: Dense, images: int) -> None:
             else:
                 first_convolution.backward(layer, x, y_gradient, winners)
     for depth in range(last + 1):
-        convolution_backward.end_batch(nth(net.convolutions, depth), net.gradient)
+        layer = nth(net.convolutions, depth)
+        convolution_backward.end_batch(layer, net.gradient)
+        if is_plain(net):
+            plain_step(net, layer.weight, layer.outputs * layer.taps)
+            if layer.bias != ABSENT:
+                plain_step(net, layer.bias, layer.outputs)
 
 
 def train(net: Dense) -> None:

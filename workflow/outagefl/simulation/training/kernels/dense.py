@@ -163,14 +163,14 @@ def backward(net: Dense, images: int) -> None:
             if place or net.front:
                 strips = net.strips
                 matrices.panels_to_strips(layer.x, strips, images, layer.inputs)
-            layers.linear_backward(net, layer, images, strips, layer.weight > 0)
+            layers.linear_backward(net, layer, images, strips, place > net.first_trained)
         elif layer.kind == LAYER_NORM:
             layers.norm_backward(net, layer, images)
         elif layer.kind == RELU:
             layers.gate(net.slopes, layer.y, net.slopes, count)
         else:
             layers.multiply(net.slopes, layer.kept, net.slopes, count)
-        if layer.weight == 0:  # offset 0 means that no earlier layer has parameters
+        if place == net.first_trained:
             return
 
 

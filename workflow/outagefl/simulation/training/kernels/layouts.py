@@ -116,6 +116,8 @@ class Dense(Structure):
     spare: Floats
     stripe: Floats  # STRIPE columns of a linear layer's weights
 
+    first_trained: int  # the first layer with parameters, where the backward pass ends; ABSENT after convolutions
+
 
 @_laid_out
 class FeatureMap(Structure):

@@ -94,7 +94,6 @@ def update(net: Dense) -> None:
     weights = net.model
     gradient = net.gradient
     if is_plain(net):
-        plain_step(net, 0, net.front)
         return
     scale = 1.0
     if net.clip_norm < math.inf:
