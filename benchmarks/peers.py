@@ -28,6 +28,7 @@ import torch
 from numpy.linalg import norm
 from numpy.typing import NDArray
 from torch import Tensor, nn
+from torch.nn import functional
 from torch.utils.data import BatchSampler, DataLoader, RandomSampler, TensorDataset
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "workflow"))
@@ -52,8 +53,23 @@ ENVIRONMENT = {"OPENBLAS_NUM_THREADS": "1", "NPROC": "1", "JAX_PLATFORMS": "cpu"
 LEARNING_RATE, CPU = 0.01, torch.device("cpu")
 
 
-class OwnModule(nn.Sequential):
-    """A class of which outagefl knows nothing."""
+class OwnModule(nn.Module):
+    """The model ``cnn`` as tutorials write it: a class with layers for the weights, and functions for all else."""
+
+    def __init__(self, sequential: nn.Module) -> None:
+        super().__init__()
+        for name, layer in sequential.named_children():
+            if isinstance(layer, nn.Conv2d | nn.Linear):
+                self.add_module(name, layer)
+
+    def forward(self, x: Tensor) -> Tensor:
+        """Return the logits."""
+        *body, head = self.children()
+        for layer in body:
+            x = functional.max_pool2d(layer(x), 2) if isinstance(layer, nn.Conv2d) else layer(x.flatten(1))
+            x = functional.relu(x)
+        logits: Tensor = head(x)
+        return logits
 
 
 @dataclass(frozen=True)
@@ -68,12 +84,12 @@ class Case:
         clients: The number of clients.
         steps: The number of steps of each client.
         dropout: The probability of dropout.
-        is_own: Whether the model's layers are put into a user's class, which outagefl's compiled kernels do not take.
+        is_own: Whether the model is written as a user's class.
     """
 
     images: tuple[tuple[int, int, int], int]
     kind: str
-    sizes: dict[str, list[int]]
+    sizes: dict[str, Any]
     batch_size: int
     clients: int
     steps: int = 10
@@ -87,18 +103,22 @@ class Case:
             return Transformer(*self.images, self.dropout)
         dropout = {"dropout": self.dropout} if self.dropout else {}
         module = initial_model({"kind": self.kind, **self.sizes, **dropout}, *self.images, 0)
-        return OwnModule(*module.children()) if self.is_own else module
+        return OwnModule(module) if self.is_own else module
 
 
 MLP: dict[str, list[int]] = {"channels": [], "hidden": [100]}
 CNN = {"channels": [32, 32], "hidden": [256, 64]}
+SFG = {"channels": [32, 64], "hidden": [512], "kernel": 5, "padding": 0}
 RESIDUAL = {"channels": [64, 128, 128], "hidden": [256]}
 CASES = {
     "MLP, batch 16": Case(EMNIST, "cnn", MLP, 16, clients=100),
     "MLP, batch 32": Case(EMNIST, "cnn", MLP, 32, clients=100),
     "CNN, batch 16": Case(CIFAR10, "cnn", CNN, 16, clients=8),
     "CNN, batch 128": Case(CIFAR10, "cnn", CNN, 128, clients=2),
-    "own CNN, batch 16": Case(CIFAR10, "cnn", CNN, 16, clients=4, is_own=True),
+    "SFG CNN, batch 32": Case(CIFAR10, "cnn", SFG, 32, clients=2),
+    "own MLP, batch 32": Case(EMNIST, "cnn", MLP, 32, clients=100, is_own=True),
+    "own CNN, batch 16": Case(CIFAR10, "cnn", CNN, 16, clients=8, is_own=True),
+    "own SFG CNN, batch 32": Case(CIFAR10, "cnn", SFG, 32, clients=2, is_own=True),
     "BatchNorm CNN, batch 64": Case(CIFAR10, "residual_cnn", RESIDUAL, 64, clients=1, steps=3, dropout=0.2),
     "transformer, batch 32": Case(CIFAR10, "transformer", {}, 32, clients=2),
     "transformer with dropout, batch 32": Case(CIFAR10, "transformer", {}, 32, clients=2, dropout=0.1),
@@ -221,6 +241,16 @@ def step_seconds(library: str, name: str) -> float:
     return seconds(train) / CASES[name].clients / CASES[name].steps
 
 
+def against_sequential(name: str, turns: int) -> str:
+    """Return outagefl's time for a user's class relative to the same network as a ``Sequential``."""
+    if not CASES[name].is_own:
+        return "–"
+    ratios = [
+        step_seconds("outagefl", name) / step_seconds("outagefl", name.removeprefix("own ")) for _ in range(turns)
+    ]
+    return f"{np.median(ratios):.2f}"
+
+
 def learned(library: str, name: str) -> list[NDArray[np.float32]]:
     """What training adds to the parameters, and to the running statistics, where no random draw matters.
 
@@ -251,11 +281,12 @@ def compare(name: str, turns: int) -> list[str]:
             raise AssertionError(f"{name}: the libraries do not learn the same")
         each(step_seconds)  # compiles
         times = 1000 * np.array([each(step_seconds) for _ in range(turns)])
+        as_class = processes["outagefl"].submit(against_sequential, name, turns).result()
     cells = [f"{np.median(times[:, 0]):.2f}"]
     for other in times.T[1:]:
         ratios = other / times[:, 0]
         cells += [f"{np.median(other):.2f}", f"{np.median(ratios):.2f} ({ratios.min():.2f} to {ratios.max():.2f})"]
-    return [name, *cells]
+    return [name, *cells, as_class]
 
 
 def install(folder: Path) -> None:
@@ -284,6 +315,7 @@ def main() -> None:
     sys.path.append(str(arguments.folder.resolve()))  # the libraries' processes start with this path
     os.environ |= ENVIRONMENT
     heading = ["case", "outagefl, ms a step", "blazefl, ms", "blazefl / outagefl", "fedjax, ms", "fedjax / outagefl"]
+    heading.append("class / Sequential")
     print(", ".join(f"{key} {value}" for key, value in machine().items()), flush=True)
     print(table([heading, *(compare(name, arguments.turns) for name in arguments.case or CASES)]))
 

@@ -110,7 +110,9 @@ def _linear(arrays: Arrays, layer: str, x: Array) -> Array:
 
 
 def _convolved(arrays: Arrays, layer: str, x: Array) -> Array:
-    return jax.lax.conv_general_dilated(x, arrays[f"{layer}.weight"], (1, 1), "SAME", dimension_numbers=LAYOUT)
+    weight = arrays[f"{layer}.weight"]
+    padding = "SAME" if len(weight) == 3 else "VALID"  # SFG's 5 × 5 convolutions have none
+    return jax.lax.conv_general_dilated(x, weight, (1, 1), padding, dimension_numbers=LAYOUT)
 
 
 def _pooled(x: Array) -> Array:
