@@ -322,12 +322,19 @@ def _dense(weights: NDArray[np.float32], receivers: Tensor) -> Callable[[Tensor]
 
 
 def _sparse(weights: NDArray[np.float32], receivers: Tensor) -> Callable[[Tensor], Tensor]:
-    """Return a function that multiplies by the sparse weights. ``embedding_bag`` sums the rows without copying them."""
+    """Return a function that multiplies by the sparse weights."""
     rows, sources = np.divmod(np.flatnonzero(weights), len(weights))
     parts = sources, rows.searchsorted(np.arange(len(weights))), weights[rows, sources]
     chosen, bags, values = (moved(part, receivers.device) for part in parts)
     where = receivers[chosen]
-    return lambda columns: embedding_bag(where, columns, bags, mode="sum", per_sample_weights=values)
+    sum_rows = partial(embedding_bag, offsets=bags, mode="sum", per_sample_weights=values)
+
+    def multiply(columns: Tensor) -> Tensor:
+        if columns.is_cpu and not columns.is_contiguous():  # embedding_bag would copy the offline clients' rows too
+            return sum_rows(chosen, columns.index_select(0, receivers))
+        return sum_rows(where, columns)
+
+    return multiply
 
 
 def evaluate(state: GossipState, trainer: LocalTrainer) -> None:
