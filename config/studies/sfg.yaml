@@ -3,7 +3,7 @@
 # These are the numbers of the paper, arXiv:2610.28545 (Section 6.1 and Appendix D). A smaller scale replaces some of them.
 # docs/explanation/sfg.md gives our reading of each point that the paper leaves open.
 title: "SFG: self-inclusive freshness-weighted gossip under client outages"
-idea: Clients discount every stale model, their own included; SFG-Cut keeps only those within one round of the freshest.
+idea: Clients discount every stale model, their own included; SFG-Cut keeps only the freshest ones.
 engine: gossip
 caveats: >-
   The paper names these limits itself: the cut margin was chosen after results for two candidates were known; the theory is about

@@ -101,7 +101,7 @@ def test_the_plan_keeps_what_an_earlier_selection_has_finished():
         ("Table 2", "did you mean 'small/table_2'"),
         ("p1", "did you mean 'small/P1'"),
         ("headlines", "did you mean 'headline'"),
-        ("zzz", r"expected headline, papers, audits, a study, or STUDY/NAME .* \(studies: small\)"),
+        ("zzz", r"expected headline, papers, appendix, audits, a study, or STUDY/NAME .* \(studies: small\)"),
         ("small/table_2:digit", "unknown data set 'digit'; did you mean 'digits'"),
         ("small/run_times", "is not reproduced. They depend on the authors' hardware."),
     ],
