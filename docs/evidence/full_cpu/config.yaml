@@ -626,13 +626,2146 @@ study_settings:
         mean_off: 16
         rounds: 50
         repetitions: 60
+      stale_models:
+        kind: stale_models
+        published: config/published/sfg_outages.csv
+        topology:
+          kind: nearest_neighbours
+          neighbours: 6
+        clients: 100
+        rounds: 300
+        repetitions: 10
+        availabilities:
+          iid_0.6:
+            kind: offline_share
+            share: 0.6
+            draws: 1
+          bursty_0.6:
+            kind: offline_share
+            share: 0.6
+            mean_off: 10
+            draws: 1
+          bursty_0.8:
+            kind: offline_share
+            share: 0.8
+            mean_off: 10
+            draws: 1
+          hetero_0.6:
+            kind: offline_share
+            share: 0.6
+            mean_off: 5
+            concentration: 2
+            draws: 1
+          hetero_0.77:
+            kind: offline_share
+            share: 0.77
+            mean_off: 5
+            concentration: 2
+            draws: 1
+          flash_relaxed: flash_relaxed
+          flash_strict: flash_strict
+          stunner: stunner
+          stunner_6day: stunner_6day
+      recorded_outages:
+        kind: recorded_outages
+        published: config/published/sfg_outages.csv
+        topology:
+          kind: nearest_neighbours
+          neighbours: 6
+        clients: 100
+        rounds: 300
+        repetitions: 10
+        availabilities:
+          flash_relaxed: flash_relaxed
+          flash_strict: flash_strict
+          stunner: stunner
+      self_inclusion:
+        kind: self_inclusion
+        neighbours: 6
+        gamma: 0.5
+        rho: 1
+        draws: 1000
+        outages:
+        - 0
+        - 1
+        - 2
+        - 3
+        - 4
+        - 5
+        - 6
+        - 8
+        - 10
+        - 12
+        - 16
+        - 20
+        - 25
+        - 30
     results:
+      figure_1:
+        title: A sketch of the problem and the method
+        omitted: It is an illustration without results.
+      table_1:
+        title: Properties of aggregation rules
+        omitted: It describes rules and has no results.
+      table_2:
+        title: Formulas of the rules
+        omitted: It describes rules and has no results.
+      table_3:
+        title: Main results on three data sets and eight outage processes
+        experiment: main
+        methods: &id004
+        - dfedavg
+        - aoi_received
+        - dflaa_sync
+        - aoi_ipw
+        - limited_merge
+        - aoi_inclusive
+        - sfg
+        - sfg_ipw
+        - sfg_cut
+        - sfg_cut_ipw
+        - dfedavg_catch_up
+        - sfg_cut_catch_up
+        table:
+          rows: &id006
+          - method
+          columns: &id007
+          - task
+          mean_over: &id008
+          - availability
+          metrics: &id009
+          - test
+          published_rows: &id001
+            dfedavg: &id010
+              test:
+              - 66.8
+              - 25.2
+              - 80.8
+              steps: 1.0
+            aoi_received: &id011
+              test:
+              - 68.0
+              - 26.2
+              - 81.8
+              gain: 1.04
+              low: 0.98
+              high: 1.1
+              gain_p10: 1.19
+              wins: 113
+              pairs: 120
+              cells: 22
+              steps: 1.0
+            dflaa_sync: &id012
+              test:
+              - 68.3
+              - 27.1
+              - 82.0
+              gain: 1.51
+              low: 1.45
+              high: 1.58
+              gain_p10: 1.71
+              wins: 115
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            aoi_ipw: &id013
+              test:
+              - 68.6
+              - 27.3
+              - 82.3
+              gain: 1.77
+              low: 1.72
+              high: 1.82
+              gain_p10: 2.06
+              wins: 120
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            limited_merge: &id014
+              test:
+              - 70.6
+              - 29.7
+              - 84.1
+              gain: 3.84
+              low: 3.7
+              high: 3.98
+              gain_p10: 4.53
+              wins: 119
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            aoi_inclusive: &id015
+              test:
+              - 69.4
+              - 28.0
+              - 82.9
+              gain: 2.44
+              low: 2.37
+              high: 2.51
+              gain_p10: 2.77
+              wins: 120
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            sfg: &id016
+              test:
+              - 70.4
+              - 29.1
+              - 83.8
+              gain: 3.49
+              low: 3.33
+              high: 3.65
+              gain_p10: 4.09
+              wins: 118
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            sfg_ipw: &id017
+              test:
+              - 71.0
+              - 30.2
+              - 84.3
+              gain: 4.21
+              low: 4.08
+              high: 4.33
+              gain_p10: 4.91
+              wins: 120
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            sfg_cut: &id018
+              test:
+              - 70.7
+              - 30.0
+              - 84.1
+              gain: 3.97
+              low: 3.79
+              high: 4.15
+              gain_p10: 4.75
+              wins: 119
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            sfg_cut_ipw: &id019
+              test:
+              - 71.2
+              - 30.6
+              - 84.3
+              gain: 4.39
+              low: 4.23
+              high: 4.56
+              gain_p10: 5.17
+              wins: 120
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            dfedavg_catch_up: &id020
+              test:
+              - 68.8
+              - 26.9
+              - 82.4
+              gain: 1.72
+              low: 1.61
+              high: 1.83
+              gain_p10: 2.11
+              wins: 117
+              pairs: 120
+              cells: 24
+              steps: 1.71
+            sfg_cut_catch_up: &id021
+              test:
+              - 72.0
+              - 31.0
+              - 85.1
+              gain: 5.06
+              low: 4.88
+              high: 5.25
+              gain_p10: 6.18
+              wins: 120
+              pairs: 120
+              cells: 24
+              steps: 1.71
+          beside:
+          - rows: &id002
+            - method
+            mean_over: &id003
+            - task
+            - availability
+            metrics: &id022
+            - gain
+            - gain_p10
+            - wins
+            - pairs
+            - cells
+            - steps
+            baseline: dfedavg
+            interval: true
+            digits: 2
+            published_rows: *id001
+        note: The unit of the paper's intervals is the pair of data set and seed,
+          of which it has 15.
+      figure_2:
+        title: Gain over DFedAvg by rule, by data set, and without each of the three
+          principles
+        experiment: main
+        figure:
+          bars:
+          - rows: *id002
+            mean_over: *id003
+            metrics: &id005
+            - gain
+            baseline: dfedavg
+            title: (a) All settings
+            methods: *id004
+            interval: true
+            published_rows: *id001
+          - rows: *id002
+            mean_over:
+            - availability
+            metrics: *id005
+            baseline: dfedavg
+            title: (b) By data set
+            methods:
+            - aoi_received
+            - aoi_ipw
+            - aoi_inclusive
+            - sfg
+            - sfg_cut
+            - sfg_cut_ipw
+            - always_on
+            columns:
+            - task
+            line: always_on
+            interval: true
+            published_rows:
+              aoi_received:
+                gain:
+                - 1.2
+                - 1.0
+                - 1.0
+              sfg_cut_ipw:
+                gain:
+                - 4.4
+                - 5.4
+                - 3.5
+          - rows: *id002
+            mean_over: *id003
+            metrics: *id005
+            baseline: dfedavg
+            title: (c) SFG-Cut without one principle
+            methods:
+            - sfg_cut
+            - receiver_kept
+            - age_cut
+            - sfg_cut_10
+            - placebo_cut
+            interval: true
+            published_rows:
+              sfg_cut:
+                gain: 3.97
+                low: 3.79
+                high: 4.15
+              receiver_kept:
+                gain: 1.9
+              age_cut:
+                gain: 2.51
+              sfg_cut_10:
+                gain: 1.97
+                low: 1.86
+                high: 2.09
+              placebo_cut:
+                gain: 0.0
+                low: -0.13
+                high: 0.13
+        note: The dashed line is DFedAvg without outages. The unit of the paper's
+          intervals is the pair of data set and seed. Our copy of the paper has this
+          figure's caption but not its image, so the choice of rules in (b) is ours.
+      figure_3a:
+        label: Figure 3a
+        title: Aggregation error of a client that returns to six fresh neighbours,
+          relative to a fresh client's
+        theory: self_inclusion
+        note: The paper's text gives neither ρ nor the range of outages, so we chose
+          ρ = 1. DFedAvg and AoI coincide.
+      figure_3b:
+        title: Accuracy of returning clients by the length of their outage
+        omitted: It needs a diagnostic that evaluates clients within the round of
+          their return, which we do not build.
+      figure_3c:
+        title: Gain from discounting the neighbours (AoI), oneself, or both (SFG)
+        experiment: halves
+        figure:
+          bars:
+          - rows: *id002
+            mean_over: *id003
+            metrics: *id005
+            baseline: dfedavg
+            interval: true
+            published_rows: &id024
+              aoi_received:
+                gain: 0.99
+                wins: 53
+                pairs: 60
+              self_only:
+                gain: 1.05
+                wins: 60
+                pairs: 60
+              reset:
+                gain: 1.05
+                wins: 60
+                pairs: 60
+              aoi_inclusive:
+                gain: 2.48
+                wins: 60
+                pairs: 60
+      figure_3d:
+        title: Gain over DFedAvg by quartile of availability, under heterogeneous
+          rates
+        experiment: main
+        where:
+          availability: &id038
+          - hetero_0.6
+          - hetero_0.77
+        methods:
+        - dfedavg
+        - aoi_received
+        - aoi_ipw
+        - aoi_inclusive
+        - sfg
+        - sfg_ipw
+        - sfg_cut
+        figure:
+          bars:
+          - rows: *id002
+            mean_over: *id003
+            metrics: &id037
+            - gain_q1
+            - gain_q2
+            - gain_q3
+            - gain_q4
+            baseline: dfedavg
+            interval: true
+            published_rows:
+              aoi_received:
+                gain_q1: -0.18
+                gain_q2: -0.01
+                gain_q3: 0.23
+                gain_q4: 1.12
+              aoi_ipw:
+                gain_q1: 1.33
+                gain_q2: 1.38
+                gain_q3: 1.51
+                gain_q4: 1.83
+              aoi_inclusive:
+                gain_q1: 1.27
+                gain_q2: 1.53
+                gain_q3: 1.75
+                gain_q4: 2.48
+              sfg:
+                gain_q1: 1.35
+                gain_q2: 1.3
+                gain_q3: 1.61
+                gain_q4: 1.99
+              sfg_ipw:
+                gain_q1: 3.19
+                gain_q2: 2.78
+                gain_q3: 2.99
+                gain_q4: 3.15
+              sfg_cut:
+                gain_q1: 1.21
+                gain_q2: 1.34
+                gain_q3: 1.71
+                gain_q4: 2.08
+        note: Our copy of the paper has this figure's caption but not its image, so
+          the choice of rules is ours.
+      figure_4:
+        title: Gains under other protocols, backbones, models and networks
+        omitted: It needs failing links and personal models, which the gossip engine
+          lacks, and a pretrained network.
+      table_4:
+        title: All rules on three data sets and eight outage processes
+        experiment: all_rules
+        methods:
+        - local
+        - dfedavg
+        - random_1
+        - placebo_cut
+        - aoi_received
+        - dflaa_sync
+        - aoi_ipw
+        - model_age
+        - limited_10
+        - limited_merge
+        - sfg_counts
+        - sfg_counts_ipw
+        - aoi_inclusive
+        - aoi_inclusive_ipw
+        - sfg
+        - sfg_ipw
+        - sfg_cut
+        - sfg_cut_ipw
+        - oracle_gls
+        - dfedavg_catch_up
+        - sfg_catch_up
+        - sfg_cut_catch_up
+        table:
+          rows: *id006
+          columns: *id007
+          mean_over: *id008
+          metrics: *id009
+          published_rows: &id023
+            dfedavg: *id010
+            aoi_received: *id011
+            dflaa_sync: *id012
+            aoi_ipw: *id013
+            limited_merge: *id014
+            aoi_inclusive: *id015
+            sfg: *id016
+            sfg_ipw: *id017
+            sfg_cut: *id018
+            sfg_cut_ipw: *id019
+            dfedavg_catch_up: *id020
+            sfg_cut_catch_up: *id021
+            local:
+              test:
+              - 63.6
+              - 23.3
+              - 73.3
+              gain: -4.23
+              low: -4.52
+              high: -3.95
+              gain_p10: -5.08
+              wins: 5
+              pairs: 120
+              cells: 1
+              steps: 1.0
+            random_1:
+              test:
+              - 65.5
+              - 25.5
+              - 79.1
+              gain: -0.97
+              low: -1.17
+              high: -0.77
+              gain_p10: -1.7
+              wins: 24
+              pairs: 120
+              cells: 4
+              steps: 1.0
+            placebo_cut:
+              test:
+              - 66.8
+              - 25.9
+              - 80.3
+              gain: 0.0
+              low: -0.13
+              high: 0.13
+              gain_p10: -0.1
+              wins: 71
+              pairs: 120
+              cells: 13
+              steps: 1.0
+            model_age:
+              test:
+              - 67.8
+              - 26.1
+              - 82.0
+              gain: 1.01
+              low: 0.95
+              high: 1.06
+              gain_p10: 1.12
+              wins: 116
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            limited_10:
+              test:
+              - 69.4
+              - 27.8
+              - 83.4
+              gain: 2.55
+              low: 2.42
+              high: 2.68
+              gain_p10: 3.06
+              wins: 119
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            sfg_counts:
+              test:
+              - 70.5
+              - 29.4
+              - 84.0
+              gain: 3.66
+              low: 3.51
+              high: 3.8
+              gain_p10: 4.31
+              wins: 120
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            sfg_counts_ipw:
+              test:
+              - 71.1
+              - 30.2
+              - 84.4
+              gain: 4.27
+              low: 4.16
+              high: 4.38
+              gain_p10: 5.1
+              wins: 120
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            aoi_inclusive_ipw:
+              test:
+              - 69.8
+              - 28.8
+              - 83.2
+              gain: 2.97
+              low: 2.86
+              high: 3.07
+              gain_p10: 3.32
+              wins: 120
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            oracle_gls:
+              test:
+              - 70.6
+              - 29.5
+              - 83.9
+              gain: 3.71
+              low: 3.57
+              high: 3.85
+              gain_p10: 4.34
+              wins: 120
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            sfg_catch_up:
+              test:
+              - 71.7
+              - 30.3
+              - 84.9
+              gain: 4.65
+              low: 4.49
+              high: 4.81
+              gain_p10: 5.59
+              wins: 120
+              pairs: 120
+              cells: 24
+              steps: 1.71
+          beside:
+          - rows: *id002
+            mean_over: *id003
+            metrics: *id022
+            baseline: dfedavg
+            interval: true
+            digits: 2
+            published_rows: *id023
+        note: The paper also has model memory, update amplification and relative variance,
+          which need the models themselves and which we lack. The unit of its intervals
+          is the pair of data set and seed.
+      table_5:
+        title: The cost of outages by their structure and by what they disable
+        omitted: It needs outages that stop only training or only communication, which
+          the gossip engine lacks.
+      table_6:
+        title: Age of an offline neighbour's frozen model, and of the receiver's remembered
+          copy
+        theory: stale_models
+        quantities:
+          frozen_age: frozen, mean age
+          remembered_age: copy, mean age
+          frozen_within_2: frozen, within 2 rounds (%)
+          remembered_within_2: copy, within 2 rounds (%)
+        note: Ages include the current round, a copy ages from the last contact, and
+          synthetic outages are single draws. We inferred these readings from the
+          published values.
+      table_7:
+        title: Controls for the receiver's own weight
+        omitted: It is about rules with a constant own weight, which we lack.
+      table_8:
+        title: Discounting the neighbours (AoI), oneself, or both (SFG)
+        experiment: halves
+        table:
+          rows: *id002
+          mean_over: *id003
+          metrics:
+          - gain
+          - wins
+          - pairs
+          baseline: dfedavg
+          title: against DFedAvg
+          digits: 2
+          published_rows: *id024
+          beside:
+          - title: SFG against the rule
+            groups:
+              rival:
+                aoi_received:
+                - aoi_inclusive
+                self_only:
+                - aoi_inclusive
+                reset:
+                - aoi_inclusive
+            rows:
+            - rival
+            mean_over:
+            - task
+            - availability
+            metrics:
+            - wins
+            baseline:
+              aoi_received: aoi_received
+              self_only: self_only
+              reset: reset
+            published:
+              wins:
+              - 58
+              - 60
+              - 60
+      table_9:
+        title: How often a returning client is the stalest, and where lags differ
+          from ages
+        theory: stale_models
+        quantities:
+          returning: returning (%)
+          strictly_stalest: strictly stalest (%)
+          no_live_neighbour: no live neighbour (%)
+          discrepancy: lag–age discrepancy
+          age_spread: spread of ages
+          lag_spread: spread of lags
+        note: 'A candidate''s gap is how many rounds it is behind a client''s freshest
+          candidate. The discrepancy is the mean absolute difference between the gaps
+          in lag and in age, and a spread is the largest gap. Both are averaged over
+          the rounds and the online clients with a live neighbour. Synthetic outages
+          are single draws, as we inferred from the published values, so the heterogeneous
+          ones are milder than in training. The paper''s last column, the gain of
+          SFG-L over SFG, needs training: see Figure 9.'
+      figure_5:
+        title: Distances between models before and after fine-tuning
+        omitted: It needs a diagnostic of the distances between models, which we do
+          not build.
+      figure_6:
+        title: Real availability traces
+        theory: recorded_outages
+        note: Unknown states count as offline, and outages are cut off at both ends
+          of a phone's window.
+      figure_7:
+        title: Distances and gains by age and by lag
+        omitted: It needs the distances between models, for a diagnostic and for the
+          rule PWG, and we build neither.
+      table_10:
+        title: The growth of distances with age and with lag
+        omitted: It needs a diagnostic of the distances between models, which we do
+          not build.
+      figure_8:
+        title: The cost of outages by data set
+        omitted: It needs outages that stop only training or only communication, which
+          the gossip engine lacks.
+      table_11:
+        title: Loss and accuracy of returning clients
+        omitted: It needs a diagnostic that evaluates clients within the round of
+          their return, which we do not build.
+      figure_9:
+        title: Gain over DFedAvg by outage process
+        experiment: all_rules
+        methods:
+        - dfedavg
+        - aoi_ipw
+        - limited_2
+        - aoi_inclusive
+        - sfg
+        - sfg_ipw
+        - sfg_cut
+        - sfg_cut_2
+        figure:
+          bars:
+          - rows: *id002
+            mean_over:
+            - task
+            metrics: *id005
+            baseline: dfedavg
+            columns:
+            - availability
+            interval: true
+        note: Our copy of the paper lacks this figure's image, so the rules are those
+          of its caption and AoI+IPW, and the published values follow from Table 12.
+          The paper draws standard errors.
+      table_12:
+        title: Mean personalized accuracy by data set and outage process
+        experiment:
+        - all_rules
+        - outage_free
+        methods:
+        - dfedavg
+        - aoi_ipw
+        - dflaa_sync
+        - limited_2
+        - sfg_counts
+        - aoi_inclusive
+        - aoi_inclusive_ipw
+        - freshest
+        - sfg
+        - sfg_ipw
+        - sfg_cut
+        - sfg_cut_2
+        - sfg_catch_up
+        table:
+          rows:
+          - task
+          - availability
+          columns:
+          - method
+          metrics:
+          - test
+        note: Without outages, every rule here equals DFedAvg.
+      table_13:
+        title: Gains with momentum, Ditto and a personal head
+        omitted: It needs personal models, which the gossip engine lacks.
+      table_14:
+        title: Gains with a pretrained ResNet-18
+        omitted: It needs central pretraining, which we do not build.
+      table_15:
+        title: Gain of SFG and AoI over DFedAvg on CIFAR-10, by the discount γ
+        experiment: age_discounts
+        table:
+          metrics: &id025
+          - gain
+          baseline: dfedavg
+          digits: 2
+          rows:
+          - method
+          - rule.gamma
+          columns:
+          - availability
+          published_rows:
+            aoi_inclusive, 0.2:
+              gain:
+              - 3.19
+              - 2.17
+            aoi_inclusive, 0.5:
+              gain:
+              - 3.31
+              - 2.28
+            aoi_inclusive, 0.8:
+              gain:
+              - 3.06
+              - 2.35
+            aoi_inclusive, 0.95:
+              gain:
+              - 1.35
+              - 2.15
+            aoi_received, 0.2:
+              gain:
+              - 1.5
+              - 1.39
+            aoi_received, 0.5:
+              gain:
+              - 1.53
+              - 1.37
+            aoi_received, 0.8:
+              gain:
+              - 1.42
+              - 1.32
+            aoi_received, 0.95:
+              gain:
+              - 0.79
+              - 1.33
+        note: The paper also has precision-weighted gossip (PWG), which we lack.
+      table_16:
+        title: Gain over DFedAvg on CIFAR-10 by length of outages, graph, number of
+          clients and skew
+        experiment:
+        - variations
+        - skews
+        methods:
+        - dfedavg
+        - local
+        - aoi_received
+        - aoi_inclusive
+        - sfg
+        table:
+          rows:
+          - variation
+          columns:
+          - method
+          methods:
+          - dfedavg
+          metrics:
+          - test
+          published_rows: &id026
+            outages_of_2:
+              test: 69.2
+              gain:
+              - 0.39
+              - 1.75
+              - 1.54
+            outages_of_5:
+              test: 69.3
+              gain:
+              - 1.81
+              - 3.69
+              - 4.21
+            outages_of_20:
+              test: 68.7
+              gain:
+              - 1.96
+              - 3.38
+              - 3.77
+            outages_of_40:
+              test: 68.8
+              gain:
+              - 1.76
+              - 2.99
+              - 3.26
+            erdos_renyi_6:
+              test: 65.4
+              gain:
+              - 1.36
+              - 3.53
+              - 7.25
+            regular_6:
+              test: 65.4
+              gain:
+              - 1.09
+              - 3.25
+              - 6.91
+            ring:
+              test: 64.4
+              gain:
+              - -0.12
+              - 0.44
+              - 1.59
+            clients_50:
+              test: 65.6
+              gain:
+              - 1.94
+              - 3.87
+              - 6.78
+            clients_300:
+              test: 62.8
+              gain:
+              - 0.7
+              - 2.76
+              - 5.06
+            alpha_0.1:
+              test: 77.0
+              gain:
+              - 0.28
+              - 0.88
+              - 1.95
+              - 3.49
+            alpha_1:
+              test: 54.4
+              gain:
+              - -4.94
+              - 1.31
+              - 4.46
+              - 8.57
+            two_classes:
+              test: 80.5
+              gain:
+              - 5.49
+              - 1.59
+              - 0.72
+              - 2.1
+          beside:
+          - metrics: *id025
+            baseline: dfedavg
+            digits: 2
+            rows:
+            - variation
+            columns:
+            - method
+            published_rows: *id026
+        note: The paper also has precision-weighted gossip (PWG), which we lack.
+      table_17:
+        title: Gains with unreliable links
+        omitted: It needs failing links, which the gossip engine lacks.
+      table_18:
+        title: Gain of SFG-L over DFedAvg by the discount γ
+        experiment: lag_discounts
+        table:
+          metrics: *id025
+          baseline: dfedavg
+          digits: 2
+          rows:
+          - task
+          - availability
+          columns:
+          - rule.gamma
+          published_rows:
+            cifar10, bursty_0.8:
+              gain:
+              - 6.55
+              - 6.65
+              - 6.33
+              - 3.24
+              - 0.72
+            cifar10, flash_strict:
+              gain:
+              - 4.69
+              - 4.66
+              - 4.63
+              - 4.64
+              - 3.28
+            femnist, bursty_0.8:
+              gain:
+              - 5.56
+              - 5.59
+              - 5.84
+              - 3.44
+              - 0.81
+            femnist, flash_strict:
+              gain:
+              - 4.71
+              - 4.93
+              - 4.71
+              - 4.36
+              - 3.08
+      table_19:
+        title: Further baselines on three data sets and eight outage processes
+        experiment: all_rules
+        methods:
+        - dfedavg
+        - reset
+        - limited_2
+        - sfg_cut_2
+        - freshest
+        - oracle_gls_10
+        - youngest
+        - sfg_cut_10
+        - aoi_inclusive_catch_up
+        table:
+          rows: *id002
+          mean_over: *id003
+          metrics:
+          - gain
+          - wins
+          - pairs
+          baseline: dfedavg
+          interval: true
+          digits: 2
+          published_rows:
+            reset:
+              gain: 1.0
+              low: 0.94
+              high: 1.06
+              wins: 120
+              pairs: 120
+            limited_2:
+              gain: 3.7
+              low: 3.57
+              high: 3.82
+              wins: 120
+              pairs: 120
+            sfg_cut_2:
+              gain: 3.81
+              low: 3.66
+              high: 3.96
+              wins: 119
+              pairs: 120
+            freshest:
+              gain: 3.7
+              low: 3.51
+              high: 3.9
+              wins: 112
+              pairs: 120
+            oracle_gls_10:
+              gain: 3.75
+              low: 3.61
+              high: 3.89
+              wins: 118
+              pairs: 120
+            youngest:
+              gain: 2.41
+              low: 2.32
+              high: 2.51
+              wins: 115
+              pairs: 120
+            sfg_cut_10:
+              gain: 1.97
+              low: 1.86
+              high: 2.09
+              wins: 118
+              pairs: 120
+            aoi_inclusive_catch_up:
+              gain: 3.88
+              low: 3.78
+              high: 3.97
+              wins: 120
+              pairs: 120
+        note: The paper's other 11 rows have PWG, model memory, local counts or update
+          amplification, which we lack. The unit of its intervals is the pair of data
+          set and seed.
+      table_20:
+        title: Gain over DFedAvg by the measure of staleness and its use
+        experiment: all_rules
+        methods:
+        - dfedavg
+        - age_cut
+        - aoi_inclusive
+        - limited_merge
+        - limited_2
+        - limited_5
+        - limited_10
+        - limited_50
+        - sfg_counts
+        - sfg_cut
+        - sfg_cut_2
+        - sfg_cut_10
+        - sfg
+        table:
+          metrics: *id025
+          baseline: dfedavg
+          digits: 2
+          groups:
+            staleness:
+              ages:
+              - age_cut
+              - aoi_inclusive
+              counts:
+              - limited_merge
+              - limited_2
+              - limited_5
+              - limited_10
+              - limited_50
+              - sfg_counts
+              lags:
+              - sfg_cut
+              - sfg_cut_2
+              - sfg_cut_10
+              - sfg
+            use:
+              cut_at_1:
+              - age_cut
+              - limited_merge
+              - sfg_cut
+              cut_at_2:
+              - limited_2
+              - sfg_cut_2
+              cut_at_5:
+              - limited_5
+              cut_at_10:
+              - limited_10
+              - sfg_cut_10
+              cut_at_50:
+              - limited_50
+              geometric:
+              - aoi_inclusive
+              - sfg_counts
+              - sfg
+          rows:
+          - staleness
+          columns:
+          - use
+          mean_over:
+          - task
+          - availability
+          published_rows:
+            ages:
+              gain:
+              - 2.51
+              - 2.44
+            counts:
+              gain:
+              - 3.84
+              - 3.7
+              - 3.15
+              - 2.55
+              - 1.35
+              - 3.66
+            lags:
+              gain:
+              - 3.97
+              - 3.81
+              - 1.97
+              - 3.49
+      table_21:
+        title: Rules on lags by their steepness
+        omitted: Most of its rules are PWG or quadratic programs, which we do not
+          build. Tables 4 and 19 have the gains of six others.
+      table_22:
+        title: The horizon and the self-consistent margin
+        omitted: It needs diagnostics of the horizon and of the distances between
+          models, which we do not build.
+      table_23:
+        title: The effective rate and the parameters of the quadratic program
+        omitted: It needs diagnostics of the horizon and of the distances between
+          models, which we do not build.
+      table_24:
+        title: The pre-registered test of measured parameters
+        omitted: It tests quadratic programs, which we do not build.
+      table_25:
+        title: Gain over SFG-L by outage process
+        experiment: all_rules
+        methods:
+        - sfg
+        - sfg_cut
+        - sfg_cut_2
+        - placebo_cut
+        - freshest
+        - limited_2
+        - limited_merge
+        - sfg_counts
+        - oracle_gls
+        - oracle_gls_10
+        table:
+          metrics: *id025
+          baseline: sfg
+          digits: 2
+          rows: &id027
+          - method
+          columns: &id028
+          - availability
+          mean_over: &id029
+          - task
+          published_rows:
+            sfg_cut:
+              gain:
+              - 2.88
+              - 0.43
+              - 0.21
+              - 0.28
+              - -0.23
+              - 0.31
+              - -0.01
+              - 0.01
+            sfg_cut_2:
+              gain:
+              - 1.36
+              - 0.16
+              - -0.08
+              - 0.73
+              - 0.35
+              - 0.15
+              - -0.03
+              - -0.05
+            placebo_cut:
+              gain:
+              - -2.03
+              - -2.89
+              - -6.91
+              - -0.45
+              - -2.19
+              - -1.95
+              - -5.74
+              - -5.69
+            freshest:
+              gain:
+              - 3.03
+              - 0.38
+              - 0.11
+              - -0.12
+              - -1.77
+              - 0.16
+              - -0.03
+              - -0.02
+            limited_2:
+              gain:
+              - 0.44
+              - 0.03
+              - 0.02
+              - 0.75
+              - 0.29
+              - 0.09
+              - 0.07
+              - -0.01
+            limited_merge:
+              gain:
+              - 2.06
+              - 0.23
+              - 0.13
+              - 0.49
+              - -0.11
+              - 0.08
+              - 0.03
+              - -0.04
+            sfg_counts:
+              gain:
+              - 0.98
+              - -0.03
+              - 0.03
+              - 0.35
+              - -0.02
+              - -0.01
+              - -0.0
+              - 0.08
+            oracle_gls:
+              gain:
+              - 2.01
+              - 0.19
+              - -0.44
+              - 0.09
+              - -0.14
+              - 0.23
+              - -0.1
+              - -0.05
+            oracle_gls_10:
+              gain:
+              - 2.43
+              - 0.38
+              - -0.37
+              - -0.04
+              - -0.38
+              - 0.27
+              - -0.15
+              - -0.03
+          beside:
+          - rows: *id002
+            mean_over: *id003
+            metrics: *id005
+            baseline: sfg
+            groups: &id030
+              processes:
+                all:
+                - iid_0.6
+                - bursty_0.6
+                - bursty_0.8
+                - hetero_0.6
+                - hetero_0.77
+                - flash_relaxed
+                - flash_strict
+                - stunner
+                all but i.i.d.:
+                - bursty_0.6
+                - bursty_0.8
+                - hetero_0.6
+                - hetero_0.77
+                - flash_relaxed
+                - flash_strict
+                - stunner
+            columns: &id031
+            - processes
+            digits: 2
+            published_rows:
+              sfg_cut:
+                gain:
+                - 0.48
+                - 0.14
+              sfg_cut_2:
+                gain:
+                - 0.33
+                - 0.18
+              placebo_cut:
+                gain:
+                - -3.48
+                - -3.69
+              freshest:
+                gain:
+                - 0.22
+                - -0.18
+              limited_2:
+                gain:
+                - 0.21
+                - 0.18
+              limited_merge:
+                gain:
+                - 0.36
+                - 0.12
+              sfg_counts:
+                gain:
+                - 0.17
+                - 0.06
+              oracle_gls:
+                gain:
+                - 0.22
+                - -0.03
+              oracle_gls_10:
+                gain:
+                - 0.26
+                - -0.05
+        note: The paper also has PWG-L, sparsemax and the oracle's quadratic program,
+          which we lack.
+      table_26:
+        title: Gain over DFedAvg by the margin of SFG-Cut, with one pilot seed
+        experiment: pilot
+        table:
+          metrics: *id025
+          baseline: dfedavg
+          digits: 2
+          rows: *id027
+          columns: *id028
+          mean_over: *id029
+          published_rows:
+            sfg_cut_half:
+              gain:
+              - 5.54
+              - 3.98
+              - 7.06
+              - 0.18
+              - 0.78
+              - 3.27
+              - 4.03
+              - 5.05
+            sfg_cut:
+              gain:
+              - 5.07
+              - 4.0
+              - 7.09
+              - 1.26
+              - 1.96
+              - 3.32
+              - 4.11
+              - 5.02
+            sfg_cut_2:
+              gain:
+              - 4.04
+              - 4.4
+              - 6.61
+              - 1.92
+              - 2.13
+              - 3.06
+              - 4.09
+              - 4.86
+            sfg_cut_3:
+              gain:
+              - 2.1
+              - 4.03
+              - 6.04
+              - 2.09
+              - 2.3
+              - 2.75
+              - 4.08
+              - 4.67
+            sfg:
+              gain:
+              - 2.53
+              - 3.88
+              - 6.77
+              - 1.27
+              - 1.94
+              - 3.04
+              - 4.08
+              - 4.76
+          beside:
+          - rows: *id002
+            mean_over: *id003
+            metrics: *id005
+            baseline: dfedavg
+            groups: *id030
+            columns: *id031
+            digits: 2
+            published_rows:
+              sfg_cut_half:
+                gain:
+                - 3.74
+                - 3.48
+              sfg_cut:
+                gain:
+                - 3.98
+                - 3.82
+              sfg_cut_2:
+                gain:
+                - 3.89
+                - 3.87
+              sfg_cut_3:
+                gain:
+                - 3.51
+                - 3.71
+              sfg:
+                gain:
+                - 3.53
+                - 3.68
+        note: The paper's pilot has a seed of its own. Ours is the first seed of the
+          other tables, and we choose nothing by it.
+      table_27:
+        title: Gain under i.i.d. outages over DFedAvg without outages
+        experiment: iid_shares
+        table:
+          metrics:
+          - gain
+          - wins
+          - pairs
+          baseline: always_on
+          digits: 2
+          rows: *id027
+          columns: *id028
+          mean_over: *id029
+          published_rows:
+            dfedavg:
+              gain:
+              - -1.28
+              - -4.22
+              - -8.21
+              wins:
+              - 1
+              - 0
+              - 0
+              pairs: 15
+            sfg:
+              gain:
+              - -0.35
+              - -1.65
+              - -4.31
+              wins:
+              - 4
+              - 0
+              - 0
+              pairs: 15
+            sfg_cut_2:
+              gain:
+              - -0.84
+              - -0.29
+              - -4.03
+              wins:
+              - 2
+              - 5
+              - 0
+              pairs: 15
+            sfg_cut:
+              gain:
+              - 0.48
+              - 1.23
+              - -3.43
+              wins:
+              - 11
+              - 11
+              - 0
+              pairs: 15
+            oracle_gls:
+              gain:
+              - 0.45
+              - 0.37
+              - -4.3
+              wins:
+              - 11
+              - 8
+              - 0
+              pairs: 15
+            placebo_cut:
+              gain:
+              - -1.0
+              - -3.68
+              - -8.46
+              wins:
+              - 0
+              - 0
+              - 0
+              pairs: 15
+      table_28:
+        title: Gain under i.i.d. outages at 0.6 over DFedAvg without outages, by learning
+          rate
+        experiment: iid_rates
+        table:
+          rows: &id032
+          - method
+          columns: &id033
+          - training.learning_rate
+          mean_over: &id034
+          - task
+          metrics:
+          - test
+          published_rows: &id035
+            dfedavg:
+              gain:
+              - -5.36
+              - -4.22
+              - 0.57
+              wins:
+              - 0
+              - 0
+              - 1
+              pairs: 15
+            sfg:
+              gain:
+              - -2.62
+              - -1.65
+              - 3.05
+              wins:
+              - 0
+              - 0
+              - 2
+              pairs: 15
+            sfg_cut_2:
+              gain:
+              - -1.68
+              - -0.29
+              - 4.33
+              wins:
+              - 1
+              - 5
+              - 10
+              pairs: 15
+            sfg_cut:
+              gain:
+              - -0.0
+              - 1.23
+              - 5.36
+              wins:
+              - 8
+              - 11
+              - 11
+              pairs: 15
+            always_on:
+              test:
+              - 63.5
+              - 64.5
+              - 60.0
+          beside:
+          - rows: *id032
+            columns: *id033
+            mean_over: *id034
+            title: Difference
+            metrics:
+            - gain
+            - wins
+            - pairs
+            baseline: always_on
+            digits: 2
+            published_rows: *id035
+        note: One diverged run without outages raises the paper's gains at 0.1. We
+          leave out its last column, which takes the best rate for each data set and
+          seed. The published accuracies under outages are means of Table 12.
+      table_29:
+        title: Random mixing and Ditto against training without outages
+        omitted: It needs Ditto's personal models, which the gossip engine lacks.
+      table_30:
+        title: The objective of the theory against the gain
+        omitted: It needs a diagnostic of the weights, which we do not build, for
+          20 rules that the paper does not list.
+      table_31:
+        title: Gain over DFedAvg without and with discounting the receiver
+        experiment: all_rules
+        methods:
+        - dfedavg
+        - neighbours_age
+        - neighbours_lag
+        - neighbours_count
+        - lag_received
+        - receiver_kept
+        - aoi_inclusive
+        - sfg
+        - sfg_counts
+        - sfg_cut
+        table:
+          metrics: *id025
+          baseline: dfedavg
+          digits: 2
+          groups:
+            staleness: &id036
+              ages:
+              - neighbours_age
+              - aoi_inclusive
+              lags:
+              - neighbours_lag
+              - sfg
+              counts:
+              - neighbours_count
+              - sfg_counts
+              lags_with_the_receiver_pinned:
+              - lag_received
+              - sfg
+              cut_on_lags:
+              - receiver_kept
+              - sfg_cut
+            discounted:
+              neighbours only:
+              - neighbours_age
+              - neighbours_lag
+              - neighbours_count
+              - lag_received
+              - receiver_kept
+              self-inclusive:
+              - aoi_inclusive
+              - sfg
+              - sfg_counts
+              - sfg_cut
+          rows:
+          - staleness
+          columns:
+          - discounted
+          mean_over:
+          - task
+          - availability
+          published_rows:
+            ages:
+              gain:
+              - 0.94
+              - 2.44
+            lags:
+              gain:
+              - 1.48
+              - 3.49
+            counts:
+              gain:
+              - 1.14
+              - 3.66
+            lags_with_the_receiver_pinned:
+              gain:
+              - 1.73
+              - 3.49
+            cut_on_lags:
+              gain:
+              - 1.9
+              - 3.97
+          beside:
+          - rows:
+            - staleness
+            mean_over: *id003
+            metrics:
+            - gain
+            - wins
+            - pairs
+            baseline:
+              ages: neighbours_age
+              lags: neighbours_lag
+              counts: neighbours_count
+              lags_with_the_receiver_pinned: lag_received
+              cut_on_lags: receiver_kept
+            interval: true
+            digits: 2
+            published_rows:
+              ages:
+                gain: 1.5
+                low: 1.42
+                high: 1.59
+                wins: 118
+                pairs: 120
+              lags:
+                gain: 2.01
+                low: 1.91
+                high: 2.11
+                wins: 117
+                pairs: 120
+              counts:
+                gain: 2.52
+                low: 2.38
+                high: 2.66
+                wins: 119
+                pairs: 120
+              lags_with_the_receiver_pinned:
+                gain: 1.76
+                low: 1.65
+                high: 1.86
+                wins: 118
+                pairs: 120
+              cut_on_lags:
+                gain: 2.07
+                low: 1.93
+                high: 2.2
+                wins: 119
+                pairs: 120
+            title: Difference
+            groups:
+              staleness: *id036
+        note: The unit of the paper's intervals is the pair of data set and seed,
+          of which it has 15.
+      table_32:
+        title: Gains with the best learning rate of each rule
+        omitted: It pairs runs of different learning rates, each chosen on the scored
+          runs. Our tables pair only runs of one setting.
+      table_33:
+        title: Gains averaged over time
+        omitted: It scores each run over three spans of rounds, and our tables have
+          one span for all columns.
+      table_34:
+        title: Gain over DFedAvg by quartile of availability
+        experiment: all_rules
+        where:
+          availability:
+          - hetero_0.6
+          - hetero_0.77
+          - flash_relaxed
+          - flash_strict
+          - stunner
+        methods:
+        - dfedavg
+        - aoi_received
+        - aoi_ipw
+        - dflaa_sync
+        - limited_2
+        - sfg_counts
+        - sfg_counts_ipw
+        - aoi_inclusive
+        - aoi_inclusive_ipw
+        - sfg
+        - sfg_ipw
+        - sfg_cut
+        - sfg_cut_ipw
+        table:
+          rows: *id002
+          mean_over: *id003
+          metrics: *id037
+          baseline: dfedavg
+          groups:
+            processes:
+              heterogeneous rates: *id038
+              real traces:
+              - flash_relaxed
+              - flash_strict
+              - stunner
+          columns:
+          - processes
+          digits: 2
+          published_rows:
+            aoi_received:
+              gain_q1:
+              - -0.18
+              - 0.96
+              gain_q2:
+              - -0.01
+              - 1.07
+              gain_q3:
+              - 0.23
+              - 1.3
+              gain_q4:
+              - 1.12
+              - 1.67
+            aoi_ipw:
+              gain_q1:
+              - 1.33
+              - 1.18
+              gain_q2:
+              - 1.38
+              - 1.27
+              gain_q3:
+              - 1.51
+              - 1.35
+              gain_q4:
+              - 1.83
+              - 1.52
+            dflaa_sync:
+              gain_q1:
+              - 1.46
+              - 0.84
+              gain_q2:
+              - 1.6
+              - 0.75
+              gain_q3:
+              - 1.75
+              - 0.74
+              gain_q4:
+              - 1.65
+              - 0.99
+            limited_2:
+              gain_q1:
+              - 1.83
+              - 3.79
+              gain_q2:
+              - 1.92
+              - 3.92
+              gain_q3:
+              - 2.12
+              - 3.85
+              gain_q4:
+              - 2.47
+              - 3.98
+            sfg_counts:
+              gain_q1:
+              - 1.25
+              - 3.74
+              gain_q2:
+              - 1.46
+              - 3.96
+              gain_q3:
+              - 1.88
+              - 3.83
+              gain_q4:
+              - 2.32
+              - 3.9
+            sfg_counts_ipw:
+              gain_q1:
+              - 2.8
+              - 4.29
+              gain_q2:
+              - 2.55
+              - 4.36
+              gain_q3:
+              - 3.01
+              - 4.2
+              gain_q4:
+              - 3.12
+              - 4.33
+            aoi_inclusive:
+              gain_q1:
+              - 1.27
+              - 1.73
+              gain_q2:
+              - 1.53
+              - 2.0
+              gain_q3:
+              - 1.75
+              - 2.17
+              gain_q4:
+              - 2.48
+              - 2.35
+            aoi_inclusive_ipw:
+              gain_q1:
+              - 2.5
+              - 2.11
+              gain_q2:
+              - 2.64
+              - 2.28
+              gain_q3:
+              - 2.9
+              - 2.41
+              gain_q4:
+              - 3.21
+              - 2.48
+            sfg:
+              gain_q1:
+              - 1.35
+              - 3.74
+              gain_q2:
+              - 1.3
+              - 3.93
+              gain_q3:
+              - 1.61
+              - 3.77
+              gain_q4:
+              - 1.99
+              - 3.91
+            sfg_ipw:
+              gain_q1:
+              - 3.19
+              - 4.28
+              gain_q2:
+              - 2.78
+              - 4.42
+              gain_q3:
+              - 2.99
+              - 4.13
+              gain_q4:
+              - 3.15
+              - 4.15
+            sfg_cut:
+              gain_q1:
+              - 1.21
+              - 3.92
+              gain_q2:
+              - 1.34
+              - 3.92
+              gain_q3:
+              - 1.71
+              - 3.92
+              gain_q4:
+              - 2.08
+              - 3.98
+            sfg_cut_ipw:
+              gain_q1:
+              - 2.19
+              - 4.45
+              gain_q2:
+              - 2.17
+              - 4.34
+              gain_q3:
+              - 2.4
+              - 4.17
+              gain_q4:
+              - 2.61
+              - 4.21
+      table_35:
+        title: Accuracy and gain over six days of STUNner
+        experiment: six_days
+        table:
+          rows: *id006
+          columns: *id007
+          mean_over: *id008
+          metrics: *id009
+          published_rows: &id039
+            local:
+              test:
+              - 62.5
+              - 21.9
+              - 72.3
+              gain: -2.31
+              wins: 1
+              pairs: 15
+            dfedavg:
+              test:
+              - 64.3
+              - 22.3
+              - 77.1
+            model_age:
+              test:
+              - 66.0
+              - 24.1
+              - 79.2
+              gain: 1.9
+              wins: 15
+              pairs: 15
+            limited_2:
+              test:
+              - 69.2
+              - 28.2
+              - 82.5
+              gain: 5.41
+              wins: 15
+              pairs: 15
+            limited_5:
+              test:
+              - 69.0
+              - 28.0
+              - 82.2
+              gain: 5.19
+              wins: 15
+              pairs: 15
+            limited_10:
+              test:
+              - 68.9
+              - 27.6
+              - 82.2
+              gain: 5.02
+              wins: 15
+              pairs: 15
+            limited_50:
+              test:
+              - 66.9
+              - 25.3
+              - 80.0
+              gain: 2.83
+              wins: 15
+              pairs: 15
+            sfg_counts:
+              test:
+              - 69.2
+              - 28.2
+              - 82.4
+              gain: 5.38
+              wins: 15
+              pairs: 15
+            sfg_counts_ipw:
+              test:
+              - 69.6
+              - 28.5
+              - 82.8
+              gain: 5.76
+              wins: 15
+              pairs: 15
+            aoi_received:
+              test:
+              - 65.3
+              - 23.5
+              - 78.0
+              gain: 1.01
+              wins: 15
+              pairs: 15
+            dflaa_sync:
+              test:
+              - 64.8
+              - 23.1
+              - 77.5
+              gain: 0.59
+              wins: 14
+              pairs: 15
+            aoi_ipw:
+              test:
+              - 65.3
+              - 23.8
+              - 78.3
+              gain: 1.26
+              wins: 15
+              pairs: 15
+            youngest:
+              test:
+              - 66.6
+              - 24.7
+              - 79.1
+              gain: 2.23
+              wins: 15
+              pairs: 15
+            reset:
+              test:
+              - 65.1
+              - 23.2
+              - 78.0
+              gain: 0.9
+              wins: 15
+              pairs: 15
+            aoi_inclusive:
+              test:
+              - 66.6
+              - 24.9
+              - 79.2
+              gain: 2.34
+              wins: 15
+              pairs: 15
+            freshest:
+              test:
+              - 69.1
+              - 28.1
+              - 82.3
+              gain: 5.28
+              wins: 15
+              pairs: 15
+            sfg:
+              test:
+              - 69.2
+              - 28.0
+              - 82.4
+              gain: 5.3
+              wins: 15
+              pairs: 15
+            sfg_ipw:
+              test:
+              - 69.5
+              - 28.6
+              - 82.6
+              gain: 5.67
+              wins: 15
+              pairs: 15
+            sfg_cut:
+              test:
+              - 69.2
+              - 28.1
+              - 82.3
+              gain: 5.31
+              wins: 15
+              pairs: 15
+            sfg_cut_2:
+              test:
+              - 69.1
+              - 28.0
+              - 82.3
+              gain: 5.26
+              wins: 15
+              pairs: 15
+            sfg_cut_ipw:
+              test:
+              - 69.6
+              - 28.7
+              - 82.7
+              gain: 5.79
+              wins: 15
+              pairs: 15
+            dfedavg_catch_up:
+              test:
+              - 65.4
+              - 23.7
+              - 78.4
+              gain: 1.28
+              wins: 15
+              pairs: 15
+            sfg_catch_up:
+              test:
+              - 69.9
+              - 28.8
+              - 83.1
+              gain: 6.02
+              wins: 15
+              pairs: 15
+          beside:
+          - rows: *id002
+            mean_over: *id003
+            metrics:
+            - gain
+            - wins
+            - pairs
+            baseline: dfedavg
+            digits: 2
+            published_rows: *id039
+        note: The paper also has model memory, update amplification, relative variance,
+          PWG and PWG-L, which we lack.
       weights:
         label: Worked example
         title: The weight that a returning client gives its own stale model
         theory: scalar_toy
       gain:
-        label: Main result
+        label: Gain in our audit
         title: Gain of SFG-Cut over DFedAvg in mean personalized accuracy
         experiment: outages
         methods:
@@ -641,17 +2774,15 @@ study_settings:
         table:
           rows:
           - method
-          mean_over: &id001
+          mean_over: &id040
           - task
           - availability
           - topology
           metrics:
           - gain
           baseline: dfedavg
-          published:
-            gain: 4.0
       wins:
-        label: Wins
+        label: Wins in our audit
         title: Paired runs in which SFG-Cut beats DFedAvg
         experiment: outages
         methods:
@@ -660,17 +2791,14 @@ study_settings:
         table:
           rows:
           - method
-          mean_over: *id001
+          mean_over: *id040
           metrics:
           - wins
           - pairs
           baseline: dfedavg
-          published:
-            wins: 119
-            pairs: 120
       aoi_gain:
-        label: Best baseline
-        title: Gain of the best age-of-information baseline over DFedAvg
+        label: Rules on ages in our audit
+        title: Gain of the better of AoI and SFG over DFedAvg
         experiment: outages
         methods:
         - dfedavg
@@ -679,16 +2807,12 @@ study_settings:
         table:
           best_of:
           - method
-          mean_over: *id001
+          mean_over: *id040
           metrics:
           - gain
           baseline: dfedavg
-          published:
-            gain: 1.8
-        note: The article does not define its age-of-information baselines, so the
-          two candidates are ours.
       accuracy_over_time:
-        label: Learning curves
+        label: Learning curves of our audit
         title: Mean personalized accuracy over the rounds, by data set, outages and
           graph
         experiment: outages
@@ -703,8 +2827,6 @@ study_settings:
           columns:
           - availability
           - topology
-        note: The article has no such figure. It shows the runs behind the gains,
-          setting by setting.
       clients:
         label: Number of clients
         title: Gain over DFedAvg with up to 300 clients
@@ -712,8 +2834,7 @@ study_settings:
         figure:
           x: clients
           baseline: dfedavg
-        note: The article says that its experiments have at most 300 clients, but
-          gives no results by their number.
+        note: The paper's own results for 50 and 300 clients are in Table 16.
   fedswe:
     title: 'FedSWE: federated learning under non-stationary client availability'
     idea: Clients scale their updates by the rounds they missed, so the server does
@@ -1526,7 +3647,7 @@ study_settings:
           - consensus_error
           lines: rule.k
           every: 100
-          labels: &id002
+          labels: &id041
             periodic: stationary windows
             periodic_staircase: staircase windows
         note: The values of k are ours. The panels (e) and (f) of this figure and
@@ -1537,7 +3658,7 @@ study_settings:
         experiment: periodic
         where:
           task: svhn_long
-        figure: &id003
+        figure: &id042
           rows:
           - method
           columns:
@@ -1550,7 +3671,7 @@ study_settings:
           - mifa
           - fedvarp
           every: 100
-          labels: *id002
+          labels: *id041
         note: As in the paper, the curves are sampled every 100 rounds, and so always
           after the second group's window. The figure window_ends of the experiment
           periodic shows both groups' windows.
@@ -1565,7 +3686,7 @@ study_settings:
           columns:
           - availability
           x: rule.k
-          labels: *id002
+          labels: *id041
         note: The text of the paper does not list its values of k, so these are ours.
       figure_9:
         title: Rounds until FedSWE reaches a test accuracy of 40 % on SVHN, by k
@@ -1579,7 +3700,7 @@ study_settings:
           - availability
           x: rule.k
           target: 40
-          labels: *id002
+          labels: *id041
         note: The text of the paper does not list its values of k, so these are ours.
       figure_10:
         title: Test accuracy on CIFAR-10 under cyclic participation, without and with
@@ -1587,7 +3708,7 @@ study_settings:
         experiment: periodic
         where:
           task: cifar10_long
-        figure: *id003
+        figure: *id042
         note: As in the paper, the curves are sampled every 100 rounds, and so always
           after the second group's window. The figure window_ends of the experiment
           periodic shows both groups' windows.
@@ -1602,7 +3723,7 @@ study_settings:
           columns:
           - availability
           x: rule.k
-          labels: *id002
+          labels: *id041
         note: The text of the paper does not list its values of k, so these are ours.
       figure_12:
         title: Rounds until FedSWE reaches a test accuracy of 40 % on CIFAR-10, by
@@ -1617,7 +3738,7 @@ study_settings:
           - availability
           x: rule.k
           target: 40
-          labels: *id002
+          labels: *id041
         note: The text of the paper does not list its values of k, so these are ours.
       table_2:
         title: Accuracy under stationary and non-stationary availability
@@ -1638,7 +3759,7 @@ study_settings:
             show: classes
             setting:
               clients: 20
-            class_sizes: &id004
+            class_sizes: &id043
             - 5000
             - 5000
             - 5000
@@ -1689,7 +3810,7 @@ study_settings:
         figure:
           inputs:
             show: probabilities
-            class_sizes: *id004
+            class_sizes: *id043
         note: This is a random sample, as in the paper. The study's own code draws
           it with the first seed from the sizes of CIFAR-10's classes, which is all
           that the partition uses of a data set.
@@ -1773,14 +3894,14 @@ study_settings:
           as in the paper
         experiment: cyclic_start_seeds
         figure:
-          rows: &id005
+          rows: &id044
           - metric
-          columns: &id006
+          columns: &id045
           - rule.k
-          metrics: &id007
+          metrics: &id046
           - accuracy
           - global_model_accuracy
-          labels: &id008
+          labels: &id047
             accuracy: accuracy of the mean model (%)
             global_model_accuracy: accuracy of the global model (%)
           every: 100
@@ -1790,11 +3911,11 @@ study_settings:
         label: Figure 10, within the first windows
         title: Test accuracy on CIFAR-10 under cyclic participation, every 25 rounds
         experiment: cyclic_start_seeds
-        figure: &id009
-          rows: *id005
-          columns: *id006
-          metrics: *id007
-          labels: *id008
+        figure: &id048
+          rows: *id044
+          columns: *id045
+          metrics: *id046
+          labels: *id047
         note: The mean model is the mean of the clients' models. The paper trains
           for 20,000 rounds, so these runs say nothing about final accuracy.
       figure_10_fedavg:
@@ -1806,7 +3927,7 @@ study_settings:
           rule.k:
           - 0
           - 100
-        figure: *id009
+        figure: *id048
         note: The mean model is the mean of the clients' models. FedAvg has only a
           global model and no k, so its curve is the same in every panel. The paper
           trains for 20,000 rounds, so these runs say nothing about final accuracy.
@@ -2579,7 +4700,7 @@ study_settings:
           columns:
           - task
           wrap: 3
-          metrics: &id010
+          metrics: &id049
           - accuracy
           - consensus_distance
           log:
@@ -2620,7 +4741,7 @@ study_settings:
           - partition.alpha
           columns:
           - metric
-          metrics: *id010
+          metrics: *id049
           log:
           - consensus_distance
       figure_8:
@@ -2636,7 +4757,7 @@ study_settings:
           - experiment
           columns:
           - metric
-          metrics: *id010
+          metrics: *id049
           log:
           - consensus_distance
           labels:
