@@ -24,7 +24,7 @@ from outagefl.errors import ConfigError, InputError, TrainingError
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.backends import compiled, convolutions, dense_layers
 from outagefl.simulation.training.initialisation import initial_model
-from outagefl.simulation.training.kernels import machine_code
+from outagefl.simulation.training.kernels import machine_code, processor
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.proximal import Proximal
 from outagefl.simulation.training.recognition.chain import UnsupportedError
@@ -129,16 +129,16 @@ def test_5x5_convolutions_with_flips_and_weight_decay_agree_with_autograd(shape,
 
 NARROW = """
 import sys
-from outagefl.simulation.training.kernels import machine_code
-triple = machine_code._processor()[0]
-machine_code._processor = lambda: (triple, "haswell", "+avx2,+fma")
+from outagefl.simulation.training.kernels import machine_code, processor
+triple = processor.description()[0]
+processor.description = lambda: (triple, "haswell", "+avx2,+fma")
 from outagefl.simulation.training.kernels import compiler, convolutional
 open(sys.argv[1], "wb").write(compiler.object_file(convolutional.EXPORTS, machine_code._machine()))
 """
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(not machine_code.has_wide_registers(), reason="the other tests already use narrow registers")
+@pytest.mark.skipif(not processor.has_wide_registers(), reason="the other tests already use narrow registers")
 def test_the_kernels_for_avx2_agree_with_autograd(tmp_path, monkeypatch):
     environment = os.environ | {"PYTHONPATH": str(machine_code.HERE.parents[3])}
     subprocess.run([sys.executable, "-c", NARROW, tmp_path / "narrow.o"], env=environment, check=True)

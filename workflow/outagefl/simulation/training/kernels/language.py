@@ -30,7 +30,7 @@ from outagefl.simulation.training.kernels.layouts import (
     Layers,
     Offsets,
 )
-from outagefl.simulation.training.kernels.machine_code import has_wide_registers
+from outagefl.simulation.training.kernels.processor import has_wide_registers
 
 Vector: TypeAlias = Annotated[Any, "vector"]
 Function = TypeVar("Function", bound=Callable[..., Any])

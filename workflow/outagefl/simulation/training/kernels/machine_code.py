@@ -26,6 +26,7 @@ from platformdirs import user_cache_path
 
 from outagefl.errors import ConfigError
 from outagefl.files import locked, replacing
+from outagefl.simulation.training.kernels import processor
 
 log = logging.getLogger(__name__)
 
@@ -109,28 +110,16 @@ def _read(file: Path) -> bytes | None:
     return code if hashlib.sha256(code).digest() == content[:DIGEST] else None
 
 
-def _processor() -> tuple[str, str, str]:
-    features = ""
-    with suppress(RuntimeError):  # LLVM cannot list the features on every system
-        features = llvm.get_host_cpu_features().flatten()
-    return llvm.get_process_triple(), llvm.get_host_cpu_name(), features
-
-
-def has_wide_registers() -> bool:
-    """Return whether the kernels are compiled for a processor with AVX-512."""
-    return "+avx512f" in _processor()[2].split(",")
-
-
 def _machine() -> Any:
     llvm.initialize_native_target()
     llvm.initialize_native_asmprinter()
-    triple, name, features = _processor()
+    triple, name, features = processor.description()
     return llvm.Target.from_triple(triple).create_target_machine(name, features, opt=3, jit=True)
 
 
 @cache  # keeps the engine alive, which owns the machine code
 def _engine(module: str) -> Any:
-    made_of = repr((SOURCE, version("numba"), version("llvmlite"), _processor()))
+    made_of = repr((SOURCE, version("numba"), version("llvmlite"), processor.description()))
     code = cached(f"{module}-{hashlib.sha256(made_of.encode()).hexdigest()[:32]}.bin", lambda: _compile(module))
     engine = llvm.create_mcjit_compiler(llvm.parse_assembly(""), _machine())
     engine.add_object_file(llvm.ObjectFileRef.from_data(code))
