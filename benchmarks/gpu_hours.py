@@ -13,10 +13,11 @@ from tempfile import TemporaryDirectory
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "workflow"))
 
-from outagefl.commands.common.arguments import add_config, given_settings, load_config_and_plan
+from outagefl.commands.common.arguments import add_config, given_settings
 from outagefl.commands.costs import measure_runs
 from outagefl.execution.costs import CostModel
 from outagefl.execution.gpu.roofline import A100, H200
+from outagefl.execution.project import Project
 
 CHIPS = {chip.name: chip for chip in (H200, A100)}
 
@@ -29,9 +30,8 @@ def main() -> None:
     parser.add_argument("--precision", choices=H200.speed, help="in place of the configured one")
     add_config(parser)
     arguments = parser.parse_args()
-    settings, plan = load_config_and_plan(
-        {"scale": arguments.named_scale, **given_settings(arguments), "device": "cuda"}
-    )
+    project = Project.resolve({"scale": arguments.named_scale, **given_settings(arguments), "device": "cuda"})
+    settings, plan = project.settings, project.plan()
     if arguments.precision:
         for path, run in plan.runs.items():
             training = {**run.spec["training"], "precision": arguments.precision}

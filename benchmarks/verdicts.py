@@ -37,7 +37,7 @@ def print_kinds(studies: int) -> None:
 
 def print_papers(arguments: argparse.Namespace) -> None:
     """Simulate reproductions of the papers, and print a table in Markdown for each factor of the spreads."""
-    plan, count = PaperPlan(), arguments.count or 400
+    plan, count = PaperPlan(arguments.study), arguments.count or 400
     for factor in arguments.spreads:
         simulation = Simulation(plan, count, factor, plan.further_hours if arguments.hours is None else arguments.hours)
         print(f"\n{count:,} reproductions, spreads × {factor:g}\n\n| world | measured | value |\n|---|---|---|")
@@ -50,6 +50,9 @@ def print_papers(arguments: argparse.Namespace) -> None:
                     f"{study},{name},{each:.2f}\n"
                     for (study, name), each in summary.chances(simulation, reproductions).items()
                 ]
+                if arguments.chances.exists():
+                    stored = arguments.chances.read_text(encoding="utf-8").splitlines(keepends=True)[1:]
+                    lines += [line for line in stored if line.partition(",")[0] not in plan.cells]
                 arguments.chances.write_text("study,claim,chance\n" + "".join(sorted(lines)), encoding="utf-8")
         if "errors" in arguments.parts:
             rows += summary.error_rows(simulation)
@@ -63,6 +66,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("count", type=int, nargs="?", help="simulated studies (1,000) or reproductions (400)")
     parser.add_argument("--papers", action="store_true", help="simulate the three papers at scale paper")
+    parser.add_argument("--study", help="with --papers, only this one; --chances keeps the rows of the others")
     parser.add_argument("--spreads", type=float, nargs="+", default=[1, 2], help="factors of the spreads; default: 1 2")
     parser.add_argument("--parts", choices=PARTS, nargs="+", default=PARTS, help="what to measure; default: all")
     parser.add_argument("--hours", type=float, help="GPU-hours for further seeds; default: the scale's")

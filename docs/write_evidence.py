@@ -17,7 +17,7 @@ from outagefl.analysis.claims import calibration_table
 from outagefl.analysis.claims.answers import format_number, unit
 from outagefl.analysis.claims.outcomes import FAILS, HOLDS, SMALLER, UNDECIDED, describe_outcome, outcome
 from outagefl.analysis.claims.verdict_table import read_claims, sort_claims
-from outagefl.analysis.claims.verdicts import NOT_RUN, ClaimResult, from_table
+from outagefl.analysis.claims.verdicts import FINDING, ClaimResult, from_table
 from outagefl.analysis.named.contents import COMPLETE, CONTENTS, NOT_TRAINED, PARTIAL, Entry, read_contents
 from outagefl.analysis.recorded.files import CALIBRATION, CLAIMS, SHIPPED, shipped_folders
 from outagefl.analysis.writers import DASH
@@ -38,7 +38,7 @@ def coverage(*studies: str) -> Rows:
         folder, study = _locate(name)
         states = Counter(each.state for each in _papers_results(folder, study) if each.cells)
         own = [each for each in from_table(read_claims(folder / CLAIMS)) if each.study == study]
-        found = Counter(outcome(each) for each in own if each.n or each.verdict == NOT_RUN)
+        found = Counter(outcome(each) for each in own if each.says != FINDING)
         tested = [found[HOLDS] + found[SMALLER], found[FAILS], found[UNDECIDED]]
         results = [f"{states[COMPLETE]} of {states.total()}", str(states[PARTIAL])]
         yield [own[0].paper.partition(":")[0], *results, f"{sum(tested)} of {found.total()}", *map(str, tested)]

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import chdir
 from dataclasses import dataclass
 from functools import cached_property
+from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import numpy as np
@@ -42,9 +43,11 @@ class PaperPlan:
         claims: The claims that these experiments test, the most valuable first.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, study: str | None = None) -> None:
         with TemporaryDirectory() as empty, chdir(empty):  # without this machine's own configuration and results
-            project = Project.resolve({"scale": "paper"})
+            Path("stunner.csv").write_text("never read", encoding="utf-8")  # without it, SFG's grid is incomplete
+            studies = {"studies": [study]} if study else {}
+            project = Project.resolve({"scale": "paper", "local": {"stunner": "stunner.csv"}, **studies})
             plan, claims = project.plan(), claims_by_study(project.resolved, project.shelf)
             seconds = rough_seconds(plan, on_gpu=True)
             self.further_hours = project.hours

@@ -88,5 +88,7 @@ def calibration_rows(simulation: Simulation) -> Iterator[Row]:
                 if study == "fedswe":  # DFL-AA has values for one baseline only, which must stand for all
                     bystanders += [simulation.is_withheld(key, each) for each in worlds[::10] for key in others]
         world = f"a baseline is {name}"
-        yield world, "all claims that rest on it are withheld, worst baseline", _percent(min(caught))
-        yield world, "FedSWE's claims without it that are withheld too", _percent(np.mean(bystanders))
+        if caught:
+            yield world, "all claims that rest on it are withheld, worst baseline", _percent(min(caught))
+        if bystanders:
+            yield world, "FedSWE's claims without it that are withheld too", _percent(np.mean(bystanders))

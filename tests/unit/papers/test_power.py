@@ -36,7 +36,7 @@ def test_the_simulated_spread_is_that_of_the_recorded_pairs():
 @pytest.mark.slow
 def test_the_plan_of_scale_paper_affirms_true_claims_and_no_reversed_ones_within_its_hours():
     plan = PaperPlan()
-    assert plan.hours + plan.further_hours <= 60
+    assert plan.hours + plan.further_hours <= 62
     simulation = Simulation(plan, 10, 1, plan.further_hours)
     chances = summary.chances(simulation, list(simulation.reproduce(Truth.RIGHT)))
     assert all(

@@ -156,7 +156,7 @@ class _Work:
         some = f" of {self.modelled:,} of the {len(self._runs):,} runs" if self.origins else ""
         return (
             f"The GPU times{some} are modelled for an NVIDIA {self.model.chip.name}, not measured. No real GPU has "
-            "confirmed the model, and it may be wrong by a factor of two or three."
+            "confirmed the model, and it may be several times too low."
         )
 
     def missing(self, sharing: int = MOST_JOBS) -> dict[str, _Total]:
