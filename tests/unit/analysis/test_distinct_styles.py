@@ -69,5 +69,7 @@ def test_declared_colours_and_labels_stay():
 @pytest.mark.parametrize("study", ["sfg", "fedswe", "dflaa"])
 def test_the_methods_of_the_papers_keep_their_looks_in_every_figure(study):
     for experiment in read_yaml(CONFIG / "studies" / f"{study}.yaml")["experiments"].values():
+        if experiment.get("analysis", {}).get("figures") == []:  # it is shown only in tables and labelled bars
+            continue
         methods = experiment["methods"]
         assert looks(methods) == {method: line_style(method) for method in methods}

@@ -366,7 +366,7 @@ def test_a_demonstration_of_the_papers_ends_on_one_screen(tmp_path, capsys, monk
         assert headings == ["Idea", "Claim", "Recorded", "This run", "Accuracy"]
         recorded, fresh = paragraph.split("This run")
         assert "−7.5" not in paragraph
-        assert "points [" in recorded
+        assert ("Not tested." if paragraph.startswith("SFG") else "points [") in recorded
         assert fresh.lstrip().startswith("A demonstration (")
         assert not re.search("holds|published", fresh, re.IGNORECASE)
         assert "b 83.0, a 81.0, c 80.0 %" in fresh

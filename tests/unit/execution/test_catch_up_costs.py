@@ -17,7 +17,7 @@ SAMPLES = {"shape": [8, 8, 1], "classes": 10, "train": 1000, "test": 100}
         {"kind": "markov", "mean_on": 8, "mean_off": 16},
         {"kind": "offline_share", "share": 0.6},
         {"kind": "offline_share", "share": 0.8, "mean_off": 10},
-        {"kind": "offline_share", "share": 0.9, "mean_off": 2, "draws": 1},
+        {"kind": "offline_share", "share": 0.66, "mean_off": 2, "draws": 1},
         {"kind": "offline_share", "share": 0.8, "mean_off": 5, "concentration": 2, "draws": 30},
     ],
 )

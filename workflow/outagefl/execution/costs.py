@@ -193,6 +193,8 @@ def catch_up_factor(availability: Mapping[str, Any], most: float) -> float:
 
 def _catch_up(spec: AnyRun) -> float:
     """Return the most rounds that a returning client makes up, or the mean of the candidates if that is tuned."""
+    if "catch_up" not in getattr(spec, "rule", {}):  # released callers may price a spec without a rule
+        return 0.0
     most = components.common_settings(f"{spec.engine} rule", spec.rule).get("catch_up", 0)
     return float(mean(most["candidates"]) if isinstance(most, Mapping) else most)
 

@@ -59,6 +59,6 @@ LABELS = np.array([0, 1])
 )
 def test_unfit_samples_of_any_reader_are_refused(tmp_path, monkeypatch, x, fields, options, message):
     images = DataSplits("toy", ["a", "b"], (x, LABELS), (x, LABELS), **fields)
-    monkeypatch.setattr(components, "load", lambda *_: (lambda _: images, dict(options)))
+    monkeypatch.setattr(components, "load", lambda *_: (lambda _: images, {}))
     with pytest.raises(DataError, match=message):
-        image_data.create({"dataset": {"kind": "digits"}}, {}, tmp_path / "prepared")
+        image_data.create({"dataset": {"kind": "digits", **options}}, {}, tmp_path / "prepared")

@@ -110,6 +110,8 @@ def test_only_what_follows_a_trace_depends_on_the_code_of_traces():
     )
     assert trace_code("outagefl.simulation.scenario.availability.trace") == [
         "outagefl.data.trace",
+        "outagefl.data.trace_states",
+        "outagefl.data.trace_windows",
         "outagefl.simulation.scenario.availability.trace",
     ]
 

@@ -28,12 +28,14 @@ from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training import stacked
 from outagefl.simulation.training.initialisation import initial_model
 from outagefl.simulation.training.local_trainer import LocalTrainer
-from outagefl.study.resolve import chosen_option
 from tests.paths import REPOSITORY
 
 STUDY = REPOSITORY / "config" / "studies" / "sfg.yaml"
-METHODS = yaml.safe_load(STUDY.read_text())["methods"].values()
-RULES = {method["rule"]["kind"]: method["rule"] for method in METHODS if chosen_option(method) is None}
+DECLARED = yaml.safe_load(STUDY.read_text())
+# The rules of the audit, without those that keep counts. rules/test_sfg_paper_rules.py has the others.
+METHODS = [DECLARED["methods"][name] for name in DECLARED["experiments"]["outages"]["methods"]]
+RULES = {method["rule"]["kind"]: method["rule"] for method in METHODS}
+RULES["limited_merge"] = {"kind": "limited_merge", "limit": 3}
 MODEL = {"kind": "cnn", "channels": [4], "hidden": [8]}
 SHAPE, CLASSES = (6, 6, 1), 3
 TRIANGLE = np.array([[0, 1], [0, 2], [1, 2]])
@@ -169,7 +171,7 @@ def plain_run(spec: dict[str, Any], edges: np.ndarray, available: np.ndarray) ->
         for i, j in edges:
             candidates[i, j] = candidates[j, i] = mixing_now[i] and mixing_now[j]
         mean_gap = np.array([np.mean(seen) if seen else np.inf for seen in gaps])
-        view = GossipView(candidates, np.array(lag), np.array(age), mean_gap)
+        view = GossipView(candidates, np.array(lag), np.array(age), mean_gap, number=t - 1)
         weights = normalise(scores(view, **options), candidates)
         for i in range(clients):
             met = sorted(lag[j] for j in range(clients) if candidates[i, j])

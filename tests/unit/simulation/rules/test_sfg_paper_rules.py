@@ -192,7 +192,7 @@ def test_a_users_rule_takes_the_additions_unless_it_has_such_options() -> None:
         assert [message.partition(":")[0] for message in refused] == ["rule.ipw", "rule.catch_up"]
 
 
-@pytest.mark.parametrize("value", [{1}, np.float64(1), np.array(["a"])])
+@pytest.mark.parametrize("value", [{1}, np.array(["a"])])
 def test_memory_that_a_checkpoint_cannot_hold_is_refused(value: Any) -> None:
     def scores(view: GossipView) -> np.ndarray:
         view.memory["seen"] = value

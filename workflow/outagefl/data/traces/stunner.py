@@ -1,9 +1,10 @@
-"""STUNner (Szabó et al., 2019): measurements by Android phones, as a table of device, local time and state.
+r"""STUNner (Szabó et al., 2019): measurements by Android phones, as a table of device, local time and state.
 
 ``docs/how_to/own_traces.md`` shows how to make that table, which the general reader of tables then reads.
 
 @inproceedings{szabo2019stunner,
-  author = {Zoltán Szabó and Krisztián Téglás and Árpád Berta and Márk Jelasity and Vilmos Bilicki},
+  author = {Zolt{\'a}n Szab{\'o} and Kriszti{\'a}n T{\'e}gl{\'a}s and {\'A}rp{\'a}d Berta and M{\'a}rk Jelasity
+    and Vilmos Bilicki},
   title = {Stunner: A Smart Phone Trace for Developing Decentralized Edge Systems},
   booktitle = {Distributed Applications and Interoperable Systems},
   year = {2019},
