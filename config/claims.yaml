@@ -98,7 +98,7 @@ sfg:
     note: the value is the lead over the middle of the gap
     experiment: main
     statistic: {kind: above_midpoint, method: sfg_cut, order: [always_on, dfedavg]}
-    published: 0.53
+    published: 0.54
     pooled: true
     unit: points
   S4:

@@ -275,7 +275,7 @@ TABLE = [
     Row(
         "a published claim",
         "the claims",
-        in_file("config/claims.yaml", "published: 4.0", "published: 4.1"),
+        in_file("config/claims.yaml", "published: 99.2", "published: 99.1"),
         ["claims"],
     ),
     Row(

@@ -23,6 +23,7 @@ METRICS = {
     "accuracy": "test",
     "train_accuracy": "train",
 }  # measured → what the published tables call it
+COUNTED_CELLS = {"S-table6": 5 * 4, "S-table9": 5 * 6}  # synthetic rows × columns, all of which must agree
 DERIVED = {  # numbers that follow from words of the quotation
     "S1-uniform": ("one-third", 1 / 3),
     "S3-wins": ("119 of 120", 100 * 119 / 120),
@@ -144,6 +145,9 @@ def test_every_number_is_published(study):
     wrong = []
     for name, claim in CLAIMS[study].items():
         if claim["published"] in (None, 1 if claim.get("ratio") else 0) or "misprint" in claim:
+            continue
+        if name in COUNTED_CELLS:
+            assert claim["published"] == COUNTED_CELLS[name]
             continue
         computed = from_tables(study, claim) if "statistic" in claim else np.nan
         if not any(agrees(number, claim["published"]) for number in (computed, *from_quotation(name, claim))):

@@ -372,7 +372,10 @@ def test_a_slip_of_the_text_is_an_erratum_with_its_right_place(runs):
 
 def test_the_whole_registry_on_these_runs(runs):
     claims = yaml.safe_load((REPOSITORY / "config" / "claims.yaml").read_text())["sfg"]
-    found = table({name: claim for name, claim in claims.items() if "finding" not in claim}, runs)["verdict"]
+    trained = {name: claim for name, claim in claims.items() if "finding" not in claim}
+    assert set(table(trained, runs)["verdict"]) == {"not run at this scale"}  # the audit `outages` judges nothing
+    main = replace(runs, index=runs.index.replace({"method": {"aoi_inclusive": "aoi_ipw"}}))
+    found = evaluate({"sfg": trained}, {"sfg/main": main}, None, "quick").set_index("id")["verdict"]
     tested = dict.fromkeys(["S3", "S4", "S4-behind"], "reproduced") | {"S3-wins": SIZE_OPEN}
     assert found[list(tested)].to_dict() == tested
     assert set(found.drop(tested)) == {"not run at this scale"}

@@ -10,7 +10,7 @@ import pytest
 from outagefl.analysis.claims.fidelity import OWN_SETTINGS, FullExperiment, theory_check_fidelity
 from outagefl.data.notes import Note, NoteKind
 from outagefl.study.config import load, read_yaml
-from outagefl.study.expand import analysis_of, experiment_runs
+from outagefl.study.expand import LAST_ROUND, analysis_of, experiment_runs
 from outagefl.study.unpublished import without_mark
 from tests.unit.analysis.claims.test_evaluation import TIMES, experiment, gain, table
 from tests.unit.study.test_config import CONFIG, main_config
@@ -35,9 +35,14 @@ def fidelity(study, scale="paper", about=None, note="", **override):
 def test_the_scales(study):
     levels = [fidelity(study, scale).level for scale in ("quick", "laptop", "paper")]
     assert levels == ["demonstration", "reduced" if study == "fedswe" else "demonstration", "as published"]
-    assert fidelity(study).own_settings == (study == "sfg")
-    for scale in ("quick", "paper"):  # answers.describe_fidelity relies on the caveat being last
-        assert (fidelity(study, scale).differences.split("; ")[-1] == OWN_SETTINGS) == (study == "sfg")
+    assert not fidelity(study).own_settings
+
+
+def test_own_settings_are_the_last_of_the_differences():
+    """``answers.describe_fidelity`` relies on this order."""
+    found = theory_check_fidelity({"draws": 1}, "toy", {"own_settings": True, "theory": {"toy": {"draws": 2}}})
+    assert found.own_settings
+    assert found.differences.split("; ") == ["draws 1 instead of 2", OWN_SETTINGS]
 
 
 @pytest.mark.slow
@@ -134,7 +139,9 @@ def test_the_records_of_runs_decide_what_a_claim_may_say(tmp_path, change, lead,
     reference = full("sfg", "outages")
     levels = reference.members[0].factors
     specs = {run.method: run.spec for run in reference.members if run.factors == levels}
-    runs = replace(experiment(tmp_path, {"dfedavg": 0, "sfg_cut": lead}, settings=[levels]), full=reference)
+    runs = replace(
+        experiment(tmp_path, {"dfedavg": 0, "sfg_cut": lead}, settings=[levels]), full=reference, tail=LAST_ROUND
+    )
     for run in runs.index.itertuples():
         record = {"spec": specs[run.method] | change, "data_note": "", **TIMES}
         (tmp_path / run.run / "run.json").write_text(json.dumps(record))
@@ -165,7 +172,9 @@ def test_stand_in_data_judge_a_comparison_at_the_full_setting_but_no_accuracy_of
     reference = full("sfg", "outages")
     levels = reference.members[0].factors
     specs = {run.method: run.spec for run in reference.members if run.factors == levels}
-    runs = replace(experiment(tmp_path, {"dfedavg": 0, "sfg_cut": 0.04}, settings=[levels]), full=reference)
+    runs = replace(
+        experiment(tmp_path, {"dfedavg": 0, "sfg_cut": 0.04}, settings=[levels]), full=reference, tail=LAST_ROUND
+    )
     note = {"kind": NoteKind.STAND_IN.value, "text": "recompressed images"}
     for run in runs.index.itertuples():
         record = {"spec": specs[run.method], "data_note": note["text"], "data_notes": [note], **TIMES}

@@ -19,6 +19,7 @@ from outagefl.study.folders import StudyLocator
 from outagefl.study.formats.claim import PROTOCOL
 from outagefl.study.resolve import dotted_keys
 from outagefl.study.settings import Settings
+from outagefl.study.styles import packaged_studies
 from outagefl.study.validation.published_rows import RunValues, TextTable, format_lines
 
 # All other columns of these tables, except protocol, are keys of a spec.
@@ -59,7 +60,9 @@ def published_notes(
         other_sizes: Gives the study at its other sizes. They are read only as long as some row matches no run.
     """
     analyses = [part.get("analysis", {}) for part in (study, *study["experiments"].values())]
-    if "calibration" in study and not any(analysis.get("published") for analysis in analyses):
+    # A scale may have removed the experiments that a packaged study calibrates, which is no mistake.
+    is_whole = packaged_studies().get(name, study)["experiments"].keys() <= study["experiments"].keys()
+    if is_whole and "calibration" in study and not any(analysis.get("published") for analysis in analyses):
         yield f"{name}.calibration: has no effect without a table of published values under analysis.published"
     keys = {key for spec in specs for key in dotted_keys(spec)}
     for key, own_columns in TABLES.items():
