@@ -45,7 +45,7 @@ def made(_finished, tmp_path_factory):
         claims = yaml.safe_load(registry.read_text())
         claims["sfg"]["S3"]["text"] = HOSTILE
         registry.write_text(yaml.safe_dump(claims, sort_keys=False))
-        project.change(lambda study: study["experiments"]["outages"].update(title=HOSTILE))
+        project.change(lambda study: study["experiments"]["outages"].update(title=HOSTILE, audit=False))
         project.finish("--cores", "2", config="overrides={sfg: {setting: {rounds: 5}}}")
 
     return made_once(tmp_path_factory, "reported", make)
@@ -177,7 +177,7 @@ def test_the_first_screen_has_the_idea_the_curves_and_the_finding(opened):
     card = opened.find_element(By.CLASS_NAME, "card")
     parts = [card.find_element(By.CSS_SELECTOR, name) for name in ("h2", "img", ".idea", ".finding.fresh")]
     assert parts[0].text.startswith("SFG: ")
-    assert "by freshness" in parts[2].text
+    assert "every stale model" in parts[2].text
     assert parts[3].text == "This run A demonstration (2 seeds on digits), not a test."
     for part in parts:
         assert 0 < part.rect["y"] < part.rect["y"] + part.rect["height"] < script(opened, "innerHeight")
