@@ -23,9 +23,9 @@ from long_runs import published
 from outagefl import components
 from outagefl.conversion import as_model
 from outagefl.simulation.engines import gossip
-from outagefl.simulation.run import make_trainer
 from outagefl.simulation.training.backends.dense_layers import DenseLayers
 from outagefl.simulation.training.devices import keep_freed_memory
+from outagefl.simulation.training.stacked import make_trainer
 from outagefl.study.spec import GossipRun
 
 

@@ -14,7 +14,7 @@ import yaml
 
 from tests.support.caches import copy_digests, own_cache
 from tests.workflow import warm, workspaces
-from tests.workflow.conftest import ALL_OF_IT, REPOSITORY, TINY, Project
+from tests.workflow.conftest import ALL_OF_IT, REPOSITORY, TINY, Project, claims_on_outages
 
 PARTS = ("config", "workflow", "profiles", "report", "envs", "docs", "Snakefile", *ALL_OF_IT)
 LIBRARY = Path("installed", "outagefl_workflow", "workflow")  # below the folder of a test, as pip lays it out
@@ -92,6 +92,7 @@ def deployed(tmp_path: Path, monkeypatch) -> Project:
     run(Path(sys.executable).parent / snakedeploy, *deploy, cwd=tmp_path)
     project = Project(tmp_path / folder)
     project.tiny.write_text(yaml.safe_dump(TINY))
+    (project.root / "config" / "claims.yaml").write_text(claims_on_outages())
     main = project.root / "config" / "config.yaml"
     main.write_text(yaml.safe_dump({**yaml.safe_load(main.read_text()), "studies": ["sfg"]}))
     return project

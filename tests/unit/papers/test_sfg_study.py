@@ -12,7 +12,7 @@ from outagefl.commands.results import selection_lines
 from outagefl.data.catalog import sources
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import make_plan
-from outagefl.study.config import load
+from outagefl.study.config import complete_study, load
 from outagefl.study.expand import analysis_of, check_declarations, experiment_runs
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.resolve import assemble
@@ -240,3 +240,12 @@ def test_the_summary_points_to_tables_that_need_no_training(tmp_path):
     write_contents(tmp_path / CONTENTS, [Entry("sfg", "table_6", "Table 6", "Ages", "sfg/table_6.csv", 0, 0, "")])
     assert list(selection_lines(tmp_path, [])) == [f"{tmp_path}/sfg/table_6.csv: Table 6, computed without training"]
     assert not list(selection_lines(tmp_path, ["sfg/table_3"]))
+
+
+def test_a_study_from_before_the_papers_experiments_may_replace_the_packaged_file():
+    def without_main(study, where):
+        experiments = {name: each for name, each in study["experiments"].items() if name != "main"}
+        return complete_study({**study, "experiments": experiments} if where.endswith("sfg.yaml") else study, where)
+
+    main = yaml.safe_load((CONFIG / "config.yaml").read_text()) | {"scale": "full_cpu", "studies": ["sfg"]}
+    assert "main" not in load(main, CONFIG, without_main)["study_settings"]["sfg"]["experiments"]

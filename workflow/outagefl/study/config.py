@@ -19,6 +19,7 @@ on the state of the network.
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from copy import deepcopy
+from difflib import get_close_matches
 from pathlib import Path
 from typing import Any
 
@@ -233,12 +234,10 @@ def load(
         for place, overlays in layers:
             if name in overlays:  # validate after each layer, so that an error names the layer that caused it
                 overlay = overlays[name]
-                if (
-                    overlays is scale.studies
-                    and packaged.is_packaged(scale_file)
-                    and not packaged.is_packaged(study_file)
-                ):
-                    overlay = _for_own_copy(overlay, study)
+                if overlays is scale.studies and packaged.is_packaged(scale_file):
+                    is_own_copy = not packaged.is_packaged(study_file)
+                    if is_own_copy or _predates(study, overlay):  # in a checkout, a copy replaces the packaged file
+                        overlay = _for_own_copy(overlay, study)
                 study = complete(_with_layer(study, overlay, f"{place}: {name}"), f"{place}: {name}")
         if study.get("calibration") != calibration:  # tolerances must be fixed before the results are known
             raise ConfigError(
@@ -261,6 +260,18 @@ def _with_layer(study: Mapping[str, Any], layer: Mapping[str, Any], where: str) 
         study = {**study, "results": {name: each for name, each in declared.items() if name in kept}}
         layer = {key: value for key, value in layer.items() if key != "results"}
     return without_stale_margin(study, merge(study, layer, where), layer)
+
+
+def _predates(study: Mapping[str, Any], overlay: Mapping[str, Any]) -> bool:
+    """Return whether a scale switches on an experiment that the study lacks, and whose name is no misspelling."""
+    experiments = overlay.get("experiments")
+    return isinstance(experiments, Mapping) and any(
+        isinstance(each, Mapping)
+        and each.get("skip") is False
+        and "title" not in each
+        and not get_close_matches(name, study["experiments"], cutoff=0.75)
+        for name, each in experiments.items()
+    )
 
 
 def _for_own_copy(overlay: Mapping[str, Any], study: Mapping[str, Any]) -> dict[str, Any]:

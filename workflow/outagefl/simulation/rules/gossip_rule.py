@@ -40,7 +40,8 @@ class GossipRule:
             scores = scores / _link_estimates(view, delayed=self.ipw == "delayed")
         if self.update_memory and view.memory:
             self.update_memory(view, normalise(scores, view.candidates))
-        for name, value in view.memory.items():
+        stored: Mapping[str, object] = view.memory  # a rule may have put anything there
+        for name, value in stored.items():
             if isinstance(value, np.generic):  # what sums and arithmetic on arrays without dimensions return
                 view.memory[name] = np.asarray(value)
         require_memory(view.memory, np.ndarray)
