@@ -24,7 +24,7 @@ from tests.paths import REPOSITORY
 FOLDER = "preloaded"
 # What the library may remember between calls. It reads the user's settings anew each time.
 REMEMBERED = ("workflow/outagefl", "workflow/scripts", "config")
-NOT_REMEMBERED = {"__pycache__", "config.yaml", "local.yaml", "scales"}
+NOT_REMEMBERED = {"__pycache__", "config.yaml", "local.yaml", "claims.yaml", "scales"}
 
 
 def file_states(root: Path) -> set[tuple[str, int, int]]:

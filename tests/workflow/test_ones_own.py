@@ -71,7 +71,7 @@ def test_a_rule_that_fails_stops_no_other_method_and_is_named_at_the_end(project
     rule.write_text(works.replace("view.gap(view.lag)", "view.lag[:, None]"))
 
     def beside_others(study):
-        training = study["setting"]["training"] | {"learning_rate": 1.0e30}
+        training = {"learning_rate": 1.0e30}
         study["seeds"] = 1
         study["methods"] = {wild: {"rule": {"kind": "sfg", "gamma": 0.5}, "training": training}}
         study["experiments"]["outages"]["methods"] = ["half_life", wild, "dfedavg", "sfg"]

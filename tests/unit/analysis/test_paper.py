@@ -30,7 +30,7 @@ def test_packaged_components_have_citations_and_agree_on_each_key():
                 assert entry.isascii()  # which BibTeX needs to sort and abbreviate names
     assert uncited == {
         *("own_data", "own_images", "torchvision", "custom", "uniform", "by_samples"),
-        *("local", "metropolis", "freshest", "lag_received", "aoi_received", "aoi_inclusive"),
+        *("local", "metropolis", "freshest", "lag_received", "aoi_received"),
     }
     assert list(declared_entries("dataset", "usps")) == ["hull1994database"]
 

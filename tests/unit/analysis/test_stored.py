@@ -52,12 +52,12 @@ def unpack(release, folder="."):
 
 
 def unpack_with_its_scale(release):
-    """Unpack results together with the file of scale quick that they were trained with, as a user's own copy."""
+    """Unpack results with a user's own copies of the scale and the study sfg that they were trained with."""
     unpack(release)
     with tarfile.open(STORED / "configs.tar.xz") as archive:
-        scale = archive.extractfile(f"{release}/config/scales/quick.yaml").read()
-    Path("config/scales").mkdir()
-    Path("config/scales/quick.yaml").write_bytes(scale)
+        for file in (Path("config/scales/quick.yaml"), Path("config/studies/sfg.yaml")):
+            file.parent.mkdir(exist_ok=True)
+            file.write_bytes(archive.extractfile(f"{release}/{file}").read())
 
 
 def contents(folder):
@@ -144,6 +144,7 @@ def test_an_archive_of_the_second_release_gives_a_report_and_its_code_is_not_run
     assert_same_measurements(QUICK, 3)
     old = pd.read_csv(QUICK / "claims.csv", index_col="id")["ours"].dropna()
     assert len(old) > 3
+    old[["S3", "S3-wins"]] = float("nan")  # withdrawn, since these runs are not of the paper's experiment
     pd.testing.assert_series_equal(pd.read_csv(NEW / "claims.csv", index_col="id")["ours"][old.index], old)
 
 
