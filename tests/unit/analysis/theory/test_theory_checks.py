@@ -28,6 +28,7 @@ RECORDED = {"kind": "trace", "trace": "trace.npz", **DEFAULTS["availability", "t
 SMALL = {
     "stale_models": REPLAY | {"availabilities": {"iid_0.6": {"kind": "bernoulli", "probability": 0.4}}},
     "recorded_outages": REPLAY | {"availabilities": {"flash_strict": RECORDED, "stunner": None}},
+    "self_inclusion": {"neighbours": 3, "gamma": 0.5, "rho": 1, "draws": 20, "outages": [0, 2, 8]},
     "fedavg_bias": {"probabilities": [0.2, 1], "rounds": 100, "repetitions": 200, "learning_rate": 0.1, "steps": 2},
     "mixing": {"clients": 4, "virtual_clients": [0, 1, 4], "probabilities": [0.3, 0.9], "group_rounds": 2}
     | {"group_probabilities": [[0.5, 0.5]], "example_probability": 0.5, "example_virtual_clients": 5},
