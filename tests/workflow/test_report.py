@@ -112,7 +112,7 @@ def test_markup_in_titles_and_claims_is_shown_as_text(opened):
     assert not opened.find_elements(By.ID, "hostile")
     for place in ("#sfg-S3 .text", "[id='sfg/outages'] h3", "nav"):
         assert HOSTILE in opened.find_element(By.CSS_SELECTOR, place).get_attribute("textContent")
-    assert "cut margin was chosen by trial" in " ".join(script(opened, "document.body.textContent").split())
+    assert "cut margin was chosen after results" in " ".join(script(opened, "document.body.textContent").split())
 
 
 def test_what_was_run_is_what_is_shown(opened):
