@@ -304,7 +304,7 @@ def begin(root: Path, what: str) -> subprocess.Popen[bytes]:
     log = root / "log"
     work = subprocess.Popen([sys.executable, "-c", SCRIPT, str(root), str(log), what], env=environment)
     end = time.monotonic() + 60
-    while not (log.exists() and ("ready" in log.read_text() or log.read_text().count("accuracy") >= 2)):
+    while not (log.exists() and ("ready\n" in log.read_text() or log.read_text().count("accuracy") >= 2)):
         assert work.poll() is None, log.read_text()
         assert time.monotonic() < end
         time.sleep(0.05)
