@@ -175,7 +175,7 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
     source = needs.get("source")
     settings = dict(spec["dataset"])
     size = None
-    if "image_size" in settings and "image_size" not in components.signatures("dataset")[settings["kind"]]:
+    if "image_size" in components.common_settings("dataset", settings):
         size = settings.pop("image_size")
     images = read_checked(settings, source)
     if COPY in spec:

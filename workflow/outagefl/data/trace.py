@@ -74,8 +74,7 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
 def read_checked(source: Path, settings: Mapping[str, Any]) -> Trace:
     """Read a trace with the reader that the settings name, ours or a plug-in's. Raises DataError if it is not valid."""
     read, options = components.load("trace", settings)
-    is_own_option = WINDOW in options and WINDOW in components.signatures("trace")[settings["kind"]]
-    window = None if is_own_option else options.pop(WINDOW, None)
+    window = options.pop(WINDOW, None) if WINDOW in components.common_settings("trace", settings) else None
     with faults_named(source):
         trace = read(source, **options)
     where = f"{source}: the reader {settings['kind']!r} returned"

@@ -164,10 +164,8 @@ def online_share(availability: Mapping[str, Any]) -> float:
 def _realised_share(**availability: Any) -> float:
     """Return the share online under ``offline_share``, where short outages can keep clients from their target."""
     target: float = 1 - availability["share"]
-    if not (mean_off := availability.get("mean_off")):
+    if not (availability.get("mean_off") and availability.get("concentration")):
         return target
-    if not availability.get("concentration"):
-        return float(max(target, 1 / (1 + mean_off)))
     # No formula gives the nearest of many draws, so a few are made at a typical size.
     matrix, options = components.load("availability", availability)
     options["draws"] = min(options.get("draws", SAMPLE_DRAWS), SAMPLE_DRAWS)

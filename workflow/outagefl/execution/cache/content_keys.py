@@ -72,8 +72,8 @@ def _paths(planned: Input, identity: str, of_file: str) -> tuple[str, ...]:
 def _before_resizing(planned: Input) -> Input:
     """Return the data set as its reader gives it, so that all image sizes share one digest."""
     settings = dict(planned.spec["dataset"])
-    if "image_size" not in components.signatures("dataset")[settings["kind"]]:
-        settings.pop("image_size", None)
+    if "image_size" in components.common_settings("dataset", settings):
+        del settings["image_size"]
     return replace(planned, spec={"dataset": settings})
 
 
