@@ -310,8 +310,13 @@ def test_dense_networks_on_floats_are_compiled_or_stacked_and_agree_with_autogra
 
 @pytest.mark.parametrize("make", [*ON_IMAGES, *ON_VECTORS[1:3], *ON_VECTORS[-5:]])
 def test_a_gpu_leaves_networks_that_it_cannot_stack_to_autograd(make):
+    def chain_with(layer):
+        flat = [layer, nn.Flatten()] if make in ON_IMAGES else [nn.Flatten(), layer]
+        return recognise(nn.Sequential(*flat, nn.Linear(WIDTH, CLASSES)), torch.ones(3, WIDTH, 1, 1), 5)
+
+    assert chain_with(nn.Conv2d(WIDTH, WIDTH, 3, padding=1) if make in ON_IMAGES else nn.Linear(WIDTH, WIDTH)).layers
     with pytest.raises(UnsupportedError):
-        recognise(nn.Sequential(make()), torch.ones(3, WIDTH), 5)
+        chain_with(make())
 
 
 @pytest.mark.parametrize("probabilities", [(0.1, 0.5), (0, 0.3, 0), (1, 0.2), (0, 0), ()])
