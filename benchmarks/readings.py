@@ -4,7 +4,7 @@
     python benchmarks/readings.py local_work --emnist PATH
 
 Each test trains a few short runs that differ in one reading, and prints their test accuracies below the published
-values. The paths are sources as ``local`` takes them. The seeds are pilot seeds, which decide no claim. The pages
+values. The paths are sources as ``local`` takes them. The seeds are pilot seeds, which decide no claim. The page
 benchmarks/readings.md discusses the results.
 """
 
