@@ -1,13 +1,21 @@
-"""Fill in what a study may omit. Defaults are written into the study, so that cache keys depend on their values."""
+"""Fill in what a study may omit. Defaults are written into the specs, so that cache keys depend on their values.
+
+Those of the study's own engine go into its setting, and so reach every engine that has the key. The others depend on
+the experiment or the method, and are added to each run.
+"""
 
 from collections.abc import Mapping
+from functools import cache
 from typing import Any
 
 from pydantic import BaseModel
 
+from outagefl.study.engines import EVALUATION, evaluation_model
 from outagefl.study.formats.study import TAIL, Study, Style
 from outagefl.study.margins import DEFAULT_MARGIN, MARGIN, has_only_percent
 from outagefl.study.spec import RUNS, StudyDefault
+
+EVALUATED = "evaluated"
 
 
 def with_defaults(study: Mapping[str, Any]) -> dict[str, Any]:
@@ -22,12 +30,42 @@ def with_defaults(study: Mapping[str, Any]) -> dict[str, Any]:
     if "analysis" not in study:  # an analysis that lists no figures gets none
         analysis["figures"] = ["accuracy_over_time"]
     setting = study["setting"]
-    if run := RUNS.get(study["engine"]):
-        setting = _with_field_defaults(setting, run)
-        evaluation: Any = run.model_fields["evaluation"].annotation
-        setting["evaluation"] = _with_field_defaults(setting.get("evaluation", {}), evaluation)
+    if study["engine"] in RUNS:
+        setting = _with_engine_defaults(setting, study["engine"])
+        if EVALUATED not in study["setting"]:  # its default depends on the methods of an experiment
+            setting.pop(EVALUATED, None)
     seeds = study.get("seeds", Study.model_fields["seeds"].default)
     return {**study, "setting": setting, "seeds": seeds, "analysis": analysis}
+
+
+def with_comparison_defaults(setting: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the setting of an experiment with several engines, with the defaults that treat all of them alike."""
+    full = {"init": "kaiming", EVALUATED: "client_mean", **setting}
+    if isinstance(evaluation := full.get(EVALUATION, {}), Mapping):
+        full[EVALUATION] = {"costs": True, **evaluation}
+    return full
+
+
+def with_run_defaults(setting: Mapping[str, Any], engine: str, study_engine: str) -> dict[str, Any]:
+    """Return the setting of one run with those defaults of its engine that ``with_defaults`` has not written."""
+    if engine != study_engine:
+        return _with_engine_defaults(setting, engine)
+    default = _field_defaults(RUNS[engine]).get(EVALUATED)
+    return {**setting, EVALUATED: setting.get(EVALUATED, default)} if default else dict(setting)
+
+
+def with_round_defaults(fields: Mapping[str, Any]) -> dict[str, Any]:
+    """Complete an asynchronous run that has rounds: by default, nodes act once in each, and links lose nothing."""
+    seconds = fields.get("round_seconds")
+    if seconds is None:
+        return dict(fields)
+    is_valid = type(seconds) in (int, float) and seconds > 0  # otherwise the error should name this key alone
+    defaults = {
+        "speeds": {"kind": "classes", "intervals": [seconds if is_valid else 1]},
+        "links": {"kind": "homogeneous", "loss": 0},
+        "channel": {"kind": "bernoulli"},
+    }
+    return {**fields, **{key: value for key, value in defaults.items() if fields.get(key) is None}}
 
 
 def move_styles_out_of_methods(study: Mapping[str, Any]) -> dict[str, Any]:
@@ -44,12 +82,23 @@ def move_styles_out_of_methods(study: Mapping[str, Any]) -> dict[str, Any]:
     return {**study, "methods": methods, **({"styles": styles} if styles else {})}
 
 
+def _with_engine_defaults(setting: Mapping[str, Any], engine: str) -> dict[str, Any]:
+    full = _with_field_defaults(setting, RUNS[engine])
+    if isinstance(evaluation := full.get(EVALUATION, {}), Mapping):
+        full[EVALUATION] = _with_field_defaults(evaluation, evaluation_model(engine))
+    return full
+
+
 def _with_field_defaults(given: Mapping[str, Any], model: type[BaseModel]) -> dict[str, Any]:
     """Return the given fields, followed by the ``by_default`` values of the model's other fields."""
-    defaults = {
+    return {**given, **{key: value for key, value in _field_defaults(model).items() if key not in given}}
+
+
+@cache
+def _field_defaults(model: type[BaseModel]) -> dict[str, Any]:
+    return {
         key: annotation.value
         for key, field in model.model_fields.items()
         for annotation in field.metadata
-        if isinstance(annotation, StudyDefault) and key not in given
+        if isinstance(annotation, StudyDefault)
     }
-    return {**given, **defaults}

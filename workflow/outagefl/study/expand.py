@@ -5,18 +5,21 @@ This module merges partial settings into the specs that are hashed, so it works 
 
 import json
 import math
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from copy import deepcopy
 from dataclasses import dataclass
+from functools import partial
 from itertools import chain, product
 from pathlib import Path
 from typing import Any
 
 from outagefl import components
-from outagefl.errors import ConfigError, require_known, unknown
+from outagefl.errors import ConfigError, mistakes_located, require_known, unknown
 from outagefl.study import tuning, unpublished
 from outagefl.study.config import load, merge, parse_scalars
+from outagefl.study.defaults import with_comparison_defaults, with_run_defaults
+from outagefl.study.engines import ENGINE, check_engines, engine_of, engines_of, require_engine_for_keys
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.tune import Tune
 from outagefl.study.lookup import get_dotted
@@ -34,10 +37,11 @@ from outagefl.study.resolve import (
     seeds_of,
     with_value,
 )
-from outagefl.study.spec import DEFAULTS, RUNS, Training
+from outagefl.study.spec import DEFAULTS, Training
 from outagefl.study.typed_run import Spec
 from outagefl.study.unpublished import Unpublished
 from outagefl.study.validation import sizes
+from outagefl.study.validation.comparable import check_comparable, check_tuned_alike
 from outagefl.study.validation.declarations import unmet_needs
 from outagefl.study.validation.factor_conflicts import Cell
 
@@ -99,7 +103,12 @@ def _cells(
     where = f"studies.{study}.experiments.{experiment}"
     base = merge(settings["setting"], declared.get("setting", {}))
     factors, all_presets = declared.get("factors", {}), settings.get("presets", {})
-    _check_names(settings, declared, {**base, **all_presets}, where)
+    engines = engines_of(settings, declared["methods"])
+    is_mixed = len(engines) > 1
+    shared = with_comparison_defaults(base) if is_mixed else base
+    defaults = (key for engine in engines for key in with_run_defaults({}, engine, settings[ENGINE]))
+    _check_names(settings, declared, {**shared, **dict.fromkeys(defaults), **all_presets}, where)
+    _check_engine_keys(settings, declared, where)
     methods = merge(unpublished.run_keys_of_methods(settings), declared.get("method_settings", {}))
     open_values = {
         name: value
@@ -115,6 +124,13 @@ def _cells(
         options = dict(zip(factors, levels, strict=True))
         setting = base | {key: options.pop(key) for key in fields}
         labels = {key: level_label(level) for key, level in zip(factors, levels, strict=True)}
+        if is_mixed:
+            setting = with_comparison_defaults(setting)
+            assembled = {
+                method: _unchecked(settings, merge(setting, methods[method]), options, f"{where}, method {method}")[0]
+                for method in declared["methods"]
+            }
+            check_comparable(assembled, where)
         resolved = {
             method: resolve(study, settings, merge(setting, methods[method]), options, f"{where}, method {method}")
             for method in declared["methods"]
@@ -144,6 +160,31 @@ def _cells(
         raise ConfigError(f"{where}.factors.{key}: {level!r} changes nothing here: no run has any of {keys}")
 
 
+def _unchecked(
+    settings: StudyContent, setting: Mapping[str, Any], changes: Mapping[str, Any], where: str
+) -> tuple[Spec, set[str]]:
+    """Return a run's fields with its engine, and the unused keys. Names are validated, but values are not."""
+    with mistakes_located(in_run=True):
+        fields, unused = assemble(settings, setting, changes, where)
+    return {ENGINE: engine_of(settings, setting), **fields}, unused
+
+
+def _check_engine_keys(settings: StudyContent, declared: Mapping[str, Any], where: str) -> None:
+    """Raise ConfigError for a key of an experiment that would reach none of the runs that it is meant for."""
+    places = {section: (declared.get(section, {}), declared["methods"]) for section in ("setting", "factors")}
+    for name, fields in declared.get("method_settings", {}).items():
+        places[f"method_settings.{name}"] = fields, [name]
+        engine = engine_of(settings, settings["methods"][name])
+        if fields.get(ENGINE, engine) != engine:
+            raise ConfigError(
+                f"{where}.method_settings.{name}.engine: {fields[ENGINE]!r} (expected: this key under methods.{name}, "
+                "since a method has one engine in all experiments)"
+            )
+    if len(engines_of(settings)) > 1:  # otherwise every key reaches the runs, whose validation refuses it
+        for place, (fields, methods) in places.items():
+            require_engine_for_keys(fields, engines_of(settings, methods), f"{where}.{place}")
+
+
 def _with_choice(spec: Spec, changes: Mapping[str, Any], where: str) -> Spec:
     """Return a spec with the changes that ``unpublished.changes_of`` gives for its method."""
     if TUNING in changes:
@@ -162,6 +203,8 @@ def _variants(
     where = f"{cell.where}.tune"
     require_unused_seeds(tune.seeds, study, cell.study, f"{where}.seeds")
     cell.check_tuned(tuning.searched_keys(tune))
+    if len(engines_of(cell.study, specs)) > 1:
+        check_tuned_alike(tuning.searched_keys(tune), where)
     if tune.keep_untuned:
         yield {tuning.FACTOR: tuning.UNTUNED}, specs
     analysis = _with_tail(cell.study["analysis"]) | _with_tail(declared.get("analysis", {}))
@@ -221,7 +264,7 @@ def check_declarations(study: str, settings: StudyContent) -> None:
     where, named, counts = f"studies.{study}", settings.get("named", {}), settings.get("looks", [])
     if counts != sorted(counts):
         raise ConfigError(f"{where}.looks: {counts} (expected: increasing numbers of seeds)")
-    require_known("engine", [settings["engine"]], RUNS, f"{where}.engine")
+    check_engines(settings, where)
     protocols = settings.get("presets", {}).get("protocol", {})
     require_known("protocol", settings.get("protocols", []), protocols, f"{where}.protocols")
     baselines = settings.get("calibration", {}).get("baselines", [])
@@ -230,12 +273,19 @@ def check_declarations(study: str, settings: StudyContent) -> None:
         for name in names:
             component(name, family, named, f"{where}.named.{family}.{name}")
     setting, methods = settings["setting"], unpublished.run_keys_of_methods(settings)
+    engines = engines_of(settings)
+    spec_of: Callable[..., tuple[Spec, set[str]]] = partial(resolve, study)
+    if len(engines) > 1:
+        spec_of = _unchecked  # only an experiment completes such a setting, so the values are checked there
+        require_engine_for_keys(setting, engines, f"{where}.setting")
+        for name, method in methods.items():
+            require_engine_for_keys(method, [engine_of(settings, method)], f"{where}.methods.{name}")
     # An experiment may give a rule what it needs and the study's setting lacks. If one uses it, it is checked there.
     methods = {name: each for name, each in methods.items() if not _lacks_needs(settings, each)} or methods
-    any_rule = {"rule": next(iter(methods.values()))["rule"]}
-    resolve(study, settings, setting | any_rule, {}, f"{where}.setting")
+    any_rule = {key: value for key, value in next(iter(methods.values())).items() if key in (ENGINE, "rule")}
+    spec_of(settings, setting | any_rule, {}, f"{where}.setting")
     for name, method in methods.items():
-        spec, _ = resolve(study, settings, merge(setting, method), {}, f"{where}.methods.{name}")
+        spec, _ = spec_of(settings, merge(setting, method), {}, f"{where}.methods.{name}")
         unpublished.changes_of(study, settings, name)
         if "rounds" in method and "devices" not in spec:
             raise ConfigError(
@@ -245,17 +295,19 @@ def check_declarations(study: str, settings: StudyContent) -> None:
     for field, choices in settings.get("presets", {}).items():
         for name, preset in choices.items():
             place = f"{where}.presets.{field}.{name}"
-            chosen = setting | {field: name}
-            resolved = [resolve(study, settings, merge(chosen, method), {}, place) for method in methods.values()]
-            used_elsewhere = {key for key in preset if is_declared(key, settings["engine"])}
+            if len(engines) > 1:
+                require_engine_for_keys(preset, engines, place)
+            chosen = (with_comparison_defaults(setting) if len(engines) > 1 else setting) | {field: name}
+            resolved = [spec_of(settings, merge(chosen, method), {}, place) for method in methods.values()]
+            used_elsewhere = {key for key in preset if any(is_declared(key, engine) for engine in engines)}
             _require_used(preset.keys() - used_elsewhere, resolved, place, "key")
 
 
 def _lacks_needs(settings: StudyContent, method: Mapping[str, Any]) -> bool:
     """Return whether a method's rule needs something that the study's own setting lacks."""
     with suppress(ConfigError):  # reported with its location when the method is checked
-        fields, _ = assemble(settings, merge(settings["setting"], method), {}, "")
-        return any(unmet_needs({"engine": settings["engine"], **fields}))
+        fields, _ = _unchecked(settings, merge(settings["setting"], method), {}, "")
+        return any(unmet_needs(fields))
     return False
 
 

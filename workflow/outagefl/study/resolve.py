@@ -14,6 +14,8 @@ from typing import Any
 from outagefl import components
 from outagefl.errors import ConfigError, Mistake, MistakeKind, bad_value, mistakes_located, require_known
 from outagefl.study import slots, trace_defaults
+from outagefl.study.defaults import with_round_defaults, with_run_defaults
+from outagefl.study.engines import ENGINE, engine_of, own_fields
 from outagefl.study.formats.study import COMPONENT
 from outagefl.study.objectives import with_objective
 from outagefl.study.spec import DEFAULTS, RUNS
@@ -70,7 +72,7 @@ def resolve(
     with mistakes_located(in_run=True):
         fields, unused = assemble(settings, setting, changes, where)
         fields.pop(CHOOSE, None)  # a caller may pass a method whole
-        spec = {"study": study, "engine": settings["engine"], **fields}
+        spec = {"study": study, "engine": engine_of(settings, setting), **fields}
         check_spec({**spec, "seed": 0}, where)
         if option := chosen_option(spec):
             require_unused_seeds(spec["rule"][option]["seeds"], study, settings, f"{where}: rule.{option}.seeds")
@@ -81,7 +83,10 @@ def assemble(
     settings: Mapping[str, Any], setting: Mapping[str, Any], changes: Mapping[str, Any], where: str
 ) -> tuple[dict[str, Any], set[str]]:
     """Return the fields and the unused keys like ``resolve``, but without validating the values."""
-    engine = settings["engine"]
+    engine = engine_of(settings, setting)
+    require_known(ENGINE, [engine], RUNS, f"{where}: engine")
+    setting = with_run_defaults(setting, engine, settings[ENGINE])
+    setting.pop(ENGINE, None)
     named = settings.get("named", {})
     presets = settings.get("presets", {})
     chosen = {field: str(setting[field]) for field in presets if field in setting}  # a name may look like a number
@@ -96,6 +101,10 @@ def assemble(
     touched = {key.partition(".")[0] for layer in layers for key in layer}
     changed = {field: value for field, value in spec.items() if field in touched}
     spec |= expand_components(changed, engine, named, where)
+    spec, of_others = own_fields(settings, engine, spec)
+    unused |= {key for layer in layers for key in layer if of_others & {key, key.partition(".")[0]}}
+    if engine == "events":
+        spec = with_round_defaults(spec)
     # A part of the fleet that is null gives the same run, with the same cache key, as one that is left out.
     spec = {key: value for key, value in spec.items() if value is not None or key not in FLEET}
     return slots.with_slots(with_objective(_with_ordered_keep(spec))), unused

@@ -54,9 +54,7 @@ def styles_of(studies: Iterable[Mapping[str, Any]]) -> Styles:
         words = set(re.findall(r"\w+", json.dumps(study, default=str)))
         styles = {name: style for name, style in packaged_styles().items() if name in words} | styles
         for name, method in (study.get("methods") or {}).items():
-            if name in packaged_styles() and _meaning(study, "rule", method.get("rule")) not in _packaged_meanings(
-                name
-            ):
+            if name in packaged_styles() and _method_meaning(study, method) not in _packaged_meanings(name):
                 styles[name] = {**styles.get(name, {}), "label": ""}
         for name, style in study.get("styles", {}).items():
             styles[name] = {**styles.get(name, {}), **style}
@@ -108,8 +106,13 @@ def _meanings(study: Mapping[str, Any], name: str) -> set[Meaning]:
     declared = {**study.get("named", {}), **study.get("presets", {})}
     found = {_meaning(study, family, name) for family, names in declared.items() if name in names}
     if method := (study.get("methods") or {}).get(name):
-        found.add(_meaning(study, "rule", method.get("rule")))
+        found.add(_method_meaning(study, method))
     return found
+
+
+def _method_meaning(study: Mapping[str, Any], method: Mapping[str, Any]) -> Meaning:
+    """Identify a method's rule, as a study of the method's engine would."""
+    return _meaning({**study, "engine": method.get("engine", study.get("engine"))}, "rule", method.get("rule"))
 
 
 def _meaning(study: Mapping[str, Any], family: str, value: Any) -> Meaning:

@@ -6,6 +6,7 @@ from typing import Any
 from outagefl import components, packaged
 from outagefl.conversion import accepts_mappings
 from outagefl.errors import ConfigError, MistakesError, require_known
+from outagefl.study.engines import engines_of
 from outagefl.study.resolve import COMPONENTS, chosen_option, component, expand_components, nested_components
 from outagefl.study.settings import ResolvedStudy, Settings
 from outagefl.study.spec import RUNS
@@ -39,11 +40,12 @@ def declared_checks(config: Settings) -> dict[str, dict[str, Any]]:
         for name, options in settings.content.get("theory", {}).items():
             where = f"studies.{study}.theory.{name}"
             components.check("theory check", options, where)
+            engine = engine_of_check(settings, options)
             full = expand_components(
-                coerce_options("theory check", options), settings.engine, settings.content.get("named", {}), where
+                coerce_options("theory check", options), engine, settings.content.get("named", {}), where
             )
             parts = {field: full[field] for field in COMPONENTS if field in full}
-            check(parts, RUNS[settings.engine].__name__, where, partial=True)
+            check(parts, RUNS[engine].__name__, where, partial=True)
             full = components.ordered("theory check", full)
             if "methods" in options:
                 full["methods"] = _rules_of_methods(settings, as_list(options["methods"]), f"{where}.methods")
@@ -53,6 +55,15 @@ def declared_checks(config: Settings) -> dict[str, dict[str, Any]]:
                     raise ConfigError(f"{where}.published: {full.get('published')!r}: no such file")
             declared[f"{study}/{name}"] = full
     return declared
+
+
+def engine_of_check(settings: ResolvedStudy, options: Mapping[str, Any]) -> str:
+    """Return the engine of a check's methods or, without any, the study's first engine that has all its components."""
+    methods = as_list(options.get("methods"))
+    of_methods = engines_of(settings.content, map(str, methods) if isinstance(methods, list | Mapping) else ())
+    parts = options.keys() & COMPONENTS
+    suitable = [engine for engine in engines_of(settings.content) if parts <= RUNS[engine].model_fields.keys()]
+    return (of_methods or suitable or [settings.engine])[0]
 
 
 def replays_outages(options: Mapping[str, Any]) -> bool:
@@ -93,7 +104,10 @@ def _rules_of_methods(settings: ResolvedStudy, methods: Any, where: str) -> dict
                 f"{where}: {method!r}: {option} is chosen from training runs, but a theory check trains nothing; "
                 "expected a fixed value"
             )
-    family, named = f"{settings.engine} rule", settings.content.get("named", {})
+    engines = engines_of(settings.content, methods) or [settings.engine]
+    if len(engines) > 1:
+        raise ConfigError(f"{where}: {methods!r} have the engines {' and '.join(engines)}; expected methods of one")
+    family, named = f"{engines[0]} rule", settings.content.get("named", {})
     return {name: component(declared[name]["rule"], family, named, where) for name in methods}
 
 
@@ -102,7 +116,7 @@ def theory_modules(options: Mapping[str, Any], engine: str) -> list[str]:
 
     Args:
         options: The check's entry in the result of ``declared_checks``.
-        engine: The study's engine, which determines the family of its rules.
+        engine: The result of ``engine_of_check``, which determines the family of its rules.
     """
     parts = {"theory check": [options], f"{engine} rule": [*options.get("methods", {}).values()]}
     parts |= {field: [options[field]] for field in COMPONENTS if field in options}

@@ -31,7 +31,7 @@ SHOWN = {"tables": "tuned_values", "figures": "sensitivity"}  # added to every t
 SHARED = (
     *("study", "engine", "seed", "clients", "rounds", "horizon", "evaluation"),
     *("dataset", "partition", "topology", "links", "speeds", "channel", "availability"),
-    *("devices", "slots", "slot_minutes"),
+    *("devices", "slots", "slot_minutes", "round_seconds"),
 )
 
 # The ranges of the step sizes that ``outagefl.compare(tune=True)`` searches, in runs that have them.

@@ -25,6 +25,8 @@ from outagefl.errors import (
 )
 from outagefl.study import expand
 from outagefl.study.config import complete_study, load, read_yaml
+from outagefl.study.defaults import with_round_defaults, with_run_defaults
+from outagefl.study.engines import check_engines, engine_of, engines_of
 from outagefl.study.folders import StudyLocator
 from outagefl.study.formats.claim import Claim
 from outagefl.study.formats.study import Study
@@ -123,12 +125,12 @@ class Mistakes:
 
     def _check_study(self, name: str, study: Mapping[str, Any]) -> None:
         where = f"studies.{name}"
-        require_known("engine", [study["engine"]], RUNS, f"{where}.engine")
+        check_engines(study, where)
         self._check_setting(study, f"{where}.setting")
         in_use = without_switched_off(name, study)
         for method, declared in in_use["methods"].items():
             with self.noted(), mistakes_located("rule", in_run=True):
-                _check_rule(declared["rule"], f"{study['engine']} rule", f"{where}.methods.{method}: rule")
+                _check_rule(declared["rule"], f"{engine_of(study, declared)} rule", f"{where}.methods.{method}: rule")
         with self.noted():
             expand.check_declarations(name, in_use)
         for experiment, declared in in_use["experiments"].items():
@@ -152,7 +154,11 @@ class Mistakes:
         for field in [field for field in COMPONENTS if field in setting]:
             with self.noted(), mistakes_located(in_run=True):
                 expand_components({field: setting[field]}, study["engine"], study.get("named", {}), where)
-        if setting.keys().isdisjoint(study.get("presets", {})):
+        # With several engines, the runs of each experiment show what is missing.
+        if setting.keys().isdisjoint(study.get("presets", {})) and len(engines_of(study)) == 1:
+            setting = with_run_defaults(setting, study["engine"], study["engine"])
+            if study["engine"] == "events":
+                setting = with_round_defaults(setting)
             spec = {**setting, "study": "", "engine": study["engine"], "seed": 0}
             spec |= {field: {"kind": ""} for field in COMPONENTS if field in setting or field == "rule"}
             if "cohort" in setting:

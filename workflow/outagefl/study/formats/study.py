@@ -152,6 +152,9 @@ class Method(Style):
     """A rule, and what its runs have in place of the setting's."""
 
     rule: str | RuleOptions = Field(description=COMPONENT)
+    engine: str | Unset = Field(
+        default=None, description=f"one of {', '.join(spec.RUNS)}: the engine of this method, if not the study's"
+    )
     availability: Part[spec.Availability] | Unset = Field(
         default=None, description="the availability of this method only"
     )

@@ -7,11 +7,13 @@ and leaves every value that it cannot convert for validation to report.
 
 import ast
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import product
 from types import NoneType
 from typing import Any
 
 from outagefl import components
 from outagefl.plugins import parse_module
+from outagefl.study.engines import engines_of
 from outagefl.study.formats.value_types import ANYTHING, ValueType, Variant, from_json_schema, list_of, value_type
 from outagefl.study.spec import RUNS
 from outagefl.study.validation.declarations import declared_options
@@ -96,17 +98,15 @@ def _type_of_annotation(annotation: ast.expr | None, *, in_list: bool = False) -
 def coerce_study(content: Mapping[str, Any]) -> dict[str, Any]:
     """Return a converted copy of a study. This includes the values that set fields of runs by plain or dotted keys."""
     study: dict[str, Any] = coerce(content, "study")
-    if not (model := RUNS.get(str(study.get("engine")))):
-        return study
-    run = value_type(model.__name__)
+    runs = [value_type(RUNS[engine].__name__) for engine in engines_of(study)]
     with_values = ("setting", "presets.*.*", "experiments.*.setting", "experiments.*.method_settings.*")
     for fields in _mappings_at(study, (*with_values, "methods.*.choose.setting")):
-        for key, value in fields.items():
-            fields[key] = _convert(value, run.at(*key.split(".")))
+        for run, key in product(runs, fields):
+            fields[key] = _convert(fields[key], run.at(*key.split(".")))
     with_lists = ("experiments.*.factors", "experiments.*.tune.space", "experiments.*.tune.method_spaces.*")
     for space in _mappings_at(study, with_lists):
-        for key, values in space.items():
-            space[key] = _convert(as_list(values), list_of(run.at(*key.split("."))))
+        for run, key in product(runs, space):
+            space[key] = _convert(as_list(space[key]), list_of(run.at(*key.split("."))))
     return study
 
 

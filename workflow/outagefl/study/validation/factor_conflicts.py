@@ -2,8 +2,8 @@
 
 A run is built from these layers, the weakest first: setting, plain factors, method, presets, dotted factors. So a
 method can replace a plain factor or a part of it, select another preset, or replace the component that a preset or a
-dotted factor changes. A method may set two things regardless of the factors: its rule, and ``availability: always``,
-which makes it the upper bound without outages.
+dotted factor changes. A method may set two things regardless of the factors: its rule with its engine, and
+``availability: always``, which makes it the upper bound without outages.
 """
 
 from collections.abc import Iterator, Mapping
@@ -82,7 +82,7 @@ class Cell:
             method: The keys that the method sets.
             spec: The spec of the method's run in this cell.
         """
-        allowed = {"rule"}
+        allowed = {"engine", "rule"}
         if spec.get("availability") == {"kind": "always"}:
             allowed.add("availability")
         if method.keys() <= allowed:

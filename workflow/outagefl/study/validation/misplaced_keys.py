@@ -5,6 +5,7 @@ from functools import cache
 from typing import Any
 
 from outagefl.errors import KeyPath
+from outagefl.study.engines import EVALUATION, engines_of, evaluation_model
 from outagefl.study.formats.annotations import is_component
 from outagefl.study.formats.study import NO_SETTING
 from outagefl.study.formats.value_types import ValueType, value_type
@@ -37,13 +38,13 @@ def explain_key(content: Any, name: str, path: KeyPath, declared: Mapping[str, V
     if name in _ENGINES:
         if len(path) == 1:  # a setting cannot supply these fields, and the run has them already
             valid = [each for each in valid if each not in NO_SETTING or each not in content]
-        return valid, _other_engines(_ENGINES[name], path) or _other_place(name, key, _ENGINES[name])
+        return valid, _other_engines([_ENGINES[name]], path) or _other_place(name, key, [_ENGINES[name]])
     if name != "study":
         return valid, ""
-    engine = str(content.get("engine"))
-    if engine in RUNS and path[-2:-1] == ("setting",):
-        valid = [each for each in valid if not _other_engines(engine, (each,))]
-    return valid, _other_engines(engine, (key,)) or _other_place(name, key, engine)
+    engines = engines_of(content)
+    if path[-2:-1] == ("setting",):
+        valid = [each for each in valid if not _other_engines(engines, (each,))]
+    return valid, _other_engines(engines, (key,)) or _other_place(name, key, engines)
 
 
 def _engines_with(path: KeyPath) -> list[str]:
@@ -52,22 +53,21 @@ def _engines_with(path: KeyPath) -> list[str]:
     return [engine for run, engine in _ENGINES.items() if key in value_type(run).at(*parents).variant(dict).fields]
 
 
-def _other_engines(engine: str, path: KeyPath) -> str:
-    """Name the engines that have this key, unless the given engine is among them."""
-    engines = _engines_with(path)
-    if not engines or engine in engines or engine not in RUNS:
+def _other_engines(engines: list[str], path: KeyPath) -> str:
+    """Name the engines that have this key, unless one of the given engines is among them."""
+    owners = _engines_with(path)
+    if not owners or not engines or set(owners).intersection(engines):
         return ""
-    return f"it is a key of the engine {' or '.join(engines)}, and this study's engine is {engine}"
+    used = f"engine is {engines[0]}" if len(engines) == 1 else f"engines are {' and '.join(engines)}"
+    return f"it is a key of the engine {' or '.join(owners)}, and this study's {used}"
 
 
-def _other_place(name: str, key: str, engine: str) -> str:
+def _other_place(name: str, key: str, engines: list[str]) -> str:
     """Name the outermost places that have this key."""
     paths = _all_keys(name)
-    if name == "study" and engine in RUNS:  # only the engine's model declares the keys of ``evaluation``
-        paths = [
-            *paths,
-            *(("setting", *path) for path in _all_keys(RUNS[engine].__name__) if path[:-1] == ("evaluation",)),
-        ]
+    if name == "study":  # only the engines' models declare the keys of ``evaluation``
+        options = {option for engine in engines for option in evaluation_model(engine).model_fields}
+        paths = [*paths, *(("setting", EVALUATION, option) for option in options)]
     places = [place for *place, last in paths if last == key]
     if not places:
         return _KNOWN_ELSEWHERE.get(key, "")
