@@ -33,6 +33,7 @@ FAMILIES = {
     },
     **{"probability": "Probabilities", "base": "Base", "links": "Links", "speeds": "Speeds", "channel": "Channel"},
     **{"cohort": "Cohort", "devices": "Devices", "device_table": "DeviceTable", "clock": "Clock"},
+    "backbone": "Backbone",
     "objective": "Objective",
     **{"model": "Model", "gossip rule": "Rule", "server rule": "Rule", "events rule": "Rule"},
 }
@@ -225,7 +226,7 @@ def _kind_table(family: str) -> Iterator[str]:
         docstring = (module if has_own_module else getattr(module, kind)).__doc__
         summary = (docstring or "").split("\n")[0]
         filled_in = trace_defaults.DEFAULTS.get((family, kind), {})
-        defaults = _defaults(getattr(module, str(function) if has_own_module else kind)) | filled_in
+        defaults = _defaults(components.load(family, {"kind": kind})[0]) | filled_in
         own = {
             option: is_required and option not in filled_in
             for option, is_required in options.items()

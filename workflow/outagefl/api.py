@@ -57,6 +57,8 @@ if TYPE_CHECKING:
     from outagefl.simulation.rules.inbox_view import InboxView as InboxView
     from outagefl.simulation.rules.inbox_view import Memory as InboxMemory
     from outagefl.simulation.rules.inbox_view import nothing as no_inbox_memory
+    from outagefl.simulation.rules.peer_view import PeerMessage as PeerMessage
+    from outagefl.simulation.rules.peer_view import PeerView as PeerView
     from outagefl.simulation.rules.server import fedavg_active as fedavg_active
     from outagefl.simulation.rules.server_round import Memory as ServerMemory
     from outagefl.simulation.rules.server_round import ServerRound as ServerRound

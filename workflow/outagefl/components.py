@@ -21,6 +21,7 @@ from typing import Any
 
 from outagefl import hooks
 from outagefl.errors import ConfigError, Mistake, MistakeKind, require_known
+from outagefl.module_names import ModuleNames, names_in, names_of
 from outagefl.plugins import PACKAGE, VARIABLE, folders, is_replaceable, parse_module, places, replacements
 
 # Family → its folder, the function that every module there defines, and how many arguments the caller passes.
@@ -47,6 +48,7 @@ FAMILIES: dict[str, tuple[str, str | None, int]] = {
     "gossip rule": ("simulation/rules/gossip", "scores", 1),
     "server rule": ("simulation/rules/server", "step", 2),
     "events rule": ("simulation/rules/inbox", "weights", 2),
+    "backbone": ("simulation/backbones", "local_training", 2),
     "measure": ("analysis/measures", None, 2),
     "statistic": ("analysis/contrasts", None, 1),
     "figure": ("analysis/figures", "draw", 2),
@@ -64,8 +66,18 @@ COMMON_OPTIONS = {
     "trace": ("device_window",),
     "gossip rule": ("ipw", "catch_up"),
 }
-# A server rule may define this function beside its ``step`` or in place of it. Its options are those of both.
 LOCAL_TRAINING = "local_training"
+# The functions that a rule or backbone may define, with how many arguments the engine passes. Any one of them makes a
+# module a component, whose options are those of all. The functions with None only support the others.
+_OF_CLIENTS = {LOCAL_TRAINING: 2, "gradient_term": 4, "personal_model": 2}
+_OF_PEERS = {"private_parameters": 1, "send_message": 1, "merge_messages": 2}
+_SUPPORTING = {"memory": None, "upload_bytes": None}
+HOOKS: dict[str, dict[str, int | None]] = {
+    "server rule": {"step": 2, **_OF_CLIENTS, **_SUPPORTING},
+    "gossip rule": {"scores": 1, **_OF_CLIENTS, **_OF_PEERS, **_SUPPORTING, "update_memory": None},
+    "events rule": {"weights": 2, **_OF_CLIENTS, **_OF_PEERS, **_SUPPORTING},
+    "backbone": {**_OF_CLIENTS, "private_parameters": 1},
+}
 OF_CLAIMS = ("measure", "statistic")  # plug-ins add to these in analysis/*_measures.py and analysis/*_contrasts.py
 # Measures that were added when plug-ins could already have used their names. A plug-in's function takes precedence.
 NEWER_MEASURES = ("time_to_accuracy", "bytes_to_accuracy", "accuracy_at", "total_time", "total_bytes", "wasted_share")
@@ -83,11 +95,11 @@ def defined(family: str, functions: Iterable[Callable[..., Any]]) -> Iterator[No
         ConfigError: A component with the name of one of the functions exists already, and may not be replaced.
     """
     own = _defined[family] = {}
-    _, name, given = FAMILIES[family]
     imported = {}  # the modules of replaced components, which return afterwards
     try:
         for function in functions:
             kind, arguments = function.__name__, list(inspect.signature(function).parameters.values())
+            name, given = role_of(family, function)
             if not is_free_name(family, kind):
                 raise ConfigError(f"{family} {kind!r} exists already; expected a function with another name")
             own[kind] = {each.name: each.default is each.empty for each in arguments[given:]}
@@ -96,12 +108,25 @@ def defined(family: str, functions: Iterable[Callable[..., Any]]) -> Iterator[No
                 imported[dotted] = sys.modules[dotted]
             module = sys.modules[dotted] = ModuleType(kind)
             module.__file__ = function.__code__.co_filename  # error messages name this file
-            setattr(module, str(name), function)
+            setattr(module, name, function)
         yield
     finally:
         for kind in _defined.pop(family):
             sys.modules.pop(module_name(family, kind))
         sys.modules.update(imported)
+
+
+def role_of(family: str, function: Callable[..., Any]) -> tuple[str, int]:
+    """Return the name that a function would have in a component's file, and how many arguments it is passed.
+
+    The names of its first arguments tell a rule's local training and its merging from the family's usual function.
+    """
+    arguments = [*inspect.signature(function).parameters]
+    if family in HOOKS and arguments[:1] == ["module"]:
+        return LOCAL_TRAINING, 2
+    if family in HOOKS and arguments[:2] == ["peer", "messages"]:
+        return "merge_messages", 2
+    return str(FAMILIES[family][1]), FAMILIES[family][2]
 
 
 def is_free_name(family: str, kind: str) -> bool:
@@ -177,17 +202,19 @@ def _parse_signatures(declared: tuple[str, str | None, int], roots: tuple[Path, 
         files = sorted(path for path in files if path not in replacements(roots))
     else:
         files = [PACKAGE / f"{place}.py", *sorted(set(_plugin_functions(place, roots).values()))]
-    names = (function, LOCAL_TRAINING) if declared == FAMILIES["server rule"] else (function,)
+    of_family = next((each for family, each in HOOKS.items() if FAMILIES[family] == declared), {})
+    passed = {function: given} | {name: count for name, count in of_family.items() if count is not None}
     options: dict[str, dict[str, bool]] = {}
     for path in files:
         found: dict[str, dict[str, bool]] = {}  # by function
         for node in parse_module(path).body:
-            if isinstance(node, ast.FunctionDef) and (node.name in names if function else node.name[0] != "_"):
+            if isinstance(node, ast.FunctionDef) and (node.name in passed if function else node.name[0] != "_"):
                 positional = [*node.args.posonlyargs, *node.args.args]
                 required = len(positional) - len(node.args.defaults)
                 defaults = [*[None] * required, *node.args.defaults, *node.args.kw_defaults]
                 arguments = list(zip([*positional, *node.args.kwonlyargs], defaults, strict=True))
-                found[node.name] = {argument.arg: default is None for argument, default in arguments[given:]}
+                own = arguments[passed.get(node.name, given) :]
+                found[node.name] = {argument.arg: default is None for argument, default in own}
         if not function:
             options |= found
         elif found:
@@ -198,22 +225,29 @@ def _parse_signatures(declared: tuple[str, str | None, int], roots: tuple[Path, 
 
 def defines(family: str, kind: str, name: str) -> bool:
     """Return whether a component's module defines, assigns or imports a name. Nothing is imported."""
+    return name in defined_names(family, kind)
+
+
+def defined_names(family: str, kind: str) -> frozenset[str]:
+    """Return the names that a component's module defines, assigns or imports."""
+    return _names(family, kind).defined
+
+
+def unused_names(family: str, kind: str) -> frozenset[str]:
+    """Return the public names that a component's module defines but never uses itself."""
+    return _names(family, kind).unused
+
+
+def is_helper(family: str, kind: str, name: str) -> bool:
+    """Return whether a gossip rule calls its function for memory itself, as it had to before these were hooks."""
+    return family == "gossip rule" and name in ("memory", "update_memory") and name in _names(family, kind).called
+
+
+def _names(family: str, kind: str) -> ModuleNames:
     if kind in _defined.get(family, {}):
-        return hasattr(sys.modules[module_name(family, kind)], name)
+        return names_of(sys.modules[module_name(family, kind)])
     file = source_file(family, kind)
-    return file is not None and name in _top_level_names(file)
-
-
-@cache
-def _top_level_names(file: Path) -> frozenset[str]:
-    names = set()
-    for node in parse_module(file).body:
-        match node:
-            case ast.FunctionDef(name) | ast.Assign([ast.Name(name)]):
-                names.add(name)
-            case ast.ImportFrom():
-                names |= {alias.asname or alias.name for alias in node.names}
-    return frozenset(names)
+    return names_in(file) if file else ModuleNames()
 
 
 @cache
@@ -317,8 +351,8 @@ def load(family: str, settings: Mapping[str, Any]) -> tuple[Callable[..., Any], 
         function = hooks.compatibility().adapt_component(family, module)
     elif is_fallback(family, kind):
         function = getattr(module, kind)
-    elif family == "server rule" and not hasattr(module, "step"):
-        function = getattr(module, LOCAL_TRAINING)
+    elif family in HOOKS:
+        function = next(getattr(module, name) for name in HOOKS[family] if hasattr(module, name))
     else:
         function = getattr(module, FAMILIES[family][1] or kind)
     return function, {key: value for key, value in settings.items() if key != "kind"}

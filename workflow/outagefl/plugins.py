@@ -28,6 +28,7 @@ PACKAGE = Path(__file__).parent
 # Patterns for the folders with one file for each kind of component. Engines are left out: they cannot be replaced.
 COMPONENT_FOLDERS = (
     "data/*",
+    "simulation/backbones",
     "simulation/clocks",
     "simulation/cohorts",
     "simulation/models",

@@ -51,6 +51,11 @@ SECONDS = Requirement(
     "simulated seconds, which a server run records only with the key 'devices'",
 )
 COSTS = Requirement(_has_fleet, "a server run with the key 'cohort', 'devices' or 'clock'")
+COUNTS_COSTS = Requirement(lambda spec: bool(get_dotted(spec, "evaluation.costs")), "'evaluation: {costs: true}'")
+TRAFFIC = Requirement(
+    lambda spec: COSTS.is_met(spec) or COUNTS_COSTS.is_met(spec), f"{COSTS.expected}, or {COUNTS_COSTS.expected}"
+)
+CONSENSUS = Requirement(lambda spec: typed_run(spec).evaluation.consensus, "'evaluation: {consensus: true}'")
 BY_CLIENT = Requirement(_evaluates_by_client, "a server run with 'evaluation: {by_client: true}'")
 GLOBAL_MODEL = Requirement(
     lambda spec: bool(get_dotted(spec, "evaluation.global_model")),
@@ -71,25 +76,29 @@ EQUAL_TIMES = Requirement(
     lambda spec: not has_devices(spec), "runs without the key 'devices', whose rounds all take the same time"
 )
 
-TOTALS = ("bytes_sent", "work", "wasted_work")  # metrics that are summed since the start of the run
+TOTALS = ("bytes_sent", "work", "wasted_work", "local_steps")  # metrics that are summed since the start of the run
 OF_CLIENTS = ("worst_tenth_", "rarely_online_", "often_online_", "client_")  # these precede the name of the score
 OF_METRICS = {
-    **dict.fromkeys(("selected", "updates", "staleness", *TOTALS), COSTS),
+    **dict.fromkeys(("selected", "updates", "staleness", "work", "wasted_work"), COSTS),
+    "bytes_sent": TRAFFIC,
+    "local_steps": COUNTS_COSTS,
+    "consensus_distance": CONSENSUS,
     **dict.fromkeys(("worst_tenth_accuracy", "rarely_online_accuracy", "often_online_accuracy"), BY_CLIENT),
     "steps": CATCH_UP,
     **dict.fromkeys(("client_accuracy", "online_share", "participations"), BY_CLIENT),
 }
 OF_MEASURES = {
     **dict.fromkeys(("time_to_accuracy", "total_time", "accuracy_at"), SECONDS),
-    **dict.fromkeys(("bytes_to_accuracy", "total_bytes", "wasted_share"), COSTS),
+    **dict.fromkeys(("bytes_to_accuracy", "total_bytes"), TRAFFIC),
+    "wasted_share": COSTS,
     "area": EQUAL_TIMES,  # a slower run would have the larger area
 }
 
 
 def _keeps_client_models(spec: Spec) -> bool:
     """Return whether a run records how far apart its clients' models are. A plug-in's rule is taken to do so."""
-    if spec["engine"] != "server":
-        return bool(spec["engine"] == "events")
+    if CONSENSUS.is_met(spec) or spec["engine"] != "server":
+        return CONSENSUS.is_met(spec)
     kind = spec["rule"]["kind"]
     return kind == "fedswe" or not components.is_packaged("server rule", kind)
 
@@ -125,7 +134,8 @@ OF_ALL_RUNS = {
 OF_SOME_RUNS = {
     "fleet": ANY_FLEET_METRIC,
     "consensus_over_time": Requirement(
-        _keeps_client_models, "the engine events, or a server rule such as fedswe whose clients keep their own models"
+        _keeps_client_models,
+        f"{CONSENSUS.expected}, or a server rule such as fedswe whose clients keep their own models",
     ),
     "chosen_values": Requirement(lambda spec: bool(chosen_option(spec)), "a rule with an option of the kind best_mean"),
 }

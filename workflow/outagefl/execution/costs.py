@@ -40,7 +40,8 @@ SELECTED_PHONES_ONLINE, UNPLUGGED_PHONES_ONLINE = 0.18, 0.384  # in the SFG pape
 PHONES_MEAN_ON = 10  # the rounds that a FLASH phone stays online, in both regimes of the SFG paper
 SAMPLE_SHAPE, SAMPLE_DRAWS = (300, 100), 30  # rounds and clients, and draws, to estimate a share online
 MODELS = {"gossip": 1, "server": 3, "events": 7}  # models held in memory per client, the optimiser's state included
-COMPONENTS = ("model", "objective", "rule", "channel", "cohort", "clock", "availability", "speeds")  # they take time
+# The components that take time.
+COMPONENTS = ("model", "objective", "rule", "backbone", "channel", "cohort", "clock", "availability", "speeds")
 EXTRAS = ("clip_norm", "nesterov", "weight_decay")  # training options that add operations to a step
 UNKNOWN_WORK = (ConfigError, LookupError, TypeError, ValueError, ArithmeticError)  # of a run with a user's options
 
@@ -204,23 +205,27 @@ def run_workload(spec: AnyRun, images: ImageFacts) -> tuple[float, float]:
     A client trains in every round in which it is online or, in virtual time, at its own intervals. A
     cohort or a buffer limits how many train.
     """
+    online = online_share(spec.availability or {})
+    tested = float(spec.evaluation.images or images["test"])  # in one evaluation
+    if spec.engine == "server":  # evaluates one model, on training images too
+        trained = spec.clients * spec.rounds * online
+        if spec.clock and "buffer" in spec.clock:
+            trained = spec.rounds * spec.clock["buffer"]
+        elif spec.cohort:
+            trained = min(trained, spec.rounds * spec.cohort["size"])
+        evaluations = spec.rounds / spec.evaluation.every + spec.evaluation.last / spec.evaluation.last_every
+        tested += images["test"] * spec.evaluates_clients + (spec.evaluation.train_images or images["train"])
+        return trained * _local_steps(spec, images), evaluations * tested
     if spec.engine == "events":
-        trained = spec.clients * spec.horizon * mean(1 / interval for interval in _intervals(spec.speeds))
-        evaluated = spec.horizon / spec.evaluation.every * spec.clients * (spec.evaluation.images or images["test"])
+        trained = spec.clients * spec.seconds * online * mean(1 / interval for interval in _intervals(spec.speeds))
+        evaluations = (spec.rounds or spec.seconds) / spec.evaluation.every
     else:
-        trained = spec.clients * spec.rounds * online_share(spec.availability)
+        share = 1 if spec.offline == "trains" else online * catch_up_factor(spec.availability, _catch_up(spec))
+        trained = spec.clients * spec.rounds * share
         evaluations = spec.rounds / spec.evaluation.every
-        if spec.engine == "server":  # evaluates one model, on training images too
-            if spec.clock and "buffer" in spec.clock:
-                trained = spec.rounds * spec.clock["buffer"]
-            elif spec.cohort:
-                trained = min(trained, spec.rounds * spec.cohort["size"])
-            evaluations += spec.evaluation.last / spec.evaluation.last_every
-            tested = images["test"] * (1 + spec.evaluates_clients)
-            evaluated = evaluations * (tested + (spec.evaluation.train_images or images["train"]))
-        else:
-            trained *= catch_up_factor(spec.availability, _catch_up(spec))
-            evaluated = evaluations * spec.clients * spec.partition.get("test_images", images["test"] / spec.clients)
+    if spec.evaluated == "personal":
+        tested = spec.partition.get("test_images", images["test"] / spec.clients)
+    evaluated = evaluations * (1 if spec.evaluated == "client_mean" else spec.clients) * tested
     return trained * _local_steps(spec, images), evaluated
 
 
@@ -331,7 +336,7 @@ def run_bytes(spec: AnyRun) -> int:
     """Return the approximate size of a run's folder, from the number of values that its engine records."""
     series = spec.clients + 1  # one for each client, and their mean
     if spec.engine == "events":
-        rows = spec.horizon / spec.evaluation.every * 4 * series
+        rows = spec.evaluations * 4 * series
     elif spec.engine == "server":
         rows = spec.rounds + 6 * spec.rounds / spec.evaluation.every
     else:
@@ -502,7 +507,7 @@ class CostModel:
         counted = self._nearest[key]
         steps, evaluated = run_workload(spec, samples)
         # Without common rounds, a run takes as many turns as its fastest nodes.
-        turns = spec.horizon / min(_intervals(spec.speeds)) if spec.engine == "events" else spec.rounds
+        turns = spec.seconds / min(_intervals(spec.speeds)) if spec.engine == "events" else spec.rounds
         turns *= 1 + _catch_up(spec)  # a stack trains until its last client has caught up
         work = roofline.Work(
             client_rounds=steps / counted["steps"] * wanted["batch_size"] / counted["batch_size"],

@@ -26,7 +26,7 @@ from outagefl.study.validation.coercion import coerce, coerce_options
 # The fields of a spec that are components. Each family is named like its field, except that each engine has its own
 # family of rules.
 FLEET = ("cohort", "devices", "clock")
-OPTIONAL = (*FLEET, "objective")
+OPTIONAL = (*FLEET, "objective", "backbone")
 COMPONENTS = (
     *("dataset", "partition", "topology", "links", "speeds", "channel", "availability", "model", "rule"),
     *OPTIONAL,
@@ -105,9 +105,17 @@ def assemble(
     unused |= {key for layer in layers for key in layer if of_others & {key, key.partition(".")[0]}}
     if engine == "events":
         spec = with_round_defaults(spec)
-    # A part of the fleet that is null gives the same run, with the same cache key, as one that is left out.
-    spec = {key: value for key, value in spec.items() if value is not None or key not in FLEET}
+    # An optional field that is null gives the same run, with the same cache key, as one that is left out.
+    spec = {key: value for key, value in spec.items() if value is not None or not _is_optional(key, engine)}
+    if engine == "gossip" and spec.get("offline") == "idle":  # the default, which a factor has to name
+        del spec["offline"]
     return slots.with_slots(with_objective(_with_ordered_keep(spec))), unused
+
+
+def _is_optional(field: str, engine: str) -> bool:
+    """Return whether a field of an engine's runs may be null."""
+    declared = RUNS[engine].model_fields.get(field) if engine in RUNS else None
+    return field in OPTIONAL or (declared is not None and declared.default is None)
 
 
 def _with_ordered_keep(spec: dict[str, Any]) -> dict[str, Any]:
@@ -190,7 +198,7 @@ def expand_components(setting: Mapping[str, Any], engine: str, named: Named, whe
     expanded = _expanded_components(engine, repr(named), components.lookup_state())
     full = {}
     for field, value in setting.items():
-        if field in COMPONENTS and (value is not None or field not in OPTIONAL):
+        if field in COMPONENTS and (value is not None or not _is_optional(field, engine)):
             if (key := (field, repr(value))) not in expanded:
                 family = f"{engine} rule" if field == "rule" else field
                 with mistakes_located(field):

@@ -137,7 +137,18 @@ class Training(StrictModel):
     """precision of the network's arithmetic; `tf32` needs a GPU, and `bf16` applies only to training"""
 
 
-class Evaluation(StrictModel):
+class _Measured(StrictModel):
+    """What an evaluation measures, in every engine."""
+
+    images: Count | None = None
+    """size of a fixed subset of the common test samples to evaluate on, or null for all"""
+    costs: bool = False
+    """whether the local steps and the bytes sent so far are recorded"""
+    consensus: bool = False
+    """whether the mean squared distance of the clients' models from their mean is recorded"""
+
+
+class Evaluation(_Measured):
     """When clients are evaluated."""
 
     every: Annotated[Count, by_default(5)]
@@ -159,15 +170,15 @@ class ServerEvaluation(Evaluation):
     """whether the global model's test score is also measured, whichever model `evaluated` names"""
 
 
-class EventsEvaluation(StrictModel):
+class EventsEvaluation(_Measured):
     """When nodes are evaluated."""
 
     every: Annotated[Count, by_default(50)]
-    """virtual seconds between evaluations"""
+    """virtual seconds between evaluations, or rounds if the run has `rounds`"""
     clock: Annotated[Literal["seconds", "events"], by_default("seconds")]
     """whether to evaluate exactly on time, or after the first event once an evaluation is due"""
-    images: Count | None = None
-    """size of the fixed subset of test samples that nodes are evaluated on, or null for all"""
+    consensus: bool = True
+    """this engine always records the distance between the nodes' models"""
 
 
 @options
@@ -263,7 +274,7 @@ class Links(_Component, total=False):
     """The loss rates of the links."""
 
     loss: Probability
-    """probability that a chunk is lost"""
+    """probability that a chunk is lost or, in synchronous gossip, that the link is down in a round"""
     low: Probability
     """smallest loss rate of a link"""
     high: Probability
@@ -515,6 +526,11 @@ class Rule(_Component, total=False):
     """How models are aggregated."""
 
 
+@options
+class Backbone(_Component, total=False):
+    """How clients train and what they keep to themselves, under any rule."""
+
+
 class Choice(StrictModel):
     """Write this mapping in place of a rule's numeric option to choose its value on validation seeds."""
 
@@ -546,6 +562,8 @@ class Run(StrictModel):
     """the loss, the metrics and the score, or null for classification by accuracy"""
     keep: list[Literal["model", "predictions"]] = []
     """what is saved beside the metrics: the final model or models, and their predictions on the test set"""
+    backbone: Backbone | None = None
+    """changes to the clients' training that combine with any rule, such as personal models, or null for none"""
 
 
 class GossipRun(Run):
@@ -563,6 +581,12 @@ class GossipRun(Run):
     init: Literal["kaiming", "pytorch"] = "kaiming"
     """whether PyTorch's default initial weights are replaced by Kaiming-normal ones, or kept"""
     evaluation: Evaluation
+    evaluated: Literal["personal", "clients", "client_mean"] = "personal"
+    """each client's model on its own test samples (`personal`) or on the common ones, or the mean model on those"""
+    links: Links | None = None
+    """how often each link is down for a round, in both directions, or null for never"""
+    offline: Literal["idle", "trains", "sends", "sends_and_mixes"] = "idle"
+    """what a client still does during an outage"""
 
 
 class ServerRun(Run):
@@ -578,8 +602,8 @@ class ServerRun(Run):
     """whether PyTorch's default initial weights are replaced by Kaiming-normal ones, or kept"""
     head_init: Annotated[Literal["kaiming", "pytorch"], by_default("kaiming")]
     """whether the last linear layer is initialised like the others, or by PyTorch's default"""
-    evaluated: Annotated[Literal["global", "client_mean", "personal"], by_default("global")]
-    """what is evaluated: the global model, the mean of the clients' models, or each client on its own samples"""
+    evaluated: Annotated[Literal["global", "client_mean", "personal", "clients"], by_default("global")]
+    """the global or the mean model, or each client's on its own test samples (`personal`) or on the common ones"""
     evaluation: ServerEvaluation
     cohort: Cohort | None = None
     """which online clients are selected, or null for all"""
@@ -591,6 +615,8 @@ class ServerRun(Run):
     """with devices, the length of one slot of the availability; a trace sets its own"""
     slots: Count = SLOTS
     """with devices, the number of slots after which the availability repeats; for a trace, the default is its length"""
+    topology: Topology | None = None
+    """only for an availability that follows the communities of a graph"""
 
     @property
     def has_fleet(self) -> bool:
@@ -607,8 +633,14 @@ class EventsRun(Run):
     """Asynchronous gossip: every node works at its own pace, and links lose parts of the models."""
 
     engine: Literal["events"]
-    horizon: Positive
-    """length of the run in virtual seconds"""
+    horizon: Positive | None = None
+    """length of the run in virtual seconds; required without `rounds`"""
+    rounds: Count | None = None
+    """length of the run in rounds, in place of `horizon`; the run is then evaluated like those of the other engines"""
+    round_seconds: Positive | None = None
+    """virtual seconds of one round, or slot of a trace; required with `rounds` or `availability`"""
+    availability: Availability | None = None
+    """who is online in each round, or null for everyone"""
     topology: Topology
     links: Links
     speeds: Speeds
@@ -622,6 +654,18 @@ class EventsRun(Run):
     exchange: Annotated[Literal["all", "parameters"], by_default("all")]
     """what a message holds: parameters and running statistics, or parameters alone"""
     evaluation: EventsEvaluation
+    evaluated: Literal["personal", "clients", "client_mean"] = "clients"
+    """each node's model on its own test samples (`personal`) or on the common ones, or the mean model on those"""
+
+    @property
+    def seconds(self) -> float:
+        """The length of the run in virtual seconds, however it is given."""
+        return self.horizon or (self.rounds or 0) * (self.round_seconds or 0)
+
+    @property
+    def evaluations(self) -> int:
+        """The number of evaluations on time."""
+        return -(-self.rounds // self.evaluation.every) if self.rounds else int(self.seconds // self.evaluation.every)
 
 
 RUNS: dict[str, type[Run]] = {"gossip": GossipRun, "server": ServerRun, "events": EventsRun}

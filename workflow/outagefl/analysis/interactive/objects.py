@@ -5,7 +5,6 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from copy import deepcopy
 from dataclasses import dataclass, field, replace
-from functools import partial
 from importlib import import_module
 from typing import Any, Self
 
@@ -92,17 +91,7 @@ class GivenObjects:
         return cls(fields | {family: {"kind": each.__name__} for family, each in functions.items()}, functions)
 
     def with_rules(self, family: str, rules: Sequence[Callable[..., Any]]) -> Self:
-        """Return these objects together with the rules of a family, such as ``gossip rule``.
-
-        Raises:
-            ConfigError: A rule of another engine than the server has its own local training.
-        """
-        for rule in rules if family != "server rule" else ():
-            if _is_local_training(rule) or hasattr(rule, components.LOCAL_TRAINING):
-                raise ConfigError(
-                    f"{family} {rule.__name__!r} has its own local training, which only the engine server calls; "
-                    "expected a study of that engine, such as study='fedswe'"
-                )
+        """Return these objects together with the rules of a family, such as ``gossip rule``."""
         return replace(self, rules={**self.rules, family: rules})
 
     def without_data(self) -> Self:
@@ -128,21 +117,9 @@ def _registered_rules(family: str, rules: Sequence[Callable[..., Any]]) -> Itera
     """
     with components.defined(family, rules):
         for rule in rules:
-            name = components.module_name(family, rule.__name__)
-            module = import_module(name)
-            step = partial(rule)
-            step.__module__ = name  # engines find a rule's other definitions through its module
-            function = str(components.FAMILIES[family][1])
-            del vars(module)[function]
-            vars(module).update(
-                {**vars(rule), components.LOCAL_TRAINING if _is_local_training(rule) else function: step}
-            )
+            module = import_module(components.module_name(family, rule.__name__))
+            vars(module).update({**vars(rule), components.role_of(family, rule)[0]: rule})
         yield
-
-
-def _is_local_training(rule: Callable[..., Any]) -> bool:
-    """Return whether a function is a rule's local training and not its step. The first argument's name tells."""
-    return [*inspect.signature(rule).parameters][:1] == ["module"]
 
 
 def _builder(model: Any) -> Build:

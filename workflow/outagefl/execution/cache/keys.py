@@ -24,7 +24,8 @@ FORMAT = 1  # part of every key, so it never changes; records have a format numb
 LONGEST_SLUG = 200  # bytes: options may be any text, and a file's name has at most 255
 CHOICE_MODULES = ["outagefl.simulation.scores"]  # the modules that choose the best point of a grid
 SEARCH_MODULES = [*CHOICE_MODULES, "outagefl.simulation.range_search"]  # those that carry out a range search
-OPTIONAL_CODE = ("channel", "cohort", "clock", "objective")  # components that run during training, if a run has them
+OPTIONAL_CODE = ("channel", "cohort", "clock", "objective", "backbone")  # they run during training, if a run has them
+ONCE_IGNORED = ("gradient_term", "personal_model")  # up to 0.3.0, gossip runs were cached without calling these hooks
 HOLDOUT_MODULE = "outagefl.data.holdout"  # makes the data set of tuning trials from a prepared one
 
 
@@ -183,6 +184,9 @@ def run_revision(spec: Spec) -> dict[str, str]:
     """Return the part of a run's key that represents its code, and the files that its components' options name."""
     entries = revision(_run_modules(spec), spec) | key_of_network(spec)
     entries |= named_files("rule", f"{spec['engine']} rule", spec["rule"])
+    if spec["engine"] != "server":
+        defined = components.defined_names(f"{spec['engine']} rule", spec["rule"]["kind"])
+        entries |= {f"hook:{name}": "called" for name in ONCE_IGNORED if name in defined}
     for family in OPTIONAL_CODE:
         entries |= named_files(family, family, spec[family]) if spec.get(family) else {}
     return entries

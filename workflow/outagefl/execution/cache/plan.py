@@ -36,6 +36,7 @@ CHECKPOINTS = ".checkpoints"  # below the results folder; no job has it as an ou
 SOURCED = ("dataset", "trace", "device_table")  # the inputs that are read from a source in the catalog
 # The fields of a spec that its inputs depend on.
 MADE_FROM = dict.fromkeys([*INPUTS, *(name for kind in INPUTS.values() for name in kind.fields), "slots"])
+ROWS_FROM = ("horizon", "round_seconds")  # the fields that give an asynchronous run's rows of availability
 
 
 @dataclass(frozen=True)
@@ -253,7 +254,7 @@ class Plan:
     def _with_inputs(self, specs: Sequence[Spec], method: str = "") -> Iterator[Run]:
         """Plan everything that runs need, but not the runs themselves. Their specs must differ only in the seed."""
         # Thousands of runs share their inputs, so these are planned once.
-        setting = repr([specs[0].get(name) for name in (*MADE_FROM, "model", HOLDOUT) if name != "seed"])
+        setting = repr([specs[0].get(name) for name in (*MADE_FROM, *ROWS_FROM, "model", HOLDOUT) if name != "seed"])
         choice: dict[str, str] = {}
         for spec in specs:
             if (fields := f"{spec['seed']} {setting}") not in self._inputs_of:
@@ -264,7 +265,7 @@ class Plan:
             yield Run(spec, self._inputs_of[fields] | choice, method)
 
     def _add_inputs(self, spec: Spec) -> dict[str, str]:
-        if spec.get("devices"):  # inputs call the rows of the availability rounds
+        if spec.get("devices") or spec.get("round_seconds"):  # inputs call the rows of the availability rounds
             spec = {**spec, "rounds": availability_rows(spec)}
         inputs = {what: self.add_input(what, spec) for what in INPUTS if spec.get(what)}
         if "availability" in spec:  # some rules use the probabilities that it is drawn from

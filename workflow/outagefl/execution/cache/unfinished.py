@@ -10,7 +10,7 @@ from outagefl.study.typed_run import AnyRun
 
 def total_rounds(spec: AnyRun) -> int:
     """Return the number of rounds of a run. In virtual time, each evaluation counts as a round."""
-    return int(spec.horizon // spec.evaluation.every) if spec.engine == "events" else spec.rounds
+    return spec.evaluations if spec.engine == "events" else spec.rounds
 
 
 def saved_round(root: Path, path: str) -> int:

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from outagefl.execution.cache.plan import Plan
 from outagefl.study.resolve import SETTING, TUNING, shared_setting
-from outagefl.study.typed_run import Spec
+from outagefl.study.typed_run import Spec, typed_run
 
 ROUNDS = 3  # or simulated seconds
 IMAGES = 256  # that an evaluation takes, where the engine lets one choose
@@ -25,7 +25,8 @@ def _shortened(spec: Spec) -> Spec:
     """Return the spec of a run with a few rounds of the fewest training steps. Its trials are as short."""
     length = "horizon" if "horizon" in spec else "rounds"
     evaluation = {**spec["evaluation"], "every": 1}
-    if images := {"server": "train_images", "events": "images"}.get(spec["engine"]):
+    images = "train_images" if "train_images" in evaluation else "images"
+    if images == "train_images" or typed_run(spec).evaluated != "personal":
         evaluation[images] = min(evaluation.get(images) or IMAGES, IMAGES)
     clock = spec.get("clock") or {}
     steps = 2 if clock.get("kind") == "stragglers" and clock["share"] else 1  # a straggler takes fewer than the others

@@ -42,6 +42,7 @@ from outagefl.study.resolve import candidate_specs
 from outagefl.study.spec import ServerRun
 from outagefl.study.typed_run import Spec, typed_run
 from outagefl.study.validation.determinism_lint import ADVICE
+from outagefl.study.validation.hook_conflicts import hooks_in
 
 CLIENTS = 3
 POPULATION = 12  # of a run with a cohort, so that there are more candidates than it takes
@@ -50,7 +51,19 @@ PLAIN_RULES = {"gossip": "dfedavg", "server": "fedavg_active", "events": "swift_
 LINEAR_NETWORK = {"kind": "mlp", "hidden": []}
 LINEAR_TASK = {"model": LINEAR_NETWORK, "objective": None}
 NETWORK_FIELDS = ("engine", "dataset", "model", "init", "head_init", "objective", "evaluated")
-RULE_FIELDS = ("engine", "rule", "order", "returning", "evaluated", "channel", "fill_at", "exchange", "cohort")
+RULE_FIELDS = (
+    "engine",
+    "rule",
+    "order",
+    "returning",
+    "evaluated",
+    "channel",
+    "fill_at",
+    "exchange",
+    "cohort",
+    "backbone",
+    "offline",
+)
 
 CLOCK_FIELDS = ("clock", "slot_minutes", "training", "model", "rule")
 
@@ -103,7 +116,7 @@ class SmokeTests:
             self._note_backends(run, fastest)
             self._try_clock(plan, run, tiny)
             self._try_rule(plan, run, tiny)
-        elif not (tiny and _trains_locally(run.spec)):  # such a rule would only repeat the network's mistake
+        elif not (tiny and _needs_network(run.spec)):  # such a rule would only repeat the network's mistake
             self._try_rule(plan, run, None)
 
     def _is_new(self, *description: object) -> bool:
@@ -223,22 +236,22 @@ class SmokeTests:
         """Run a round with a run's rule. ``tiny`` is None unless the run's network is known to train on it."""
         spec, has_probability = run.spec, "probability" in run.inputs
         family, kind = f"{spec['engine']} rule", spec["rule"]["kind"]
-        trains_locally = _trains_locally(spec)
-        fields = (*RULE_FIELDS, *NETWORK_FIELDS) if trains_locally else RULE_FIELDS
+        needs_network = _needs_network(spec)
+        fields = (*RULE_FIELDS, *NETWORK_FIELDS) if needs_network else RULE_FIELDS
         if not self._is_new("rule", [spec.get(field) for field in fields], has_probability):
             return
         self.counts["rules"] += self._is_new(family, spec["rule"])
         place = f"studies.{spec['study']}.methods.{run.method}: rule {kind!r}"
         if cohort := spec.get("cohort"):
             place += f" with cohort {cohort['kind']!r}"
-        task, data = ({}, tiny) if trains_locally and tiny else (LINEAR_TASK, _linear_data())
+        task, data = ({}, tiny) if needs_network and tiny else (LINEAR_TASK, _linear_data())
         small = shrunk(spec | task, POPULATION if cohort else CLIENTS)
         run_round = partial(run_tiny_round, small, data, has_probability=has_probability)
         with self._noted(place):
             try:
                 metrics = run_round()
             except Exception:  # the rule may just need more clients or parameters, as a trimmed mean does
-                if trains_locally and tiny and not _is_small(run, tiny):
+                if needs_network and tiny and not _is_small(run, tiny):
                     raise
                 run_round = self._at_real_size(plan, run, tiny)
                 metrics = run_round()
@@ -267,8 +280,9 @@ class SmokeTests:
             self.warnings.append(f"{place} ({file}): repeating a round gives different numbers, {ADVICE}")
 
 
-def _trains_locally(spec: Spec) -> bool:
-    return components.defines(f"{spec['engine']} rule", spec["rule"]["kind"], components.LOCAL_TRAINING)
+def _needs_network(spec: Spec) -> bool:
+    """Return whether a run's rule or backbone works with the network's layers."""
+    return not hooks_in(spec).isdisjoint({components.LOCAL_TRAINING, "personal_model", "private_parameters"})
 
 
 def _is_small(run: Run, tiny: TinyData) -> bool:
@@ -278,7 +292,7 @@ def _is_small(run: Run, tiny: TinyData) -> bool:
 
 def _with_plain_rule(spec: Spec) -> Spec:
     """Return a spec that averages the models of all online clients."""
-    others = {key: value for key, value in spec.items() if key != "cohort"}
+    others = {key: value for key, value in spec.items() if key not in ("cohort", "backbone")}
     return others | {"rule": {"kind": PLAIN_RULES[spec["engine"]]}} | ({"rounds": 1} if "rounds" in spec else {})
 
 

@@ -21,12 +21,17 @@ from outagefl.simulation.run import execute
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.study.resolve import FLEET, candidate_specs
+from outagefl.study.slots import availability_rows
 from outagefl.study.typed_run import Spec, typed_run
+from outagefl.study.validation.declarations import is_directed
+from outagefl.study.validation.hook_conflicts import hooks_in
 
 SAMPLES = 4  # of a client, at most
 OFFLINE_EVERY = 3  # every third client is offline
 COHORT = 3
 SELECTIONS = 6
+ACTIVE_EVERY = 2  # seconds, so that each node is active once for each second or round of a shrunk run
+KEEPING_STATE = {components.LOCAL_TRAINING, "send_message", "merge_messages"}
 LOSS_RATE = 0.1  # of every link
 EVALUATIONS = {
     "gossip": {"every": 1},
@@ -92,15 +97,14 @@ def _needs_download(model: Spec) -> bool:
 def shrunk(spec: Spec, clients: int) -> Spec:
     """Return a spec with one round of one step, one evaluation, and so many clients. It must not be a tuned spec.
 
-    A run with a cohort gets several rounds, because its selection depends on the earlier ones. A rule with its own
-    local training gets two, so that a client meets the state that it has kept.
+    A run with a cohort gets several rounds, because its selection depends on the earlier ones. A rule whose
+    clients have a state gets two, so that a client meets the state that it has kept.
     """
     training = spec["training"] | {"steps": 1, "batch_size": min(spec["training"]["batch_size"], SAMPLES)}
-    duration = {"horizon" if spec["engine"] == "events" else "rounds": 1}
-    if spec["engine"] == "server" and components.defines(
-        "server rule", spec["rule"]["kind"], components.LOCAL_TRAINING
-    ):
-        duration = {"rounds": 2}
+    rounds = 2 if hooks_in(spec) & KEEPING_STATE else 1
+    duration = {"horizon" if "horizon" in spec else "rounds": rounds}
+    if "round_seconds" in spec:
+        duration["round_seconds"] = ACTIVE_EVERY
     small = {key: value for key, value in spec.items() if key not in FLEET}
     if cohort := spec.get("cohort"):  # a selection may be a plug-in; devices and clocks are checked at their real size
         small["cohort"] = cohort | {"size": min(cohort["size"], COHORT, clients)}
@@ -142,11 +146,11 @@ def run_tiny_round(
     clients = spec["clients"]
     inputs: dict[str, Any] = {"dataset": tiny.data, "partition": tiny.partition(clients)}
     if "topology" in spec:
-        pairs = permutations if spec["engine"] == "events" else combinations
+        pairs = permutations if is_directed(spec["topology"]["kind"]) else combinations
         complete = pairs(range(clients), 2)
         inputs["topology"] = np.array([*complete], dtype=np.int64).reshape(-1, 2) if edges is None else edges
     if "availability" in spec:
-        inputs["availability"] = np.tile(np.arange(1, clients + 1) % OFFLINE_EVERY > 0, (spec["rounds"], 1))
+        inputs["availability"] = np.tile(np.arange(1, clients + 1) % OFFLINE_EVERY > 0, (availability_rows(spec), 1))
     if "cohort" in spec:
         # At first only the later half is online, so that no place among the candidates is a candidate's number.
         inputs["availability"] = np.array([np.roll(np.arange(clients) >= clients // 2, k) for k in range(SELECTIONS)])
@@ -154,7 +158,8 @@ def run_tiny_round(
         inputs["probability"] = np.full((len(inputs["availability"]), clients), 1 - 1 / OFFLINE_EVERY)
     if "links" in spec:
         inputs["links"] = np.full(len(inputs["topology"]), LOSS_RATE)
-        inputs["speeds"] = np.full(clients, 2.0)  # longer than the horizon, so every node is active once
+    if "speeds" in spec:
+        inputs["speeds"] = np.full(clients, float(ACTIVE_EVERY))
     files = dict.fromkeys(inputs, Path())
     return execute(
         typed_run(spec), files, "cpu", lambda *_: None, lambda what, _: inputs[what], checkpoint, "autograd", on_trainer

@@ -13,8 +13,11 @@ from numpy.typing import NDArray
 from outagefl.errors import ConfigError, InputError, TrainingError
 from outagefl.simulation.metric_info import recorded_names
 from outagefl.simulation.objective import Objective, objective_of
+from outagefl.study.spec import Evaluation, EventsEvaluation
 
 MEAN = -1  # stands for the mean over clients in the column ``client`` of the metrics
+COSTS = ("local_steps", "bytes_sent")  # of all clients since the start
+CONSENSUS = "consensus_distance"
 
 log = logging.getLogger(__name__)
 
@@ -61,6 +64,13 @@ def metric_names(of_engine: Iterable[str], objective: Objective) -> tuple[str, .
         if names.setdefault(name, metric) != metric:
             raise ConfigError(f"objective: the engine records {name!r} itself; expected another name for the metric")
     return tuple(names)
+
+
+def requested_metrics(evaluation: Evaluation | EventsEvaluation, objective: Objective) -> tuple[str, ...]:
+    """Return the metrics of the whole system that a run records because its ``evaluation`` asks for them."""
+    names = (*(COSTS if evaluation.costs else ()), *([CONSENSUS] if evaluation.consensus else []))
+    metric_names(["loss", *names], objective)  # raises if the objective has one of these names too
+    return names
 
 
 def named(objective: Objective, values: Iterable[Any], prefix: str = "") -> dict[str, Any]:

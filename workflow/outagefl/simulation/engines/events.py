@@ -9,34 +9,42 @@ Each node is activated at time 0, and then at its own fixed interval. An activat
 
 Messages arrive without delay. Simultaneous activations happen in the order of the nodes' numbers. All times are
 simulated seconds.
+
+With an availability, an offline node's work pauses (``engines.activations``), and nothing is sent to it. Its inbox and
+its last messages in its neighbours' inboxes stay, and grow older.
 """
 
 import math
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 from heapq import heapify, heappop, heappush
-from importlib import import_module
+from typing import Any
 
 import numpy as np
 import pandas as pd
-import torch
 from numpy.typing import NDArray
 from torch import Tensor
 
 from outagefl import components
 from outagefl.conversion import accepts_mappings
-from outagefl.errors import TrainingError
 from outagefl.randomness import generator
 from outagefl.simulation.engines import common
-from outagefl.simulation.engines.messages import Message, Network, merge
+from outagefl.simulation.engines.activations import Activations
+from outagefl.simulation.engines.messages import Message, Network, check_weights, merge
+from outagefl.simulation.local.clients import Clients
+from outagefl.simulation.local.evaluation import Scorer, consensus_distance
+from outagefl.simulation.local.exchange import Delivery, Exchange, Packet, Turn, numbers_of
+from outagefl.simulation.local.personal import PERSONAL, require_own_tests
 from outagefl.simulation.rules.checks import require_memory
-from outagefl.simulation.rules.inbox_view import InboxView, Memory, nothing
+from outagefl.simulation.rules.inbox_view import InboxView, Memory, evenly
+from outagefl.simulation.rules.rule_hooks import PeerHooks, hooks_of
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.study.spec import EventsRun
+from outagefl.study.validation.declarations import is_directed
 
 Floats = NDArray[np.float64]
-METRICS = ("accuracy", "loss", "age", "consensus_distance", "diverged")  # as ``_evaluate`` records them
+METRICS = ("accuracy", "loss", "age", "consensus_distance", "diverged", "local_steps", "bytes_sent")
 
 Rule = Callable[[InboxView, Memory], Floats]
 
@@ -50,12 +58,14 @@ def run(
     speeds: Floats,
     report: Callable[[int, float], None],
     checkpoint: common.Checkpoint = common.NONE,
+    availability: NDArray[np.bool_] | None = None,
+    probability: Floats | None = None,
 ) -> pd.DataFrame:
     """Train and evaluate one run, and return its metrics as a ``common.tidy`` table with one round per evaluation.
 
-    Each evaluation records:
+    A run with ``rounds`` has those as the table's round and time. Each evaluation records:
 
-    - for every node, the objective's metrics and loss on the common test samples;
+    - the objective's metrics and loss, as the setting ``evaluated`` says;
     - for every node, ``age``, the mean number of seconds since the messages in its inbox were sent;
     - for the whole system, ``consensus_distance``, which is (1/n) Σ ‖w_i − w̄‖².
 
@@ -64,27 +74,43 @@ def run(
     Args:
         spec: The run's settings.
         trainer: Trains and evaluates the nodes.
-        topology: The directed edges as rows [source, target], (E, 2).
+        topology: The edges as rows [source, target], (E, 2). Those of an undirected graph lead both ways.
         links: The loss rate of each edge, (E,).
         speeds: The seconds between each node's activations, (n,).
         report: Called at every evaluation with its number and the mean score over all nodes.
         checkpoint: Saves the state after an event, and restores it when the run is resumed.
+        availability: Who is online in each round of ``round_seconds``, bool (T, n), if nodes have outages.
+        probability: The probabilities that availability was drawn from, if any. No gossip rule uses them.
 
     Raises:
         InputError: An input does not fit the spec.
     """
-    nodes, horizon = spec.clients, spec.horizon
+    nodes, horizon = spec.clients, spec.seconds
     common.check_edges(topology, nodes)
     common.check_array("links", links, np.float64, len(topology))
     common.check_array("speeds", speeds, np.float64, nodes)
-    common.metric_names(METRICS, common.objective(trainer))  # raises if a metric's name clashes with the engine's
-    weights, options = components.load("events rule", spec.rule)
-    memory = getattr(import_module(weights.__module__), "memory", nothing)(nodes, **options)
+    evaluation, objective = spec.evaluation, common.objective(trainer)
+    always = [name for name in METRICS if name not in common.COSTS]
+    common.metric_names([*always, *common.requested_metrics(evaluation, objective)], objective)  # raises for a clash
+    if spec.evaluated == PERSONAL:
+        require_own_tests(trainer.partition)
+    weights = hooks_of("events rule", spec.rule).get("weights", _equal_weights)
+    hooks = PeerHooks.load("events rule", spec.rule, spec.backbone)
     row = trainer.network.state
-    state = checkpoint.resume(EventState, Message) or start(row, trainer.optimiser_states(nodes), memory)
-    evaluation = spec.evaluation
+    state = checkpoint.resume(EventState, Message)
+    if state is None:
+        state = start(row, trainer.optimiser_states(nodes), hooks.initial_memory(nodes, trainer.network.trained))
+    peers = Clients.of(hooks, trainer, state.memory, state.client_states, state.activations)
+    scorer = Scorer(peers, spec.evaluated, evaluation.images)
     evaluator = Evaluator(
-        trainer, horizon, report, every=evaluation.every, clock=evaluation.clock, images=evaluation.images
+        trainer,
+        horizon,
+        report,
+        every=evaluation.every,
+        clock=evaluation.clock,
+        scorer=scorer,
+        costs=evaluation.costs,
+        round_seconds=spec.round_seconds if spec.rounds else None,
     )
     network = make_network(spec, topology, links, len(row) if spec.exchange == "all" else len(trainer.network.trained))
     if trainer.backend.name == "compiled":
@@ -92,13 +118,39 @@ def run(
 
         if chunked_sum.is_available():
             network = replace(network, add=chunked_sum.add_up)
-    for time in process_events(state, network, partial(weights, **options), trainer, speeds, horizon):
+    exchange = None
+    if hooks.changes_messages:
+        linked = [sorted(targets) for targets in network.targets]
+        exchange = Exchange(
+            hooks, trainer, state.memory, state.client_states, linked, sends_buffers=spec.exchange == "all"
+        )
+    activations = _activations(spec, speeds, availability)
+    for time in process_events(state, network, weights, peers, speeds, horizon, activations, exchange):
         checkpoint.offer(len(state.times), state)
         evaluator.before(time, state)
     if not state.diverged:
-        checkpoint.conclude(trainer, state.models.unbind(), per_client=True)
+        checkpoint.conclude(trainer, scorer.models(state.models, state.activations), per_client=scorer.per_client)
     metrics = {name: np.stack([measured[name] for measured in state.metrics]) for name in state.metrics[0]}
-    return common.tidy(metrics, np.array(state.times))
+    table = common.tidy(metrics, np.array(state.times))
+    if spec.rounds:
+        table["round"] = np.minimum(table["round"] * min(evaluation.every, spec.rounds), spec.rounds)
+        table["time"] = table["round"].astype(float)
+    return table
+
+
+def _equal_weights(view: InboxView, memory: Memory) -> Floats:
+    return evenly(view.counted("in_neighbours"))
+
+
+def _activations(spec: EventsRun, speeds: Floats, availability: NDArray[np.bool_] | None) -> Activations:
+    """Return when a run's nodes are active. With ``rounds`` no activation is free, as in the other engines."""
+    if spec.round_seconds is None:
+        return Activations(speeds)
+    rows = spec.rounds or math.ceil(spec.seconds / spec.round_seconds)
+    if availability is None:
+        availability = np.ones((rows, spec.clients), dtype=bool)
+    common.check_array("availability", availability, np.bool_, rows, spec.clients)
+    return Activations(speeds, availability, spec.round_seconds, at_once=not spec.rounds)
 
 
 @dataclass
@@ -117,6 +169,8 @@ class EventState:
         previous: The time of the last event.
         times: The time of each evaluation so far.
         metrics: The metrics of each evaluation by name, with one value per node or one for the whole system.
+        client_states: What each node keeps for the rule.
+        bytes_sent: The size of all messages so far, including their lost chunks.
     """
 
     models: Tensor
@@ -130,6 +184,12 @@ class EventState:
     previous: float = 0.0
     times: list[float] = field(default_factory=list)
     metrics: list[dict[str, Floats]] = field(default_factory=list)
+    client_states: dict[int, dict[str, Any]] = field(default_factory=dict)
+    bytes_sent: int = 0
+
+    def __setstate__(self, saved: dict[str, Any]) -> None:
+        """Restore a checkpoint's state. Those of earlier releases have no client states."""
+        vars(self).update({"client_states": {}} | saved)
 
 
 def start(row: Tensor, optimiser: Tensor, memory: Memory) -> EventState:
@@ -146,66 +206,90 @@ def start(row: Tensor, optimiser: Tensor, memory: Memory) -> EventState:
 def make_network(spec: EventsRun, topology: NDArray[np.int64], links: Floats, length: int) -> Network:
     """Return the communication network of a run whose messages hold the first ``length`` numbers of a model."""
     targets: tuple[dict[int, float], ...] = tuple({} for _ in range(spec.clients))
+    both_ways = hasattr(spec, "topology") and not is_directed(spec.topology["kind"])  # a partial spec may name no graph
     for (source, target), loss in zip(topology.tolist(), links.tolist(), strict=True):
         targets[source][target] = loss
+        if both_ways:
+            targets[target][source] = loss
     received, options = components.load("channel", spec.channel)
     return Network(targets, partial(received, **options), spec.chunk, length, spec.fill_at, spec.seed)
 
 
 def process_events(
-    state: EventState, network: Network, rule: Rule, trainer: LocalTrainer, intervals: Floats, horizon: float
+    state: EventState,
+    network: Network,
+    rule: Rule,
+    trainer: LocalTrainer | Clients,
+    intervals: Floats,
+    horizon: float,
+    activations: Activations | None = None,
+    exchange: Exchange | None = None,
 ) -> Iterator[float]:
     """Process the remaining events up to and including the ``horizon``.
 
     Yields:
         The time of each event before it happens, and finally the time of the first event beyond the horizon.
     """
-    for time, node in events(intervals, state.activations):
+    activations = activations or Activations(intervals)
+
+    def pending(other: int) -> bool:
+        return activations.time(other, int(state.activations[other])) <= horizon
+
+    for time, node in events(intervals, state.activations, activations):
         yield time
         if time > horizon:
             return
-
-        def pending(other: int) -> bool:
-            return bool(intervals[other] * state.activations[other] <= horizon)
-
-        activate(state, network, rule, trainer, node, time, pending)
+        online = activations.online(node, int(state.activations[node]))
+        activate(state, network, rule, trainer, node, time, pending, online, exchange)
 
 
-def events(intervals: Floats, done: NDArray[np.int64] | None = None) -> Iterator[tuple[float, int]]:
+def events(
+    intervals: Floats, done: NDArray[np.int64] | None = None, activations: Activations | None = None
+) -> Iterator[tuple[float, int]]:
     """Yield the time and node of every activation in order, without end.
 
     Args:
         intervals: The seconds between each node's activations, (n,). The first activation is at time 0.
         done: How many activations of each node to skip, (n,). By default none is skipped.
+        activations: The times of the activations, if outages delay them.
     """
+    time_of = (activations or Activations(intervals)).time
     counts = [0] * len(intervals) if done is None else done.tolist()
-    clock = [(float(intervals[node]) * count, node, count) for node, count in enumerate(counts)]
+    clock = [(time_of(node, count), node, count) for node, count in enumerate(counts)]
     heapify(clock)
     while True:
         time, node, count = heappop(clock)
         yield time, node
-        heappush(clock, (float(intervals[node]) * (count + 1), node, count + 1))
+        heappush(clock, (time_of(node, count + 1), node, count + 1))
 
 
 def activate(
     state: EventState,
     network: Network,
     rule: Rule,
-    trainer: LocalTrainer,
+    trainer: LocalTrainer | Clients,
     node: int,
     time: float,
     pending: Callable[[int], bool],
+    online: NDArray[np.bool_] | None = None,
+    exchange: Exchange | None = None,
 ) -> None:
-    """Process one event: the node trains, sends its model and aggregates its inbox."""
+    """Process one event: the node trains, sends its model to its online neighbours and aggregates its inbox."""
     row = train(state, trainer, node, pending)
     # Each activation has its own generator. The rule draws last, so that all methods of a seed lose the same chunks.
     rng = generator(network.seed, "activation", node, int(state.activations[node]))
-    send(state, network, node, row, time, rng)
-    aggregate(state, network, rule, node, row, rng)
+    receivers = tuple(target for target in network.targets[node] if online is None or online[target])
+    if exchange is None:
+        send(state, network, node, row, time, rng, receivers)
+        aggregate(state, network, rule, node, row, rng)
+    elif not state.diverged:
+        with common.divergence_noted(state):
+            turn = Turn(node, int(state.activations[node]), row, receivers)
+            _exchange_messages(state, network, rule, exchange, turn, time, rng)
     state.activations[node] += 1
 
 
-def train(state: EventState, trainer: LocalTrainer, node: int, pending: Callable[[int], bool]) -> Tensor:
+def train(state: EventState, trainer: LocalTrainer | Clients, node: int, pending: Callable[[int], bool]) -> Tensor:
     """Return the node's model after its local training, (d,).
 
     The result depends only on the node's state after its last aggregation. A trainer that stacks models can therefore
@@ -222,14 +306,63 @@ def train(state: EventState, trainer: LocalTrainer, node: int, pending: Callable
     return state.models[node].clone() if state.diverged else state.trained.pop(node)
 
 
-def send(state: EventState, network: Network, node: int, row: Tensor, time: float, rng: np.random.Generator) -> None:
-    """Send the model ``row`` to all out-neighbours. Whatever arrives replaces the node's previous message."""
+def send(
+    state: EventState,
+    network: Network,
+    node: int,
+    row: Tensor,
+    time: float,
+    rng: np.random.Generator,
+    receivers: Sequence[int] | None = None,
+) -> None:
+    """Send the model ``row`` to the receivers, or else to all out-neighbours."""
     sent = row[: network.length]
-    for target, loss in network.targets[node].items():
-        arrived = network.channel(network.chunks, loss, rng)
-        completeness = int(np.count_nonzero(arrived)) / len(arrived)
-        state.receptions[target].append((node, completeness))
-        state.inboxes[target][node] = Message(sent, arrived, completeness, time)
+    for target in network.targets[node] if receivers is None else receivers:
+        _deliver(state, node, target, sent, network.channel(network.chunks, network.targets[node][target], rng), time)
+        state.bytes_sent += sent.nbytes
+
+
+def _deliver(
+    state: EventState,
+    node: int,
+    target: int,
+    sent: Tensor,
+    arrived: NDArray[np.bool_],
+    time: float,
+    packet: Packet | None = None,
+) -> None:
+    """Replace a node's previous message in the target's inbox, however little of the new one has arrived."""
+    completeness = int(np.count_nonzero(arrived)) / len(arrived)
+    state.receptions[target].append((node, completeness))
+    state.inboxes[target][node] = Message(sent, arrived, completeness, time, packet=packet)
+
+
+def _exchange_messages(
+    state: EventState,
+    network: Network,
+    rule: Rule,
+    exchange: Exchange,
+    turn: Turn,
+    time: float,
+    rng: np.random.Generator,
+) -> None:
+    """Send and aggregate under a rule that changes its messages. A packet is divided into chunks like a model."""
+    node = turn.client
+    for target, packet in exchange.send(turn).items():
+        chunks = max(math.ceil(numbers_of(packet) / network.chunk), 1)
+        arrived = network.channel(chunks, network.targets[node][target], rng)
+        _deliver(state, node, target, turn.row.new_empty(0), arrived, time, packet)
+        state.bytes_sent += exchange.size(packet)
+    view, messages = _open_inbox(state, network, node, rng)
+    weights = rule(view, state.memory)
+    check_weights(weights, len(messages))
+    new = {sender for sender, _ in view.receptions}
+    inbox = []
+    for sender, weight, message in zip(view.senders.tolist(), weights.tolist(), messages, strict=True):
+        assert message.packet is not None
+        arrived = message.arrived[np.arange(numbers_of(message.packet)) // network.chunk]
+        inbox.append(Delivery(sender, weight, message.packet, arrived, message.filler, sender in new))
+    state.models[node] = exchange.merge(turn, inbox)
 
 
 def keep_fillers(inbox: dict[int, Message], model: Tensor) -> None:
@@ -244,6 +377,19 @@ def aggregate(
     state: EventState, network: Network, rule: Rule, node: int, row: Tensor, rng: np.random.Generator
 ) -> None:
     """Merge the node's inbox with its trained model ``row``, using the rule's weights. The inbox is not emptied."""
+    view, messages = _open_inbox(state, network, node, rng)
+    arrived = np.array([message.arrived for message in messages], dtype=bool).reshape(-1, network.chunks)
+    sent = [message.sent for message in messages]
+    fillers = [message.filler for message in messages]
+    length, new = network.length, state.models[node]
+    merge(row[:length], sent, arrived, rule(view, state.memory), network.chunk, new[:length], fillers, network.add)
+    new[length:] = row[length:]
+
+
+def _open_inbox(
+    state: EventState, network: Network, node: int, rng: np.random.Generator
+) -> tuple[InboxView, list[Message]]:
+    """Return the view and the messages of a node that is about to aggregate, and forget its receptions."""
     if network.fill_at == "reception":
         keep_fillers(state.inboxes[node], state.models[node, : network.length])
     entries = dict(sorted(state.inboxes[node].items()))
@@ -257,13 +403,8 @@ def aggregate(
         lossy=network.lossy,
         rng=rng,
     )
-    arrived = np.array([message.arrived for message in entries.values()], dtype=bool).reshape(-1, network.chunks)
-    sent = [message.sent for message in entries.values()]
-    fillers = [message.filler for message in entries.values()]
-    length, new = network.length, state.models[node]
-    merge(row[:length], sent, arrived, rule(view, state.memory), network.chunk, new[:length], fillers, network.add)
-    new[length:] = row[length:]
     state.receptions[node].clear()
+    return view, [*entries.values()]
 
 
 class Evaluator:
@@ -278,6 +419,9 @@ class Evaluator:
         every: float,
         clock: str,
         images: int | None = None,
+        scorer: Scorer | None = None,
+        costs: bool = False,
+        round_seconds: float | None = None,
     ) -> None:
         """Set the schedule and draw the test samples.
 
@@ -290,13 +434,20 @@ class Evaluator:
                 With ``events``, as in the released code, one follows the first event that is at least ``every`` seconds
                 later than the last evaluation.
             images: How many of the common test samples to use, or None for all.
+            scorer: Scores the models. By default each node's model is scored on those samples.
+            costs: Whether to record the local steps and the bytes sent.
+            round_seconds: If given, ``every`` counts rounds of this length, and the last round is evaluated too.
         """
         self._trainer, self._horizon, self._report = trainer, horizon, report
         self._every, self._clock = every, clock
-        self._images = common.some_images(len(trainer.data.y_test), images, generator(trainer.seed, "evaluation"))
+        self._scorer = scorer or Scorer(Clients(trainer, {}), "clients", images)
+        self._costs, self._round_seconds = costs, round_seconds
 
     def _due(self, state: EventState) -> float:
         """Return the time at which the next evaluation is due."""
+        if self._round_seconds:
+            due = (len(state.times) + 1) * self._every * self._round_seconds
+            return math.inf if self._horizon in state.times[-1:] else min(due, self._horizon)
         first = 0.0 if self._clock == "seconds" else -1.0
         return (state.times or [first])[-1] + self._every
 
@@ -309,44 +460,32 @@ class Evaluator:
         state.previous = time
 
     def _evaluate(self, time: float, state: EventState) -> None:
-        results = np.tile(common.chance_values(self._trainer), (len(state.models), 1))
+        scorer = self._scorer
+        results = np.tile(common.chance_values(self._trainer), (len(state.models), 1)).T
         if not state.diverged:
             with common.divergence_noted(state):
-                results = self._measure(state)
+                results = scorer.measure(scorer.models(state.models, state.activations), len(state.times) + 1)
         distance = consensus_distance(state.models[:, : len(self._trainer.network.trained)])
         state.times.append(time)
         state.metrics.append(
             {
-                **common.named(common.objective(self._trainer), results.T),
+                **common.named(common.objective(self._trainer), results if scorer.per_client else results[:, 0]),
                 "age": ages(state, time),
                 # Without training, averaging makes the models alike. That must not look like a good consensus.
                 "consensus_distance": np.array(np.inf if state.diverged else distance),
                 "diverged": np.array(1.0 if state.diverged else np.nan),
             }
         )
-        self._report(len(state.times), common.mean_score(results[:, 0]))
-
-    def _measure(self, state: EventState) -> Floats:
-        """Return the objective's v values for every node, (n, v). Raise TrainingError if a loss is not finite."""
-        data = self._trainer.data
-        results: Floats = self._trainer.measure_many(list(state.models), data.x_test, data.y_test, self._images).numpy(
-            force=True
-        )
-        if not np.isfinite(results[:, 1]).all():
-            node = int(np.isfinite(results[:, 1]).argmin())
-            raise TrainingError(f"the loss of node {node} is not finite at evaluation {len(state.times) + 1}")
-        return results
+        if self._costs:
+            steps = sum(self._trainer.steps(node) * count for node, count in enumerate(state.activations.tolist()))
+            state.metrics[-1] |= {
+                "local_steps": np.array(float(steps)),
+                "bytes_sent": np.array(float(state.bytes_sent)),
+            }
+        self._report(len(state.times), common.mean_score(results[0]))
 
 
 def ages(state: EventState, time: float) -> Floats:
     """Return the mean age in seconds of the messages in each node's inbox, (n,). It is NaN for an empty inbox."""
     generated = [[message.generated_at for message in inbox.values()] for inbox in state.inboxes]
     return np.array([time - np.mean(times) if times else np.nan for times in generated])
-
-
-def consensus_distance(models: Tensor) -> float:
-    """Return (1/n) Σ_i ‖w_i − w̄‖² for the nodes' parameters (n, d), or infinity if any of them is not finite."""
-    mean = models.mean(dim=0)
-    squares = [(row - mean).square().sum(dtype=torch.float64) for row in models]  # row by row, to save memory
-    distance = float(torch.stack(squares).mean())
-    return math.inf if math.isnan(distance) else distance

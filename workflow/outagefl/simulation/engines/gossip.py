@@ -21,6 +21,9 @@ round 1.
 - ``trains_and_mixes``: it behaves like any other client.
 - ``only_mixes``: it mixes the model that it had before the outage, and does not train.
 - ``only_trains``: it trains, and exchanges no model with its neighbours.
+
+The option ``offline`` lets an offline client still train, send, or send and mix (Table 5). Its lag grows unless it
+trains. With ``links``, each link is down in a round with its loss rate, which removes a candidate at both ends.
 """
 
 from collections.abc import Callable
@@ -35,19 +38,39 @@ from torch import Tensor
 from torch.nn.functional import embedding_bag
 
 from outagefl.conversion import accepts_mappings
-from outagefl.errors import InputError
+from outagefl.errors import RuleError
+from outagefl.randomness import generator
 from outagefl.simulation.engines import common
+from outagefl.simulation.local.clients import Clients
+from outagefl.simulation.local.evaluation import OF_EACH_CLIENT, Scorer, consensus_distance
+from outagefl.simulation.local.exchange import Delivery, Exchange, Turn
+from outagefl.simulation.local.personal import PERSONAL, ClientModels, require_own_tests
 from outagefl.simulation.objective import Objective
 from outagefl.simulation.objectives.classification import BY_ACCURACY
 from outagefl.simulation.rules.gossip_rule import GossipRule, load_rule
 from outagefl.simulation.rules.gossip_view import GossipView, normalise
+from outagefl.simulation.rules.rule_hooks import PeerHooks
 from outagefl.simulation.training.devices import moved
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.threads import for_each, thread_count
-from outagefl.study.spec import GossipRun
+from outagefl.study.spec import Evaluation, GossipRun
 
-# The metrics that are recorded for every client. docs/contributing/architecture.md says how to add one.
-METRICS = ("accuracy", "loss", "online", "lag", "age", "self_weight", "neighbours", "diverged", "steps")
+# The metrics that runs may record. docs/contributing/architecture.md says how to add one.
+METRICS = (
+    "accuracy",
+    "loss",
+    "online",
+    "lag",
+    "age",
+    "self_weight",
+    "neighbours",
+    "diverged",
+    # on request
+    "steps",
+    "local_steps",
+    "bytes_sent",
+    "consensus_distance",
+)
 
 COLUMNS = {"cpu": 1 << 11, "cuda": 1 << 16}  # columns mixed at a time, so that they stay in a CPU's cache
 SMALL = 1 << 23  # a matrix of models with at most this many numbers is mixed in one piece, which saves copies
@@ -65,10 +88,11 @@ def run(
     report: Callable[[int, float], None],
     probability: NDArray[np.float64] | None = None,
     checkpoint: common.Checkpoint = common.NONE,
+    links: NDArray[np.float64] | None = None,
 ) -> pd.DataFrame:
     """Train and evaluate one run, and return its metrics as a ``common.tidy`` table whose time is the round.
 
-    Evaluations record the objective's metrics and loss on each client's own test samples. After training has diverged,
+    Evaluations record the objective's metrics and loss, as the setting ``evaluated`` says. After training has diverged,
     they record ``diverged`` = 1 and scores at chance level. Every round also records for each client:
 
     - ``online``: 0 or 1;
@@ -86,6 +110,7 @@ def run(
         report: Called at every evaluation with the round and the mean score over all clients.
         probability: The probabilities that availability was drawn from, if any. No gossip rule uses them.
         checkpoint: Saves the state after a round, and restores it when the run is resumed.
+        links: The probability that each edge is down in a round, (E,), if links fail.
 
     Raises:
         InputError: An input does not fit the spec.
@@ -93,27 +118,51 @@ def run(
     rounds, clients = spec.rounds, spec.clients
     common.check_array("availability", availability, np.bool_, rounds, clients)
     common.check_edges(topology, clients)
-    if not any(map(len, trainer.partition.test)):
-        raise InputError(
-            "partition: gives the clients no test samples, but the gossip engine tests each client on its own "
-            "samples; expected by_user, or a partition with the option test_images, such as dirichlet"
-        )
-    rule = load_rule(spec.rule)
+    if links is not None:
+        common.check_array("links", links, np.float64, len(topology))
+    if spec.evaluated == PERSONAL:
+        require_own_tests(trainer.partition)
+    rule, hooks = load_rule(spec.rule), PeerHooks.load("gossip rule", spec.rule, spec.backbone)
     neighbours = adjacency(topology, clients)
-    state = checkpoint.resume(GossipState) or start(trainer.network.state, clients, rounds, common.objective(trainer))
-    if rule.catch_up is not None and not state.round:
-        common.metric_names(METRICS, common.objective(trainer))  # raises if the objective also has a metric "steps"
-        state.metrics["steps"] = np.full((rounds, clients), np.nan)
+    state = checkpoint.resume(GossipState) or _start_run(spec, trainer, rule, hooks)
+    peers = Clients.of(hooks, trainer, state.memory, state.client_states, state.rounds_trained)
+    scorer = Scorer(peers, spec.evaluated, spec.evaluation.images)
+    exchange = None
+    if hooks.changes_messages:
+        linked = [np.flatnonzero(row).tolist() for row in neighbours]
+        exchange = Exchange(hooks, trainer, state.memory, state.client_states, linked)
     while state.round < rounds:
+        if links is not None:
+            is_up = generator(spec.seed, "link failures", state.round).random(len(links)) >= links
+            neighbours = adjacency(topology[is_up], clients)
         online = availability[state.round]
-        advance(state, rule, trainer, neighbours, online, spec.order, spec.returning, spec.seed)
+        advance(state, rule, peers, neighbours, online, spec.order, spec.returning, spec.seed, spec.offline, exchange)
         if common.due(state.round, rounds, every=spec.evaluation.every):
-            evaluate(state, trainer)
+            evaluate(state, trainer, scorer)
+            _record_requested(state, trainer, spec.evaluation)
             report(state.round, common.mean_score(state.results[0]))
         checkpoint.offer(state.round, state)
     if not state.diverged:
-        checkpoint.conclude(trainer, state.models.unbind(), per_client=True)
+        checkpoint.conclude(trainer, scorer.models(state.models, rounds), per_client=scorer.per_client)
     return common.tidy(state.metrics, np.arange(1.0, rounds + 1))
+
+
+def _start_run(spec: GossipRun, trainer: LocalTrainer, rule: GossipRule, hooks: PeerHooks) -> "GossipState":
+    """Return the state before round 1, with the rule's memory and room for the metrics that this run records."""
+    objective = common.objective(trainer)
+    state = start(trainer.network.state, spec.clients, spec.rounds, objective)
+    if hooks.memory:
+        state.memory = hooks.initial_memory(spec.clients, trainer.network.trained)
+        if not isinstance(state.memory, dict):
+            raise RuleError(f"memory: expected a dictionary of arrays or tensors, found {type(state.memory).__name__}")
+    if rule.catch_up is not None:
+        common.metric_names(["loss", "steps"], objective)  # raises if the objective also has a metric "steps"
+        state.metrics["steps"] = np.full((spec.rounds, spec.clients), np.nan)
+    of_system = common.requested_metrics(spec.evaluation, objective)
+    if spec.evaluated not in OF_EACH_CLIENT:
+        of_system += tuple(objective.names)
+    state.metrics |= {name: np.full(spec.rounds, np.nan) for name in of_system}
+    return state
 
 
 @dataclass
@@ -132,10 +181,13 @@ class GossipState:
         results: The objective's v values for each client at its last evaluation, (v, N).
         changed: Whether each client's model may have changed since that evaluation, (N,).
         rounds_trained: The number of rounds in which each client has trained, (N,).
-        metrics: The values of each metric, (T, N), with NaN where nothing was measured.
+        metrics: The values of each metric, (T, N) or for the whole system (T,), with NaN where nothing was measured.
         round: The number of completed rounds.
         diverged: Whether training has diverged. Models then stay as they are, but lags and ages are still updated.
         memory: What the rule keeps between rounds.
+        client_states: What each client keeps for the rule.
+        local_steps: The steps that all clients have taken, if the run records its costs.
+        bytes_sent: The size of all messages so far.
     """
 
     models: Tensor
@@ -150,14 +202,17 @@ class GossipState:
     metrics: dict[str, NDArray[np.float64]]
     round: int = 0
     diverged: bool = False
-    memory: dict[str, NDArray[Any]] = field(default_factory=dict)
+    memory: dict[str, Any] = field(default_factory=dict)
+    client_states: dict[int, dict[str, Any]] = field(default_factory=dict)
+    local_steps: int = 0
+    bytes_sent: int = 0
 
     def __setstate__(self, saved: dict[str, Any]) -> None:
         """Restore a checkpoint's state. Those of earlier releases have no memory."""
-        vars(self).update({"memory": {}} | saved)
+        vars(self).update({"memory": {}, "client_states": {}} | saved)
 
-    def record(self, **values: NDArray[Any]) -> None:
-        """Record metrics of the last round, each with one value per client. ``METRICS`` lists the valid names."""
+    def record(self, **values: NDArray[Any] | float) -> None:
+        """Record metrics of the last round. ``METRICS`` lists the valid names."""
         for name, value in values.items():
             self.metrics[name][self.round - 1] = value
 
@@ -171,7 +226,7 @@ def adjacency(edges: NDArray[np.int64], clients: int) -> NDArray[np.bool_]:
 
 def start(row: Tensor, clients: int, rounds: int, objective: Objective = BY_ACCURACY) -> GossipState:
     """Return the state before round 1: every client is online and holds the model ``row`` (d,), with lag and age 0."""
-    of_every_run = [name for name in METRICS if name != "steps"]
+    of_every_run = [name for name in METRICS if name not in ("steps", *common.COSTS, common.CONSENSUS)]
     return GossipState(
         models=row.repeat(clients, 1),
         lag=np.zeros(clients),
@@ -189,12 +244,14 @@ def start(row: Tensor, clients: int, rounds: int, objective: Objective = BY_ACCU
 def advance(
     state: GossipState,
     rule: Rule,
-    trainer: LocalTrainer,
+    trainer: LocalTrainer | Clients,
     neighbours: NDArray[np.bool_],
     online: NDArray[np.bool_],
     order: str,
     returning: str,
     seed: int = 0,
+    offline: str = "idle",
+    exchange: Exchange | None = None,
 ) -> None:
     """Simulate the next round.
 
@@ -202,19 +259,24 @@ def advance(
         state: The run's state, which is updated in place.
         rule: Scores the candidates. ``load_rule`` makes one from its settings.
         trainer: Trains the clients.
-        neighbours: The graph's adjacency matrix, (N, N).
+        neighbours: The adjacency matrix of the links that are up, (N, N).
         online: Whether each client is online in this round, (N,).
         order: Whether clients first mix or first train; see the module's docstring.
         returning: What a client does in its first round after an outage; see the module's docstring.
         seed: Seeds the rule's generator.
+        offline: What a client still does during an outage.
+        exchange: Sends and merges the messages, if the rule does more than average whole models.
     """
     state.round += 1
     catch_up = rule.catch_up if isinstance(rule, GossipRule) else None
     trains, mixes = roles(online, state.online, returning)
+    sends = mixes | ~online if offline in ("sends", "sends_and_mixes") else mixes
+    mixes = sends if offline == "sends_and_mixes" else mixes
+    trains = trains | ~online if offline == "trains" else trains
     if order == "train_then_mix":
         train(state, trainer, trains, catch_up)
     view = GossipView(
-        candidates(neighbours, mixes),
+        candidates(neighbours, mixes, sends),
         state.lag,
         state.age,
         mean_gap(state),
@@ -222,16 +284,24 @@ def advance(
         seed=seed,
         memory=state.memory,
         online=online.copy(),
+        trains_offline=offline == "trains",
     )
     for array in (view.candidates, view.lag, view.age, view.online):  # the rule must not change what is used again
         array.flags.writeable = False
     weights = normalise(rule(view), view.candidates)
     if not state.diverged:
-        mix(state.models, weights, mixes)
+        # A model that would only be averaged with the weight 0 need not be sent.
+        delivered = view.neighbours if exchange and exchange.hooks.merge_messages else view.neighbours & (weights > 0)
+        if exchange is None:
+            mix(state.models, weights, sends)
+            state.bytes_sent += int(np.count_nonzero(delivered)) * state.models[0].nbytes
+        else:
+            with common.divergence_noted(state):
+                _exchange_messages(state, exchange, weights, delivered, mixes)
     if order == "mix_then_train":
         train(state, trainer, trains, catch_up)
 
-    lag = np.where(online, weights @ state.lag, state.lag + 1)
+    lag = weights @ state.lag + view.missing
     others = view.candidates.sum(axis=1) - 1
     state.record(
         online=online,
@@ -245,8 +315,28 @@ def advance(
     state.gap_count += others
     state.lag, state.age = lag, np.where(trains, 0.0, state.age + 1)
     state.online = online
-    state.changed |= online  # only these need a new evaluation
+    state.changed |= trains | mixes  # only these need a new evaluation
     state.rounds_trained += trains
+
+
+def _exchange_messages(
+    state: GossipState,
+    exchange: Exchange,
+    weights: NDArray[np.float64],
+    delivered: NDArray[np.bool_],
+    mixes: NDArray[np.bool_],
+) -> None:
+    """Let all clients send, and then let those that mix merge. Row i of ``delivered`` (N, N) marks who reaches i."""
+    turns = [
+        Turn(client, state.round - 1, row, tuple(np.flatnonzero(reached).tolist()))
+        for client, (row, reached) in enumerate(zip(state.models, delivered.T, strict=True))
+    ]
+    packets = [exchange.send(turn) for turn in turns]
+    state.bytes_sent += sum(exchange.size(packet) for sent in packets for packet in sent.values())
+    for receiver in np.flatnonzero(mixes).tolist():
+        senders = np.flatnonzero(delivered[receiver]).tolist()
+        inbox = [Delivery(sender, float(weights[receiver, sender]), packets[sender][receiver]) for sender in senders]
+        state.models[receiver] = exchange.merge(turns[receiver], inbox)
 
 
 def roles(
@@ -259,9 +349,11 @@ def roles(
     return trains, mixes
 
 
-def candidates(neighbours: NDArray[np.bool_], mixes: NDArray[np.bool_]) -> NDArray[np.bool_]:
-    """Return a mask (N, N) whose row i marks client i and, if it mixes, its neighbours that also mix."""
-    return (neighbours & np.outer(mixes, mixes)) | np.eye(len(mixes), dtype=bool)
+def candidates(
+    neighbours: NDArray[np.bool_], mixes: NDArray[np.bool_], sends: NDArray[np.bool_] | None = None
+) -> NDArray[np.bool_]:
+    """Return a mask (N, N) whose row i marks client i and, if it mixes, its neighbours that send (default: mix)."""
+    return (neighbours & np.outer(mixes, mixes if sends is None else sends)) | np.eye(len(mixes), dtype=bool)
 
 
 def mean_gap(state: GossipState) -> NDArray[np.float64]:
@@ -271,20 +363,24 @@ def mean_gap(state: GossipState) -> NDArray[np.float64]:
     return mean
 
 
-def train(state: GossipState, trainer: LocalTrainer, trains: NDArray[np.bool_], catch_up: int | None = None) -> None:
+def train(
+    state: GossipState, trainer: LocalTrainer | Clients, trains: NDArray[np.bool_], catch_up: int | None = None
+) -> None:
     """Train the clients that the mask ``trains`` (N,) marks, in place. Nobody trains once training has diverged.
 
     Each client also makes up the training of at most ``catch_up`` rounds that it has just missed.
     """
     clients = np.flatnonzero(trains)
-    train_clients = trainer.train
-    if catch_up is not None:
-        extra_rounds = np.minimum(state.age, catch_up).astype(np.int64)
-        train_clients = partial(trainer.train, extra_rounds=extra_rounds[trains])
-        if "steps" in state.metrics:
-            steps = np.zeros(len(trains))
-            steps[clients] = [trainer.steps(client) for client in clients.tolist()]
-            state.record(steps=steps * (1 + extra_rounds))
+    extra_rounds = np.minimum(state.age, catch_up or 0).astype(np.int64)
+    train_clients = trainer.train if catch_up is None else partial(trainer.train, extra_rounds=extra_rounds[trains])
+    records_steps = catch_up is not None and "steps" in state.metrics
+    if records_steps or "local_steps" in state.metrics:
+        steps = np.zeros(len(trains))
+        steps[clients] = [trainer.steps(client) for client in clients.tolist()]
+        steps *= 1 + extra_rounds
+        state.local_steps += 0 if state.diverged else int(steps.sum())
+        if records_steps:
+            state.record(steps=steps)
     if state.diverged:
         return
     with common.divergence_noted(state):
@@ -337,17 +433,29 @@ def _sparse(weights: NDArray[np.float32], receivers: Tensor) -> Callable[[Tensor
     return multiply
 
 
-def evaluate(state: GossipState, trainer: LocalTrainer) -> None:
+def evaluate(state: GossipState, trainer: LocalTrainer, scorer: Scorer | None = None) -> None:
     """Evaluate the models that have changed since their last evaluation, and record the results of all clients.
 
     Once training has diverged, all clients are scored at chance level.
     """
+    scorer = scorer or Scorer(Clients(trainer, state.memory), PERSONAL)
     if not state.diverged:
-        clients = np.flatnonzero(state.changed)
+        models = scorer.models(state.models, state.round)
         with common.divergence_noted(state):
-            state.results[:, clients] = trainer.evaluate(state.models, clients, state.round)
+            if isinstance(models, ClientModels) or not scorer.per_client:  # these may change while a client is offline
+                state.results[:] = scorer.measure(models, state.round)
+            else:
+                state.results[:, state.changed] = scorer.measure(models, state.round, np.flatnonzero(state.changed))
         state.changed[:] = False
     if state.diverged:
         state.results[:] = np.reshape(common.chance_values(trainer), (-1, 1))
         state.record(diverged=np.ones(len(state.models)))
-    state.record(**common.named(common.objective(trainer), state.results))
+    state.record(**common.named(common.objective(trainer), state.results if scorer.per_client else state.results[:, 0]))
+
+
+def _record_requested(state: GossipState, trainer: LocalTrainer, evaluation: Evaluation) -> None:
+    if evaluation.costs:
+        state.record(local_steps=state.local_steps, bytes_sent=state.bytes_sent)
+    if evaluation.consensus:
+        parameters = state.models[:, : len(trainer.network.trained)]
+        state.record(consensus_distance=np.inf if state.diverged else consensus_distance(parameters))

@@ -39,6 +39,7 @@ class Message:
         generated_at: The time at which the message was sent.
         filler: With ``fill_at: reception``, the model that the receiver held when the message arrived. It is None until
             the receiver's model changes.
+        packet: What was sent in place of the model, if the rule changes its messages (``local.exchange``).
     """
 
     sent: Tensor
@@ -46,6 +47,7 @@ class Message:
     completeness: float
     generated_at: float
     filler: Tensor | None = None
+    packet: dict[str, Tensor] | None = None
 
 
 @dataclass(frozen=True)
@@ -97,6 +99,16 @@ def fill(receiver: Tensor, sent: Tensor, arrived: NDArray[np.bool_], chunk: int)
     return torch.where(mask, sent, receiver)
 
 
+def check_weights(weights: NDArray[np.float64], messages: int) -> None:
+    """Raise RuleError unless each message has a weight that is not negative, and they sum to at most 1."""
+    require_array("weights", weights, np.ndarray, (messages,))
+    if not (weights >= 0).all() or not weights.sum() <= 1 + 1e-9:
+        raise RuleError(
+            "weights: expected non-negative numbers with a sum of at most 1, "
+            f"found {weights.min():g} to {weights.max():g} with the sum {weights.sum():g}"
+        )
+
+
 def merge(
     receiver: Tensor,
     sent: Sequence[Tensor],
@@ -124,12 +136,7 @@ def merge(
     Raises:
         RuleError: The weights have the wrong shape, are negative or not finite, or sum to more than 1.
     """
-    require_array("weights", weights, np.ndarray, (len(sent),))
-    if not (weights >= 0).all() or not weights.sum() <= 1 + 1e-9:
-        raise RuleError(
-            "weights: expected non-negative numbers with a sum of at most 1, "
-            f"found {weights.min():g} to {weights.max():g} with the sum {weights.sum():g}"
-        )
+    check_weights(weights, len(sent))
     rows = list(sent)
     shares = list(weights[:, None] * arrived)
     for filler in {id(each): each for each in fillers if each is not None}.values():  # messages may share a filler

@@ -12,8 +12,8 @@ Round t has four steps:
 4. Buffers, such as BatchNorm's running statistics, become the mean of those that have arrived. A rule never sees them:
    a step that suits weights could drive a variance below zero.
 
-The global model is evaluated on all test samples. With ``evaluated: personal``, each client is evaluated on its own
-test samples instead.
+The global model is evaluated on the common test samples, unless ``evaluated`` says otherwise. A client's model is then
+its personal model if the rule has one, and else the current global model.
 """
 
 from collections.abc import Callable
@@ -39,6 +39,8 @@ from outagefl.simulation.fleet.progress import FleetProgress
 from outagefl.simulation.fleet.scheduler import Scheduler
 from outagefl.simulation.fleet.selection import History
 from outagefl.simulation.fleet.updates import Updates
+from outagefl.simulation.local.clients import Clients
+from outagefl.simulation.local.evaluation import Scorer, consensus_distance, squared_distances
 from outagefl.simulation.local.own_training import OwnTraining
 from outagefl.simulation.local.personal import PERSONAL, ClientModels, measure_clients, require_own_tests
 from outagefl.simulation.local.returned import numbers_in
@@ -52,7 +54,6 @@ from outagefl.simulation.rules.server_round import (
     Memory,
     ServerRound,
     check_model,
-    checked_term,
 )
 from outagefl.simulation.rules.server_rule import ServerRule, load_rule
 from outagefl.simulation.training.local_trainer import LocalTrainer
@@ -86,6 +87,9 @@ METRICS = (
     "client_accuracy",
     "online_share",
     "participations",
+    # on request
+    "local_steps",
+    "consensus_distance",
 )
 
 Step = Callable[[ServerRound, Memory], Tensor]
@@ -100,6 +104,7 @@ def run(
     probability: NDArray[np.float64] | None = None,
     checkpoint: common.Checkpoint = common.NONE,
     devices: NDArray[np.float64] | None = None,
+    topology: NDArray[np.int64] | None = None,
 ) -> pd.DataFrame:
     """Train and evaluate one run, and return its metrics as a ``common.tidy`` table.
 
@@ -115,6 +120,7 @@ def run(
         probability: Each client's probability of being online, in the same shape, if it is known.
         checkpoint: Saves the state after a round, and restores it when the run is resumed.
         devices: The clients' speeds, (m, 3), if the spec has devices.
+        topology: The graph that the availability was drawn from, if any. No server rule uses it.
 
     Raises:
         InputError: An input does not fit the spec, or no update could ever arrive.
@@ -124,15 +130,16 @@ def run(
     _check_inputs(spec, availability, probability, devices)
     if spec.evaluated == PERSONAL:
         require_own_tests(trainer.partition)
-    rule = load_rule(spec.rule)
+    rule = load_rule(spec.rule, spec.backbone)
     step, term, rate = rule.step, rule.gradient_term, spec.server_learning_rate
-    model = trainer.network.trained.clone()
-    buffers = trainer.network.state[len(model) :].clone()
     state = checkpoint.resume(ServerState, FleetProgress, FleetState, History, Task, Updates)
-    if state is None:
-        state = start(model, rule.memory(clients, model), clients, rounds, buffers if len(buffers) else None, objective)
-    own = _own_training(state, rule, trainer)
+    state = state or _start_run(spec, trainer, rule)
+    state.client_states = state.client_states or {}
     evaluation = spec.evaluation
+    scorer = Scorer(
+        Clients.of(rule, trainer, state.memory, state.client_states, state.trained), spec.evaluated, evaluation.images
+    )
+    own = scorer.clients.own
     schedule = {"every": evaluation.every, "last": evaluation.last, "last_every": evaluation.last_every}
     train_images = common.some_images(
         len(dataset.y_train), evaluation.train_images, generator(trainer.seed, "evaluation")
@@ -141,7 +148,8 @@ def run(
     scheduler = by_client = None
     if spec.has_fleet:
         losses = partial(_current_losses, state, trainer)
-        scheduler = Scheduler(spec, availability, devices, sizes, len(trainer.network.state), losses, len(buffers))
+        numbers = len(trainer.network.state)
+        scheduler = Scheduler(spec, availability, devices, sizes, numbers, losses, numbers - len(state.model))
         state.fleet = state.fleet or FleetProgress(FleetState(History.empty(clients)))
     if spec.evaluates_clients:
         by_client = ClientAccuracy(dataset, trainer.partition, availability, objective)
@@ -154,40 +162,63 @@ def run(
             else:
                 _advance_fleet(state, step, trainer, scheduler, probability, rate, term, sizes, own)
             if (before := state.memory.pop(UNAMPLIFIED, None)) is not None:
-                _record_test_score(state, trainer, before, "unamplified_")
+                _record_test_score(state, scorer, before, "unamplified_")
             if common.due(state.round, rounds, **schedule):
-                scores = _evaluate_all(state, trainer, spec, train_images, by_client, own)
+                scores = _evaluate_all(state, scorer, spec, train_images, by_client)
+                _record_requested(state, spec, rule)
                 report(state.round, state.metrics[objective.score][state.round - 1])
             checkpoint.offer(state.round, state)
     if state.diverged:
         evaluated = [number for number in range(1, rounds + 1) if common.due(number, rounds, **schedule)]
-        _record_chance_values(state, spec, evaluated, trainer, by_client)
+        _record_chance_values(state, spec, evaluated, trainer, by_client, rule)
         scores = np.full(clients, common.chance_values(trainer)[0])
     else:
         if scores is None and by_client:  # resumed after its last round
-            scores = _evaluate_all(state, trainer, spec, train_images, by_client, own)
-        personal = _personal_models(state, own) if spec.evaluated == PERSONAL else None
+            scores = _evaluate_all(state, scorer, spec, train_images, by_client)
+        personal = _personal_models(state, scorer)
         judged = personal or [state.with_buffers(evaluated_model(state, spec.evaluated))]
         checkpoint.conclude(trainer, judged, per_client=personal is not None)
     return _finish(state, spec, objective, by_client, scores)
 
 
-def _own_training(state: "ServerState", rule: ServerRule, trainer: LocalTrainer) -> OwnTraining | None:
-    """Return the rule's own local training, or None if it has none. Create ``state.client_states`` if it is needed."""
-    if rule.local_training is None:
-        return None
-    state.client_states = state.client_states or {}
-    return OwnTraining(rule, trainer, state.memory, state.client_states, state.trained)
+def _start_run(spec: ServerRun, trainer: LocalTrainer, rule: ServerRule) -> "ServerState":
+    """Return the state before round 1, with the rule's memory and room for the metrics that this run records."""
+    model, objective = trainer.network.trained.clone(), common.objective(trainer)
+    buffers = trainer.network.state[len(model) :].clone()
+    memory = rule.memory(spec.clients, model)
+    state = start(model, memory, spec.clients, spec.rounds, buffers if len(buffers) else None, objective)
+    for name in common.requested_metrics(spec.evaluation, objective):
+        state.metrics[name] = np.full(spec.rounds, np.nan)
+    return state
 
 
-def _record_test_score(state: "ServerState", trainer: LocalTrainer, model: Tensor, prefix: str) -> None:
-    """Record the score of a further model on all test samples, with ``prefix`` before the score's name."""
-    measured = trainer.measure(state.with_buffers(model), trainer.data.x_test, trainer.data.y_test)
+def _record_requested(state: "ServerState", spec: ServerRun, rule: ServerRule) -> None:
+    """Record the costs and the consensus distance, if the run asks for them."""
+    if spec.evaluation.costs:
+        state.record(local_steps=state.local_steps)
+        if not spec.has_fleet:  # a fleet counts its own traffic, with that of the tasks that fail
+            parameters, row = len(state.model), state.with_buffers(state.model)
+            both_ways = row.nbytes * rule.models_per_message + rule.size_of_upload(parameters, len(row) - parameters)
+            state.record(bytes_sent=int(state.trained.sum()) * both_ways)
+    if spec.evaluation.consensus:
+        models = state.memory.get(CLIENT_MODELS, state.model[None])
+        state.record(consensus_distance=np.inf if state.diverged else consensus_distance(models))
+
+
+def _record_test_score(state: "ServerState", scorer: Scorer, model: Tensor, prefix: str) -> None:
+    """Record the score of a further model on the common test samples, with ``prefix`` before the score's name."""
+    trainer = scorer.clients.trainer
+    measured = trainer.measure(state.with_buffers(model), trainer.data.x_test, trainer.data.y_test, scorer.test_samples)
     state.record(**{prefix + common.objective(trainer).score: float(measured[0])})
 
 
 def _record_chance_values(
-    state: "ServerState", spec: ServerRun, rounds: list[int], trainer: LocalTrainer, by_client: ClientAccuracy | None
+    state: "ServerState",
+    spec: ServerRun,
+    rounds: list[int],
+    trainer: LocalTrainer,
+    by_client: ClientAccuracy | None,
+    rule: ServerRule,
 ) -> None:
     """Record scores at chance level for those of the evaluated ``rounds`` that a diverged run did not reach."""
     objective, chance_values = common.objective(trainer), common.chance_values(trainer)
@@ -198,6 +229,7 @@ def _record_chance_values(
     for state.round in rounds:
         if np.isnan(state.metrics["loss"][state.round - 1]):
             state.record(diverged=1, consensus_error=np.inf, **values)
+            _record_requested(state, spec, rule)
 
 
 def _finish(
@@ -250,6 +282,7 @@ class ServerState:
         buffers: The global model's buffers, float32 (b,), or None if the network has none that change.
         fleet: The simulated time and the pending updates, in a run with a cohort, devices or a clock.
         client_states: What each client keeps between its tasks, if the rule has its own local training.
+        local_steps: The steps of all updates so far, if the run records its costs.
     """
 
     model: Tensor
@@ -261,6 +294,7 @@ class ServerState:
     buffers: Tensor | None = None
     fleet: FleetProgress | None = None
     client_states: dict[int, dict[str, Any]] | None = None
+    local_steps: int = 0
 
     def with_buffers(self, parameters: Tensor) -> Tensor:
         """Return rows (…, d + b) for the trainer: these parameters (…, d), each followed by the global buffers."""
@@ -284,7 +318,8 @@ def start(
 ) -> ServerState:
     """The state before the first round."""
     require_memory(memory, Tensor)
-    metrics = {name: np.full(rounds, np.nan) for name in common.metric_names(METRICS, objective)}
+    unasked = [name for name in METRICS if name not in ("local_steps", common.CONSENSUS)]
+    metrics = {name: np.full(rounds, np.nan) for name in common.metric_names(unasked, objective)}
     return ServerState(model, memory, np.zeros(clients, dtype=np.int64), metrics, buffers=buffers)
 
 
@@ -393,26 +428,19 @@ def _train(
     starts = state.model.expand(len(clients), -1) if kept is None else kept[torch.from_numpy(clients)]
     # Both branches copy, because the rows of ``starts`` may all share the global model's memory.
     rows = starts.clone(memory_format=torch.contiguous_format) if state.buffers is None else state.with_buffers(starts)
-    if own is not None:
-        updates = own.train(starts, rows, clients, state.round, steps)
-        state.trained[clients] += 1
-        return updates
-    terms = None
-    if term is not None:
-        terms = [checked_term(term, *pair, state.memory) for pair in zip(starts, clients.tolist(), strict=True)]
-    train = trainer.train if steps is None else partial(trainer.train, steps=steps)  # older trainers take no steps
-    sums = train(rows.unbind(), clients, state.round + 1, state.trained[clients], terms=terms)
+    done = state.trained[clients]
+    updates = Clients(trainer, state.memory, term, own).updates(starts, rows, clients, state.round, done, steps)
     state.trained[clients] += 1
-    trained, buffers = rows[:, : len(state.model)].contiguous(), rows[:, len(state.model) :]
-    innovations = torch.sub(starts, trained, out=trained)  # in place: there may be hundreds of large models
-    return Updates(clients, starts, innovations, buffers, sums, np.full((len(clients), 2), np.nan))
+    if "local_steps" in state.metrics:
+        state.local_steps += sum(map(trainer.steps, clients.tolist())) if steps is None else int(steps.sum())
+    return updates
 
 
 def _aggregate(state: ServerState, step: Step, view: ServerRound, arrived: Updates) -> None:
     """End a round with the rule's step, and take over the buffers and client states of the updates that ``arrived``."""
     if state.buffers is not None and len(arrived.buffers):
         state.buffers = arrived.buffers.mean(dim=0)
-    if state.client_states is not None:
+    if state.client_states is not None and arrived.states:
         state.client_states.update(zip(arrived.clients.tolist(), arrived.states, strict=True))
     state.model = step(view, state.memory)
     check_model(state.model, view)
@@ -425,53 +453,59 @@ def _current_losses(state: ServerState, trainer: LocalTrainer, clients: NDArray[
 
 def _evaluate_all(
     state: ServerState,
-    trainer: LocalTrainer,
+    scorer: Scorer,
     spec: ServerRun,
     train_images: NDArray[np.int64],
     by_client: ClientAccuracy | None,
-    own: OwnTraining | None,
 ) -> NDArray[np.float64] | None:
     """Record an evaluation, and return each client's score if it has been measured."""
-    scores = None
-    if spec.evaluated == PERSONAL:
-        models = _personal_models(state, own) or [state.with_buffers(state.model)] * len(state.trained)
-        values = measure_clients(trainer, models, train_images)
+    scores, trainer, personal = None, scorer.clients.trainer, _personal_models(state, scorer)
+    if personal or spec.evaluated == PERSONAL:
+        models = personal or [state.with_buffers(state.model)] * len(state.trained)
+        values = measure_clients(
+            trainer, models, train_images, None if spec.evaluated == PERSONAL else scorer.test_samples
+        )
         test, train = ([common.mean_score(of_clients) for of_clients in part] for part in values)
         _record_evaluation(state, common.objective(trainer), test, train)
         scores = values[0, 0]
     else:
-        evaluate(state, trainer, spec.evaluated, train_images)
+        evaluate(state, trainer, spec.evaluated, train_images, scorer.test_samples)
         if by_client:
             scores = by_client.measure(trainer, state.with_buffers(evaluated_model(state, spec.evaluated)))
     if by_client and scores is not None:
         state.record(**by_client.summary(scores))
     if spec.evaluation.global_model:
-        _record_test_score(state, trainer, state.model, "global_model_")
+        _record_test_score(state, scorer, state.model, "global_model_")
     return scores
 
 
-def _personal_models(state: ServerState, own: OwnTraining | None) -> ClientModels | None:
-    """Return the model of each client, or None if the rule has no personal models."""
-    if own is None or own.rule.personal_model is None:
-        return None
-    row, number = state.with_buffers(state.model), state.round
-    return ClientModels(len(state.trained), lambda client: own.personal_row(row, client, number))
+def _personal_models(state: ServerState, scorer: Scorer) -> ClientModels | None:
+    """Return the model of each client, or None if no personal models are evaluated."""
+    rows = state.with_buffers(state.model).expand(len(state.trained), -1)
+    return scorer.clients.personal_models(rows, state.round) if scorer.per_client else None
 
 
-def evaluate(state: ServerState, trainer: LocalTrainer, which: str, train_images: NDArray[np.int64]) -> None:
+def evaluate(
+    state: ServerState,
+    trainer: LocalTrainer,
+    which: str,
+    train_images: NDArray[np.int64],
+    test_images: NDArray[np.int64] | None = None,
+) -> None:
     """Record the model's test and training metrics, and the consensus error if clients keep their own models.
 
     Args:
         state: The run's state, which receives the metrics.
         trainer: Evaluates the model.
         which: The model to evaluate; see ``evaluated_model``.
-        train_images: The indices of the training samples to evaluate on. All test samples are used.
+        train_images: The indices of the training samples to evaluate on.
+        test_images: Those of the test samples. By default all are used.
 
     Raises:
         TrainingError: The model's loss is not finite.
     """
     model, data = state.with_buffers(evaluated_model(state, which)), trainer.data
-    test = trainer.measure(model, data.x_test, data.y_test).tolist()
+    test = trainer.measure(model, data.x_test, data.y_test, test_images).tolist()
     train = trainer.measure(model, data.x_train, data.y_train, train_images).tolist()
     if not np.isfinite([test[1], train[1]]).all():
         raise TrainingError(f"the loss of the global model is not finite after round {state.round}")
@@ -495,9 +529,8 @@ def evaluated_model(state: ServerState, which: str) -> Tensor:
 
 
 def consensus_error(models: Tensor) -> float:
-    """Return (1/m) Σ_i ‖x_i − x̄‖² for the clients' models (m, d). It is computed row by row to save memory."""
-    mean = models.mean(dim=0)
-    return float(np.mean(torch.stack([(row - mean).square().sum(dtype=torch.float64) for row in models]).tolist()))
+    """Return (1/m) Σ_i ‖x_i − x̄‖² for the clients' models (m, d)."""
+    return float(np.mean(squared_distances(models).tolist()))
 
 
 def memory_of(state: ServerState) -> tuple[int, int]:

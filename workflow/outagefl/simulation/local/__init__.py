@@ -1,1 +1,1 @@
-"""Support for server rules that define their own local training or personal models."""
+"""The clients that all engines share: their training, their state, their messages and their evaluation."""

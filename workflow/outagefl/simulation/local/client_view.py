@@ -15,7 +15,7 @@ from outagefl.simulation.training import scoring
 from outagefl.simulation.training.backends.autograd import running_statistics_where_needed
 from outagefl.simulation.training.backends.interface import Setup
 from outagefl.simulation.training.batches import Portion
-from outagefl.simulation.training.network import logits_of
+from outagefl.simulation.training.network import logits_of, parts
 from outagefl.simulation.training.optimisers import step_size
 from outagefl.simulation.training.precision import forward, recurrent_in_float32
 
@@ -26,9 +26,9 @@ class ClientView:
     Attributes:
         index: The client's number, counted from 0.
         round: The round, counted from 0.
-        model: The parameters that the client has received, (d,).
+        model: The parameters that the client starts from, (d,).
         state: What the client keeps between its tasks. It is empty at first.
-        memory: The rule's memory on the server when the round began. It must not be changed.
+        memory: The rule's memory when the client began to train. It must not be changed.
         learning_rate: The clients' learning rate in this round.
         generator: A generator on the CPU, seeded by the run's seed, the client and the round.
     """
@@ -53,6 +53,8 @@ class ClientView:
         self.generator = torch.Generator().manual_seed(seed)
         self._setup, self._portion = setup, portion
         self._losses: list[Tensor] = []
+        self._moments: dict[Tensor, Tensor] = {}  # the kept optimiser state of each parameter, (s, …)
+        self._steps_before = 0
 
     @cached_property
     def batches(self) -> list[tuple[Tensor, Tensor]]:
@@ -78,7 +80,9 @@ class ClientView:
         return loss
 
     def fit(self, module: nn.Module, loss: Callable[[nn.Module, Tensor, Tensor], Tensor] | None = None) -> None:
-        """Train a module in place on the batches, with the run's clipping and a fresh optimiser of the run's kind.
+        """Train a module in place on the batches, with the run's clipping and optimiser.
+
+        The optimiser starts afresh, unless the engine keeps its state and the module is the one that was lent.
 
         Args:
             module: Any module. Only its parameters that require a gradient change.
@@ -86,9 +90,12 @@ class ClientView:
         """
         optimiser, clip_norm = self._setup.optimiser, self._setup.options.clip_norm
         trainable = [each for each in module.parameters() if each.requires_grad]
-        moments = [{each: torch.zeros_like(each) for each in trainable} for _ in range(optimiser.state_size)]
+        moments = {
+            each: self._moments.get(each, each.new_zeros(optimiser.state_size, *each.shape)) for each in trainable
+        }
+        steps_before = self._steps_before if any(each in self._moments for each in trainable) else 0
         module.train()
-        for done, (x, y) in enumerate(self.batches):
+        for done, (x, y) in enumerate(self.batches, steps_before):
             module.zero_grad()
             (loss or self.loss)(module, x, y).backward()
             reached = {each: each.grad.to_dense() for each in trainable if each.grad is not None}
@@ -99,12 +106,20 @@ class ClientView:
             with torch.no_grad():
                 if clip_norm is not None:
                     clip_grad_norm_([*reached], clip_norm)
-                state = [[moment[each] for each in reached] for moment in moments]
+                state = [[moments[each][kind] for each in reached] for kind in range(optimiser.state_size)]
                 optimiser.step_network([*reached], [*reached.values()], state, self.learning_rate, done)
 
     def update(self, module: nn.Module) -> Tensor:
         """Return the received parameters minus those of a module, (d,). This is what a client of FedAvg sends."""
         return self.model - row_of(module, self._setup.network)[: len(self.model)]
+
+
+def continue_optimiser(client: ClientView, module: nn.Module, state: Tensor, steps_before: int) -> None:
+    """Let ``client.fit(module)`` continue from an optimiser's ``state`` (s, d), and update it in place."""
+    network = client._setup.network
+    parameters = [module.get_parameter(name) for name in [*network.views(network.state)][: len(network.parameters)]]
+    client._moments = dict(zip(parameters, parts(state, parameters), strict=True))
+    client._steps_before = steps_before
 
 
 def has_diverged(client: ClientView, module: nn.Module) -> bool:

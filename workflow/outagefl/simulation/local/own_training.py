@@ -13,9 +13,10 @@ from torch import Tensor, nn
 from outagefl.data.global_random import seeded
 from outagefl.errors import RuleError, TrainingError
 from outagefl.simulation.fleet.updates import Updates
-from outagefl.simulation.local.client_view import ClientView, has_diverged
+from outagefl.simulation.local.client_view import ClientView, continue_optimiser, has_diverged
 from outagefl.simulation.local.modules import module_with, row_of
 from outagefl.simulation.local.returned import UPDATE, checked_message, copied_state, not_finite
+from outagefl.simulation.rules.rule_hooks import PeerHooks
 from outagefl.simulation.rules.server_round import Memory
 from outagefl.simulation.rules.server_rule import ServerRule
 from outagefl.simulation.training.devices import torch_seed
@@ -26,17 +27,17 @@ from outagefl.simulation.training.precision import products
 
 @dataclass(frozen=True)
 class OwnTraining:
-    """The clients of a run whose rule trains them itself. Nothing here changes the run's state.
+    """The clients of a run whose rule trains them itself. Only ``train_in_place`` changes the run's state.
 
     Attributes:
         rule: The rule.
         trainer: The run's trainer, for its network, batches and objective.
-        memory: The rule's memory on the server.
+        memory: The rule's memory.
         states: The state of each client whose update has arrived at least once.
         trained: How many rounds each client has trained in, (m,).
     """
 
-    rule: ServerRule
+    rule: ServerRule | PeerHooks
     trainer: LocalTrainer
     memory: Memory
     states: dict[int, dict[str, Any]]
@@ -71,8 +72,24 @@ class OwnTraining:
         losses = np.full((len(clients), 2), np.nan)
         return Updates(clients, starts, innovations, rows[:, width:], sums, losses, messages, states)
 
+    def train_in_place(
+        self, row: Tensor, client: int, number: int, extra_rounds: int, optimiser: Tensor | None
+    ) -> None:
+        """Train a client that keeps its model: subtract the returned update from its row, and store its state.
+
+        Args:
+            row: The client's parameters and buffers.
+            client: The client.
+            number: Its round, counted from 0.
+            extra_rounds: How many more rounds' worth of batches it gets.
+            optimiser: The state of its optimiser, (s, d), if it keeps one between rounds.
+        """
+        start = row[: len(self.trainer.network.trained)].clone()
+        message, self.states[client] = self._train_one(row, client, number, None, extra_rounds, optimiser)
+        row[: len(start)] = start - message[UPDATE]
+
     def personal_row(self, row: Tensor, client: int, number: int) -> Tensor:
-        """Return the model that a client is evaluated with, given the global ``row`` after ``number`` rounds."""
+        """Return the model that a client is evaluated with, given the ``row`` that it holds after ``number`` rounds."""
         assert self.rule.personal_model is not None
         with self._client("personal_model", row, client, number, None) as (module, view):
             returned = self.rule.personal_model(module, view)
@@ -80,11 +97,21 @@ class OwnTraining:
                 raise RuleError(f"expected an nn.Module, found {type(returned).__name__}")
             return row_of(returned, self.trainer.network)
 
-    def _train_one(self, row: Tensor, client: int, number: int, steps: int) -> tuple[dict[str, Tensor], dict[str, Any]]:
+    def _train_one(
+        self,
+        row: Tensor,
+        client: int,
+        number: int,
+        steps: int | None,
+        extra_rounds: int = 0,
+        optimiser: Tensor | None = None,
+    ) -> tuple[dict[str, Tensor], dict[str, Any]]:
         """Return a client's message and its next state, and leave its module's tensors in the row."""
         assert self.rule.local_training is not None
         network = self.trainer.network
-        with self._client("local_training", row, client, number, steps) as (module, view):
+        with self._client("local_training", row, client, number, steps, extra_rounds) as (module, view):
+            if optimiser is not None:
+                continue_optimiser(view, module, optimiser, self.trainer.steps(client) * int(self.trained[client]))
             message = checked_message(self.rule.local_training(module, view), self.rule, network.trained)
             row.copy_(row_of(module, network))
             fault = not_finite(message)
@@ -99,12 +126,14 @@ class OwnTraining:
 
     @contextmanager
     def _client(
-        self, function: str, row: Tensor, client: int, number: int, steps: int | None
+        self, function: str, row: Tensor, client: int, number: int, steps: int | None, extra_rounds: int = 0
     ) -> Iterator[tuple[nn.Module, ClientView]]:
         """Yield the arguments of one of the rule's functions, and name the function and client in its errors."""
         trainer = self.trainer
         setup = trainer.setup
         portion = setup.feed.portion(client, number + 1, int(self.trained[client]), steps)
+        if extra_rounds:
+            portion = setup.feed.lengthened(portion, client, number + 1, extra_rounds)
         model = row[: len(setup.network.trained)].clone()
         state = copied_state(self.states.get(client, {}))  # the stored one changes only when an update arrives
         own_seed, global_seed = (torch_seed(trainer.seed, function, client, number, which) for which in (0, 1))

@@ -43,9 +43,14 @@ def require_own_tests(partition: Partition) -> None:
 
 
 def measure_clients(
-    trainer: LocalTrainer, models: Sequence[Tensor], train_samples: NDArray[np.int64]
+    trainer: LocalTrainer,
+    models: Sequence[Tensor],
+    train_samples: NDArray[np.int64],
+    test_samples: NDArray[np.int64] | None = None,
 ) -> NDArray[np.float64]:
     """Measure each client's model on its own test samples, and on those of the ``train_samples`` that it holds.
+
+    Common ``test_samples`` take the place of each client's own.
 
     Returns:
         The objective's v values for the test and the training samples of m clients, (2, v, m), or NaN without samples.
@@ -57,7 +62,8 @@ def measure_clients(
     values = np.full((2, len(trainer.objective.names), len(models)), np.nan)
     is_chosen = np.zeros(len(data.y_train), dtype=bool)
     is_chosen[train_samples] = True
-    for client, (test, train) in enumerate(zip(partition.test, partition.train, strict=True)):
+    tests = partition.test if test_samples is None else [test_samples] * len(models)
+    for client, (test, train) in enumerate(zip(tests, partition.train, strict=True)):
         model = models[client]
         parts = (data.x_test, data.y_test, test), (data.x_train, data.y_train, train[is_chosen[train]])
         for place, (x, y, chosen) in enumerate(parts):

@@ -9,30 +9,27 @@ from torch import Tensor
 
 from outagefl.errors import RuleError
 from outagefl.simulation.rules.checks import require_array
+from outagefl.simulation.rules.rule_hooks import PeerHooks
 from outagefl.simulation.rules.server_rule import ServerRule
 
 UPDATE = "update"  # the entry of a message that becomes the client's row of ``ServerRound.innovations``
 
 
-def checked_message(returned: object, rule: ServerRule, model: Tensor) -> dict[str, Tensor]:
+def checked_message(returned: object, rule: ServerRule | PeerHooks, model: Tensor) -> dict[str, Tensor]:
     """Return a copy of a message as named tensors, on the device of the ``model`` (d,) that the client received.
 
     Raises:
         RuleError: The message has a wrong type, shape or size.
     """
-    message = {UPDATE: returned} if isinstance(returned, Tensor) else returned
-    if not isinstance(message, Mapping):
-        expected = "a Tensor, such as client.update(module), or a dictionary of Tensors"
-        raise RuleError(f"expected {expected}, found {type(returned).__name__}")
-    for name, value in message.items():
-        if not isinstance(name, str) or not isinstance(value, Tensor):
-            raise RuleError(f"{name!r}: expected a Tensor under a name, found {type(value).__name__}")
-    tensors = {name: value.detach().to_dense().to(model.device, copy=True) for name, value in message.items()}
-    if UPDATE in tensors:
-        require_array(UPDATE, tensors[UPDATE], Tensor, model.shape)
-        if not tensors[UPDATE].is_floating_point():
-            raise RuleError(f"{UPDATE}: expected floating-point numbers, found {tensors[UPDATE].dtype}")
-    elif not rule.has_own_step:
+    tensors = named_tensors(returned, UPDATE, model, "client.update(module)")
+    if isinstance(rule, PeerHooks):
+        if [*tensors] != [UPDATE]:
+            raise RuleError(
+                f"expected only the entry {UPDATE!r}, found {[*tensors]}; under gossip, keep other values in "
+                "client.state and send them with send_message"
+            )
+        return tensors
+    if UPDATE not in tensors and not rule.has_own_step:
         raise RuleError(f"expected the entry {UPDATE!r}, since the rule has no step of its own, found {[*tensors]}")
     size, counted = sum(each.nbytes for each in tensors.values()), rule.size_of_upload(len(model), 0)
     if rule.upload_bytes is None and size != counted:
@@ -40,6 +37,23 @@ def checked_message(returned: object, rule: ServerRule, model: Tensor) -> dict[s
             f"the message has {size:,} bytes, but traffic and time would count {counted:,}; "
             "expected a function upload_bytes(parameters) that returns its size"
         )
+    return tensors
+
+
+def named_tensors(returned: object, main: str, model: Tensor, example: str) -> dict[str, Tensor]:
+    """Return a copy of a message. A single tensor is its entry ``main``, which must have the shape of the ``model``."""
+    message = {main: returned} if isinstance(returned, Tensor) else returned
+    if not isinstance(message, Mapping):
+        expected = f"a Tensor, such as {example}, or a dictionary of Tensors"
+        raise RuleError(f"expected {expected}, found {type(returned).__name__}")
+    for name, value in message.items():
+        if not isinstance(name, str) or not isinstance(value, Tensor):
+            raise RuleError(f"{name!r}: expected a Tensor under a name, found {type(value).__name__}")
+    tensors = {name: value.detach().to_dense().to(model.device, copy=True) for name, value in message.items()}
+    if main in tensors:
+        require_array(main, tensors[main], Tensor, model.shape)
+        if not tensors[main].is_floating_point():
+            raise RuleError(f"{main}: expected floating-point numbers, found {tensors[main].dtype}")
     return tensors
 
 

@@ -9,15 +9,15 @@ A module defines ``scores(view, *, …)``. If its memory depends on the round's 
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from functools import partial
-from importlib import import_module
 from typing import Any, Literal
 
 import numpy as np
+from torch import Tensor
 
 from outagefl import components
 from outagefl.simulation.rules.checks import require_array, require_memory
 from outagefl.simulation.rules.gossip_view import Floats, GossipView, normalise
+from outagefl.simulation.rules.rule_hooks import hooks_of
 
 LINK_RATE = 0.1  # the weight of the latest round in a link's estimate
 LINK_FLOOR = 0.05  # no score is divided by less
@@ -38,25 +38,28 @@ class GossipRule:
         if self.ipw:
             require_array("scores", scores, np.ndarray, view.candidates.shape)
             scores = scores / _link_estimates(view, delayed=self.ipw == "delayed")
-        if self.update_memory and view.memory:
+        if self.update_memory:
             self.update_memory(view, normalise(scores, view.candidates))
         stored: Mapping[str, object] = view.memory  # a rule may have put anything there
         for name, value in stored.items():
             if isinstance(value, np.generic):  # what sums and arithmetic on arrays without dimensions return
                 view.memory[name] = np.asarray(value)
-        require_memory(view.memory, np.ndarray)
-        for name, array in view.memory.items():
+        arrays = {name: value for name, value in view.memory.items() if not isinstance(stored[name], Tensor)}
+        require_memory(arrays, np.ndarray)
+        for name, array in arrays.items():
             require_array(f"memory[{name!r}]", array, np.ndarray, array.shape)
         return scores
 
 
 def load_rule(settings: Mapping[str, Any]) -> GossipRule:
     """Import the gossip rule with these checked settings."""
-    scores, options = components.load("gossip rule", settings)
+    hooks = hooks_of("gossip rule", settings)
     additions = components.common_settings("gossip rule", settings)
-    own = {name: value for name, value in options.items() if name not in additions}
-    module = import_module(components.module_name("gossip rule", settings["kind"]))
-    return GossipRule(partial(scores, **own), getattr(module, "update_memory", None), **additions)
+    return GossipRule(hooks.get("scores", _equal_scores), hooks.get("update_memory"), **additions)
+
+
+def _equal_scores(view: GossipView) -> Floats:
+    return np.ones(view.candidates.shape)
 
 
 def _link_estimates(view: GossipView, *, delayed: bool) -> Floats:

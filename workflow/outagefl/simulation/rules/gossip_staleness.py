@@ -25,6 +25,6 @@ def counts(view: GossipView) -> Floats:
     if memory.get("counted_round") != view.number:  # a second call in the same round must not count again
         before_any_mixing = 1.0 + view.number - view.lag
         memory["counts"] = memory.get("next_counts", before_any_mixing)
-        memory["next_counts"] = np.where(view.candidates, memory["counts"], 0.0).max(axis=1) + view.online
+        memory["next_counts"] = np.where(view.candidates, memory["counts"], 0.0).max(axis=1) + ~view.missing
         memory["counted_round"] = np.array(view.number)
     return memory["counts"]

@@ -31,8 +31,8 @@ class GossipView:
     """One round of N clients as a rule sees it.
 
     Attributes:
-        candidates: A symmetric mask (N, N). Row i marks the set C_i: client i and its online neighbours. If client i is
-            offline or does not mix in this round, the row marks only i.
+        candidates: A mask (N, N). Row i marks the set C_i: client i and the neighbours whose models reach it. If client
+            i does not mix in this round, the row marks only i. It is symmetric unless offline clients only send.
         lag: How many rounds of the others' progress each model has missed, (N,). Mixing averages the lags, and training
             does not reset them.
         age: How many rounds each client has missed since it last trained, (N,). It is 0 if the client trained in the
@@ -41,8 +41,9 @@ class GossipView:
             candidate per round is not counted. It is infinite until the client has mixed with a neighbour.
         number: The round t, counted from 0.
         seed: The run's seed.
-        memory: The NumPy arrays that the rule keeps between rounds, by name. It starts empty, and checkpoints save it.
+        memory: The arrays and tensors that the rule keeps between rounds, by name. Checkpoints save them.
         online: Whether each client is online, (N,). If it is not given, all are.
+        trains_offline: Whether clients go on training during an outage.
     """
 
     candidates: NDArray[np.bool_]
@@ -53,6 +54,12 @@ class GossipView:
     seed: int = 0
     memory: dict[str, NDArray[Any]] = field(default_factory=dict)
     online: NDArray[np.bool_] = field(default_factory=lambda: np.ones(1, dtype=bool))
+    trains_offline: bool = False
+
+    @property
+    def missing(self) -> NDArray[np.bool_]:
+        """Whether each client misses this round's training through an outage, (N,)."""
+        return ~(self.online | self.trains_offline)
 
     @cached_property
     def rng(self) -> np.random.Generator:

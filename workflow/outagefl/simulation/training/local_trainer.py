@@ -230,7 +230,9 @@ class LocalTrainer:
     def _new_states(self, clients: int) -> Sequence[Tensor]:
         return self.optimiser_states(clients).unbind() if self._optimiser.state_size else [self._no_state] * clients
 
-    def evaluate(self, models: Tensor, clients: NDArray[np.int64], round_number: int) -> NDArray[np.float64]:
+    def evaluate(
+        self, models: Tensor | Sequence[Tensor], clients: NDArray[np.int64], round_number: int
+    ) -> NDArray[np.float64]:
         """Measure the models of the clients (k,) on their own test samples, and return the values as (v, k).
 
         Raises TrainingError when a client's loss is not finite.

@@ -6,10 +6,10 @@ from functools import partial
 import torch
 from torch import nn
 
+from outagefl import components
 from outagefl.conversion import accepts_mappings
 from outagefl.data.image_data import PreparedData
 from outagefl.simulation.objective import objective_of
-from outagefl.simulation.rules.server_rule import trains_locally
 from outagefl.simulation.scenario.partitions import Partition, check_partition
 from outagefl.simulation.training.backends.autograd import Autograd
 from outagefl.simulation.training.backends.interface import Backend, Setup
@@ -19,7 +19,7 @@ from outagefl.simulation.training.initialisation import initial_model
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.recognition.chain import UnsupportedError
 from outagefl.simulation.training.scoring import has_fast_loss
-from outagefl.study.spec import GossipRun, ServerRun
+from outagefl.study.spec import RUNS, ServerRun
 from outagefl.study.typed_run import AnyRun, typed_run
 
 
@@ -47,8 +47,12 @@ def why_plain(spec: AnyRun, backend: str) -> str:
     """Return why a run trains with autograd whatever its network, or an empty string."""
     if backend == "autograd":
         return "the setting backend asks for it"
-    if isinstance(spec, ServerRun) and hasattr(spec, "rule") and trains_locally(spec.rule):
-        return f"the rule {spec.rule['kind']!r} has its own local training"
+    engine = next(name for name, model in RUNS.items() if isinstance(spec, model))  # a partial spec may name none
+    for field, family in (("rule", f"{engine} rule"), ("backbone", "backbone")):
+        if (settings := getattr(spec, field, None)) and components.defines(
+            family, settings["kind"], components.LOCAL_TRAINING
+        ):
+            return f"the {field} {settings['kind']!r} has its own local training"
     return "" if has_fast_loss(objective_of(spec.objective)) else "the loss is not the plain cross-entropy"
 
 
@@ -89,7 +93,9 @@ def make_trainer(
     Raises:
         InputError: The partition does not fit the data set or the number of clients.
     """
-    check_partition(partition, data, spec.clients, own_tests=isinstance(spec, GossipRun))
+    # A server leaves out the clients without test samples, and has no setting evaluated in a partial spec.
+    own_tests = not isinstance(spec, ServerRun) and spec.evaluated == "personal"
+    check_partition(partition, data, spec.clients, own_tests=own_tests)
     module = network_builder(spec, data)()
     on = resolve(device)
     backend = backend_for(spec, backend)

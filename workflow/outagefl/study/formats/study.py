@@ -47,6 +47,8 @@ def _setting_type(model: type[Setting]) -> Any:
     """Return the type that validates the keys of a setting, for whichever engine, and then builds the model."""
     of_runs = {key: field for run in spec.RUNS.values() for key, field in field_annotations(run).items()}
     fields = {key: relaxed(field) for key, field in of_runs.items() if key not in NO_SETTING}
+    fields["evaluated"] = relaxed(field_annotations(spec.ServerRun)["evaluated"])  # it has the values of all engines
+    fields["links"] = relaxed(field_annotations(spec.GossipRun)["links"])  # which may be null
     fields["evaluation"] = dict[str, Any]  # its keys depend on the engine, so they are validated with each run
 
     def build(value: Any, validate: Callable[[Any], Any]) -> Setting:
@@ -78,6 +80,7 @@ class Named(FileModel):
     devices: dict[str, Part[spec.Devices]] = Field(default={})
     clock: dict[str, Part[spec.Clock]] = Field(default={})
     model: dict[str, Part[spec.Model]] = Field(default={})
+    backbone: dict[str, Part[spec.Backbone]] = Field(default={})
 
 
 class Component(FileModel):

@@ -1,14 +1,14 @@
 """Find values of a run that are each valid, but that cannot be combined."""
 
 from collections.abc import Iterator, Mapping
-from functools import partial
 from typing import Any
 
 from outagefl import components
 from outagefl.study.formats.study import COMPONENT
-from outagefl.study.spec import DEFAULTS
-from outagefl.study.validation.declarations import is_directed, unmet_needs
+from outagefl.study.spec import DEFAULTS, RUNS
+from outagefl.study.validation.declarations import components_of, is_directed, unmet_needs
 from outagefl.study.validation.fleet_conflicts import fleet_conflicts
+from outagefl.study.validation.hook_conflicts import hook_conflicts
 
 
 def find_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
@@ -23,30 +23,44 @@ def find_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     if training["augmentation"] == "flip" and not training["flip"]:
         yield "training.flip", "true, since the augmentation flip does nothing else"
     yield from unmet_needs(spec)
-    yield from _local_training_conflicts(spec)
-    options = components.signatures("partition")[spec["partition"]["kind"]]
-    if spec["engine"] == "gossip" and "test_images" in options.keys() - spec["partition"]:
-        yield "partition", "the option test_images, too, since clients of this engine are tested on images of their own"
-    if "topology" in spec and is_directed(spec["topology"]["kind"]) != (spec["engine"] == "events"):
-        yield "topology.kind", f"a kind of {'directed' if spec['engine'] == 'events' else 'undirected'} graph"
-    yield from _graph_conflicts(spec.get("topology", {}), spec["clients"])
+    yield from hook_conflicts(spec)
+    yield from _evaluation_conflicts(spec)
+    if spec["engine"] == "events":
+        yield from _time_conflicts(spec)
+    elif spec.get("topology") and is_directed(spec["topology"]["kind"]):
+        yield "topology.kind", "a kind of undirected graph"
+    yield from _graph_conflicts(spec.get("topology") or {}, spec["clients"])
     yield from _outage_conflicts(spec)
     yield from fleet_conflicts(spec)
 
 
-def _local_training_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    defines = partial(components.defines, f"{spec['engine']} rule", spec["rule"]["kind"])
-    if spec["engine"] != "server":
-        if defines(components.LOCAL_TRAINING):
-            yield "rule.kind", f"a rule without {components.LOCAL_TRAINING}, which only the engine server calls"
-    elif defines("personal_model"):
-        if not defines(components.LOCAL_TRAINING):
-            yield "rule.kind", f"a rule that defines {components.LOCAL_TRAINING}, since it defines personal_model"
-        elif spec.get("evaluated") != "personal":
-            yield (
-                "evaluated",
-                f"personal, in the setting of all methods, since {spec['rule']['kind']} has personal models",
-            )
+def needs_graph(spec: Mapping[str, Any]) -> bool:
+    """Return whether a run's availability follows the communities of a graph."""
+    return any(family == "communities" for _, family, _ in components_of(spec))
+
+
+def _evaluation_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    if (spec.get("evaluated") or RUNS[spec["engine"]].model_fields["evaluated"].default) != "personal":
+        return
+    if "test_images" in components.signatures("partition")[spec["partition"]["kind"]].keys() - spec["partition"]:
+        yield "partition", "the option test_images, too, since clients are tested on images of their own"
+    if spec["evaluation"].get("images"):
+        yield "evaluation.images", "null, since each client is tested on all its own samples (evaluated: personal)"
+
+
+def _time_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    """Yield the conflicts in how an asynchronous run measures its time."""
+    if bool(spec.get("horizon")) == bool(spec.get("rounds")):
+        yield "horizon", "either horizon, the length in virtual seconds, or rounds together with round_seconds"
+    elif spec.get("rounds") or spec.get("availability"):
+        if not spec.get("round_seconds"):
+            yield "round_seconds", "the virtual seconds that a round lasts, since asynchronous nodes have no rounds"
+        if spec["evaluation"]["clock"] == "events":
+            yield "evaluation.clock", "seconds, so that runs with rounds or outages are all evaluated at the same times"
+    elif spec.get("round_seconds"):
+        yield "round_seconds", "this key only together with rounds or availability"
+    if spec["evaluation"].get("consensus") is False:
+        yield "evaluation.consensus", "true, since the engine events always records the consensus distance"
 
 
 def _graph_conflicts(topology: Mapping[str, Any], clients: int) -> Iterator[tuple[str, str]]:
@@ -60,13 +74,19 @@ def _graph_conflicts(topology: Mapping[str, Any], clients: int) -> Iterator[tupl
 
 
 def _outage_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    availability = spec.get("availability", {})
-    if spec["engine"] == "server" and "communities" in availability:
-        yield "availability.communities", "no such key, since the clients of this engine form no graph"
+    availability = spec.get("availability") or {}
+    if needs_graph(spec) and not spec.get("topology"):
+        yield "availability.communities", "no such key, or a topology whose communities go offline"
+    elif spec["engine"] == "server" and spec.get("topology") and not needs_graph(spec):
+        yield "topology", "no such key, since a server's clients form no graph and the availability needs none"
     base = availability.get("of", {})
     if base.get("kind") == "coupled":
         yield "availability.of.kind", "another kind of availability"
-    for place, part in {"links": spec.get("links", {}), "availability": availability, "availability.of": base}.items():
+    for place, part in {
+        "links": spec.get("links") or {},
+        "availability": availability,
+        "availability.of": base,
+    }.items():
         if "low" in part and part["low"] > part["high"]:
             yield f"{place}.low", f"at most {place}.high, {part['high']}"
         if "probability" in part and isinstance(part["probability"], Mapping) != (part["kind"] == "independent"):

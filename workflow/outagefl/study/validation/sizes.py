@@ -145,14 +145,17 @@ def check_run(spec: Mapping[str, Any], where: str) -> None:
     """Raise ConfigError if a run exceeds a limit. The types of its fields must have been validated."""
     clients = spec["clients"]
     (limits.NODES if "topology" in spec else limits.CLIENTS).require(clients, f"{where}: clients")
-    if rounds := spec.get("rounds"):
+    rounds = spec.get("rounds") or 0
+    if rounds or (spec.get("horizon") and spec.get("round_seconds")):
         limits.ROUNDS.require(rounds, f"{where}: rounds")
-        key, rows = "slots" if spec.get("devices") else "rounds", availability_rows(spec)
+        key = "slots" if spec.get("devices") else "rounds" if rounds else "horizon, round_seconds"
+        rows = availability_rows(spec)
         limits.ROUNDS.require(rows, f"{where}: {key}")
         limits.CLIENT_ROUNDS.require(clients * rows, f"{where}: clients, {key}", f"{clients:,} × {rows:,}")
-    if horizon := spec.get("horizon"):
+    if horizon := spec.get("horizon") or rounds * (spec.get("round_seconds") or 0):
         periods = {"speeds.intervals": min(spec["speeds"].get("intervals", [math.inf]))}
-        periods["evaluation.every"] = spec["evaluation"]["every"]
+        if not rounds:
+            periods["evaluation.every"] = spec["evaluation"]["every"]
         for key, seconds in periods.items():
             calculation = f"{clients:,} × {horizon:,} / {seconds}"
             limits.EVENTS.require(clients * horizon / seconds, f"{where}: clients, horizon, {key}", calculation)

@@ -34,5 +34,5 @@ def scores(view: GossipView, *, rate: float) -> Floats:
 
 def update_memory(view: GossipView, weights: Floats) -> None:
     """Set G ← W G Wᵀ + o oᵀ, where o marks the offline clients."""
-    offline = ~view.online
+    offline = view.missing
     view.memory["covariance"] = weights @ view.memory["covariance"] @ weights.T + np.outer(offline, offline)
