@@ -28,7 +28,7 @@ pytestmark = pytest.mark.slow
 EXAMPLES = sorted(file.parent.name for file in REPOSITORY.glob("examples/*/study.yaml"))
 
 
-def shrink_forecasting(study):
+def shrink_with_phones(study):
     """Replace the trace that would be downloaded, and search less."""
     online = np.random.default_rng(0).random((241, 723)) < 0.03  # in three slots, fewer phones than clients
     np.save("phones.npy", online.astype(float))
@@ -38,6 +38,13 @@ def shrink_forecasting(study):
     }
     study["setting"]["training"]["steps"] = 1
     return ["--local", "flash_matrix=phones.npy"]
+
+
+def shrink_one_fleet(study):
+    """Also keep only the papers' own methods, one for each engine."""
+    study["experiments"]["main"]["methods"] = ["fedswe", "sfg_cut", "dflaa"]
+    study["analysis"]["baseline"] = "fedswe"
+    return shrink_with_phones(study)
 
 
 def shrink_language_model(study):
@@ -65,7 +72,12 @@ def parse(request, tmp_path, monkeypatch, no_plugins):
     monkeypatch.setattr(sample_runs, "ENOUGH_SECONDS", 0)
     folder = shutil.copytree(REPOSITORY / "examples" / request.param, tmp_path / request.param)
     flags = ["--study", str(folder), "--config", "backend=autograd", "device=cpu"]
-    if shrink := {"forecasting": shrink_forecasting, "language_model": shrink_language_model}.get(request.param):
+    shrinkers = {
+        "forecasting": shrink_with_phones,
+        "one_fleet": shrink_one_fleet,
+        "language_model": shrink_language_model,
+    }
+    if shrink := shrinkers.get(request.param):
         study = yaml.safe_load((folder / "study.yaml").read_bytes())
         flags += shrink(study)
         write(folder / "study.yaml", yaml.safe_dump(study))
