@@ -1,4 +1,4 @@
-# The study of `outagefl rank`, with server.yaml or gossip.yaml laid over it. The trace gives availability, rounds and the
+# The study of `outagefl rank`, with the file of each engine laid over it. The trace gives availability, rounds and the
 # scored window. docs/how_to/rank.md has the reasons for these values.
 setting:
   clients: 50

@@ -29,3 +29,7 @@ gossip:
     sfg_online: {gamma: {low: 0.125, high: 1}}
     limited_merge: {limit: {low: 0.5, high: 8, min: 0.5}}    # likewise, since counts are whole numbers
     neighbours_only: {gamma: {low: 0.125, high: 1}}
+events:
+  space:
+    training.learning_rate: {low: 0.025, high: 1.6}
+  options: {}       # the ranges of tau and own_weight follow from their declarations and first values, as for a plug-in

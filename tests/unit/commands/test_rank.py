@@ -390,3 +390,40 @@ def test_a_rule_of_ones_own_is_ranked_and_the_stored_results_open_without_it():
     table = ranking.read_ranking(Path("results/rank-my/fleet/rules/tables/ranking.csv")).set_index("method")
     parameters = 65 * 64 + 65 * 10
     assert table.loc["mine", "server_bytes"] == 4 * parameters * (1 + 4)
+
+
+def test_rules_of_all_engines_are_ranked_on_the_same_fleet_with_the_same_budget():
+    methods = "fedavg_active,local,sfg_cut,dflaa"
+    ranked = project("--engines", "events,gossip,server", "--methods", methods, "--cohort", "5", "--seeds", "2")
+    plan = ranked.plan()
+    experiment = plan.experiments["fleet/rules"]
+    runs = {member.method: plan.runs[path] for path, member in experiment.members if member.method != "always_online"}
+    assert ranked.results.name == "rank-my-server-gossip-events"
+    assert list(experiment.analysis["left_out"]) == ["local"]
+    assert {run.spec["engine"]: tuning.tuned_keys(run.spec) for run in runs.values()} == {
+        "server": ["server_learning_rate", "training.learning_rate"],
+        "gossip": ["rule.margin", "training.learning_rate"],
+        "events": ["rule.tau", "training.learning_rate"],
+    }
+    assert len({(run.inputs["partition"], run.inputs["availability"]) for run in runs.values()}) == 1
+    assert {search.most_runs for search in plan.searches.values()} == {120}
+
+
+def test_an_asynchronous_round_lasts_one_slot():
+    spec = first_specs("--engines", "events", "--slot-minutes", "60", "--methods", "swift,dflaa")["dflaa"]
+    assert (spec["round_seconds"], spec["speeds"]["intervals"], spec["rule"]["tau"]) == (3600, [3600], 5 * 3600)
+
+
+def test_a_rule_of_ones_own_joins_the_engine_whose_function_it_defines():
+    Path("mifa.py").write_text(components.source_file("gossip rule", "dfedavg").read_text())
+    specs = first_specs("--engines", "server,gossip", "--methods", "mifa", "--rule", "mifa.py")
+    assert (specs["mifa"]["engine"], specs["mifa_gossip"]["engine"]) == ("server", "gossip")
+
+
+@pytest.mark.parametrize(
+    ("flags", "message"),
+    [(["--speeds", "50"], "--speeds.*in seconds"), (["--methods", "mifa,fedau"], "method of the engine gossip")],
+)
+def test_flags_that_do_not_suit_all_engines_are_refused(flags, message):
+    with pytest.raises(OutageflError, match=message):
+        project("--engines", "server,gossip", *flags)

@@ -35,7 +35,7 @@ from outagefl.execution.provenance.warnings import closing_lines
 from outagefl.execution.rank import always_online
 from outagefl.execution.rank.description import describe_trace
 from outagefl.execution.rank.fleet_study import STUDY, fleet_study
-from outagefl.execution.rank.own_code import use_rule
+from outagefl.execution.rank.own_code import engines_of_rule, use_rule
 from outagefl.execution.rank.replayed_trace import read_replayed_trace
 from outagefl.execution.training.scratch_inputs import ScratchInputs
 from outagefl.files import replacing
@@ -54,7 +54,14 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--trace", type=Path, required=True, metavar="FILE", help="the trace: a table of intervals, events or states")
     add("--format", metavar="KIND", help="the kind of trace, such as fedscale; default: detected from the file")
     add("--slot-minutes", type=positive, metavar="M", help="the minutes that a round takes; default: 30")
-    add("--gossip", action="store_true", help="rank the gossip rules instead of the server rules")
+    engines = parser.add_mutually_exclusive_group()
+    engines.add_argument(
+        "--engines",
+        type=rank_flags.engine_list,
+        metavar="A,B",
+        help="rank the rules of these engines together: server, gossip, events (asynchronous); default: server",
+    )
+    engines.add_argument("--gossip", action="store_true", help="short for --engines gossip")
     add("--images", type=Path, metavar="PATH", help="class folders, an archive of them, or an .npz; default: digits")
     file_options.add_options(parser)
     rank_flags.add_flags(parser)
@@ -133,20 +140,24 @@ def _try_tiny_rounds(plan: Plan) -> None:
 
 def project_of(arguments: argparse.Namespace) -> Project:
     """The user's project with the study of the fleet, at a scale of its own, in place of the papers."""
-    engine = "gossip" if arguments.gossip else "server"
+    engines = rank_flags.ranked_engines(arguments)
     main = parse_scalars(main_settings({"device": arguments.device} if arguments.device else {}))
     check(main, "config", "config")
     plugins.use(main["plugins"])
-    folders = [use_rule(file, engine) for file in dict.fromkeys(arguments.rule)]
+    folders = [
+        use_rule(file, engine) for file in dict.fromkeys(arguments.rule) for engine in engines_of_rule(file, engines)
+    ]
     flags = rank_flags.read_flags(arguments)
     options = file_options.trace_options(arguments)
     trace = read_replayed_trace(arguments.trace, arguments.format, arguments.slot_minutes, options)
-    title = f"{engine.capitalize()} rules under {input_summaries.file_name(arguments.trace)}: {describe_trace(trace)}"
+    *others, last = (rank_flags.ENGINES[engine] for engine in engines)
+    kinds = f"{', '.join(others)} and {last}" if others else last
+    title = f"{kinds.capitalize()} rules under {input_summaries.file_name(arguments.trace)}: {describe_trace(trace)}"
     only = arguments.methods.replace(",", " ").split()
     if only:
         only += [file.stem for file in arguments.rule]
     changes = {"title": title} | _changes(arguments, flags.setting)
-    study = fleet_study(trace, engine, changes, only, str(arguments.changes or "rank"), flags.defaults)
+    study = fleet_study(trace, engines, changes, only, str(arguments.changes or "rank"), flags.defaults)
     show(title)
     _show_paragraphs([study["caveats"]])
 
@@ -164,7 +175,9 @@ def project_of(arguments: argparse.Namespace) -> Project:
 
 def _scale(arguments: argparse.Namespace) -> str:
     """Name the results' folder. Different traces must get different folders, or one ranking would replace another."""
-    name = arguments.name or EXTENSIONS.sub("", arguments.trace.name) + ("-gossip" if arguments.gossip else "")
+    engines = rank_flags.ranked_engines(arguments)
+    suffix = "" if engines == ["server"] else f"-{'-'.join(engines)}"
+    name = arguments.name or EXTENSIONS.sub("", arguments.trace.name) + suffix
     plain = re.sub("[^a-z0-9_-]", "_", anyascii(name).lower())
     return f"rank-{plain}" if len(plain) <= LONGEST_NAME else f"rank-{plain[:LONGEST_NAME]}-{short_hash(plain)}"
 

@@ -11,8 +11,8 @@ from typing import Any
 from pydantic import BaseModel
 
 from outagefl.errors import ConfigError, require_known
-from outagefl.study.lookup import get_dotted
 from outagefl.study.spec import RUNS
+from outagefl.study.validation.run_conflicts import needs_graph
 
 ENGINE = "engine"
 EVALUATION = "evaluation"  # the only field whose own keys differ between engines
@@ -85,7 +85,7 @@ def own_fields(study: Mapping[str, Any], engine: str, fields: Mapping[str, Any])
         return own, set()
     owners = {key: engines_with(key) for key, _ in _entries(fields)}
     removed = {key for key, engines in owners.items() if engine not in engines and others.intersection(engines)}
-    if engine == "server" and get_dotted(fields, "availability.communities") is None:
+    if engine == "server" and not needs_graph({ENGINE: engine, **fields}):
         removed.add("topology")
     if isinstance(evaluation := own.get(EVALUATION), Mapping):
         own[EVALUATION] = {key: value for key, value in evaluation.items() if f"{EVALUATION}.{key}" not in removed}

@@ -41,7 +41,7 @@ from outagefl.study.spec import DEFAULTS, Training
 from outagefl.study.typed_run import Spec
 from outagefl.study.unpublished import Unpublished
 from outagefl.study.validation import sizes
-from outagefl.study.validation.comparable import check_comparable, check_tuned_alike
+from outagefl.study.validation.comparable import check_comparable, check_scored_alike, check_tuned_alike
 from outagefl.study.validation.declarations import unmet_needs
 from outagefl.study.validation.factor_conflicts import Cell
 
@@ -120,6 +120,8 @@ def _cells(
     presets = {key: all_presets[key] for key in fields if key in all_presets}
     # Levels of presets that have changed no run so far. One that changes none is a mistake.
     ineffective = {(key, str(level)) for key in presets for level in factors[key] if presets[key].get(str(level))}
+    # A server takes a graph only for some outages, so its engine does not tell whether this factor has an effect.
+    is_graph_unused = "topology" in factors
     for levels in product(*factors.values()):
         options = dict(zip(factors, levels, strict=True))
         setting = base | {key: options.pop(key) for key in fields}
@@ -145,6 +147,9 @@ def _cells(
         ineffective -= {(key, str(setting[key])) for key in presets if presets[key][str(setting[key])].keys() - unused}
         # Defaults are written out, so that a run's cache key depends on them.
         specs = {method: {**spec, "training": DEFAULTS | spec["training"]} for method, (spec, _) in resolved.items()}
+        is_graph_unused = is_graph_unused and not any("topology" in spec for spec in specs.values())
+        if not is_mixed:
+            check_scored_alike(specs, where)
         for name, value in open_values.items():
             if not cell.sets(value.key):
                 specs[name] = (
@@ -155,6 +160,8 @@ def _cells(
             runs += len(variants) * seeds + sizes.validation_runs(map(choice_of, variants.values()))
             sizes.check_experiment(declared, runs, where)
             yield labels | tuned, variants
+    if is_graph_unused:
+        raise ConfigError(f"{where}.factors.topology: would have no effect (expected: a method that uses a graph)")
     for key, level in sorted(ineffective):
         keys = ", ".join(presets[key][level])
         raise ConfigError(f"{where}.factors.{key}: {level!r} changes nothing here: no run has any of {keys}")
@@ -203,8 +210,7 @@ def _variants(
     where = f"{cell.where}.tune"
     require_unused_seeds(tune.seeds, study, cell.study, f"{where}.seeds")
     cell.check_tuned(tuning.searched_keys(tune))
-    if len(engines_of(cell.study, specs)) > 1:
-        check_tuned_alike(tuning.searched_keys(tune), where)
+    check_tuned_alike(tuning.searched_keys(tune), engines_of(cell.study, specs), where)
     if tune.keep_untuned:
         yield {tuning.FACTOR: tuning.UNTUNED}, specs
     analysis = _with_tail(cell.study["analysis"]) | _with_tail(declared.get("analysis", {}))

@@ -86,6 +86,8 @@ def _declaration(key: str, given: Range, spec: Mapping[str, Any], where: str) ->
         declared = definitions()["Model"]["properties"] | option_schemas("model", spec["model"]["kind"])
     elif field == "rule":
         declared = option_schemas(f"{spec['engine']} rule", spec["rule"]["kind"])
+    elif field == "backbone":
+        declared = option_schemas(field, spec[field]["kind"])
     else:
         return _declaration_in_component(key, given, spec, where)
     return _numbers(key, declared.get(option or field, {}), where)

@@ -115,7 +115,8 @@ def assemble(
 def _is_optional(field: str, engine: str) -> bool:
     """Return whether a field of an engine's runs may be null."""
     declared = RUNS[engine].model_fields.get(field) if engine in RUNS else None
-    return field in OPTIONAL or (declared is not None and declared.default is None)
+    # Null links lose nothing. A factor gives that level to all engines of an experiment.
+    return field in (*OPTIONAL, "links") or (declared is not None and declared.default is None)
 
 
 def _with_ordered_keep(spec: dict[str, Any]) -> dict[str, Any]:

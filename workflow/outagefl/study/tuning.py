@@ -31,7 +31,7 @@ SHOWN = {"tables": "tuned_values", "figures": "sensitivity"}  # added to every t
 SHARED = (
     *("study", "engine", "seed", "clients", "rounds", "horizon", "evaluation"),
     *("dataset", "partition", "topology", "links", "speeds", "channel", "availability"),
-    *("devices", "slots", "slot_minutes", "round_seconds"),
+    *("devices", "slots", "slot_minutes", "round_seconds", "offline"),
 )
 
 # The ranges of the step sizes that ``outagefl.compare(tune=True)`` searches, in runs that have them.
@@ -153,16 +153,22 @@ def _check_keys(tune: Tune, specs: Mapping[str, Spec], where: str) -> None:
 
 
 def _tunable_keys(spec: Spec) -> set[str]:
-    """Return the dotted keys that a run can tune, including rule and model options left at their defaults."""
+    """Return the dotted keys that a run can tune, including options that are left at their defaults."""
     keys = set(dotted_keys(spec))
-    for field, family in {"rule": f"{spec['engine']} rule", "model": "model"}.items():
-        keys |= {f"{field}.{option}" for option in components.signatures(family)[spec[field]["kind"]]}
+    for field, family in {"rule": f"{spec['engine']} rule", "model": "model", "backbone": "backbone"}.items():
+        if field in spec:
+            keys |= {f"{field}.{option}" for option in components.signatures(family)[spec[field]["kind"]]}
     return set(filter(_is_tunable, keys))
 
 
 def _is_tunable(key: str) -> bool:
     field, *path = key.split(".")
-    return field not in SHARED and key not in ("rule", "model", "training") and path != ["kind"] and len(path) < 2
+    return (
+        field not in SHARED
+        and key not in ("rule", "model", "training", "backbone")
+        and path != ["kind"]
+        and len(path) < 2
+    )
 
 
 def _method_space(tune: Tune, method: str, spec: Spec) -> Space:

@@ -19,6 +19,7 @@ from outagefl.study.validation.checks import check
 # What ``--speeds NUMBER`` assumes besides the median speed.
 LOGNORMAL = {"compute_spread": 0.5, "download_mbps": 20, "upload_mbps": 5, "bandwidth_spread": 0.5}
 SIZES = {"hidden": [64], "channels": [16]}  # for the options that packaged networks require
+ENGINES = {"server": "server", "gossip": "gossip", "events": "asynchronous"}  # → what titles call their rules
 SERVER_FLAGS = ("cohort", "deadline", "interval", "speeds")
 
 
@@ -67,6 +68,19 @@ def positive(text: str) -> float:
     raise argparse.ArgumentTypeError(f"{text}: expected a number above 0")
 
 
+def engine_list(text: str) -> list[str]:
+    """Parse the value of ``--engines``. The result has a fixed order, so the order in the text changes no run."""
+    names = text.replace(",", " ").split()
+    if not names or not set(names).issubset(ENGINES):
+        raise argparse.ArgumentTypeError(f"{text}: expected one or more of {', '.join(ENGINES)}")
+    return [engine for engine in ENGINES if engine in names]
+
+
+def ranked_engines(arguments: argparse.Namespace) -> list[str]:
+    """Return the engines whose rules are ranked."""
+    return vars(arguments).get("engines") or ["gossip" if arguments.gossip else "server"]
+
+
 def _count(text: str) -> int:
     if not text.isdecimal() or int(text) < 1:
         raise argparse.ArgumentTypeError(f"{text}: expected a whole number, 1 or more")
@@ -81,9 +95,16 @@ def read_flags(arguments: argparse.Namespace) -> FlagSettings:
         DataError: The data cannot be read.
     """
     given = vars(arguments)  # the namespace of an older program lacks these flags
-    for flag in SERVER_FLAGS:
-        if arguments.gossip and given.get(flag):
-            raise ConfigError(f"--{flag} describes the rounds of a server; expected either --{flag} or --gossip")
+    engines = ranked_engines(arguments)
+    choice = "--gossip" if arguments.gossip else f"--engines {','.join(engines)}"
+    for flag in filter(given.get, SERVER_FLAGS):
+        if "server" not in engines:
+            raise ConfigError(f"--{flag} describes the rounds of a server; expected either --{flag} or {choice}")
+        if len(engines) > 1 and flag != "cohort":
+            raise ConfigError(
+                f"--{flag} makes a server follow the trace in seconds, whereas gossip follows it in rounds; expected "
+                f"either --{flag} or {choice}"
+            )
     if given.get("data") and arguments.images:
         raise ConfigError("--data and --images both give the data set; expected one of them")
     flags = FlagSettings()
@@ -144,5 +165,5 @@ def _add_data(arguments: argparse.Namespace, flags: FlagSettings) -> None:
         raise ConfigError(f"--data {arguments.data}: no such file or folder; expected a table, arrays or LEAF's JSON")
     flags.setting["dataset"] = dataset
     flags.local["own_data"] = str(arguments.data.absolute())
-    clients = packaged_study("gossip" if arguments.gossip else "server")["setting"]["clients"]
+    clients = packaged_study(*ranked_engines(arguments))["setting"]["clients"]
     flags.defaults |= setting_for(arguments.data, dataset, clients)

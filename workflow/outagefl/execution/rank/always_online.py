@@ -6,7 +6,7 @@ from typing import Any
 
 ALWAYS_ONLINE = "always_online"  # the name of the method, which rankings leave out
 TABLE = "outage_cost"  # the method is trained only for experiments that show this table
-PLAIN_RULES = ("fedavg_active", "dfedavg")
+PLAIN_RULES = ("fedavg_active", "dfedavg", "soft_dsgd")
 STYLE = {"label": "Always online", "colour": "#bbbbbb", "dash": [1, 1]}
 
 

@@ -1,6 +1,7 @@
 """The study that ranks aggregation rules under a fleet's trace, made from ``config/rank``."""
 
 from collections.abc import Mapping, Sequence
+from functools import reduce
 from typing import Any
 
 from outagefl import components, packaged
@@ -11,7 +12,8 @@ from outagefl.execution.rank.description import describe_setting
 from outagefl.execution.rank.replayed_trace import ReplayedTrace
 from outagefl.execution.rank.search_space import SERVER_RATE, with_search
 from outagefl.study.config import merge, read_yaml
-from outagefl.study.defaults import with_defaults
+from outagefl.study.defaults import with_comparison_defaults, with_defaults
+from outagefl.study.engines import engine_of, engines_of
 from outagefl.study.resolve import assemble
 from outagefl.study.validation.checks import check
 from outagefl.study.validation.coercion import coerce_study
@@ -20,47 +22,59 @@ from outagefl.study.validation.sizes import check_study
 
 STUDY = "fleet"
 FEWEST_ROUNDS = 192  # a shorter trace is repeated
+TAU_ROUNDS = 5  # the DFL-AA paper has a tau of 5 s, and its median node is active once a second
 EVALUATIONS = 8  # within the scored window
 
 
 def fleet_study(
     fleet: ReplayedTrace,
-    engine: str,
+    engine: str | Sequence[str],
     changes: Mapping[str, Any],
     only: Sequence[str] = (),
     where: str = "rank",
     defaults: Mapping[str, Any] | None = None,
 ) -> dict[str, Any]:
-    """Build the study that ranks an engine's packaged rules and those of plug-ins.
+    """Build the study that ranks the packaged rules of one or more engines, and those of plug-ins.
 
     A method whose requirements the setting does not meet is listed in ``analysis.left_out``, with the reason.
 
     Args:
         fleet: The trace that the runs replay.
-        engine: The name of the engine.
+        engine: The name of the engine, or of several.
         changes: Keys that are merged over the packaged study. They must include the study's title.
         only: The names of the methods to keep. If empty, all are kept.
         where: The origin of the changes, for error messages.
         defaults: Keys of the setting that replace the packaged ones before the changes are merged.
     """
-    study = merge(packaged_study(engine), {"setting": defaults or {}})
+    engines = [engine] if isinstance(engine, str) else engine
+    study = merge(packaged_study(*engines), {"setting": defaults or {}})
     study["setting"] |= {"availability": fleet.availability, "rounds": _rounds(fleet)}
-    _add_plugin_rules(study["methods"], plugin_rules(engine))
+    for each in engines:
+        _add_plugin_rules(study, each)
     study = coerce_study(merge(study, changes, where))
-    search = read_yaml(packaged.find("config/rank/search.yaml"))[engine]
     check(study, "study", where, partial=True)
+    searches = read_yaml(packaged.find("config/rank/search.yaml"))
+    search = reduce(merge, (searches[each] for each in engines))
     _check_changes(with_search(study, search, {}), where)
     _check_server(study["setting"])
     _fill_size_defaults(study, fleet)
     _yield_to_factors(study)
     study.setdefault("caveats", describe_setting(fleet, study["setting"]))
     require_known("method", only, study["methods"], "--methods")
+    with_suffix = (f"{name}_{each}" for name in only for each in engines)
+    only = [*only, *(name for name in with_suffix if len(engines) > 1 and name in study["methods"])]
     needs = {name: _describe_unmet_needs(study, name, where) for name in only or study["methods"]}
     left_out = {name: reason for name, reason in needs.items() if reason}
     study["methods"] = {name: study["methods"][name] for name in needs if name not in left_out}
     if len(study["methods"]) < 2:
         reasons = "".join(f"; {name} {reason}" for name, reason in left_out.items())
         raise ConfigError(f"{where}: methods: {list(study['methods'])} (expected: two or more to rank){reasons}")
+    idle = [each for each in engines if each not in engines_of(study, study["methods"])]
+    if idle and len(engines) > 1:
+        raise ConfigError(
+            f"{where}: methods: {list(study['methods'])} (expected: also a method of the engine {idle[0]}, or "
+            "--engines without it)"
+        )
     study["analysis"]["left_out"] = left_out
     study = with_search(study, search, study["methods"])
     for experiment in study["experiments"].values():
@@ -70,18 +84,36 @@ def fleet_study(
     return study
 
 
-def packaged_study(engine: str) -> dict[str, Any]:
-    """Read the study that ``config/rank`` has for an engine. It lacks the title and all that the trace determines."""
-    common, of_engine = (read_yaml(packaged.find(f"config/rank/{name}.yaml")) for name in ("common", engine))
-    return merge(common, of_engine)
+def packaged_study(engine: str, *others: str) -> dict[str, Any]:
+    """Read the study that ``config/rank`` has for an engine. It lacks the title and all that the trace determines.
+
+    Other engines add their methods, and the keys of their settings that the first engine lacks.
+    """
+    common, first, *parts = (
+        read_yaml(packaged.find(f"config/rank/{name}.yaml")) for name in ("common", engine, *others)
+    )
+    study = merge(common, first)
+    for part in parts:
+        study["setting"] = part["setting"] | study["setting"]
+        study["methods"] |= {name: {"engine": part["engine"], **each} for name, each in part["methods"].items()}
+        study["styles"] = part.get("styles", {}) | study.get("styles", {})
+        study["analysis"].pop("score", None)  # it names what one engine measures by default
+    return study
 
 
-def _add_plugin_rules(methods: dict[str, Any], kinds: Sequence[str]) -> None:
-    """Add a method for each kind. A replaced rule loses its variant with IPW, whose options a plug-in need not have."""
+def _add_plugin_rules(study: dict[str, Any], engine: str) -> None:
+    """Add a method for each of an engine's plug-ins. If another engine's method has its name, it gets a suffix.
+
+    A replaced rule loses its variant with IPW, whose options a plug-in need not have.
+    """
+    methods, kinds = study["methods"], plugin_rules(engine)
     for name, method in list(methods.items()):
-        if value_at(method, "rule.ipw") and method["rule"]["kind"] in kinds:
+        if engine_of(study, method) == engine and value_at(method, "rule.ipw") and method["rule"]["kind"] in kinds:
             del methods[name]
-    methods |= {kind: {"rule": {"kind": kind}} for kind in kinds}
+    own_engine = {} if engine == study["engine"] else {"engine": engine}
+    for kind in kinds:
+        is_taken = kind in methods and engine_of(study, methods[kind]) != engine
+        methods[f"{kind}_{engine}" if is_taken else kind] = {**own_engine, "rule": {"kind": kind}}
 
 
 def _check_server(setting: Mapping[str, Any]) -> None:
@@ -139,6 +171,8 @@ def _fill_size_defaults(study: dict[str, Any], fleet: ReplayedTrace) -> None:
     if "tail" not in study["analysis"]:
         study["analysis"].setdefault("last_rounds", window)
     sized = {"fedswe": {"k": setting["clients"]}, "gfedavg": {"period": window}}
+    if "events" in engines_of(study):
+        sized["dflaa"] = {"tau": TAU_ROUNDS * setting.setdefault("round_seconds", DAY / fleet.day)}
     for method in study["methods"].values():
         if isinstance(rule := method.get("rule"), dict):
             method["rule"] = sized.get(rule.get("kind", ""), {}) | rule
@@ -152,6 +186,8 @@ def _varies_clock(study: Mapping[str, Any]) -> bool:
 def _describe_unmet_needs(study: Mapping[str, Any], method: str, where: str) -> str:
     """Describe the requirements of a method that the setting does not meet. Empty if it meets them all."""
     setting = merge(with_defaults(study)["setting"], study["methods"][method])
+    if len(engines_of(study)) > 1:
+        setting = with_comparison_defaults(setting)
     try:
         fields, _ = assemble(study, setting, {}, f"{where}: methods.{method}")
     except ConfigError as error:
@@ -159,5 +195,7 @@ def _describe_unmet_needs(study: Mapping[str, Any], method: str, where: str) -> 
     is_asynchronous = value_at(fields, "clock.kind") == "buffered" or value_at(fields, "clock.late") == "stale"
     if method == "fedbuff" and not is_asynchronous and not _varies_clock(study):
         return "needs stale updates (clock.kind: buffered, or clock.late: stale), and otherwise equals FedAvg (active)"
-    needs = unmet_needs({"engine": study["engine"], **fields})
+    if method == "local" and fields.get("evaluated") == "client_mean":
+        return "needs evaluated: clients or personal, since clients that never communicate cannot form a mean model"
+    needs = unmet_needs({"engine": engine_of(study, setting), **fields})
     return "; ".join(f"needs {key}: {expected}" for key, expected in needs)

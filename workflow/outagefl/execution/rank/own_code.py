@@ -1,5 +1,7 @@
 """Turn the Python files that are given to ``outagefl rank`` into plug-ins."""
 
+import ast
+from collections.abc import Sequence
 from pathlib import Path
 
 from outagefl import components, plugins
@@ -19,6 +21,14 @@ def use_rule(file: Path, engine: str) -> str:
     folder = SNAPSHOTS / f"rule-{short_hash([engine, file.name, code])}"
     _activate(file, "--rule", family, file.stem, folder)
     return str(folder)
+
+
+def engines_of_rule(file: Path, engines: Sequence[str]) -> Sequence[str]:
+    """Return those of the engines that call the most functions of a rule's file. Local training suits them all."""
+    _require_module(file, "--rule", "my_rule.py")
+    functions = {node.name for node in plugins.parse_module(file).body if isinstance(node, ast.FunctionDef)}
+    called = {engine: len(functions.intersection(components.HOOKS[f"{engine} rule"])) for engine in engines}
+    return [engine for engine in engines if called[engine] == max(called.values())]
 
 
 def use_network(file: Path) -> tuple[str, str]:

@@ -6,6 +6,7 @@ from typing import Any
 from outagefl import components
 from outagefl.simulation.rules.gossip_view import GAMMA
 from outagefl.study.config import merge
+from outagefl.study.engines import engine_of
 from outagefl.study.validation.declarations import declared_constant
 
 EXPERIMENT = "rules"
@@ -42,9 +43,10 @@ def with_search(study: Mapping[str, Any], defaults: Mapping[str, Any], methods: 
         taken = {*factors, *tune.get("space", {})}
         base = {"space": {key: each for key, each in defaults["space"].items() if key not in factors}}
         for name in experiment.get("methods", methods):
-            rule = methods.get(name, {}).get("rule")
-            option = _main_option(rule, study["engine"], defaults["options"])
-            if _is_packaged(rule, study["engine"]) and (rate := defaults.get("server_rates", {}).get(rule["kind"])):
+            method = methods.get(name, {})
+            rule, engine = method.get("rule"), engine_of(study, method)
+            option = _main_option(rule, engine, defaults["options"])
+            if _is_packaged(rule, engine) and (rate := defaults.get("server_rates", {}).get(rule["kind"])):
                 option[SERVER_RATE] = rate
             if space := {key: each for key, each in option.items() if key not in taken}:
                 base.setdefault("method_spaces", {})[name] = space

@@ -1,10 +1,13 @@
-"""Refuse an experiment with several engines whose runs would not be paired, or whose scores would differ in meaning."""
+"""Refuse an experiment whose runs would not be paired, or whose scores would differ in meaning."""
 
 from collections.abc import Iterator, Mapping
+from operator import attrgetter
 from typing import Any
 
 from outagefl.errors import ConfigError, MistakesError, bad_value
 from outagefl.study.lookup import get_dotted
+from outagefl.study.typed_run import typed_run
+from outagefl.study.validation.run_conflicts import needs_graph
 
 # The keys in which all methods must agree → what would otherwise differ.
 SHARED = {
@@ -16,11 +19,17 @@ SHARED = {
     "objective": "have different scores",
     "availability": "meet different outages",
 }
+# Those that methods of one engine must agree in. Releases let them differ in the others, so such studies stay valid.
+WITHIN_ENGINE = {
+    "server": ("evaluation.images",),
+    "gossip": ("evaluated", "evaluation.images"),
+    "events": ("evaluated", "rounds"),
+}
 NO_OUTAGES = {"kind": "always"}  # a method may have this availability, which makes it the upper bound
 
 
 def check_comparable(runs: Mapping[str, Mapping[str, Any]], where: str) -> None:
-    """Raise ConfigError unless the runs of one setting have the same scenario and are scored alike.
+    """Raise ConfigError unless the runs of several engines have the same scenario and are scored alike.
 
     Args:
         runs: The fields of each method's run, with its engine. They need not have been validated.
@@ -36,13 +45,21 @@ def check_comparable(runs: Mapping[str, Mapping[str, Any]], where: str) -> None:
     for key, consequence in SHARED.items():
         values = {name: value for name, run in runs.items() if (value := get_dotted(run, key)) != NO_OUTAGES}
         _require_equal(key, values, consequence, where)
-    by_graph = {name: run.get("topology") for name, run in runs.items() if get_dotted(run, "availability.communities")}
+    by_graph = {name: run.get("topology") for name, run in runs.items() if needs_graph(run)}
     _require_equal("topology", by_graph, SHARED["availability"], where)
 
 
-def check_tuned_alike(keys: list[str], where: str) -> None:
+def check_scored_alike(specs: Mapping[str, Mapping[str, Any]], where: str) -> None:
+    """Raise ConfigError if the valid specs of one engine's methods are scored differently."""
+    for key in WITHIN_ENGINE[next(iter(specs.values()))["engine"]]:
+        if len({get_dotted(spec, key) for spec in specs.values()}) > 1:  # one of them may be the default
+            values = {name: attrgetter(key)(typed_run(spec)) for name, spec in specs.items()}
+            _require_equal(key, values, SHARED[key], where)
+
+
+def check_tuned_alike(keys: list[str], engines: list[str], where: str) -> None:
     """Raise ConfigError if tuning these dotted keys could give the methods different starts or kinds of scores."""
-    for key in keys:
+    for key in keys if len(engines) > 1 else set(keys).intersection(WITHIN_ENGINE[engines[0]]):
         if consequence := SHARED.get("init" if key == "head_init" else key):
             raise ConfigError(
                 f"{where}: {key} cannot be tuned, since the methods would {consequence} (expected: a hyperparameter, "
