@@ -93,7 +93,7 @@ def time_to_accuracy(folder: Path, tail: float, *, target: float) -> float:
 
 
 def bytes_to_accuracy(folder: Path, tail: float, *, target: float) -> float:
-    """The megabytes sent in both directions until the first evaluation whose test score reaches ``target``.
+    """The megabytes sent over all links until the first evaluation whose test score reaches ``target``.
 
     The result is infinite for a run that ends without reaching the target.
     """
@@ -126,7 +126,7 @@ def total_time(folder: Path, tail: float) -> float:
 
 
 def total_bytes(folder: Path, tail: float) -> float:
-    """The megabytes sent in both directions during the whole run."""
+    """The megabytes sent over all links during the whole run."""
     return largest(folder, tail, metric="bytes_sent") / MEGABYTE
 
 

@@ -29,6 +29,7 @@ from outagefl.analysis.preflight import require_recorded_metrics
 from outagefl.analysis.recorded.files import shipped_checksums
 from outagefl.analysis.report import template_files
 from outagefl.analysis.score_check import require_suitable_scores
+from outagefl.analysis.scoring import describe_scoring, with_true_score_name
 from outagefl.analysis.styles import counted, describe_runs
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.data.catalog import without_paths
@@ -84,10 +85,11 @@ NOT_ON_PAGE = ("clients", "pdf")  # outputs that the page of descriptions does n
 
 
 def describe_experiment(experiment: Experiment) -> str:
-    """Summarise the runs of an experiment for captions: ``digits; 20 clients; 40 rounds; 5 seeds; 60 runs``."""
+    """Summarise the runs of an experiment for headings: their data, size and number, and what they are scored on."""
     seeds, runs = {member.seed for _, member in experiment.members}, {run for run, _ in experiment.members}
     settings = describe_runs(member.spec for _, member in experiment.members)
-    return "; ".join([settings, counted(str(len(seeds)), "seeds"), counted(f"{len(runs):,}", "runs")])
+    scoring = describe_scoring(_one_spec_per_cell(experiment))
+    return "; ".join([settings, counted(str(len(seeds)), "seeds"), counted(f"{len(runs):,}", "runs"), scoring])
 
 
 def _index_name(experiment: Experiment) -> str:
@@ -97,6 +99,10 @@ def _index_name(experiment: Experiment) -> str:
 
 def _one_spec_per_cell(experiment: Experiment) -> Iterable[Spec]:
     return {(run.method, *run.factors.values()): run.spec for _, run in experiment.members}.values()
+
+
+def _analysis(experiment: Experiment) -> dict[str, Any]:
+    return with_true_score_name(experiment.analysis, _one_spec_per_cell(experiment))
 
 
 def _caption(experiment: Experiment) -> dict[str, Any]:
@@ -338,7 +344,7 @@ class Results:
             caption: The experiment's title and the summary of its runs.
         """
         folder = f"{self.folder}/{name}"
-        options = output_options(self.plan.experiments[name].analysis, family, kind)
+        options = output_options(_analysis(self.plan.experiments[name]), family, kind)
         published = {key: str(packaged.find(options[key])) for key in ("published", "curves") if options.get(key)}
         return self._step(
             f"{family}/{name}/{stem}",
@@ -421,7 +427,7 @@ class Results:
                     "name": each.name,
                     "title": each.title,
                     "is_partial": each.is_partial,
-                    "analysis": {key: each.analysis[key] for key in stated if key in each.analysis}
+                    "analysis": {key: _analysis(each)[key] for key in stated if key in each.analysis}
                     | {"tables": [kind for kind in each.analysis.get("tables", ()) if kind == "ranking"]},
                 }
                 for each in experiments

@@ -31,6 +31,7 @@ from outagefl.simulation.scores import final, means, metrics, score
 from outagefl.study.expand import INDEX_COLUMNS as INDEX_COLUMNS  # noqa: PLC0414 (released under this module)
 from outagefl.study.expand import LAST_ROUND
 from outagefl.study.lookup import get_dotted  # noqa: F401 (released under this module)
+from outagefl.study.typed_run import Spec
 
 AREA = "AUC"  # the area under the curve of the test score
 FINALS = {"train": "train_score", "test": SCORE, "loss": "loss", AREA: SCORE}  # table name → metric
@@ -152,6 +153,14 @@ def has_metric(folder: Path, name: str) -> bool:
     return read_objective(folder).recorded_name(name) in means(folder)["metric"].to_numpy()
 
 
+def with_metric(index: pd.DataFrame, root: Path, name: str) -> pd.DataFrame:
+    """Return the runs that recorded a metric, which not every engine has. Raise DataError if there are none."""
+    found = index[[has_metric(Path(root) / run, name) for run in index["run"]]]
+    if found.empty:
+        raise DataError(f"no run of the experiment has the metric {name!r}")
+    return found
+
+
 def require_metric(folder: Path, name: str) -> None:
     """Raise DataError, naming the key to set, if a run lacks a metric that only runs with certain keys record."""
     if (requirement := requirements.of_metric(name)) and not has_metric(folder, name):
@@ -239,13 +248,18 @@ def require_indexed(folder: Path, expected: str) -> None:
         raise DataError(f"{file}: changed since it was indexed; delete {folder} and run Snakemake again")
 
 
-def over_time(index: pd.DataFrame, root: Path, metric: str) -> pd.DataFrame:
+def over_time(index: pd.DataFrame, root: Path, metric: str, *synonyms: str) -> pd.DataFrame:
     """Read a metric of all runs, averaged over clients, with columns setting, method, seed, round, time, value.
 
     If all runs have simulated devices, the result also has the column ``DEVICE_TIME``, which is true. If only some
-    have, seconds and rounds would share a column, so the time of every run is its round.
+    have, seconds and rounds would share a column, so the time of every run is its round. A run that lacks the
+    metric may have it under one of the ``synonyms``.
     """
-    values = collect(index, root, lambda folder: curve(folder, metric))
+
+    def of_run(folder: Path) -> pd.DataFrame:
+        return curve(folder, next((name for name in (metric, *synonyms) if has_metric(folder, name)), metric))
+
+    values = collect(index, root, of_run)
     with_devices = [has_devices(Path(root) / run) for run in index["run"]]
     if all(with_devices):
         return values.assign(**{DEVICE_TIME: True})
@@ -329,6 +343,12 @@ def read_record(folder: Path, key: str) -> Any:
         return _read_run_json(folder)[key]
     except KeyError as error:
         raise DataError(f"{Path(folder) / 'run.json'}: not the record of a run (KeyError: {error})") from None
+
+
+def cell_specs(index: pd.DataFrame, root: Path) -> list[Spec]:
+    """Return the spec of one run for each method and setting. A kept report has no runs beside it, and so no specs."""
+    folders = [Path(root) / run for run in index.drop_duplicates([*factors(index), "method"])["run"]]
+    return [read_record(folder, "spec") for folder in folders if (folder / "run.json").is_file()]
 
 
 @cache  # many claims ask for the same runs

@@ -40,7 +40,8 @@ COVERAGE = "of the claim's"  # part of the text that says how many of a claim's 
 OWN_SETTINGS = "the source gives no settings, so the full ones are our own"
 
 ROUNDING = ("training.precision",)  # keys that only affect floating-point rounding
-RECORDING = ("evaluation.by_client", "evaluation.global_model")  # keys that only add recorded metrics
+# Keys that only add recorded metrics.
+RECORDING = ("evaluation.by_client", "evaluation.global_model", "evaluation.costs", "evaluation.consensus")
 LENGTHS = ("rounds", "horizon")
 # Options that describe the format of an input file. A study may leave them to the user who supplies the file.
 OF_FILES = re.compile(
@@ -75,6 +76,10 @@ NAMES = {
     "devices.upload_mbps": "upload Mbit/s",
     "evaluation.by_client": "evaluation by client",
     "evaluation.global_model": "evaluation of the global model",
+    "evaluation.costs": "recording of steps and traffic",
+    "evaluation.consensus": "recording of the consensus distance",
+    "round_seconds": "seconds in a round",
+    "offline": "work of offline clients",
     "training.order": "order of batches",
     "training.steps": "local steps",
     "partition.test_images": "test images of a client",

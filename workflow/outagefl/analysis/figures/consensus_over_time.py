@@ -13,7 +13,7 @@ from outagefl.analysis.curves import draw_over_time, levels_as_methods
 from outagefl.analysis.runs import has_metric, over_time
 from outagefl.errors import DataError
 
-METRICS = ("consensus_error", "consensus_distance")  # of a server's clients, of peers
+METRICS = ("consensus_error", "consensus_distance")  # the names that FedSWE and DFL-AA give the same quantity
 
 
 def draw(index: pd.DataFrame, root: Path, *, level: str | None = None) -> Figure:
@@ -22,17 +22,17 @@ def draw(index: pd.DataFrame, root: Path, *, level: str | None = None) -> Figure
     A line is a method or, where a single one keeps models on its clients, a level of the factor ``level``. Raises
     DataError where none does.
     """
-    with_metric = {name: [has_metric(Path(root) / run, name) for run in index["run"]] for name in METRICS}
-    metric = next((name for name in METRICS if any(with_metric[name])), None)
-    if metric is None:
+    recorded = pd.DataFrame({name: [has_metric(Path(root) / run, name) for run in index["run"]] for name in METRICS})
+    if not recorded.any(axis=None):
         keeps_none = "the clients do not keep models of their own"
         raise DataError(f"no run of the experiment has the metric {METRICS[0]!r}: {keeps_none}")
-    index = index[with_metric[metric]]
+    metric = str(recorded.sum().idxmax())
+    index = index[recorded.any(axis=1).to_numpy()]
     look: Callable[[str], dict[str, Any]] = styles.line_style
     if level is not None and index["method"].nunique() == 1:
         index = levels_as_methods(index, level)
         look = drawing.level_styles(list(dict.fromkeys(index["method"]))).__getitem__
-    distance = over_time(index, root, metric)
+    distance = over_time(index, root, metric, *METRICS)
     figure, panels = draw_over_time(distance, metric.replace("_", " "), possible=(0, np.inf), styles=look)
     for axes in panels.values():
         axes.set_yscale("log")

@@ -7,7 +7,7 @@ import pandas as pd
 from matplotlib.figure import Figure
 
 from outagefl.analysis.curves import draw_over_time
-from outagefl.analysis.runs import over_time, read_record
+from outagefl.analysis.runs import over_time, read_record, with_metric
 
 
 def draw(index: pd.DataFrame, root: Path) -> Figure:
@@ -15,6 +15,7 @@ def draw(index: pd.DataFrame, root: Path) -> Figure:
 
     Beside other methods the rule ``local`` is left out: it never mixes, so its lag just counts the missed rounds.
     """
+    index = with_metric(index, root, "lag")
     rules = [_rule(Path(root) / run, method) for run, method in zip(index["run"], index["method"], strict=True)]
     mixing = index[[rule != "local" for rule in rules]]
     lag = over_time(mixing if len(mixing) else index, root, "lag")

@@ -7,7 +7,7 @@ import pandas as pd
 from matplotlib.figure import Figure
 
 from outagefl.analysis.curves import draw_panels
-from outagefl.analysis.runs import client_metrics, collect, has_metric, setting
+from outagefl.analysis.runs import client_metrics, collect, has_metric, setting, with_metric
 
 OF_ONLINE = ("self_weight", "neighbours")
 FEWEST = 10  # our choice: fewer returns than this, over all seeds, make no point
@@ -35,6 +35,7 @@ def draw(index: pd.DataFrame, root: Path) -> Figure:
 
     A point needs ``FEWEST`` returns, and one of every seed: a curve must not change because its seeds do.
     """
+    index = with_metric(index, root, "lag")  # every gossip run has it, even if nobody is ever online
     weights, settings = collect(index, root, returns), setting(index)
     counts = weights.groupby(["setting", "method", "outage"])["returns"]
     enough = (counts.transform("sum") >= FEWEST) & (counts.transform("count") == index["seed"].nunique())

@@ -18,9 +18,10 @@ from outagefl.analysis.drawing import theme
 from outagefl.analysis.interactive.objects import GivenObjects
 from outagefl.analysis.interactive.parallel import train_plan
 from outagefl.analysis.interactive.result import CompareResult, with_kept_files
-from outagefl.analysis.interactive.table import comparison_summary
+from outagefl.analysis.interactive.table import described_summary
 from outagefl.analysis.score import Score
 from outagefl.analysis.score_check import common_objective, has_margin, missing_margin
+from outagefl.analysis.scoring import with_true_score_name
 from outagefl.analysis.stats import judge
 from outagefl.analysis.styles import describe_runs
 from outagefl.analysis.text.figure_text import drawn_by
@@ -164,8 +165,9 @@ def compare(
     content = _with_last_preset(settings.content, given.fields)
     with given.registered(), TemporaryDirectory() as folder:
         plan = Plan(sources(CONFIG / "sources.yaml", local_sources))
-        analysis = as_model(ExperimentAnalysis, expand.analysis_of(name, content, TRIAL))
+        asked = expand.analysis_of(name, content, TRIAL)
         members = list(expand.experiment_runs(name, content, TRIAL))
+        analysis = as_model(ExperimentAnalysis, with_true_score_name(asked, (run.spec for run in members)))
         score = Score.of(common_objective(members, "objective").score)
         if "tune" in experiment and not score.is_percent and not has_margin(content, TRIAL):  # else there is no verdict
             raise ConfigError(missing_margin(MARGIN, score))
@@ -269,4 +271,4 @@ def _results(index: pd.DataFrame, root: Path, analysis: ExperimentAnalysis) -> C
         draw, _ = components.load("figure", {"kind": kind})
         with theme(), drawn_by("figure", kind), distinct_looks(list(index["method"].unique())):
             figures[kind] = draw(index, root, **expand.output_options(analysis.content, "figure", kind))
-    return CompareResult(metrics, comparison_summary(judged), figures)
+    return CompareResult(metrics, described_summary(judged, runs.cell_specs(index, root)), figures)

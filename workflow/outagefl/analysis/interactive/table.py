@@ -2,11 +2,15 @@
 
 import html
 import textwrap
+from collections.abc import Sequence
 
 import pandas as pd
 
+from outagefl.analysis.score import Score
+from outagefl.analysis.scoring import describe_scoring, unequal_conditions
 from outagefl.analysis.stats.judge import NOT_TUNED
 from outagefl.analysis.stats.judged_table import judged_table, legend
+from outagefl.study.typed_run import Spec
 
 NOTE_WIDTH = 80
 DEVIATION = "± is the standard deviation over seeds."
@@ -14,14 +18,24 @@ HOW_TO_TUNE = "Call compare with tune=True to get a verdict."
 
 
 class NotedTable(pd.DataFrame):
-    """A data frame that is shown with all its columns, and with the text in ``attrs["note"]`` below it."""
+    """A data frame that is shown with all its columns, between ``attrs["heading"]`` and ``attrs["note"]``."""
 
     def __repr__(self) -> str:
         """Format the whole table as text. pandas would leave out columns to fit the terminal."""
-        return f"{self.to_string()}\n\n{textwrap.fill(self.attrs['note'], NOTE_WIDTH)}"
+        note = textwrap.fill(self.attrs["note"], NOTE_WIDTH)
+        return f"{self.attrs.get('heading', '')}\n{self.to_string()}\n\n{note}".lstrip("\n")
 
     def _repr_html_(self) -> str:
-        return f"{self.to_html()}\n<p>{html.escape(self.attrs['note'])}</p>"
+        heading, note = (html.escape(self.attrs.get(key, "")) for key in ("heading", "note"))
+        return f"<p>{heading}</p>\n{self.to_html()}\n<p>{note}</p>"
+
+
+def described_summary(judged: pd.DataFrame, specs: Sequence[Spec]) -> pd.DataFrame:
+    """Return the ``comparison_summary`` of some runs, saying what was scored and where their conditions differ."""
+    noted = comparison_summary(judged)
+    noted.attrs["heading"] = f"{Score.of_table(judged, 'mean').title} of {describe_scoring(specs)}"
+    noted.attrs["note"] = f"{unequal_conditions(specs)} {noted.attrs['note']}".strip()
+    return noted
 
 
 def comparison_summary(judged: pd.DataFrame) -> pd.DataFrame:

@@ -9,10 +9,14 @@ from typing import Any
 import pandas as pd
 
 from outagefl.analysis import runs
+from outagefl.analysis.measures import MEGABYTE
 from outagefl.analysis.paper.phrases import Phrases, listing, option_name, span
+from outagefl.analysis.scoring import ENGINES, describe_scoring, unequal_conditions
+from outagefl.analysis.stats import spending
 from outagefl.analysis.stats.effects import ALPHA
 from outagefl.analysis.stats.searches import searches
 from outagefl.analysis.styles import counted, label, labels
+from outagefl.analysis.text.units import BYTE_UNITS, readable_unit
 from outagefl.execution.provenance.records import read
 from outagefl.simulation.scores import Choice
 from outagefl.study import resolve, tuning
@@ -23,11 +27,6 @@ from outagefl.study.typed_run import Spec
 
 Fields = dict[str, Any]  # a spec in which each key of ``training`` is a field of its own
 
-ENGINES = {
-    "server": "federated learning with a server",
-    "gossip": "synchronous gossip",
-    "events": "asynchronous gossip",
-}
 SENTENCES = {
     "partition": "The samples were divided among the clients {}.",
     "topology": "The clients communicated over {}.",
@@ -38,10 +37,19 @@ SENTENCES = {
     "devices": "The speeds of devices were {}.",
     "cohort": "The server selected clients {}.",
     "clock": "Rounds were {}.",
+    "round_seconds": "A round lasted {} s of simulated time.",
     "model": "The model was {}.",
+    "backbone": "The clients' training followed the backbone {}.",
     "objective": "The objective was {}.",
 }
-WORDED = {*SENTENCES, "engine", "clients", "rounds", "horizon", "dataset"}  # other fields are listed by their names
+OFFLINE = {
+    "idle": "did nothing",
+    "trains": "kept training",
+    "sends": "still sent its model",
+    "sends_and_mixes": "still sent and mixed models",
+}
+# Other fields are listed by their names.
+WORDED = {*SENTENCES, "engine", "clients", "rounds", "horizon", "dataset", "evaluated", "offline"}
 UNSTATED = ("study", "seed", "evaluation", "training", "slots", resolve.KEEP)
 TRAINING = "training."
 
@@ -69,14 +77,12 @@ class ExperimentText:
     def design(self) -> dict[str, str]:
         """Return the sentences on settings, methods, tuning and tests by topic, so that experiments can be compared."""
         length, unit = ("rounds", "rounds") if self._has("rounds") else ("horizon", "simulated seconds")
-        engine = self._values("engine")
+        engines = listing(ENGINES[engine] for engine in self._engines)
         sentences = {
-            "size": f"We simulated {ENGINES.get(engine, engine)} for {counted(self._values(length), unit)}, "
+            "size": f"We simulated {engines} for {counted(self._values(length), unit)}, "
             f"with {self._values('clients')} clients.",
             "data": self._data(),
-            **{
-                field: sentence.format(self._values(field)) for field, sentence in SENTENCES.items() if self._has(field)
-            },
+            **{field: self._with_engines(field, sentence) for field, sentence in self._field_sentences()},
             "training": self._training(),
         }
         rest = [
@@ -90,11 +96,13 @@ class ExperimentText:
         if any(rest):
             sentences["rest"] = f"Further settings were {self.phrases.options(rest)}."
         sentences |= {
-            "methods": f"We ran {listing(self._method(*each) for each in labels(self.index['method']).items())}.",
+            "methods": " ".join(self._methods()),
             "tuning": " ".join(self._tuning()) or "No hyperparameter was tuned in these runs.",
             "evaluation": self._evaluation(unit),
             "score": self._score(),
         }
+        if conditions := unequal_conditions(self._specs):
+            sentences["conditions"] = conditions
         return sentences if self.is_partial else sentences | {"tests": self._tests()}
 
     def extent(self) -> Iterator[str]:
@@ -113,6 +121,7 @@ class ExperimentText:
                 f"After interim analyses of the main claims we added {added}, for up to {most} seeds, "
                 "which count only for these claims. The error rate was divided evenly among the planned analyses."
             )
+        yield from self._spending()
         every = pd.concat([self.index, self.further], ignore_index=True)
         if diverged := runs.divergence_note(every, self.root):
             level = runs.score_of(self.index, self.root).diverged_level
@@ -124,6 +133,14 @@ class ExperimentText:
     def _cells(self) -> pd.DataFrame:
         """One run of each method in each setting."""
         return self.index.assign(setting=runs.setting(self.index)).drop_duplicates(["setting", "method"])
+
+    @cached_property
+    def _specs(self) -> list[Spec]:
+        return runs.cell_specs(self.index, self.root)
+
+    @cached_property
+    def _engines(self) -> list[str]:
+        return list(dict.fromkeys(spec["engine"] for spec in self._specs))
 
     def _spec_and_choice(self, run: str) -> tuple[Spec, Choice | None]:
         spec = runs.read_record(self.root / run, "spec")
@@ -142,13 +159,41 @@ class ExperimentText:
 
     @cached_property
     def _common(self) -> list[Fields]:
-        """For each setting, the value of each field that most of its methods have."""
+        """For each setting, the value of each field that is most common among the methods that it applies to."""
         common = []
         for methods in self._settings:
             keys = dict.fromkeys(key for fields in methods.values() for key in fields if key != "rule")
-            values = {key: [fields.get(key) for fields in methods.values()] for key in keys}
-            common.append({key: max(each, key=each.count) for key, each in values.items()})
+            values = {
+                key: [fields.get(key) for fields in methods.values() if self._applies(key, fields["engine"])]
+                for key in keys
+            }
+            common.append({key: max(each, key=each.count, default=None) for key, each in values.items()})
         return common
+
+    def _applies(self, field: str, engine: str) -> bool:
+        """Return whether any run of an engine has a field."""
+        return field in self._fields_of_engines[engine]
+
+    @cached_property
+    def _fields_of_engines(self) -> dict[str, set[str]]:
+        cells = [fields for methods in self._settings for fields in methods.values()]
+        return {engine: {key for each in cells if each["engine"] == engine for key in each} for engine in self._engines}
+
+    def _field_sentences(self) -> Iterator[tuple[str, str]]:
+        """Yield each field that has a sentence of its own, with that sentence."""
+        for field, sentence in SENTENCES.items():
+            if self._has(field):
+                yield field, sentence.format(self._values(field))
+        if self._has("offline"):
+            modes = (OFFLINE[each.get("offline") or "idle"] for each in self._common)
+            yield "offline", f"An offline client {listing(modes, 'or')}."
+
+    def _with_engines(self, field: str, sentence: str) -> str:
+        """Begin the sentence on a field with the engines that it applies to, unless it applies to all."""
+        names = [ENGINES[engine] for engine in self._engines if self._applies(field, engine)]
+        if len(names) == len(self._engines):
+            return sentence
+        return f"In {listing(names)}, {sentence[0].lower()}{sentence[1:]}"
 
     def _has(self, field: str) -> bool:
         return any(each.get(field) is not None for each in self._common)
@@ -180,12 +225,39 @@ class ExperimentText:
         optimiser = self._values("training.optimiser")
         return f"A client trained for {listing(amounts, 'or')} at a time with {optimiser} ({options})."
 
+    def _methods(self) -> Iterator[str]:
+        """Yield a sentence on the methods of each engine."""
+        engine_of = {method: fields["engine"] for each in self._settings for method, fields in each.items()}
+        names = labels(self.index["method"])
+        for engine in self._engines:
+            methods = listing(
+                self._method(method, name) for method, name in names.items() if engine_of[method] == engine
+            )
+            yield f"In {ENGINES[engine]}, we ran {methods}." if len(self._engines) > 1 else f"We ran {methods}."
+
+    def _spending(self) -> Iterator[str]:
+        """Yield a sentence on the local steps and the traffic of the methods, if their runs have recorded them."""
+        names = labels(self.index["method"])
+        amounts = []
+        for method, spent in spending.spending_by_method(self.index, self.root).items():
+            if spent:
+                megabytes = spent[spending.BYTES] / MEGABYTE
+                unit, size = readable_unit(megabytes, BYTE_UNITS)
+                amounts.append(f"{spent[spending.STEPS]:,.0f} and {megabytes / size:,.1f} {unit} for {names[method]}")
+        if amounts:
+            yield f"The local steps and the traffic of a whole run averaged {'; '.join(amounts)}."
+
     def _method(self, method: str, name: str) -> str:
         """Name a method with its rule's citation and options, and with the fields in which it differs from most."""
         pairs = [
             (each[method], common) for each, common in zip(self._settings, self._common, strict=True) if method in each
         ]
-        differing = dict.fromkeys(key for own, common in pairs for key in common if own.get(key) != common[key])
+        differing = dict.fromkeys(
+            key
+            for own, common in pairs
+            for key in common
+            if key != "engine" and self._applies(key, own["engine"]) and own.get(key) != common[key]
+        )
         rules = [own["rule"] for own, _ in pairs]
         # A label such as FedAvg does not say which variant of the rule ran.
         kinds = [{"rule": rule["kind"]} for rule in rules if not method.startswith(rule["kind"])]
@@ -213,8 +285,8 @@ class ExperimentText:
             yield f"For {listing(names)}, a best value was not enclosed by worse trials, so a better one may exist."
 
     def _evaluation(self, unit: str) -> str:
-        evaluations = [runs.read_record(self.root / run, "spec")["evaluation"] for run in self._cells["run"]]
-        return f"Models were evaluated {listing((_schedule(each, unit) for each in evaluations), 'or')}."
+        schedules = listing((_schedule(spec["evaluation"], unit) for spec in self._specs), "or")
+        return f"We scored {describe_scoring(self._specs)}. Models were evaluated {schedules}."
 
     def _score(self) -> str:
         score = runs.score_of(self.index, self.root)
@@ -254,6 +326,8 @@ def _fields(spec: Spec, choice: Choice | None) -> Fields:
     spec = resolve.with_value(spec, dict.fromkeys(_tuned_keys(spec, choice) if choice else (), tuning.TUNED))
     if spec.get("head_init") == "kaiming":  # the last layer then starts like the others, which may be pretrained
         del spec["head_init"]
+    if spec["engine"] == "server" and "topology" in spec:  # nothing is sent over it
+        spec["graph_of_the_communities"] = spec.pop("topology")
     training = {TRAINING + key: value for key, value in (DEFAULTS | spec["training"]).items()}
     return {key: value for key, value in spec.items() if key not in UNSTATED} | training
 

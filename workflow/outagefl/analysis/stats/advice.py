@@ -8,7 +8,7 @@ from pathlib import Path
 import pandas as pd
 
 from outagefl.analysis.score import ACCURACY
-from outagefl.analysis.stats import effects, outage_cost, ranking, seeds_needed
+from outagefl.analysis.stats import effects, outage_cost, ranking, seeds_needed, spending
 from outagefl.analysis.styles import counted
 from outagefl.data.input_summary import format_duration
 from outagefl.data.trace import DAY
@@ -56,7 +56,8 @@ def recommend(rows: pd.DataFrame) -> Recommendation:
     tied = rows[rows["tied"].astype(bool)]
     if not score.counts_hits:
         tied = tied[tied["diverged"] <= best["diverged"]]
-    rule = rows.loc[tied.reindex(columns=SIMPLICITY).astype(float).fillna(0).sort_values(SIMPLICITY).index[0]]
+    order = _simplicity(tied)
+    rule = rows.loc[tied.reindex(columns=order).astype(float).fillna(0).sort_values(order).index[0]]
     assert isinstance(rule, pd.Series)
     is_informative = ranking.is_informative(rows["low"], rows["high"], score)
     if rule["method"] == best["method"]:
@@ -68,6 +69,12 @@ def recommend(rows: pd.DataFrame) -> Recommendation:
         loss, is_narrow = -rule["low"], True
     is_supported = is_narrow and loss <= ranking.threshold(LARGEST_LOSS, rows) and not _runs_without_updates(rows)
     return Recommendation(rule, best, len(rows), loss, bool(is_supported))
+
+
+def _simplicity(rows: pd.DataFrame) -> list[str]:
+    """Return ``SIMPLICITY``, with traffic before memory if a server meets gossip, whose memory is not measured."""
+    is_mixed = "server_bytes" in rows and rows["server_bytes"].isna().nunique() > 1
+    return [SIMPLICITY[0], spending.BYTES, *SIMPLICITY[1:]] if is_mixed else SIMPLICITY
 
 
 def _runs_without_updates(rows: pd.DataFrame) -> int:

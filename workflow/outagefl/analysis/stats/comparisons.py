@@ -14,6 +14,7 @@ import pandas as pd
 from outagefl.analysis.layout import stars, wide
 from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.stats import effects
+from outagefl.analysis.stats.spending import spending_columns
 from outagefl.analysis.styles import labels
 from outagefl.analysis.writers import DASH
 from outagefl.study import tuning
@@ -158,7 +159,7 @@ def comparison_table(
 
     A score reads ``mean ± standard deviation over seeds``, or the mean alone for one seed. A difference reads
     ``+4.02***``, with stars for the Holm-corrected paired t-test (* < .05, ** < .01, *** < .001). The baseline, which
-    has none, shows a dash.
+    has none, shows a dash. Local steps and traffic follow the score if the comparisons have them.
 
     Args:
         comparisons: The result of ``comparisons``.
@@ -183,6 +184,7 @@ def comparison_table(
         for gain, mark in zip(comparisons["difference"], marks, strict=True)
     ]
     parts = [first.assign(column=score.heading, text=scores)]
+    parts += [first.assign(column=str(heading), text=texts) for heading, texts in spending_columns(first).items()]
     for name, rows in comparisons.assign(text=gains).groupby("baseline", sort=False):
         parts.append(rows.assign(column=headings[name]))
         if verdicts is not None:

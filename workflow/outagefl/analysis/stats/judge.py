@@ -16,6 +16,7 @@ from outagefl.analysis import runs
 from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.stats.comparisons import SIGNIFICANT, UNRESOLVED, comparisons, decision_label, pools
 from outagefl.analysis.stats.searches import Search, key_name, searches
+from outagefl.analysis.stats.spending import spending_by_method
 from outagefl.study import tuning
 from outagefl.study.spec import RUNS
 
@@ -125,11 +126,11 @@ def tuning_by_method(index: pd.DataFrame, root: Path) -> dict[str, Tuning]:
     if tuning.FACTOR not in index or (index[tuning.FACTOR] != tuning.TUNED).any():
         return dict.fromkeys(index["method"], Tuning(NOT_TUNED))
     found = searches(index, root)
-    required = step_sizes(runs.read_record(Path(root) / index["run"].iloc[0], "spec")["engine"])
-    return {
-        method: Tuning.of([search for search in found if search.method == method], required)
-        for method in index["method"].unique()
-    }
+    tunings = {}
+    for method, run in index.drop_duplicates("method")[["method", "run"]].to_numpy():
+        required = step_sizes(runs.read_record(Path(root) / run, "spec")["engine"])
+        tunings[method] = Tuning.of([search for search in found if search.method == method], required)
+    return tunings
 
 
 def judged_comparisons(
@@ -145,15 +146,19 @@ def judged_comparisons(
         margin: The largest difference that counts as none, in the score's unit.
 
     Returns:
-        The result of ``comparisons.comparisons``, with the fields of ``Verdict`` and the method's ``tuning_flaw``.
+        The result of ``comparisons.comparisons``, with the fields of ``Verdict``, the method's ``tuning_flaw``, and
+        its ``spending.METRICS`` if the runs have recorded them.
     """
     scores = runs.scores(index, root, tail)
     score = runs.score_of(index, root)
     table = comparisons(scores, baselines, margin, score)
     members = {setting: {setting} for setting in scores["setting"]} | pools(scores)
-    tunings = {name: tuning_by_method(index[scores["setting"].isin(own)], root) for name, own in members.items()}
+    indexes = {name: index[scores["setting"].isin(own)] for name, own in members.items()}
+    tunings = {name: tuning_by_method(own, root) for name, own in indexes.items()}
+    spent = {name: spending_by_method(own, root) for name, own in indexes.items()}
     rows = []
     for row in table.to_dict("records"):
         own, baseline = (tunings[row["setting"]][row[key]] for key in ("method", "baseline"))
-        rows.append({**judge(row, own, baseline, margin, score)._asdict(), "tuning_flaw": own.flaw})
+        verdict = judge(row, own, baseline, margin, score)
+        rows.append({**verdict._asdict(), "tuning_flaw": own.flaw, **spent[row["setting"]][row["method"]]})
     return table.join(pd.DataFrame(rows))

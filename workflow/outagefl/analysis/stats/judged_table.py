@@ -6,7 +6,7 @@ import pandas as pd
 
 from outagefl.analysis.layout import stars
 from outagefl.analysis.score import Score
-from outagefl.analysis.stats import judge
+from outagefl.analysis.stats import judge, spending
 from outagefl.analysis.stats.comparisons import SIGNIFICANT, comparison_table
 
 DAGGER = "†"
@@ -28,7 +28,7 @@ def legend(judged: pd.DataFrame) -> str:
     """Explain the marks and the reasons that the table of these comparisons has."""
     marks = set(_marks(judged))
     reasons = set(judged["reason"])
-    sentences = []
+    sentences = [spending.NOTE] if spending.STEPS in judged else []
     if marks - {"", DAGGER}:
         sentences.append("Stars mark the verdicts better and worse: * p < .05, ** p < .01, *** p < .001.")
     if DAGGER in marks:

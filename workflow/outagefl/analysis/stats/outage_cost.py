@@ -49,7 +49,7 @@ def outage_cost(index: pd.DataFrame, root: Path, tail: float, target: float | No
     times = reached.groupby(["seed", "method"])["time"].min().unstack().reindex_like(scores)
     durations = curves.groupby(["method", "seed"])["time"].max().groupby("method").mean()
     specs = {row["method"]: runs.read_record(Path(root) / row["run"], "spec") for row in index.to_dict("records")}
-    kinds = {method: spec["rule"]["kind"] for method, spec in specs.items()}
+    kinds = {method: (spec.get("engine"), spec["rule"]["kind"]) for method, spec in specs.items()}
     same_rule = next((name for name in kinds if name != ALWAYS_ONLINE and kinds[name] == kinds[ALWAYS_ONLINE]), None)
     rows = [
         {

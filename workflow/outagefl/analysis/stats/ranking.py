@@ -11,11 +11,13 @@ import pandas as pd
 from outagefl import components
 from outagefl.analysis import runs
 from outagefl.analysis.score import ACCURACY, Score
+from outagefl.analysis.scoring import unequal_conditions
 from outagefl.analysis.stats import judge
 from outagefl.analysis.stats.comparisons import EQUIVALENT, UNRESOLVED, WORSE, decide, decision_label
 from outagefl.analysis.stats.effects import ALPHA, p_above, p_between, p_nonzero, t_interval
 from outagefl.analysis.stats.searches import key_name, searches, value_name
 from outagefl.analysis.stats.seeds_needed import fewest_seeds, simultaneous_level
+from outagefl.analysis.stats.spending import spending_by_method
 from outagefl.analysis.styles import counted, label
 from outagefl.execution.rank.always_online import ALWAYS_ONLINE
 from outagefl.simulation.metric_info import SCORE
@@ -27,6 +29,7 @@ TARGET = 0.9  # the default target, as a share of the best final accuracy
 BYTES = 4  # per model parameter
 TEXTS = ("setting", "method", "label", "tuned", "edge", "left_out")  # the columns that hold no numbers
 LATER_TEXTS = ("untuned", "dataset", "training", "decision", "verdict", "reason", "tuning_flaw")  # not in all releases
+CONDITIONS = "conditions"  # the column that says what only some engines of a ranking are subject to
 
 STEEP = 2.0  # a late gain above this many points is mentioned even if it is not significant
 WIDEST = 100  # points; a wider interval covers more than the range of accuracies, and is not shown
@@ -153,6 +156,8 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
     curves = runs.mean_accuracy(index, root)
     is_tuned = tuning.FACTOR in index and (index[tuning.FACTOR] == tuning.TUNED).all()
     search_of = {search.method: search for search in searches(index, root)} if is_tuned else {}
+    spent = spending_by_method(index, root)
+    conditions = unequal_conditions(runs.cell_specs(index, root))
     rows = []
     for method in table.index:
         folders = [Path(root) / run for run in index["run"][index["method"] == method]]
@@ -185,6 +190,8 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
                 "training": _describe_training(spec["training"]) if "training" in spec else "",
                 "dataset": spec["dataset"]["kind"],
                 "margin": margin,
+                **spent[method],
+                **({CONDITIONS: conditions} if conditions else {}),
             }
         )
     ranked = table.join(pd.DataFrame(rows, index=table.index)).reset_index(names="method")
@@ -227,9 +234,9 @@ def _options(spec: Mapping[str, Any]) -> list[str]:
 
 
 def _changes_training(spec: Mapping[str, Any]) -> bool:
-    """Return whether a run's rule changes how clients train. False if its plug-in is no longer there."""
+    """Return whether a run's rule or backbone changes how clients train. False if its plug-in is no longer there."""
     family, kind = f"{spec['engine']} rule", spec["rule"]["kind"]
-    if components.common_settings(family, spec["rule"]).get("catch_up"):
+    if spec.get("backbone") or components.common_settings(family, spec["rule"]).get("catch_up"):
         return True
     return any(components.defines(family, kind, name) for name in ("gradient_term", components.LOCAL_TRAINING))
 
@@ -279,7 +286,13 @@ def describe_ranking(tidy: pd.DataFrame) -> list[str]:
     for name, rows in settings:
         findings = [_describe_leader(with_verdicts(rows)), *_warnings(rows)]
         lines += [f"{name}: {' '.join(findings)}"] if settings.ngroups > 1 else findings
+    lines += conditions_of(tidy)
     return lines + [f"Left out: {row['label']} {row['left_out']}." for _, row in tidy[~is_ranked].iterrows()]
+
+
+def conditions_of(tidy: pd.DataFrame) -> list[str]:
+    """Return the distinct notes on what only some engines of a ranking are subject to."""
+    return list(tidy[CONDITIONS].dropna().unique()) if CONDITIONS in tidy else []
 
 
 def _describe_leader(rows: pd.DataFrame) -> str:

@@ -10,7 +10,8 @@ import pandas as pd
 
 from outagefl.analysis import runs
 from outagefl.analysis.score import ACCURACY, Score
-from outagefl.analysis.stats import judge
+from outagefl.analysis.scoring import describe_scoring, unequal_conditions
+from outagefl.analysis.stats import judge, spending
 from outagefl.analysis.stats.comparisons import ALL, BETTER, SIGNIFICANT, UNRESOLVED
 from outagefl.analysis.stats.ranking import best_first
 from outagefl.analysis.styles import counted, labels
@@ -18,6 +19,7 @@ from outagefl.analysis.summary.tuning_effect import Lead, tuning_effect
 from outagefl.analysis.writers import NO_BREAK
 from outagefl.errors import DataError
 from outagefl.study import tuning
+from outagefl.study.typed_run import Spec
 
 MOST_SETTINGS = 4  # with more, the table shows the means over all settings
 MOST_BASELINES = 3  # more would not fit a line
@@ -40,11 +42,12 @@ class Row:
     method: str
     accuracy: str
     differences: tuple[str, ...]
+    spent: tuple[str, ...] = ()  # the local steps and the traffic, if they were recorded
 
     @property
     def cells(self) -> tuple[str, ...]:
         """The texts of all columns."""
-        return (self.method, self.accuracy, *self.differences)
+        return (self.method, self.accuracy, *self.spent, *self.differences)
 
 
 @dataclass(frozen=True)
@@ -60,6 +63,7 @@ class RankedMethods:
         notes: The caveats of the table, as sentences. The numbered ones give the reasons for its verdicts.
         warnings: The leads that equal tuning takes away, as sentences that precede the table.
         score: What the methods are ranked by.
+        scoring: Which model was scored on which samples. Empty if the runs are no longer there.
     """
 
     title: str
@@ -70,6 +74,12 @@ class RankedMethods:
     notes: list[str]
     warnings: list[str] = field(default_factory=list)
     score: Score = ACCURACY
+    scoring: str = ""
+
+    @property
+    def heading(self) -> str:
+        """The line above the table."""
+        return "; ".join(filter(None, [self.title, self.scoring]))
 
     @property
     def names_settings(self) -> bool:
@@ -104,13 +114,20 @@ def read_methods(folder: Path, title: str) -> RankedMethods:
     shown = single if len(single) <= MOST_SETTINGS else pooled
     pairs = table[table["setting"].isin(shown) & (table["method"] != table["baseline"])]
     reasons = list(dict.fromkeys(filter(None, pairs["reason"])))
+    spent = spending.spending_columns(table)
     rows = {
-        str(setting): _ranked_rows(own, names, reasons, score) for setting, own in table.groupby("setting", sort=False)
+        str(setting): _ranked_rows(own, spent, names, reasons, score)
+        for setting, own in table.groupby("setting", sort=False)
     }
     decisions = set(pairs["decision"])
     is_inconclusive = UNRESOLVED in decisions and decisions.isdisjoint(SIGNIFICANT)
     notes = [f"({number}) {_explained(reason, score)}" for number, reason in enumerate(reasons, 1)]
     notes += _incomplete_tuning(table[table["setting"].isin(shown)], names)
+    specs = _readable_specs(index, folder.parents[2])
+    if conditions := unequal_conditions(specs):
+        notes.append(conditions)
+    if not spent.empty:
+        notes.append(spending.NOTE)
     if score.gain_note:
         notes.append(score.gain_note.strip())
     if is_inconclusive:
@@ -120,13 +137,19 @@ def read_methods(folder: Path, title: str) -> RankedMethods:
     gain = "points" if score.is_percent and score.higher_is_better else score.with_gain_unit("gain")
     return RankedMethods(
         f"{title}, {counted(str(index['seed'].nunique()), 'seeds')}",
-        ("method", score.heading, *(f"{gain} over {names[name]} [95{NO_BREAK}%{NO_BREAK}CI]" for name in baselines)),
+        (
+            "method",
+            score.heading,
+            *spent.columns,
+            *(f"{gain} over {names[name]} [95{NO_BREAK}%{NO_BREAK}CI]" for name in baselines),
+        ),
         {setting: rows[setting] for setting in shown},
         rows[(tuned or pooled)[-1]],
         len(single) // len(pooled),
         notes + _divergence(index, folder.parents[2], score),
         _lost_leads(table, index, names, score),
         score,
+        describe_scoring(specs),
     )
 
 
@@ -138,13 +161,16 @@ def _with_verdicts(table: pd.DataFrame, index: pd.DataFrame) -> pd.DataFrame:
     return filled.assign(verdict=judge.NONE, reason=NOT_CHECKED if tuning.FACTOR in index else judge.NOT_TUNED)
 
 
-def _ranked_rows(comparisons: pd.DataFrame, names: dict[str, str], reasons: Sequence[str], score: Score) -> list[Row]:
+def _ranked_rows(
+    comparisons: pd.DataFrame, spent: pd.DataFrame, names: dict[str, str], reasons: Sequence[str], score: Score
+) -> list[Row]:
     ranked = comparisons.loc[best_first(comparisons["mean"], score).index]
     return [
         Row(
             names[str(method)],
             score.number(own["mean"].iloc[0], 1),
             tuple(_difference(each, reasons, score) for each in own.sort_index().to_dict("records")),
+            tuple(spent.loc[own.index[0]]),
         )
         for method, own in ranked.groupby("method", sort=False)
     ]
@@ -201,6 +227,12 @@ def _lost_leads(table: pd.DataFrame, index: pd.DataFrame, names: Mapping[str, st
 
 def _by_size(entry: tuple[Any, Lead]) -> float:
     return -entry[1].value if entry[1].is_shown else 0.0
+
+
+def _readable_specs(index: pd.DataFrame, root: Path) -> list[Spec]:
+    with suppress(DataError):  # the comparisons can be shown without their runs
+        return runs.cell_specs(index, root)
+    return []
 
 
 def _divergence(index: pd.DataFrame, root: Path, score: Score) -> list[str]:

@@ -46,10 +46,11 @@ def _labelled_texts(study: StudySummary) -> dict[str, str]:
         texts["Claims"] = "`outagefl claims` lists them. One with `headline` and `role: lead` would stand here."
     if study.methods and study.is_brief:
         ranked = [f"{row.method} {row.accuracy}".replace(" ", NO_BREAK) for row in study.methods.overall]
-        mean = f" (means of {study.methods.averaged} settings)" if study.methods.averaged > 1 else ""
+        mean = f"means of {study.methods.averaged} settings" if study.methods.averaged > 1 else ""
+        remarks = "; ".join(filter(None, [mean, study.methods.scoring]))
         score = study.methods.score
         unit = NO_BREAK + score.unit if score.unit else ""
-        texts[score.title] = f"{', '.join(ranked)}{unit}{mean}"
+        texts[score.title] = f"{', '.join(ranked)}{unit}" + (f" ({remarks})" if remarks else "")
         if study.finding and study.experiment != study.finding.lead.experiment:
             texts[score.title] += f", in another experiment: {study.methods.title}"
     return texts
@@ -71,15 +72,16 @@ def _table(methods: RankedMethods, width: int) -> Iterator[str]:
     cells = {setting: [row.cells for row in rows] for setting, rows in methods.settings.items()}
     everything = [methods.headings, *(row for rows in cells.values() for row in rows)]
     widths = [max(map(len, column)) for column in zip(*everything, strict=True)]
+    numbers = slice(1, 2 + len(methods.overall[0].spent))  # the score, and what was spent on it
 
     def line(row: Sequence[str]) -> str:
         padded = [cell.ljust(room) for cell, room in zip(row, widths, strict=True)]
-        padded[1] = row[1].rjust(widths[1])  # the scores
+        padded[numbers] = map(str.rjust, row[numbers], widths[numbers])
         return f"    {'  '.join(padded)}".rstrip()
 
     for warning in methods.warnings:
         yield from _indented(warning, width)
-    yield from _indented(methods.title, width)
+    yield from _indented(methods.heading, width)
     yield line(methods.headings)
     for setting, rows in cells.items():
         if methods.names_settings:

@@ -6,9 +6,10 @@ from pathlib import Path
 
 import pandas as pd
 
-from outagefl.analysis.runs import last_rounds, setting
+from outagefl.analysis.runs import cell_specs, last_rounds, setting
 from outagefl.analysis.score import Score
-from outagefl.analysis.stats import advice, judge, ranking
+from outagefl.analysis.scoring import describe_scoring
+from outagefl.analysis.stats import advice, judge, ranking, spending
 from outagefl.analysis.styles import label
 from outagefl.analysis.writers import BOLD, DASH, NEVER, Table
 
@@ -38,13 +39,17 @@ def tabulate(
     gain = "difference to" if score.higher_is_better else "gain over"
     unit = f" in {score.gain_unit}" if score.gain_unit else ""
     caption = (
-        f"{score.label} over the {last_rounds(tail)}, and the paired {gain} the best{unit}, with simultaneous 95 % "
-        f"intervals. The verdict compares a rule with the best, and needs both to be fully tuned.{score.gain_note}"
+        f"{score.label} of {describe_scoring(cell_specs(index, root))} over the {last_rounds(tail)}, and the paired "
+        f"{gain} the best{unit}, with simultaneous 95 % intervals. The verdict compares a rule with the best, and "
+        f"needs both to be fully tuned.{score.gain_note}"
     )
     if recommended:
         caption += " Bold: the simplest rule that is not significantly behind the best."
     if (shown == NEVER).any(axis=None):
         caption += f" {NEVER}: the target is never reached."
+    if spending.STEPS in ranked:
+        caption += f" {spending.NOTE}"
+    caption = " ".join([caption, *ranking.conditions_of(ranked)])
     return Table(pd.DataFrame([*ranked.to_dict("records"), *absent]), shown, caption, marks)
 
 
@@ -56,6 +61,8 @@ def for_readers(tidy: pd.DataFrame) -> pd.DataFrame:
     score = ranking.score_of(ranked)
     rows = [_cells(row, score, is_best=first) for (_, row), first in zip(ranked.iterrows(), is_best, strict=True)]
     shown = pd.DataFrame(rows, index=row_names(ranked)).fillna(DASH)
+    for place, (heading, texts) in enumerate(spending.spending_columns(ranked).items(), 1):
+        shown.insert(place, heading, texts.to_numpy())
     return shown.loc[:, (shown != DASH).any()]
 
 

@@ -3,8 +3,9 @@
 from collections.abc import Mapping
 from pathlib import Path
 
-from outagefl.analysis.runs import data_note, divergence_note, no_update_note, read_index
+from outagefl.analysis.runs import cell_specs, data_note, divergence_note, no_update_note, read_index
 from outagefl.analysis.score import Score
+from outagefl.analysis.scoring import describe_scoring, unequal_conditions
 from outagefl.analysis.stats.judge import NOT_TUNED, judged_comparisons
 from outagefl.analysis.stats.judged_table import judged_table, legend
 from outagefl.analysis.styles import label
@@ -39,7 +40,11 @@ def write_comparisons(
     spread = " ± standard deviation" if table["sd"].notna().any() else ""
     is_alone = table["method"].nunique() == 1
     tests = f", paired differences to {' and to '.join(map(label, baselines))}; paired t-test, Holm-corrected"
-    caption = f"{title}: mean{spread} over seeds" + ("." if is_alone else f"{tests}. {legend(table)}")
+    specs = cell_specs(index, root)
+    heading = f"{title} ({describe_scoring(specs)})" if specs else title
+    caption = f"{heading}: mean{spread} over seeds" + ("." if is_alone else f"{tests}. {legend(table)}")
+    if conditions := unequal_conditions(specs):
+        caption += f" {conditions}"
     if diverged := divergence_note(index, root):
         level = Score.of_table(table, "mean").diverged_level
         caption += f" Runs that diverged and are scored at {level} from then on: {diverged}."
