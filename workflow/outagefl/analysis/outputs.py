@@ -50,7 +50,7 @@ from outagefl.study.folders import StudyLocator
 from outagefl.study.formats.claim import Claim
 from outagefl.study.settings import Settings
 from outagefl.study.styles import Styles, styles_of
-from outagefl.study.theory_checks import declared_checks, replays_outages, theory_modules
+from outagefl.study.theory_checks import declared_checks, engine_of_check, replays_outages, theory_modules
 from outagefl.study.typed_run import Spec
 from outagefl.study.validation.published_values import published_warnings
 
@@ -450,7 +450,7 @@ class Results:
             f"theory/{name}",
             {"findings": f"{path}.csv", "values": f"{path}_values.csv", "pdf": f"{path}.pdf", "png": f"{path}.png"},
             inputs,
-            theory_modules(options, self.settings.study_settings[study].engine),
+            theory_modules(options, engine_of_check(self.settings.study_settings[study], options)),
             settings=options,
             wildcards={"study": study, "check": check},
             **self._data_of_check(name),

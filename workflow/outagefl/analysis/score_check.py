@@ -10,6 +10,7 @@ from outagefl.analysis.score import ACCURACY, Score
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import Experiment, Plan
 from outagefl.simulation.metric_info import ObjectiveInfo
+from outagefl.study.engines import engine_of
 from outagefl.study.expand import ExperimentRun, StudyContent, canonical_json
 from outagefl.study.formats.claim import Claim
 from outagefl.study.margins import MARGIN
@@ -39,9 +40,10 @@ def require_suitable_scores(settings: Settings, plan: Plan, claims: ClaimEntries
                 f"{score.heading} may differ from its published value; only scores in % have a default)"
             )
         _check_targets(experiment, score, f"{where}.analysis")
+        engines = {name: engine_of(study, method) for name, method in study["methods"].items()}
         for name, entry in claims.get(experiment.study, {}).items():
             if entry.get("experiment") == experiment.name:
-                check_measure(Claim(**entry), study["engine"], objective, f"claims: {experiment.study}.{name}")
+                check_measure(Claim(**entry), engines, objective, f"claims: {experiment.study}.{name}")
 
 
 def common_objective(runs: Iterable[ExperimentRun], where: str) -> ObjectiveInfo:

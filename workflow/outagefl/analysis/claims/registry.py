@@ -4,7 +4,7 @@ Nothing is computed here. A claim is validated against its study at full size, s
 that a scale leaves out.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -170,7 +170,8 @@ def _check_claim(claim: Claim, study: Study, scales: Iterable[str], where: str, 
         for factor, levels in levels_of.items():
             require_known(f"level of {factor}", levels, map(str, factors[factor]), where)
     if not has_objective:  # otherwise the planned runs tell the objective
-        check_measure(claim, study.engine, BY_ACCURACY, where)
+        engines = {name: method.engine or study.engine for name, method in study.methods.items()}
+        check_measure(claim, engines, BY_ACCURACY, where)
     null = 1 if claim.ratio else 0
     if claim.says == EFFECT and claim.published is not None and claim.published <= null:
         raise ConfigError(
@@ -178,10 +179,13 @@ def _check_claim(claim: Claim, study: Study, scales: Iterable[str], where: str, 
         )
 
 
-def check_measure(claim: Claim, engine: str, objective: ObjectiveInfo, where: str) -> None:
-    """Raise ConfigError if a claim's metric, target or unit does not suit the runs of an engine with an objective."""
+def check_measure(claim: Claim, engines: Mapping[str, str], objective: ObjectiveInfo, where: str) -> None:
+    """Raise ConfigError if a claim's metric, target or unit does not suit an objective or its methods' ``engines``."""
     if "metric" in claim.measure:
-        require_known("metric", [claim.measure["metric"]], recordable(engine, objective), f"{where}.measure.metric")
+        is_mixed = len(set(engines.values())) > 1
+        for engine in dict.fromkeys([engines[name] for name in claim.methods if name in engines] or engines.values()):
+            what = f"{engine} metric" if is_mixed else "metric"
+            require_known(what, [claim.measure["metric"]], recordable(engine, objective), f"{where}.measure.metric")
     if "target" in claim.measure:
         Score.of(objective.score).require_possible(claim.measure["target"], f"{where}.measure.target")
     if claim.unit != (expected := _expected_unit(claim, objective)):

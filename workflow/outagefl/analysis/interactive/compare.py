@@ -15,10 +15,12 @@ from outagefl import components, plugins
 from outagefl.analysis import runs
 from outagefl.analysis.distinct_styles import distinct_looks
 from outagefl.analysis.drawing import theme
+from outagefl.analysis.interactive.joining import borrowed_methods, joining_layer
 from outagefl.analysis.interactive.objects import GivenObjects
 from outagefl.analysis.interactive.parallel import train_plan
 from outagefl.analysis.interactive.result import CompareResult, with_kept_files
 from outagefl.analysis.interactive.table import described_summary
+from outagefl.analysis.requirements import OF_SOME_RUNS
 from outagefl.analysis.score import Score
 from outagefl.analysis.score_check import common_objective, has_margin, missing_margin
 from outagefl.analysis.scoring import with_true_score_name
@@ -37,9 +39,12 @@ from outagefl.packaged import CONFIG
 from outagefl.simulation.training.devices import resolve
 from outagefl.study import expand, tuning
 from outagefl.study.config import load
+from outagefl.study.engines import engines_of, require_engine_for_keys
+from outagefl.study.lookup import get_dotted
 from outagefl.study.margins import MARGIN, without_stale_margin
 from outagefl.study.settings import ExperimentAnalysis, ResolvedStudy, Settings
 from outagefl.study.styles import styles_of, use_styles
+from outagefl.study.typed_run import Spec
 from outagefl.study.validation.determinism_lint import function_notes, plugin_notes
 
 TRIAL = "trial"  # the name of the experiment
@@ -100,7 +105,8 @@ def compare(
             ``view.memory``; other rules need an attribute ``memory``, the function that creates the initial state. A
             function replaces a packaged rule of the same name during the call, unless one of the ``methods`` or
             another packaged module uses that rule.
-        methods: The names of methods of the study. The first is the baseline.
+        methods: The names of methods of the study or of any packaged study, whatever their engine. The first is the
+            baseline. Asynchronous methods need ``round_seconds``, the length of a round, to join the others.
         seeds: The number of runs of each rule and method.
         study: ``sfg`` (gossip), ``fedswe`` (server), ``dflaa`` (asynchronous), or the path of a study's folder.
         trace: A file with the clients' availability, in a format that ``outagefl rank`` accepts. Each of its time slots
@@ -133,8 +139,8 @@ def compare(
     name, declared = _load_study(study, {})
     local_sources = {}
     if trace is not None:
-        if declared.engine == "events" or "availability" in setting:
-            raise ConfigError(f"trace: {trace} (expected: a gossip or server study, and no availability beside it)")
+        if "availability" in setting:
+            raise ConfigError(f"trace: {trace} (expected: no availability beside it)")
         replayed = read_replayed_trace(Path(trace), options=trace_options)
         setting["availability"] = replayed.availability
         local_sources[replayed.source] = str(trace)
@@ -149,17 +155,28 @@ def compare(
         warnings.warn(note, stacklevel=2)
     own_methods = {rule.__name__: {"rule": {"kind": rule.__name__}} for rule in rules}
     names = [*methods, *own_methods]
+    short = SHORT.get(name, {})
+    clients = {**declared.content["setting"], **short.get("setting", {}), **setting}.get("clients")
+    added = (
+        borrowed_methods(declared.content, [each for each in methods if each not in own_methods], clients) | own_methods
+    )
+    engines = engines_of({**declared.content, "methods": declared.content["methods"] | added}, names)
+    if set(engines) - {declared.engine} or len(engines_of(declared.content)) > 1:
+        require_engine_for_keys(setting, engines, "compare")
+    defaults = _with_defaults(joining_layer(name, engines, setting), short) if name in METHODS else {}
     margin = {} if equivalence_margin is None else {MARGIN: equivalence_margin}
     experiment = {"title": "Trial", "methods": names, "seeds": seeds, "analysis": {"baseline": names[:1], **margin}}
     if tune is True:
-        experiment["tune"] = {"space": judge.step_sizes(declared.engine)}
+        experiment["tune"] = {
+            "space": {key: values for each in engines for key, values in judge.step_sizes(each).items()}
+        }
     elif isinstance(tune, Mapping):
         experiment["tune"] = dict(tune)
     elif tune is not None and tune is not False:
         raise ConfigError(f"tune: {tune!r} (expected: True, or a mapping with the key space)")
     own_styles = dict.fromkeys(own_methods if name in METHODS else ())  # removes the label of a packaged namesake
-    overrides = {"setting": setting, "methods": own_methods, "styles": own_styles, "experiments": {TRIAL: experiment}}
-    _, settings = _load_study(study, {name: _with_defaults(overrides, SHORT.get(name, {}))})
+    overrides = {"setting": setting, "methods": added, "styles": own_styles, "experiments": {TRIAL: experiment}}
+    _, settings = _load_study(study, {name: _with_defaults(overrides, defaults)})
     given = GivenObjects.of(model, dataset, setting.get("training"), objective, settings.content)
     given = given.with_rules(f"{settings.engine} rule", rules)
     content = _with_last_preset(settings.content, given.fields)
@@ -258,6 +275,14 @@ def _warn(lines: Sequence[str]) -> None:
         warnings.warn(line.removeprefix("warning: "), stacklevel=4)
 
 
+def _figures_for(specs: Sequence[Spec], analysis: ExperimentAnalysis) -> list[str]:
+    """Return the study's figures that suit the compared engines, and that of the consensus if it was asked for."""
+    asked = ["consensus_over_time"] if any(get_dotted(spec, "evaluation.consensus") for spec in specs) else []
+    needs = {kind: need for kind, need in OF_SOME_RUNS.items() if components.is_packaged("figure", kind)}
+    kinds = dict.fromkeys([*analysis.figures, *asked])
+    return [kind for kind in kinds if kind not in needs or any(map(needs[kind].is_met, specs))]
+
+
 def _results(index: pd.DataFrame, root: Path, analysis: ExperimentAnalysis) -> CompareResult:
     metrics = runs.collect(index, root, lambda run: pd.read_parquet(run / "metrics.parquet"))
     labels = metrics.pop("setting")
@@ -266,9 +291,10 @@ def _results(index: pd.DataFrame, root: Path, analysis: ExperimentAnalysis) -> C
     judged = judge.judged_comparisons(index, root, analysis.tail, analysis.baseline, analysis.equivalence_margin)
     if not is_tuned:
         index = index.assign(experiment=index["experiment"] + "; not tuned")
+    specs = runs.cell_specs(index, root)
     figures = {}
-    for kind in analysis.figures:
+    for kind in _figures_for(specs, analysis):
         draw, _ = components.load("figure", {"kind": kind})
         with theme(), drawn_by("figure", kind), distinct_looks(list(index["method"].unique())):
             figures[kind] = draw(index, root, **expand.output_options(analysis.content, "figure", kind))
-    return CompareResult(metrics, described_summary(judged, runs.cell_specs(index, root)), figures)
+    return CompareResult(metrics, described_summary(judged, specs), figures)

@@ -99,6 +99,7 @@ class ExperimentText:
             "methods": " ".join(self._methods()),
             "tuning": " ".join(self._tuning()) or "No hyperparameter was tuned in these runs.",
             "evaluation": self._evaluation(unit),
+            "scored": f"We scored {describe_scoring(self._specs)}.",
             "score": self._score(),
         }
         if conditions := unequal_conditions(self._specs):
@@ -286,7 +287,7 @@ class ExperimentText:
 
     def _evaluation(self, unit: str) -> str:
         schedules = listing((_schedule(spec["evaluation"], unit) for spec in self._specs), "or")
-        return f"We scored {describe_scoring(self._specs)}. Models were evaluated {schedules}."
+        return f"Models were evaluated {schedules}."
 
     def _score(self) -> str:
         score = runs.score_of(self.index, self.root)
