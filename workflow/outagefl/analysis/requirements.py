@@ -62,8 +62,8 @@ GLOBAL_MODEL = Requirement(
     "a server run with 'evaluation: {global_model: true}'",
 )
 ANY_FLEET_METRIC = Requirement(
-    lambda spec: COSTS.is_met(spec) or BY_CLIENT.is_met(spec),
-    f"{COSTS.expected}, or with 'evaluation: {{by_client: true}}'",
+    lambda spec: TRAFFIC.is_met(spec) or BY_CLIENT.is_met(spec),
+    f"{COSTS.expected}, or with 'evaluation: {{by_client: true}}', or any run with {COUNTS_COSTS.expected}",
 )
 CATCH_UP = Requirement(
     lambda spec: (
@@ -127,11 +127,11 @@ TURNS = Requirement(
 # What every run of an experiment must have for a table or figure, and what at least one of them must have.
 OF_ALL_RUNS = {
     "accuracy_by_client": [BY_CLIENT],
-    "effective_lag": [GOSSIP],
-    "self_weight": [GOSSIP],
     "window_ends": [EQUAL_TIMES, TURNS],
 }
 OF_SOME_RUNS = {
+    "effective_lag": GOSSIP,
+    "self_weight": GOSSIP,
     "fleet": ANY_FLEET_METRIC,
     "consensus_over_time": Requirement(
         _keeps_client_models,

@@ -166,14 +166,8 @@ def compare(
     defaults = _with_defaults(joining_layer(name, engines, setting), short) if name in METHODS else {}
     margin = {} if equivalence_margin is None else {MARGIN: equivalence_margin}
     experiment = {"title": "Trial", "methods": names, "seeds": seeds, "analysis": {"baseline": names[:1], **margin}}
-    if tune is True:
-        experiment["tune"] = {
-            "space": {key: values for each in engines for key, values in judge.step_sizes(each).items()}
-        }
-    elif isinstance(tune, Mapping):
-        experiment["tune"] = dict(tune)
-    elif tune is not None and tune is not False:
-        raise ConfigError(f"tune: {tune!r} (expected: True, or a mapping with the key space)")
+    if tune is not None and tune is not False:
+        experiment["tune"] = _search(tune, engines)
     own_styles = dict.fromkeys(own_methods if name in METHODS else ())  # removes the label of a packaged namesake
     overrides = {"setting": setting, "methods": added, "styles": own_styles, "experiments": {TRIAL: experiment}}
     _, settings = _load_study(study, {name: _with_defaults(overrides, defaults)})
@@ -191,6 +185,15 @@ def compare(
         index = _train(members, plan, Path(folder), trace, given, cores)
         with use_styles(styles_of([settings.content])):
             return with_kept_files(_results(index, Path(folder), analysis), index, Path(folder))
+
+
+def _search(tune: object, engines: Sequence[str]) -> dict[str, Any]:
+    """Return the key ``tune`` of the experiment. Each method searches those step sizes that its engine has."""
+    if tune is True:
+        return {"space": {key: values for engine in engines for key, values in judge.step_sizes(engine).items()}}
+    if not isinstance(tune, Mapping):
+        raise ConfigError(f"tune: {tune!r} (expected: True, or a mapping with the key space)")
+    return dict(tune)
 
 
 def _usable_cores(limit: object) -> int:

@@ -49,7 +49,7 @@ def joining_layer(name: str, engines: Collection[str], setting: Mapping[str, Any
     if own == "events" and (others or setting.get("availability") or setting.get("rounds")):
         named |= _names_of("sfg", "availability", "trace", "communities")
         if not others:  # beside other engines, the length of a round decides the result, so the user must choose it
-            fields |= {"round_seconds": 1, **({"horizon": None} if setting.get("rounds") else {})}
+            fields |= {"round_seconds": 1.0, **({"horizon": None} if setting.get("rounds") else {})}
     return {"setting": fields, "named": named}
 
 

@@ -67,7 +67,7 @@ def tabulate(
         row per setting, measure, method and baseline.
 
     Raises:
-        DataError: If no run has a cohort, devices, a clock or an evaluation by client.
+        DataError: If no run has recorded its traffic or an evaluation by client.
     """
     specs = [runs.read_record(Path(root) / run, "spec") for run in index["run"]]
     if not any(map(requirements.ANY_FLEET_METRIC.is_met, specs)):
