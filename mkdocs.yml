@@ -26,6 +26,7 @@ nav:
       - docs/how_to/own_networks.md
       - docs/how_to/own_task.md
       - docs/how_to/own_local_training.md
+      - docs/how_to/own_gossip.md
   - Choose a rule for your fleet:
       - docs/how_to/rank.md
       - docs/how_to/own_traces.md

@@ -68,9 +68,25 @@ def test_compare_judges_and_returns_personal_models():
     assert recorded == pytest.approx((predictions["output"].argmax(axis=1) == predictions["target"]).mean())
 
 
-@pytest.mark.parametrize("study", ["sfg", "dflaa"])
-def test_other_engines_refuse_local_training(study):
-    def own(module, client): ...
+SHORT = {"sfg": {"rounds": 2}, "dflaa": {"horizon": 2}}
 
-    with pytest.raises(ConfigError, match="'own' has its own local training, which only the engine server calls"):
-        outagefl.compare(own, study=study)
+
+@pytest.mark.parametrize("study", SHORT)
+def test_compare_takes_local_training_under_gossip(study):
+    def own(module, client):
+        return torch.zeros_like(client.model)
+
+    metrics = outagefl.compare(own, study=study, seeds=1, cores=1, evaluation={"every": 1}, **SHORT[study]).metrics
+    first, second = metrics.query("method == 'own' and metric == 'loss'").groupby("round")["value"].mean()
+    assert first == pytest.approx(second)
+
+
+@pytest.mark.slow
+def test_the_examples_of_the_guide_to_gossip_learn_and_save_traffic():
+    page = (REPOSITORY / "docs/how_to/own_gossip.md").read_text(encoding="utf-8")
+    names = executed("".join(re.findall(r"```python\n(.*?)```", page, re.DOTALL)))
+    losses = names["trial"].metrics.query("method == 'median' and metric == 'loss'").groupby("round")["value"].mean()
+    assert losses.iloc[-1] < losses.iloc[0]
+    trial = outagefl.compare(names["median"], methods=["dfedavg"], seeds=1, rounds=4, evaluation={"costs": True})
+    sent = trial.metrics.query("metric == 'bytes_sent'").groupby("method")["value"].max()
+    assert 0.45 < sent["median"] / sent["dfedavg"] < 0.5

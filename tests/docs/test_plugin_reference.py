@@ -72,6 +72,7 @@ setting:
   objective: top_two
   topology: directed_complete
   links: some_bad
+  backbone: {kind: clipped, limit: 0.1}
   channel: all_or_nothing
   speeds: {kind: classes, intervals: [1]}
 methods: {by_completeness: {rule: by_completeness}}
@@ -114,7 +115,7 @@ def test_the_page_names_the_families_that_plugins_cannot_extend() -> None:
     assert all(family in sentence for family in CLOSED_FAMILIES)
 
 
-@pytest.mark.parametrize("name", ["GossipView", "ServerRound", "InboxView", "CohortView"])
+@pytest.mark.parametrize("name", ["GossipView", "ServerRound", "InboxView", "CohortView", "PeerView", "PeerMessage"])
 def test_the_table_of_a_view_has_exactly_its_fields_and_methods(name: str) -> None:
     view = getattr(api, name)
     methods = {member for member in vars(view) if not member.startswith("_")}

@@ -350,9 +350,9 @@ def test_reused_evaluations_equal_full_ones() -> None:
         asked.append(clients.tolist())
         return evaluate(self, models, clients, round_number)
 
-    def thorough(state: gossip.GossipState, trainer: LocalTrainer) -> None:
+    def thorough(state: gossip.GossipState, *others) -> None:
         state.changed[:] = True
-        frugal(state, trainer)
+        frugal(state, *others)
 
     frugal = gossip.evaluate
     available = np.array([[0, 1, 1], [0, 1, 0], [0, 0, 0], [1, 0, 0]], dtype=bool)

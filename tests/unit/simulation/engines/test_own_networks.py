@@ -161,5 +161,5 @@ def test_a_packaged_network_names_the_samples_that_it_expects(kind, model):
 def test_gossip_refuses_a_partition_without_test_samples_instead_of_reporting_divergence():
     spec = {**COMMON, "engine": "gossip", **SPECS["gossip"], "model": {"kind": "mlp", "hidden": []}}
     partition = Partition(PARTITION.train, (np.arange(0),) * CLIENTS)
-    with pytest.raises(InputError, match=r"partition: .*no test samples.*test_images"):
+    with pytest.raises(InputError, match=r"no client has test samples.*partition.*test_images"):
         gossip.run(spec, make_trainer(spec, samples("vectors"), partition, "cpu"), RING, ONLINE, print)

@@ -25,7 +25,7 @@ from outagefl import components
 from outagefl.errors import ConfigError, require_known
 from outagefl.plugins import PACKAGE, parse_module
 from outagefl.study.lookup import get_dotted
-from outagefl.study.spec import DEFAULTS
+from outagefl.study.spec import DEFAULTS, RUNS, Run
 
 FORMS: dict[str, tuple[Any, str]] = {  # constant → its type and an example
     "OPTION_SCHEMA": (dict[str, dict[str, Any]], '{"beta": {"type": "number", "minimum": 0}}'),
@@ -147,6 +147,9 @@ def unmet_needs(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
 def value_at(spec: Mapping[str, Any], key: str) -> Any:
     """Return the value of a dotted key in a spec, or else its default, or else None."""
+    field = RUNS.get(spec.get("engine", ""), Run).model_fields.get(key)
+    if key not in spec and field and not field.is_required():
+        return field.default
     return get_dotted({**spec, "training": DEFAULTS | spec.get("training", {})}, key)
 
 

@@ -7,6 +7,7 @@ from typing import Any
 from outagefl import components
 from outagefl.spelling import misspelt_names
 from outagefl.study.spec import RUNS
+from outagefl.study.validation.declarations import value_at
 
 MESSAGE_SIZE = "MODELS_PER_MESSAGE"
 
@@ -34,9 +35,8 @@ def hook_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     sender = components.LOCAL_TRAINING if engine == "server" else "send_message"
     if "upload_bytes" in owners and sender not in owners:
         yield "rule.kind", f"a rule that defines {sender}, whose result upload_bytes measures in the engine {engine}"
-    evaluated = spec.get("evaluated") or RUNS[engine].model_fields["evaluated"].default
     for name in sorted(owners.keys() & {"personal_model", "private_parameters"}):
-        if evaluated not in ("personal", "clients"):
+        if value_at(spec, "evaluated") not in ("personal", "clients"):
             kind = spec[owners[name]]["kind"]
             yield "evaluated", f"personal or clients, in the setting of all methods, since {kind} has personal models"
 

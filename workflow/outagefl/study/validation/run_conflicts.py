@@ -5,8 +5,8 @@ from typing import Any
 
 from outagefl import components
 from outagefl.study.formats.study import COMPONENT
-from outagefl.study.spec import DEFAULTS, RUNS
-from outagefl.study.validation.declarations import components_of, is_directed, unmet_needs
+from outagefl.study.spec import DEFAULTS
+from outagefl.study.validation.declarations import components_of, is_directed, unmet_needs, value_at
 from outagefl.study.validation.fleet_conflicts import fleet_conflicts
 from outagefl.study.validation.hook_conflicts import hook_conflicts
 
@@ -40,7 +40,7 @@ def needs_graph(spec: Mapping[str, Any]) -> bool:
 
 
 def _evaluation_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    if (spec.get("evaluated") or RUNS[spec["engine"]].model_fields["evaluated"].default) != "personal":
+    if value_at(spec, "evaluated") != "personal":
         return
     if "test_images" in components.signatures("partition")[spec["partition"]["kind"]].keys() - spec["partition"]:
         yield "partition", "the option test_images, too, since clients are tested on images of their own"
