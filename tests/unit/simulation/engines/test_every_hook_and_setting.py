@@ -30,7 +30,7 @@ SETTINGS = [
     ("partition", {"kind": "iid"}, ALL, {}),
     ("model", {"kind": "mlp", "hidden": []}, ALL, {}),
     ("init", "pytorch", ALL, {}),
-    ("objective", {"kind": "classification", "score": "f1"}, ALL, {}),
+    ("objective", {"kind": "classification", "score": "macro_f1"}, ALL, {}),
     ("keep", ["model", "predictions"], ALL, {}),
     ("availability", {"kind": "always"}, ALL, {}),
     ("backbone", {"kind": "ditto", "pull": 0.2}, ALL, {}),
@@ -159,7 +159,9 @@ def send_model(peer):
 
 @pytest.mark.parametrize("engine", RUNS)
 @pytest.mark.parametrize(("key", "value", "engines", "needs"), CASES, ids=[key for key, *_ in CASES])
-def test_it_has_an_effect_or_is_refused(engine, key, value, engines, needs, outcome):
+def test_it_has_an_effect_or_is_refused(engine, key, value, engines, needs, outcome, monkeypatch):
+    if key == "training.precision":  # it is a request, which hardware without bfloat16 declines
+        monkeypatch.setattr(torch.cpu, "get_capabilities", lambda: {"avx512_bf16": True})
     is_hook = needs is None
     changes, hooks = ({}, {key: value}) if is_hook else ({key: value}, {})
     if engine in engines:

@@ -266,6 +266,7 @@ def test_an_offline_node_pauses_its_work(interval, at_once, times):
     online = np.array([[0], [1], [0], [0], [1], [1]]) > 0
     activations = Activations(np.array([interval]), online, 10, at_once=at_once)
     assert [activations.time(0, count) for count in range(len(times) + 1)] == [*times, math.inf]
+    assert isinstance(activations.time(0, 1), float)  # rules compare times with infinity
 
 
 def test_rounding_moves_no_activation_into_another_round():

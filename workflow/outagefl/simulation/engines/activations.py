@@ -27,7 +27,7 @@ class Activations:
         at_once: bool = True,
     ) -> None:
         self._intervals: list[float] = intervals.tolist()
-        self._availability, self._seconds, self._first = availability, round_seconds, int(not at_once)
+        self._availability, self._seconds, self._first = availability, float(round_seconds), int(not at_once)
         self._online_rounds = [] if availability is None else [np.flatnonzero(column) for column in availability.T]
 
     def time(self, node: int, count: int) -> float:
