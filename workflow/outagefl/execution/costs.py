@@ -336,7 +336,7 @@ def run_bytes(spec: AnyRun) -> int:
     """Return the approximate size of a run's folder, from the number of values that its engine records."""
     series = spec.clients + 1  # one for each client, and their mean
     if spec.engine == "events":
-        rows = spec.evaluations * 4 * series
+        rows = spec.evaluations * 4.0 * series
     elif spec.engine == "server":
         rows = spec.rounds + 6 * spec.rounds / spec.evaluation.every
     else:

@@ -14,7 +14,7 @@ MINUTES_PER_DAY = 24 * 60
 def availability_rows(spec: Mapping[str, Any]) -> int:
     """Return the number of rows that are drawn for a run's availability and its probabilities."""
     if spec.get("horizon") and spec.get("round_seconds"):
-        return math.ceil(min(spec["horizon"] / spec["round_seconds"], sys.float_info.max))
+        return math.ceil(min(float(spec["horizon"] / spec["round_seconds"]), sys.float_info.max))
     return int(spec.get("slots", SLOTS) if spec.get("devices") else spec["rounds"])
 
 
