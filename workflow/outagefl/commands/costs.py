@@ -48,6 +48,7 @@ from outagefl.study.expand import canonical_json
 from outagefl.study.folders import REHEARSAL
 from outagefl.study.settings import Settings
 from outagefl.study.typed_run import typed_run
+from outagefl.study.yaml_text import dump_line
 
 HEADER = "# Measured costs of training, for `outagefl estimate`. Written by `outagefl costs`.\n"
 
@@ -75,7 +76,7 @@ def execute(arguments: argparse.Namespace) -> int:
         section = timing.new_section(device)
         for spec, images, runs in timing.smallest_first(networks):
             entry = timing.time_network(typed_run(spec), images, runs, device, settings.backend)
-            print(_line(entry), end="", flush=True)
+            print(dump_line(entry), end="", flush=True)
             store(arguments.file, device.type, {**section, "networks": [entry]})
         for line in measure_runs(plan, own, planned, arguments.file, device.type, settings.backend):
             print(line, flush=True)
@@ -182,10 +183,6 @@ def _write(file: Path, content: CostFile | Mapping[str, Any]) -> None:
         new.write_text(HEADER + _written(content), encoding="utf-8")
 
 
-def _line(entry: object) -> str:
-    return yaml.safe_dump(entry, sort_keys=False, default_flow_style=True, width=10**6)
-
-
 def _written(content: Mapping[str, Any]) -> str:
     """Return a mapping as YAML, with one line for each entry of its lists."""
     text = ""
@@ -193,7 +190,7 @@ def _written(content: Mapping[str, Any]) -> str:
         if isinstance(value, dict):
             text += f"{key}:\n{indent(_written(value), '  ')}"
         elif value and isinstance(value, list):
-            text += f"{key}:\n{''.join(f'- {_line(entry)}' for entry in value)}"
+            text += f"{key}:\n{''.join(f'- {dump_line(entry)}' for entry in value)}"
         else:
             text += yaml.safe_dump({key: value})
     return text

@@ -6,7 +6,7 @@ A study has one setting. Each run takes the keys of it that its engine has, and 
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import cache
-from typing import Any
+from typing import Any, cast
 
 from pydantic import BaseModel
 
@@ -47,9 +47,7 @@ def check_engines(study: Mapping[str, Any], where: str) -> None:
 
 def evaluation_model(engine: str) -> type[BaseModel]:
     """Return the model that declares the keys of an engine's ``evaluation``."""
-    model = RUNS[engine].model_fields[EVALUATION].annotation
-    assert model is not None
-    return model
+    return cast("type[BaseModel]", RUNS[engine].model_fields[EVALUATION].annotation)
 
 
 @cache

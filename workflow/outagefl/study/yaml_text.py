@@ -150,6 +150,11 @@ def dump(content: Mapping[str, Any]) -> str:
     return yaml.dump(dict(content), Dumper=_Dumper, sort_keys=False, allow_unicode=True)
 
 
+def dump_line(content: object) -> str:
+    """Like ``dump``, but write a mapping or list on one line."""
+    return yaml.dump(content, Dumper=_Dumper, sort_keys=False, default_flow_style=True, width=10**6)
+
+
 def _decode(data: bytes, path: Path) -> str:
     encoding = json.detect_encoding(data)  # YAML distinguishes UTF-8, UTF-16 and UTF-32 in the same way as JSON
     try:
