@@ -5,7 +5,8 @@ own_settings: true
 caveats: >-
   None of the papers makes this comparison, and the setting is our own, so it neither confirms nor refutes them. A server
   reaches every online phone, whereas a gossiping phone reaches only those of its six neighbours that are online. Links
-  lose nothing, so DFL-AA's correction for packet loss is idle.
+  lose nothing, so DFL-AA's correction for packet loss is idle. FedAvg is scored by its global model, and the other methods by the
+  mean of the clients' models, which includes those of phones that have long been offline.
 
 setting:
   dataset: digits
