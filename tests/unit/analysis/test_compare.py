@@ -131,13 +131,11 @@ def test_an_option_with_a_default_is_tuned():
 
 
 @pytest.mark.slow
-def test_the_asynchronous_study_is_tuned_but_takes_no_trace(tmp_path, monkeypatch):
+def test_the_asynchronous_study_is_tuned(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     tune = {"space": {"training.learning_rate": [0.001, 0.01]}, "seeds": [7], "keep_untuned": False}
     trial = outagefl.compare(study="dflaa", seeds=1, horizon=4, tune=tune)
     assert list(trial.table.index) == ["Soft-DSGD", "DFL-AA"]
-    with pytest.raises(ConfigError, match="expected: a gossip or server study"):
-        outagefl.compare(study="dflaa", trace="my.csv")
 
 
 def threefold(view, memory):

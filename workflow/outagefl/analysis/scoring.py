@@ -1,6 +1,6 @@
 """Say what the scores of some runs mean: which model was scored on which samples, and under which conditions."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from outagefl.study.lookup import get_dotted
@@ -47,9 +47,9 @@ def unequal_conditions(specs: Sequence[Spec]) -> str:
     affected: dict[str, dict[str, None]] = {}
     for spec in specs:
         for condition in _conditions(spec):
-            affected.setdefault(condition, {})[ENGINES[spec["engine"]]] = None
+            affected.setdefault(condition, {})[spec["engine"]] = None
     sentences = [
-        f"{condition} only in {' and '.join(names)}."
+        f"{condition} only in {name_engines(names)}."
         for condition, names in affected.items()
         if len(names) < len(engines)
     ]
@@ -61,8 +61,13 @@ def unequal_conditions(specs: Sequence[Spec]) -> str:
     return " ".join(sentences)
 
 
+def name_engines(engines: Collection[str]) -> str:
+    """Name one or two engines for readers."""
+    return "gossip" if set(engines) == {"gossip", "events"} else " and ".join(ENGINES[each] for each in engines)
+
+
 def _evaluated(spec: Spec) -> str:
-    return str(getattr(typed_run(spec), "evaluated", "global"))
+    return str(getattr(typed_run(spec), "evaluated", "global"))  # a stored server run may lack the key
 
 
 def _conditions(spec: Spec) -> Iterator[str]:

@@ -110,12 +110,13 @@ def describe_runs(specs: Iterable[Mapping[str, Any]]) -> str:
     """
     specs = list(specs)
     training = [spec["training"] for spec in specs if "horizon" in spec]
-    seconds = dict.fromkeys(f"rounds of {spec['round_seconds']:g} s" for spec in specs if spec.get("round_seconds"))
     work = dict.fromkeys(f"{each['steps']} {each['unit']} at a time" for each in training)
     data = ", ".join(dict.fromkeys(label(spec["dataset"]["kind"]) for spec in specs))
     values = {key: ", ".join(dict.fromkeys(str(spec[key]) for spec in specs if key in spec)) for key in UNITS}
-    sizes = [counted(values[key], unit) for key, unit in UNITS.items() if values[key]]
-    return "; ".join([data, *sizes, *seconds, *work, *_describe_fleet(specs)])
+    sizes = {key: counted(values[key], unit) for key, unit in UNITS.items() if values[key]}
+    if seconds := dict.fromkeys(f"{spec['round_seconds']:g}" for spec in specs if spec.get("round_seconds")):
+        sizes["rounds"] = f"{sizes.get('rounds', 'rounds')} of {', '.join(seconds)} s"
+    return "; ".join([data, *sizes.values(), *work, *_describe_fleet(specs)])
 
 
 def _describe_fleet(specs: list[Mapping[str, Any]]) -> Iterator[str]:

@@ -33,8 +33,11 @@ def draw(index: pd.DataFrame, root: Path, *, level: str | None = None) -> Figure
         index = levels_as_methods(index, level)
         look = drawing.level_styles(list(dict.fromkeys(index["method"]))).__getitem__
     distance = over_time(index, root, metric, *METRICS)
+    # Clients that share a server's model have the distance 0, which a logarithmic axis cannot show.
+    is_apart = distance.groupby("method")["value"].transform("max") > 0
+    distance = distance[is_apart] if is_apart.any() else distance
     figure, panels = draw_over_time(distance, metric.replace("_", " "), possible=(0, np.inf), styles=look)
-    for axes in panels.values():
+    for axes in panels.values() if is_apart.any() else ():
         axes.set_yscale("log")
         drawing.plain_numbers(axes.yaxis)
     return figure

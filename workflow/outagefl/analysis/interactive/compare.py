@@ -101,8 +101,8 @@ def compare(
     not depend on the number of cores.
 
     Args:
-        *rules: Functions like those in ``simulation/rules/``, for the study's engine. A gossip rule keeps its state in
-            ``view.memory``; other rules need an attribute ``memory``, the function that creates the initial state. A
+        *rules: Functions like those in ``simulation/rules/``, for the study's engine. A function of ``module`` is a
+            rule's local training, one of ``peer`` merges messages, and other hooks such as ``memory`` are attributes. A
             function replaces a packaged rule of the same name during the call, unless one of the ``methods`` or
             another packaged module uses that rule.
         methods: The names of methods of the study or of any packaged study, whatever their engine. The first is the

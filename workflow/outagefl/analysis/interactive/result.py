@@ -25,7 +25,8 @@ class CompareResult(_Fields):
         metrics: Everything that was measured, with one row per value. The columns are round, time, client (−1 for the
             mean over clients), metric, value, method, seed and hyperparameters (``untuned`` or ``tuned``).
         table: The final score of each method ± its standard deviation, its gain over the first method, and the verdict
-            on that gain or the reason why there is none. Only tuned methods get a verdict and stars.
+            on that gain or the reason why there is none. Only tuned methods get a verdict and stars. Local steps and
+            traffic follow the score if several engines are compared, or with ``evaluation={"costs": True}``.
         figures: The study's figures by name, such as ``paired_differences``.
         models: With ``keep``, the final ``state_dict`` by method and seed, or a list with that of each client.
         predictions: With ``keep``, the arrays ``client``, ``sample``, ``target`` and ``output`` by method and seed.

@@ -11,7 +11,7 @@ import pandas as pd
 from outagefl.analysis import runs
 from outagefl.analysis.measures import MEGABYTE
 from outagefl.analysis.paper.phrases import Phrases, listing, option_name, span
-from outagefl.analysis.scoring import ENGINES, describe_scoring, unequal_conditions
+from outagefl.analysis.scoring import ENGINES, describe_scoring, name_engines, unequal_conditions
 from outagefl.analysis.stats import spending
 from outagefl.analysis.stats.effects import ALPHA
 from outagefl.analysis.stats.searches import searches
@@ -191,10 +191,10 @@ class ExperimentText:
 
     def _with_engines(self, field: str, sentence: str) -> str:
         """Begin the sentence on a field with the engines that it applies to, unless it applies to all."""
-        names = [ENGINES[engine] for engine in self._engines if self._applies(field, engine)]
+        names = [engine for engine in self._engines if self._applies(field, engine)]
         if len(names) == len(self._engines):
             return sentence
-        return f"In {listing(names)}, {sentence[0].lower()}{sentence[1:]}"
+        return f"In {name_engines(names)}, {sentence[0].lower()}{sentence[1:]}"
 
     def _has(self, field: str) -> bool:
         return any(each.get(field) is not None for each in self._common)
