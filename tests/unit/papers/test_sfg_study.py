@@ -119,7 +119,8 @@ def test_the_order_in_which_options_are_written_changes_nothing():
 def test_an_experiment_in_words(plan):
     assert (
         describe_experiment(plan.experiments["sfg/clients"])
-        == "CIFAR-10; 50, 100, 200, 300 clients; 300 rounds; 5 seeds; 100 runs"
+        == "CIFAR-10; 50, 100, 200, 300 clients; 300 rounds; 5 seeds; 100 runs; "
+        "each client's model on its own test samples"
     )
 
 
