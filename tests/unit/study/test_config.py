@@ -78,7 +78,7 @@ def setting(**values):
         ({"sfg": setting(training={"optimiser": "adam", "momentum": 0.9})}, ["training.momentum", "adam takes no"]),
         ({"sfg": setting(training={"nesterov": True, "momentum": 0})}, ["training.momentum", "with nesterov"]),
         ({"sfg": setting(returning="only_mix")}, ["sfg", "returning", "did you mean 'only_mixes'"]),
-        ({"sfg": setting(evaluated="global")}, ["sfg.setting", "'evaluated'", "valid: availability"]),
+        ({"sfg": setting(head_init="pytorch")}, ["sfg.setting", "'head_init'", "valid: availability"]),
         ({"sfg": {"methods": {"sfg": {"rule": {"kind": "sgf", "gamma": 0.5}}}}}, ["sgf", "did you mean 'sfg'"]),
         ({"sfg": {"methods": {"sfg": {"rule": {"kind": "sfg", "gamma": 1.5}}}}}, ["rule.gamma", "1.5", "at most 1"]),
         ({"sfg": {"seeds": 0}}, ["seeds", "0", "number of seeds"]),

@@ -25,7 +25,8 @@ def message(study, overrides):
         ("fedswe", {"setting": {"speeds": {"kind": "classes", "intervals": [1]}}}, "of the engine events"),
         ("fedswe", {"horizon": 5}, "of the engine events"),
         ("fedswe", {"setting": {"evaluation": {"clock": "events"}}}, "of the engine events"),
-        ("dflaa", {"setting": {"rounds": 5}}, "of the engine gossip or server"),
+        ("dflaa", {"setting": {"order": "train_then_mix"}}, "of the engine gossip,"),
+        ("fedswe", {"setting": {"links": {"kind": "homogeneous", "loss": 0}}}, "of the engine gossip or events"),
         ("dflaa", {"setting": {"seeds": 5}}, "top level of the study"),
         ("sfg", {"setting": {"every": 5}}, "under setting.evaluation "),
         ("sfg", {"rounds": 5}, "under setting "),
@@ -45,4 +46,4 @@ def test_only_the_keys_of_the_engine_are_listed(setting):
     valid = set(said.partition("(valid: ")[2].rstrip(")").split(", "))
     assert "did you mean" not in said
     assert {"rounds", "head_init"} <= valid
-    assert valid.isdisjoint({"speeds", "topology", "horizon", "seed", "study"})
+    assert valid.isdisjoint({"speeds", "links", "horizon", "seed", "study"})
