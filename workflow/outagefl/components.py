@@ -122,7 +122,7 @@ def role_of(family: str, function: Callable[..., Any]) -> tuple[str, int]:
     The names of its first arguments tell a rule's local training and its merging from the family's usual function.
     """
     arguments = [*inspect.signature(function).parameters]
-    if family in HOOKS and arguments[:1] == ["module"]:
+    if family in HOOKS and (arguments[:1] == ["module"] or arguments[1:2] == ["client"]):
         return LOCAL_TRAINING, 2
     if family in HOOKS and arguments[:2] == ["peer", "messages"]:
         return "merge_messages", 2

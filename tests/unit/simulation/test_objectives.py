@@ -178,7 +178,7 @@ def squares(outputs, targets):
             ConfigError,
             "needs tokens as targets, but the data set holds numbers; expected objective: reg",
         ),
-        (Objective(functional.mse_loss), 1, ConfigError, r"loss cannot take outputs of shape \(3, 1\) .* \(3, 2\)"),
+        (Objective(functional.mse_loss), 1, ConfigError, r"loss cannot take outputs of shape \(17, 1\) .* \(17, 2\)"),
         (
             Objective(lambda o, t: (o - 99).log()),
             2,
@@ -187,7 +187,7 @@ def squares(outputs, targets):
         ),
         (Objective(lambda o, t: (o - o).sqrt()), 2, ConfigError, "the gradient of the loss is not finite"),
         (Objective(lambda o, t: squares(o, t).detach()), 2, ConfigError, "the loss has no gradient"),
-        (Objective(lambda o, t: squares(o, t).sum(0)), 2, ConfigError, r"loss returns shape \(2,\) for 3 samples"),
+        (Objective(lambda o, t: squares(o, t).sum(0)), 2, ConfigError, r"loss returns shape \(2,\) for 17 samples"),
         (Objective(squares, {"bad": Metric(lambda o, t: o @ t, True)}), 2, ConfigError, "bad cannot take outputs"),
         (
             Objective(squares, {"f1": Metric(sklearn.f1_score, True, needs_all=True)}),

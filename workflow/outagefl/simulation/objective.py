@@ -34,11 +34,12 @@ class Metric:
 
     Attributes:
         function: Returns one or more values for each sample, (n, …), which are averaged. Values at positions without a
-            target are left out. It may also return the mean of a batch.
+            target are left out. It may also return one number, as those of scikit-learn and TorchMetrics do.
+            A ValueError means that the metric is not defined for these samples.
         higher_is_better: The direction in which a model improves.
         unit: The unit that tables and figures name. With ``%``, the function returns fractions of 1.
-        needs_all: Whether the function must see all outputs and targets at once, as macro-F1 does. It then gets them on
-            the CPU and returns one number. A ValueError means that the metric is not defined for these samples.
+        needs_all: Whether the function always gets all outputs and targets at once, on the CPU. A user's function
+            gets them at once anyway, unless they are very large and it was found to be a mean over samples.
         then: Is applied to the average, like the root in the root mean squared error.
     """
 

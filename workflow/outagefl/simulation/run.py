@@ -37,6 +37,7 @@ from outagefl.simulation.training.devices import keep_freed_memory, resolve
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.precision import set_tf32
 from outagefl.simulation.training.stacked import make_trainer
+from outagefl.simulation.training.undefined_scores import check_score
 from outagefl.study.typed_run import AnyRun, typed_run
 
 
@@ -57,6 +58,8 @@ def execute(
     checkpoint: Checkpoint = NONE,
     backend: str = "auto",
     on_trainer: Callable[[LocalTrainer], None] = lambda _: None,
+    *,
+    has_real_samples: bool = True,
 ) -> pd.DataFrame:
     """Train and evaluate one run, and return its metrics.
 
@@ -74,12 +77,13 @@ def execute(
         checkpoint: Saves the state after a round, and restores it when the run is resumed.
         backend: ``auto`` or ``autograd``, see ``LocalTrainer``.
         on_trainer: Called with the run's trainer before the first round.
+        has_real_samples: Whether to check that the score is defined on the test samples. A probe has too few.
     """
     keep_freed_memory()
     set_tf32(False)
     torch.set_num_threads(1)
     threadpool_limits(1, "blas")  # limits NumPy and SciPy
-    work = partial(_execute, spec, files, device, report, read, checkpoint, backend, on_trainer)
+    work = partial(_execute, spec, files, device, report, read, checkpoint, backend, on_trainer, has_real_samples)
     return deterministically(resolve(device), work)
 
 
@@ -92,6 +96,7 @@ def _execute(
     checkpoint: Checkpoint,
     backend: str,
     on_trainer: Callable[[LocalTrainer], None],
+    has_real_samples: bool,
 ) -> pd.DataFrame:
     run, _ = components.load("engine", {"kind": spec.engine})
     loaded = {what: read(what, path) for what, path in files.items()}
@@ -101,9 +106,13 @@ def _execute(
         trainer = make_trainer(spec, loaded.pop("dataset"), loaded.pop("partition"), device, backend)
         on_trainer(trainer)
         checkpoint.trained_by(trainer.backend.name)
-        checkpoint.warn(trainer.warnings)
+        if has_real_samples:
+            trainer.warnings += check_score(spec, trainer, trainer.data.y_test, trainer.partition.test)
+        checkpoint.warn(before_training := [*trainer.warnings])
         with _named(SelectionError, "cohort", (getattr(spec, "cohort", None) or {}).get("kind", "")):
             metrics: pd.DataFrame = run(spec, trainer, **loaded, report=report, checkpoint=checkpoint)
+    if trainer.warnings != before_training:  # a rule's local training is checked in its first call
+        checkpoint.warn(trainer.warnings)
     return metrics
 
 

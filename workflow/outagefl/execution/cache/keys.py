@@ -14,6 +14,7 @@ from typing import Any
 from outagefl import components
 from outagefl.execution.cache.fingerprint import closure
 from outagefl.execution.cache.named_files import named_files
+from outagefl.execution.cache.own_functions import corrections_of_functions
 from outagefl.execution.cache.own_networks import key_of_network
 from outagefl.execution.cache.revisions import revision
 from outagefl.study.expand import canonical_json
@@ -182,7 +183,7 @@ def run_code(spec: Spec) -> dict[str, str]:
 
 def run_revision(spec: Spec) -> dict[str, str]:
     """Return the part of a run's key that represents its code, and the files that its components' options name."""
-    entries = revision(_run_modules(spec), spec) | key_of_network(spec)
+    entries = revision(_run_modules(spec), spec) | key_of_network(spec) | corrections_of_functions(spec)
     entries |= named_files("rule", f"{spec['engine']} rule", spec["rule"])
     if spec["engine"] != "server":
         defined = components.defined_names(f"{spec['engine']} rule", spec["rule"]["kind"])

@@ -37,6 +37,7 @@ from outagefl.simulation.fleet.scheduler import timing_of
 from outagefl.simulation.scenario.inputs import load_array, load_partition
 from outagefl.simulation.scenario.partitions import check_partition
 from outagefl.simulation.training.stacked import describe_backends, make_trainer, network_builder, why_plain
+from outagefl.simulation.training.undefined_scores import check_score
 from outagefl.study.expand import canonical_json
 from outagefl.study.resolve import candidate_specs
 from outagefl.study.spec import ServerRun
@@ -114,6 +115,7 @@ class SmokeTests:
             self.untrained.add(run.spec["model"]["name"])
         if tiny and (fastest := self._try_network(run, tiny)):
             self._note_backends(run, fastest)
+            self._try_score(plan, run, tiny)
             self._try_clock(plan, run, tiny)
             self._try_rule(plan, run, tiny)
         elif not (tiny and _needs_network(run.spec)):  # such a rule would only repeat the network's mistake
@@ -210,6 +212,21 @@ class SmokeTests:
         line = f"{network}: {f'autograd, because {reason}' if reason else fastest}"
         self.backends += [line] if self._is_new("back end", line) else []
 
+    def _try_score(self, plan: Plan, run: Run, tiny: TinyData) -> None:
+        """Check that the score is defined on the real test samples."""
+        described = [run.spec.get(field) for field in ("objective", "evaluated", "evaluation")]
+        if not run.spec.get("objective") or not self._is_new("score", run.inputs["partition"], described):
+            return
+        folder, partition = (self._inputs.file(plan, run.inputs[what]) for what in ("dataset", "partition"))
+        if folder and partition and folder not in self._inputs.placeholders:
+            with self._noted(place := f"studies.{run.spec['study']}"):
+                small = typed_run(_with_plain_rule(shrunk(run.spec, 1)))
+                trainer = make_trainer(small, tiny.data, tiny.partition(1), "cpu", "autograd")
+                found = check_score(
+                    run.settings, trainer, image_data.load(folder).y_test, load_partition(partition).test
+                )
+                self.warnings += [f"{place}: {each}" for each in found if self._is_new("warning", place, each)]
+
     def _try_clock(self, plan: Plan, run: Run, tiny: TinyData) -> None:
         """Check that updates can arrive with the run's real devices, availability, sample counts and network."""
         spec = run.settings
@@ -246,7 +263,8 @@ class SmokeTests:
             place += f" with cohort {cohort['kind']!r}"
         task, data = ({}, tiny) if needs_network and tiny else (LINEAR_TASK, _linear_data())
         small = shrunk(spec | task, POPULATION if cohort else CLIENTS)
-        run_round = partial(run_tiny_round, small, data, has_probability=has_probability)
+        probe = WarningCollector()
+        run_round = partial(run_tiny_round, small, data, has_probability=has_probability, checkpoint=probe)
         with self._noted(place):
             try:
                 metrics = run_round()
@@ -256,6 +274,8 @@ class SmokeTests:
                 run_round = self._at_real_size(plan, run, tiny)
                 metrics = run_round()
             self._inspect(metrics, run_round, place, family, kind)
+            doubts = [each for each in probe.warnings if each.startswith(components.LOCAL_TRAINING)]
+            self.warnings += [f"{place}: {each}" for each in doubts if self._is_new("warning", kind, each)]
 
     def _at_real_size(self, plan: Plan, run: Run, tiny: TinyData | None) -> partial[pd.DataFrame]:
         """Return a round with all of a run's clients and its graph, and with its network if that works and is small."""

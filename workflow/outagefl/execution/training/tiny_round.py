@@ -162,5 +162,13 @@ def run_tiny_round(
         inputs["speeds"] = np.full(clients, float(ACTIVE_EVERY))
     files = dict.fromkeys(inputs, Path())
     return execute(
-        typed_run(spec), files, "cpu", lambda *_: None, lambda what, _: inputs[what], checkpoint, "autograd", on_trainer
+        typed_run(spec),
+        files,
+        "cpu",
+        lambda *_: None,
+        lambda what, _: inputs[what],
+        checkpoint,
+        "autograd",
+        on_trainer,
+        has_real_samples=False,
     )

@@ -11,7 +11,7 @@ from outagefl.simulation.objective import Objective
 from outagefl.simulation.objectives.classification import BY_ACCURACY
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.local_trainer import LocalTrainer
-from outagefl.simulation.training.scoring import is_plain_mean
+from outagefl.simulation.training.scoring import is_plain_mean, takes_all
 
 Floats = NDArray[np.float64]
 
@@ -40,6 +40,7 @@ class ClientAccuracy:
         self._tests, self._test_labels = partition.test, np.asarray(data.y_test)
         self._has_own_tests = any(map(len, partition.test))
         self._takes_one_pass = self._test_labels.ndim == 1 and is_plain_mean(self._score)
+        self._takes_one_pass &= not (self._has_own_tests and takes_all(self._score))
         weighs_classes = self._takes_one_pass and not self._has_own_tests
         parts = partition.train if weighs_classes else partition.test
         owners = np.repeat(np.arange(len(parts)), [len(part) for part in parts])

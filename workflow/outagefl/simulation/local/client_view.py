@@ -26,7 +26,6 @@ class ClientView:
     Attributes:
         index: The client's number, counted from 0.
         round: The round, counted from 0.
-        model: The parameters that the client starts from, (d,).
         state: What the client keeps between its tasks. It is empty at first.
         memory: The rule's memory when the client began to train. It must not be changed.
         learning_rate: The clients' learning rate in this round.
@@ -46,7 +45,8 @@ class ClientView:
     ) -> None:
         self.index = index
         self.round = round_number
-        self.model = model
+        self._received = self._model = model
+        self._last_updated: Tensor | None = None  # the row of the module that ``update`` was last called with
         self.state = state
         self.memory = MappingProxyType(memory)
         self.learning_rate = step_size(setup.options, round_number + 1)
@@ -55,6 +55,15 @@ class ClientView:
         self._losses: list[Tensor] = []
         self._moments: dict[Tensor, Tensor] = {}  # the kept optimiser state of each parameter, (s, …)
         self._steps_before = 0
+
+    @property
+    def model(self) -> Tensor:
+        """The parameters that the client starts from, (d,). Each access gives a new copy, which a module may share."""
+        return self._model.clone()
+
+    @model.setter
+    def model(self, parameters: Tensor) -> None:
+        self._model = parameters
 
     @cached_property
     def batches(self) -> list[tuple[Tensor, Tensor]]:
@@ -111,7 +120,14 @@ class ClientView:
 
     def update(self, module: nn.Module) -> Tensor:
         """Return the received parameters minus those of a module, (d,). This is what a client of FedAvg sends."""
-        return self.model - row_of(module, self._setup.network)[: len(self.model)]
+        self._last_updated = row_of(module, self._setup.network)
+        return self._received - self._last_updated[: len(self._received)]
+
+
+def trained_row(client: ClientView, module: nn.Module, before: Tensor) -> Tensor:
+    """Return a module's row after training. If its parameters are as ``before``, a copy may have been trained."""
+    row, copy, width = row_of(module, client._setup.network), client._last_updated, len(client._received)
+    return copy if copy is not None and row[:width].equal(before[:width]) else row
 
 
 def continue_optimiser(client: ClientView, module: nn.Module, state: Tensor, steps_before: int) -> None:

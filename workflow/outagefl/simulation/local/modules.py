@@ -4,9 +4,12 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from copy import deepcopy
 
+import torch
 from torch import Tensor, nn
+from torch.nn.modules.batchnorm import _BatchNorm
 
 from outagefl.errors import NetworkError, RuleError
+from outagefl.simulation.local.lent import Lent
 from outagefl.simulation.training.network import FlatNetwork, flattened
 
 
@@ -19,10 +22,13 @@ def module_with(row: Tensor, network: FlatNetwork) -> Iterator[nn.Module]:
 
     Raises:
         NetworkError: The network cannot be copied.
-        RuleError: The block has unfrozen a shared parameter.
+        RuleError: The block has changed or unfrozen a shared parameter.
     """
     network.load(row)
-    frozen = {name: each for name, each in network.module.named_parameters() if not each.requires_grad}
+    frozen = Lent(
+        {name: each for name, each in network.module.named_parameters() if not each.requires_grad},
+        "the frozen parameter {} was changed, but all clients share it; expected changes only to trainable ones",
+    )
     shared = {name: nn.Parameter(each.data, False) for name, each in frozen.items() if type(each) is nn.Parameter}
     try:
         module = deepcopy(network.module, {id(frozen[name]): each for name, each in shared.items()})
@@ -36,6 +42,10 @@ def module_with(row: Tensor, network: FlatNetwork) -> Iterator[nn.Module]:
     for layer in module.modules():
         if isinstance(layer, nn.RNNBase):
             layer.flatten_parameters()  # cuDNN needs the weights in one block of memory
+        if isinstance(layer, _BatchNorm) and layer.track_running_stats and layer.num_batches_tracked is None:
+            # ``FlatNetwork`` has dropped this count, but another object of the network expects it in a state_dict.
+            layer.num_batches_tracked = row.new_zeros((), dtype=torch.int64)
+            layer.register_load_state_dict_pre_hook(_default_count)  # type: ignore[no-untyped-call]
     yield module.train()
     for name, parameter in shared.items():
         if parameter.requires_grad or parameter.grad is not None:
@@ -43,14 +53,26 @@ def module_with(row: Tensor, network: FlatNetwork) -> Iterator[nn.Module]:
                 f"the parameter {name} was unfrozen, but all clients share the parameters that the network freezes; "
                 "expected it to stay frozen, or a network that is built with it trainable"
             )
+    frozen.require_unchanged()
+
+
+def _default_count(_layer: nn.Module, state: dict[str, Tensor], prefix: str, *_: object) -> None:
+    """Complete a state_dict without BatchNorm's count, as clients have them in the checkpoints of earlier releases."""
+    state.setdefault(f"{prefix}num_batches_tracked", torch.tensor(0))
 
 
 def row_of(module: nn.Module, network: FlatNetwork) -> Tensor:
-    """Return the row of a module that has the network's layers. Raise RuleError if it lacks a tensor."""
-    tensors = dict(module.named_parameters(remove_duplicate=False)) | dict(module.named_buffers(remove_duplicate=False))
-    expected = network.views(network.state)
+    """Return the row of a module that has the network's layers, or wraps one. Raise RuleError if it lacks a tensor."""
+    tensors, expected = _tensors_of(module), network.views(network.state)
+    if not expected.keys() <= tensors.keys():
+        wrapped = [inner for inner in map(_tensors_of, module.modules()) if expected.keys() <= inner.keys()]
+        tensors = wrapped[0] if len(wrapped) == 1 else tensors
     for name, like in expected.items():
         if name not in tensors or tensors[name].shape != like.shape:
             found = f"shape {tuple(tensors[name].shape)}" if name in tensors else "none"
             raise RuleError(f"module: expected the network's tensor {name} of shape {tuple(like.shape)}, found {found}")
     return flattened(tensors[name] for name in expected)
+
+
+def _tensors_of(module: nn.Module) -> dict[str, Tensor]:
+    return dict(module.named_parameters(remove_duplicate=False)) | dict(module.named_buffers(remove_duplicate=False))

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 import numpy as np
@@ -13,9 +13,11 @@ from torch import Tensor, nn
 from outagefl.data.global_random import seeded
 from outagefl.errors import RuleError, TrainingError
 from outagefl.simulation.fleet.updates import Updates
-from outagefl.simulation.local.client_view import ClientView, continue_optimiser, has_diverged
+from outagefl.simulation.local.client_view import ClientView, continue_optimiser, has_diverged, trained_row
+from outagefl.simulation.local.lent import Lent
 from outagefl.simulation.local.modules import module_with, row_of
 from outagefl.simulation.local.returned import UPDATE, checked_message, copied_state, not_finite
+from outagefl.simulation.local.update_check import doubt_about
 from outagefl.simulation.rules.rule_hooks import PeerHooks
 from outagefl.simulation.rules.server_round import Memory
 from outagefl.simulation.rules.server_rule import ServerRule
@@ -42,6 +44,7 @@ class OwnTraining:
     memory: Memory
     states: dict[int, dict[str, Any]]
     trained: NDArray[np.int64]
+    _checked: list[int] = field(default_factory=list)  # the client whose update was compared with its module
 
     def train(
         self, starts: Tensor, rows: Tensor, clients: NDArray[np.int64], number: int, steps: NDArray[np.int64] | None
@@ -113,7 +116,8 @@ class OwnTraining:
             if optimiser is not None:
                 continue_optimiser(view, module, optimiser, self.trainer.steps(client) * int(self.trained[client]))
             message = checked_message(self.rule.local_training(module, view), self.rule, network.trained)
-            row.copy_(row_of(module, network))
+            before = row.clone()
+            row.copy_(trained_row(view, module, before))
             fault = not_finite(message)
             if (fault and has_diverged(view, module)) or not row.isfinite().all():
                 raise TrainingError(
@@ -122,6 +126,11 @@ class OwnTraining:
                 )
             if fault:
                 raise RuleError(f"{fault}, though the module's parameters, gradients and losses are finite")
+            if UPDATE in message and not self._checked and view.batches:
+                self._checked.append(client)
+                is_subtracted = not (isinstance(self.rule, ServerRule) and self.rule.has_own_step)
+                if doubt := doubt_about(message[UPDATE], before, row, is_subtracted=is_subtracted):
+                    self.trainer.warnings.append(f"local_training {doubt}")
             return message, copied_state(view.state)
 
     @contextmanager
@@ -137,7 +146,8 @@ class OwnTraining:
         model = row[: len(setup.network.trained)].clone()
         state = copied_state(self.states.get(client, {}))  # the stored one changes only when an update arrives
         own_seed, global_seed = (torch_seed(trainer.seed, function, client, number, which) for which in (0, 1))
-        view = ClientView(setup, portion, client, number, model, state, self.memory, own_seed)
+        memory = Lent(self.memory, "client.memory[{!r}] was changed; expected it to be only read, so work on a clone()")
+        view = ClientView(setup, portion, client, number, model, state, memory, own_seed)
         try:
             with (
                 module_with(row, setup.network) as module,
@@ -145,5 +155,6 @@ class OwnTraining:
                 products(setup.options.precision),
             ):
                 yield module, view
+            memory.require_unchanged()
         except RuleError as error:
             raise RuleError(f"{function} of client {client}: {error}") from None

@@ -1,6 +1,6 @@
 """Check and copy what a rule's local training leaves behind: the client's message and its state."""
 
-from collections import OrderedDict
+from collections import Counter, OrderedDict
 from collections.abc import Mapping
 from typing import Any
 
@@ -77,9 +77,9 @@ def copied_state(value: object, place: str = "state") -> Any:
         return value
     if isinstance(value, list | tuple) and type(value) in (list, tuple):
         return type(value)(copied_state(each, f"{place}[{index}]") for index, each in enumerate(value))
-    if isinstance(value, dict) and type(value) in (dict, OrderedDict):
+    if isinstance(value, dict) and type(value) in (dict, OrderedDict, Counter):
         entries = ((copied_state(key, place), copied_state(each, f"{place}[{key!r}]")) for key, each in value.items())
-        copy = type(value)(entries)
+        copy = type(value)(dict(entries))
         if hasattr(value, "_metadata"):  # a state_dict keeps its layers' versions here, which loading needs
             vars(copy)["_metadata"] = copied_state(value._metadata, place)
         return copy

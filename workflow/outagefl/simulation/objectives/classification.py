@@ -43,20 +43,31 @@ def _misses(logits: Tensor, labels: Tensor) -> Tensor:
 
 
 def _macro_f1(logits: Tensor, labels: Tensor) -> float:
+    """The F1 score, averaged over the classes that occur. A class that is only predicted does not count as a zero."""
     from sklearn.metrics import f1_score  # noqa: PLC0415 (it takes a second to import)
 
-    return float(f1_score(labels.numpy(), logits.argmax(dim=1).numpy(), average="macro", zero_division=0))
+    truth, predicted = labels.numpy(), logits.argmax(dim=1).numpy()
+    return float(f1_score(truth, predicted, labels=np.unique(truth), average="macro", zero_division=0))
 
 
 def _auc(logits: Tensor, labels: Tensor) -> float:
     """The area under the ROC curve of one class against the rest, averaged over the classes that occur."""
     from sklearn.metrics import roc_auc_score  # noqa: PLC0415
 
-    truth, probabilities = labels.numpy(), logits.double().softmax(dim=1).numpy()
+    truth = labels.numpy()
     present = np.unique(truth)
     if len(present) < 2:
         raise ValueError("the samples have only one class")
-    return float(np.mean([roc_auc_score(truth == each, probabilities[:, each]) for each in present]))
+    odds = _log_odds(logits.double()).numpy()
+    return float(np.mean([roc_auc_score(truth == each, odds[:, each]) for each in present]))
+
+
+def _log_odds(logits: Tensor) -> Tensor:
+    """Return log(p / (1 − p)) for each class. It orders samples like p, but does not round to a tie near 1."""
+    largest, best = logits.max(dim=1, keepdim=True)
+    of_best = largest - logits.scatter(1, best, -np.inf).logsumexp(dim=1, keepdim=True)
+    log_p = logits.log_softmax(dim=1)
+    return (log_p - (-log_p.exp()).log1p()).scatter(1, best, of_best).clamp(-1e300, 1e300)
 
 
 METRICS = {

@@ -32,8 +32,10 @@ def _absolute_errors(predictions: Tensor, targets: Tensor) -> Tensor:
 
 
 def _r2(predictions: Tensor, targets: Tensor) -> float:
+    """The coefficient of determination, averaged over the targets that vary."""
     from sklearn.metrics import r2_score  # noqa: PLC0415 (it takes a second to import)
 
-    if len(targets) < 2:
-        raise ValueError("one sample has no variance")
-    return float(r2_score(targets.numpy(), predictions.numpy()))
+    varies = (targets != targets[0]).any(dim=0)
+    if not varies.any():
+        raise ValueError("the targets are constant")
+    return float(r2_score(targets[:, varies].numpy(), predictions[:, varies].numpy()))

@@ -123,17 +123,21 @@ def checked_term(term: Callable[..., Tensor], start: Tensor, client: int, memory
     """Bind a rule's ``gradient_term`` to one client's round, and return it as a function of the model alone.
 
     Raises:
-        RuleError: The term is not a tensor (d,), or is not finite at the model ``start``.
+        RuleError: The term is not a tensor (d,), is not finite at the model ``start``, or changes a model in place.
     """
     if isinstance(term, partial) and term.func is proximal_term:
         return Proximal(term.keywords["mu"], start)
 
-    def at(model: Tensor) -> Tensor:
+    def at(model: Tensor, start: Tensor = start) -> Tensor:
         returned = term(model, start, client, memory)
         require_array("gradient_term", returned, Tensor, model.shape)
         return returned
 
-    if (wrong := int((~at(start).isfinite()).sum())) and start.isfinite().all():
+    copies = start.clone(), start.clone()
+    first = at(*copies)
+    if any(each._version for each in copies):
+        raise RuleError("gradient_term: changes model or start in place; expected a new tensor, as in model - start")
+    if (wrong := int((~first.isfinite()).sum())) and start.isfinite().all():
         count = f"{wrong} of {len(start)}"
         raise RuleError(f"gradient_term of client {client}: expected finite numbers, found {count} that are not")
     return at

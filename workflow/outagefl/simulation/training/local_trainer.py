@@ -12,6 +12,7 @@ import torch
 from numpy.typing import NDArray
 from torch import Tensor, nn
 
+from outagefl.data.global_random import seeded
 from outagefl.data.image_data import PreparedData
 from outagefl.errors import ConfigError, InputError, TrainingError
 from outagefl.simulation.objective import Objective
@@ -35,6 +36,7 @@ from outagefl.simulation.training.network import (
 )
 from outagefl.simulation.training.network_probe import warnings_about
 from outagefl.simulation.training.optimisers import make_optimiser, step_size
+from outagefl.simulation.training.own_functions.trial import Trial, trial_batch
 from outagefl.simulation.training.precision import trained_in
 from outagefl.simulation.training.recognition.chain import Chain, UnsupportedError
 from outagefl.simulation.training.recognition.recognise import recognise
@@ -65,7 +67,8 @@ class LocalTrainer:
     Attributes:
         objective: The loss and the metrics. An evaluation returns the v values in ``objective.names``.
         chance_values: These values for a model that has learned nothing.
-        warnings: Descriptions of suspicious properties of the network.
+        warnings: Descriptions of suspicious properties of the network, the objective and a rule's local training.
+        trial_outputs: Some outputs of the untrained network, unless the run classifies by accuracy or predicts tokens.
         setup: The network, data and options that all clients of the run share.
     """
 
@@ -88,6 +91,7 @@ class LocalTrainer:
         self.data, self.partition, self.seed, self.device = data, partition, seed, device
         self.objective = objective
         self.warnings: list[str] = []
+        self.trial_outputs: Tensor | None = None
         self.options = Training(**training)
         self._optimiser = make_optimiser(self.options)
         _check_samples(data, self.options)
@@ -96,7 +100,7 @@ class LocalTrainer:
         load = ImageLoader(data, device, takes_channels_last(module) and (device.type == "cpu" or not is_plain))
         chosen = np.linspace(0, len(data.y_train) - 1, TRIAL_SAMPLES).astype(np.int64)
         samples, targets = load.plain(data.x_train, chosen), load.labels(data.y_train, chosen)
-        self.chance_values = self._checked(module.to(device), samples, targets)
+        self.chance_values = self._checked(module.to(device), samples, targets, load)
         self.network = FlatNetwork(module, samples)
         may_try = backend == "auto" and device.type == "cpu" and data.x_train.dtype == np.uint8
         if may_try and not takes_channels_last(module) and agrees_in_channels_last(module, samples):
@@ -115,7 +119,7 @@ class LocalTrainer:
             numbers=trained_in(self.options.precision, device),
             at_once=images_at_once(module, samples),
             evaluation_seed=torch_seed(seed, "evaluation") // 2,  # leaves room for a batch's offset
-            objective=objective,
+            objective=self.objective,
         )
         self._autograd = Autograd(setup)
         self.backend, self._backend_setup = (self._autograd, setup) if is_plain else self._fastest()
@@ -124,7 +128,7 @@ class LocalTrainer:
         if objective != BY_ACCURACY and not is_plain:
             self._evaluator = _on_threads(self._autograd, setup)
 
-    def _checked(self, module: nn.Module, samples: Tensor, targets: Tensor) -> list[float]:
+    def _checked(self, module: nn.Module, samples: Tensor, targets: Tensor, load: ImageLoader) -> list[float]:
         """Prepare the network and try it with the objective. Return the values of a model that has learned nothing."""
         objective, data = self.objective, self.data
         objective_check.check_targets(objective, data)
@@ -135,11 +139,21 @@ class LocalTrainer:
             objective_check.check_label_numbers(data, found)
         given = describe_batch(samples)
         outputs = objective_check.checked_outputs(objective.targets, len(data.classes), found, targets, given)
-        self.warnings += warnings_about(module, objective, samples, targets, outputs, len(data.classes))
-        if objective == BY_ACCURACY:
-            return [1 / len(data.classes), math.log(len(data.classes))]
-        objective_check.check_functions(objective, data, outputs, targets)
-        return objective_check.chance_values(objective, data, outputs.shape[1:])
+        chance = [1 / len(data.classes), math.log(len(data.classes))] if objective == BY_ACCURACY else None
+        if chance is None:
+            batch = outputs, targets  # the logits of more sequences may not fit in memory
+            if data.targets != "tokens":
+                batch = trial_batch(module, data, load, outputs.shape[1:])
+                self.trial_outputs = batch[0]
+            trial = Trial(module, data, *batch)
+            with seeded(0, self.device):
+                trial.require_single_output(objective.loss, samples, targets)
+                self.objective = trial.fitted(objective)
+                objective_check.check_functions(self.objective, data, *batch)
+                self.warnings += trial.warnings_about(objective, self.objective)
+                chance = objective_check.chance_values(self.objective, data, outputs.shape[1:], batch[0])
+        self.warnings += warnings_about(module, self.objective, samples, targets, outputs, len(data.classes))
+        return chance
 
     @cached_property
     def chain(self) -> Chain:

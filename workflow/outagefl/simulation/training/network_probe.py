@@ -15,7 +15,11 @@ from outagefl.data.targets import NO_TARGET
 from outagefl.errors import NetworkError
 from outagefl.simulation.objective import Objective
 from outagefl.simulation.training.network import first_outputs, is_unmodified, logits_of
+from outagefl.simulation.training.own_functions.conventions import OwnFunction
 
+RETURNS_PROBABILITIES = (
+    "the network returns probabilities, but the loss takes logits, so remove its last softmax or sigmoid"
+)
 PACKAGED = (str(Path(nn.__file__).parent), str(Path(__file__).parents[1]))  # layers from these folders need no check
 
 
@@ -38,19 +42,20 @@ def warnings_about(
     warnings = []
     if objective.targets == "classes" and outputs.shape[1] > classes:
         warnings.append(f"the network has {outputs.shape[1]:,} outputs, but the data have only {classes:,} classes")
-    if objective.targets in ("classes", "tokens") and _are_probabilities(module, outputs):
-        warnings.append(
-            "the network returns probabilities, but the loss takes logits, so remove its last softmax or sigmoid"
-        )
-    if objective.targets == "tokens" and _sees_its_targets(module, samples, targets, outputs):
+    has_own_loss = isinstance(objective.loss, OwnFunction)  # its trial shows whether it takes logits
+    if objective.targets in ("classes", "tokens") and not has_own_loss and are_probabilities(module, outputs):
+        warnings.append(RETURNS_PROBABILITIES)
+    predicts_tokens = not targets.is_floating_point() and outputs.shape[:2] == targets.shape == samples.shape
+    if predicts_tokens and _sees_its_targets(module, samples, targets, outputs):
         warnings.append("the network's output depends on later tokens, so it sees what it predicts; make it causal")
     if not all(map(_is_packaged, module.modules())):
         warnings += _on_a_copy(module, samples, classes if objective.targets == "classes" else None)
     return warnings
 
 
-def _are_probabilities(module: nn.Module, outputs: Tensor) -> bool:
-    if outputs.shape[-1] == 1 or outputs.min() < 0 or outputs.max() > 1:
+def are_probabilities(module: nn.Module, outputs: Tensor) -> bool:
+    """Return whether a network's outputs come from a softmax, or from a last layer that is a sigmoid."""
+    if outputs.min() < 0 or outputs.max() > 1:
         return False
     *_, last = module.modules()
     return isinstance(last, nn.Sigmoid) or bool((outputs.sum(dim=-1) - 1).abs().max() < 1e-3)

@@ -15,6 +15,8 @@ from outagefl.data.targets import Targets
 from outagefl.errors import ConfigError, NetworkError, OutageflError
 from outagefl.simulation.objective import LOSS, Function, Objective
 from outagefl.simulation.training import scoring
+from outagefl.simulation.training.own_functions.conventions import OwnFunction
+from outagefl.simulation.training.own_functions.trial import random_outputs
 
 SUITED = {"classes": "classification", "numbers": "regression", "tokens": "next_token"}  # objectives by their targets
 
@@ -86,29 +88,45 @@ def check_functions(objective: Objective, data: PreparedData, outputs: Tensor, t
             "expected finite numbers. Look for a logarithm, root or division that these values do not allow"
         )
     for name, metric in objective.metrics.items():
-        batch = scoring.chance_outputs(data, outputs.shape[1:]) if metric.needs_all else (outputs.detach(), targets)
-        with _blamed(name, *batch):
+        if isinstance(metric.function, OwnFunction) or not metric.needs_all:  # packaged ones can only be undefined
+            _check_metric(replace(objective, metrics={name: metric}, score=name), data, outputs.detach(), targets)
+
+
+def _check_metric(objective: Objective, data: PreparedData, outputs: Tensor, targets: Tensor) -> None:
+    """Try an objective's score. If it is not defined on a few samples, it must be on the whole test set."""
+    name, metric = objective.score, objective.metric(objective.score)
+    with _blamed(name, outputs, targets):
+        try:
             if not metric.needs_all:
-                _check_values(name, metric.function, *batch)
-            scoring.measured(replace(objective, metrics={name: metric}, score=name), [batch], strict=True)
+                _check_values(name, metric.function, outputs, targets)
+            scoring.measured(objective, [(outputs, targets)], strict=True)
+        except ValueError:
+            if data.targets != "numbers":
+                raise
+            every = torch.tensor(data.y_test, device=targets.device)
+            if math.isnan(scoring.tried(metric, [(outputs[torch.arange(len(every)) % len(outputs)], every)])):
+                raise
 
 
-def chance_values(objective: Objective, data: PreparedData, shape: torch.Size) -> list[float]:
+def chance_values(
+    objective: Objective, data: PreparedData, shape: torch.Size, untrained: Tensor | None = None
+) -> list[float]:
     """Return the values of a model that has learned nothing, which a run has after it has diverged.
 
-    Raises:
-        ConfigError: The score or the loss of such a model is not finite, so a diverged run could not be ranked.
+    That model has constant outputs. Where a function has no finite value for these, as a correlation has none, it gets
+    some outputs of the ``untrained`` network, and else random ones.
     """
-    batch = scoring.chance_outputs(data, shape)
-    with _blamed(LOSS, *batch):
-        values = scoring.measured(objective, [batch])
-    for name, value in zip(objective.names[:2], values, strict=False):
-        if not math.isfinite(value):
-            raise ConfigError(
-                f"objective: {name} is {value} for constant outputs {_span(batch[0])}; expected a finite number, "
-                "because a run that diverges is scored like a model with these outputs"
-            )
-    return values
+    constant, targets = scoring.chance_outputs(data, shape)
+    choices = [constant, random_outputs(constant.shape)]
+    if untrained is not None:
+        choices.insert(1, untrained[torch.arange(len(targets)) % len(untrained)])
+        targets = targets.to(untrained.device)
+
+    def first_finite(name: str) -> float:
+        values = (scoring.tried(objective.metric(name), [(each.to(targets.device), targets)]) for each in choices)
+        return next(filter(math.isfinite, values), math.nan)
+
+    return [first_finite(name) for name in objective.names]
 
 
 def _check_values(name: str, function: Function, outputs: Tensor, targets: Tensor) -> None:
@@ -130,6 +148,7 @@ def _blamed(name: str, outputs: Tensor, targets: Tensor) -> Iterator[None]:
     """Turn an error of a loss or metric, or PyTorch's warning that it broadcasts the targets, into a ConfigError."""
     try:
         with warnings.catch_warnings():
+            warnings.simplefilter("ignore")  # they would be about the trial's few samples
             warnings.filterwarnings("error", "Using a target size")
             yield
     except (OutageflError, torch.OutOfMemoryError):

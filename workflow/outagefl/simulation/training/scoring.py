@@ -1,7 +1,8 @@
 """Apply an objective to a network's outputs: the loss of a batch, and the metrics of many batches."""
 
 import math
-from collections.abc import Iterable
+import warnings
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from typing import Any
 
@@ -12,8 +13,9 @@ from torch.nn.functional import cross_entropy
 
 from outagefl.data.image_data import PreparedData
 from outagefl.data.targets import NO_TARGET
-from outagefl.simulation.objective import Metric, Objective
+from outagefl.simulation.objective import LOSS, Metric, Objective
 from outagefl.simulation.objectives import classification
+from outagefl.simulation.training.own_functions.conventions import OwnFunction
 
 
 def has_fast_loss(objective: Objective) -> bool:
@@ -52,31 +54,54 @@ def measured(objective: Objective, batches: Iterable[tuple[Tensor, Tensor]], *, 
         batches: The outputs and targets of each batch.
         strict: Whether to raise the ValueError of a metric that needs all samples. Otherwise its value is NaN.
     """
-    metrics = {name: objective.metric(name) for name in objective.names}
-    averaged = {name: metric for name, metric in metrics.items() if not metric.needs_all}
-    sums = {name: np.zeros(2) for name in averaged}
-    kept = []
-    for outputs, targets in batches:
-        for name, metric in averaged.items():
-            totals, counts = _totals(_as_tensor(metric.function(outputs, targets), targets), targets)
-            sums[name] += float(totals.sum()), float(counts.sum())
-        if len(averaged) < len(metrics):
-            kept.append((outputs.cpu(), targets.cpu()))
-    everything = [torch.cat(parts) for parts in zip(*kept, strict=True)]
-    values = dict.fromkeys(metrics, math.nan)
-    for name, metric in metrics.items():
-        if metric.needs_all:
-            with suppress(*(() if strict else (ValueError,))):
-                values[name] = _finished(metric, float(metric.function(*everything)))
-        else:
-            total, count = sums[name].tolist()
-            values[name] = _finished(metric, total / max(count, 1))
+    values = _values({name: objective.metric(name) for name in objective.names}, batches, strict=strict)
     return [values[name] for name in objective.names]
 
 
+def tried(metric: Metric, batches: Iterable[tuple[Tensor, Tensor]]) -> float:
+    """Return a metric's value in a trial, without its warnings. It is NaN if the metric fails in any way."""
+    with suppress(Exception), warnings.catch_warnings(action="ignore"), torch.no_grad():
+        return _values({"": metric}, batches, strict=True)[""]
+    return math.nan
+
+
+def takes_all(metric: Metric) -> bool:
+    """Return whether an evaluation passes all its samples to a metric at once."""
+    return metric.needs_all or (isinstance(metric.function, OwnFunction) and not metric.function.in_batches)
+
+
+def _values(
+    metrics: Mapping[str, Metric], batches: Iterable[tuple[Tensor, Tensor]], *, strict: bool
+) -> dict[str, float]:
+    sums = {name: np.zeros(2) for name, metric in metrics.items() if not takes_all(metric)}
+    kept = []
+    for outputs, targets in batches:
+        for name in sums:
+            totals, counts = _totals(_as_tensor(metrics[name].function(outputs, targets), targets), targets)
+            sums[name] += float(totals.sum()), float(counts.sum())
+        if len(sums) < len(metrics):
+            kept.append((outputs.cpu(), targets.cpu()))
+    everything = [torch.cat(parts) for parts in zip(*kept, strict=True)]
+    values = {name: float(total / max(count, 1)) for name, (total, count) in sums.items()}
+    for name, metric in metrics.items():
+        if name not in sums and kept:
+            with suppress(*(() if strict or name == LOSS else (ValueError,))):
+                device = "cpu" if metric.needs_all else targets.device
+                values[name] = _of_all(metric, *(each.to(device) for each in everything))
+    return {name: _finished(metric, values.get(name, math.nan)) for name, metric in metrics.items()}
+
+
+def _of_all(metric: Metric, outputs: Tensor, targets: Tensor) -> float:
+    values = _as_tensor(metric.function(outputs, targets), targets)
+    if values.numel() == 1 or metric.needs_all:
+        return float(values)
+    totals, counts = _totals(values, targets)
+    return float(totals.sum() / counts.sum().clamp(min=1))
+
+
 def of_each_sample(metric: Metric, outputs: Tensor, targets: Tensor) -> Tensor:
-    """Return the mean of a metric's values for each sample, (n,). It is NaN unless the metric is a plain mean."""
-    if not is_plain_mean(metric):
+    """Return the mean of a metric's values for each sample, (n,). It is NaN if it has no such values."""
+    if metric.needs_all or metric.then:
         return torch.full((len(targets),), math.nan, dtype=torch.float64, device=targets.device)
     values = _as_tensor(metric.function(outputs, targets), targets)
     if not values.ndim:
@@ -88,7 +113,8 @@ def of_each_sample(metric: Metric, outputs: Tensor, targets: Tensor) -> Tensor:
 
 def is_plain_mean(metric: Metric) -> bool:
     """Return whether a metric is the mean of its values for single samples."""
-    return not metric.needs_all and metric.then is None
+    is_mean = not isinstance(metric.function, OwnFunction) or metric.function.is_mean
+    return is_mean and not metric.needs_all and metric.then is None
 
 
 def chance_outputs(data: PreparedData, shape: torch.Size) -> tuple[Tensor, Tensor]:

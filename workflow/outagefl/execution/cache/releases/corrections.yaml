@@ -8,3 +8,13 @@ corrections:
   own-networks:
     reason: your network now keeps its own weights, frozen parameters and buffers, and its random layers are seeded
     modules: []  # execution/cache/own_networks.py selects the runs
+  # execution/cache/own_functions.py selects the runs of the next three.
+  own-objectives:
+    reason: your metrics are now computed on the whole test set, and your loss can no longer broadcast its targets
+    modules: []
+  scores-by-client:
+    reason: a client's macro-F1 now counts only its own classes, and R² leaves out constant targets
+    modules: []
+  own-local-training:
+    reason: training can no longer change client.model, and a trained copy of the module now brings its buffers
+    modules: []

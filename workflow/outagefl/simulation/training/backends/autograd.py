@@ -8,6 +8,7 @@ import logging
 import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, nullcontext
+from dataclasses import replace
 from functools import partial
 
 import torch
@@ -111,7 +112,8 @@ class Autograd(Backend):
     ) -> Iterator[tuple[int, Tensor]]:
         """For each batch and model, yield the model's place among the ``rows``, and its scores and losses, (2, b)."""
         objective = self._setup.objective
-        metrics = objective.metric(objective.score), objective.metric(LOSS)
+        score = objective.metric(objective.score)
+        metrics = replace(score, needs_all=not scoring.is_plain_mean(score)), objective.metric(LOSS)
         for place, outputs, targets in self._outputs(rows, x, y, chosen, first):
             yield place, torch.stack([scoring.of_each_sample(metric, outputs, targets) for metric in metrics])
 
