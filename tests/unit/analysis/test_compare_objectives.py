@@ -51,9 +51,9 @@ def test_other_objects_are_refused(objective, message):
 
 def test_a_loss_that_broadcasts_is_refused():
     def squares(predictions, targets):
-        return (predictions.squeeze(-1) - targets) ** 2
+        return (predictions.view(-1) - targets.view(-1, 1)) ** 2
 
-    with pytest.raises(TrainingError, match=r"loss returns shape \(3, 3\) .* every output with every target"):
+    with pytest.raises(TrainingError, match="loss combines every output with every target"):
         outagefl.compare(model=nn.Linear(3, 1), dataset=(X, Y), objective=squares, **SETTING)
 
 
@@ -95,3 +95,15 @@ def test_a_dataset_dict_keeps_its_split():
         model=nn.Linear(3, 1), dataset=given, objective="regression", keep="predictions", **SETTING
     )
     np.testing.assert_array_equal(result.predictions["fedavg_active", 100]["target"][:, 0], Y[150:])
+
+
+@pytest.mark.slow
+def test_the_table_says_how_many_clients_count():
+    x, users = np.random.default_rng(0).normal(size=(300, 2)), np.arange(300) % 3
+    data = x, np.where(users == 2, x[:, 0] > 0, users), users
+    setting = {"partition": "by_user", "clients": 3, "topology": "ring", "rounds": 1, "model": nn.Linear(2, 2)}
+    with pytest.warns(UserWarning, match="only 1 of 3 clients count"):
+        trial = outagefl.compare(
+            dataset=data, objective={"kind": "classification", "score": "auc"}, seeds=2, cores=1, **setting
+        )
+    assert "Only 1 of 3 clients count towards auc" in repr(trial.table)

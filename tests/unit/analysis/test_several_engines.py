@@ -49,8 +49,8 @@ def test_only_conditions_that_differ_between_engines_are_named():
     gossip, server = {"engine": "gossip", "links": LOSSY}, {"engine": "server", "evaluated": "client_mean"}
     events = {"engine": "events", "links": LOSSY, "round_seconds": 2, "speeds": {"intervals": [2]}}
     assert unequal_conditions([gossip, events]) == ""
-    assert unequal_conditions([gossip | {"links": LOSSY | {"loss": 0}}, server]) == ""
-    assert unequal_conditions([gossip, server]) == "Links are lossy only in synchronous gossip."
+    assert unequal_conditions([gossip | {"links": LOSSY | {"loss": 0}}, server]).startswith("A mean model includes")
+    assert unequal_conditions([gossip, server]).startswith("Links are lossy only in synchronous gossip. A mean")
     assert "own pace only in asynchronous" in unequal_conditions([gossip, events | {"round_seconds": 1}])
     assert "current global model" in unequal_conditions([gossip, server | {"evaluated": "clients"}])
 

@@ -58,6 +58,8 @@ def unequal_conditions(specs: Sequence[Spec]) -> str:
             "A server's clients are scored with the current global model even while they are offline, unless they "
             "have personal models."
         )
+    elif "server" in engines and any(_evaluated(spec) == "client_mean" for spec in specs):
+        sentences.append("A mean model includes the stale models of offline clients, and a global model does not.")
     return " ".join(sentences)
 
 

@@ -4,6 +4,7 @@ Tuning and the analysis read them from there, so that stored runs need neither t
 """
 
 import json
+import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import cache
@@ -13,6 +14,7 @@ from typing import Any, Self
 from outagefl.errors import DataError
 
 SCORE = "score"  # a placeholder for the name of the run's score, as in ``score`` or ``train_score``
+COUNTED_CLIENTS = re.compile(r"\d+(?= of \d+ clients count)")  # in the warning of ``training.undefined_scores``
 # Engines record a metric of the objective under its name, and under these prefixes.
 PREFIXES = ("", "train_", "unamplified_", "global_model_", "client_", "worst_tenth_", "rarely_online_", "often_online_")
 
@@ -102,6 +104,18 @@ def recorded_names(
 def stands_for_score(name: str) -> bool:
     """Return whether a name is ``score``, ``train_score`` or the like."""
     return name.endswith(SCORE) and name.removesuffix(SCORE) in PREFIXES
+
+
+def joined_warnings(warnings: Iterable[str]) -> list[str]:
+    """Return each different warning of some runs. Where seeds differ in how many clients count, it gives the range."""
+    counts: dict[str, set[int]] = {}
+    for warning in warnings:
+        counts.setdefault(COUNTED_CLIENTS.sub("0", warning), set()).update(map(int, COUNTED_CLIENTS.findall(warning)))
+    return [COUNTED_CLIENTS.sub(_span(found), warning) if found else warning for warning, found in counts.items()]
+
+
+def _span(numbers: set[int]) -> str:
+    return f"{min(numbers)} to {max(numbers)}" if len(numbers) > 1 else str(min(numbers))
 
 
 def read_objective(folder: Path) -> ObjectiveInfo:

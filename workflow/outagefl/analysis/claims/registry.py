@@ -179,13 +179,14 @@ def _check_claim(claim: Claim, study: Study, scales: Iterable[str], where: str, 
         )
 
 
-def check_measure(claim: Claim, engines: Mapping[str, str], objective: ObjectiveInfo, where: str) -> None:
-    """Raise ConfigError if a claim's metric, target or unit does not suit an objective or its methods' ``engines``."""
+def check_measure(claim: Claim, engine: str | Mapping[str, str], objective: ObjectiveInfo, where: str) -> None:
+    """Raise ConfigError if a claim's metric, target or unit does not suit an objective or a method's engine."""
+    engines = {"": engine} if isinstance(engine, str) else engine
     if "metric" in claim.measure:
         is_mixed = len(set(engines.values())) > 1
-        for engine in dict.fromkeys([engines[name] for name in claim.methods if name in engines] or engines.values()):
-            what = f"{engine} metric" if is_mixed else "metric"
-            require_known(what, [claim.measure["metric"]], recordable(engine, objective), f"{where}.measure.metric")
+        for each in dict.fromkeys([engines[name] for name in claim.methods if name in engines] or engines.values()):
+            what = f"{each} metric" if is_mixed else "metric"
+            require_known(what, [claim.measure["metric"]], recordable(each, objective), f"{where}.measure.metric")
     if "target" in claim.measure:
         Score.of(objective.score).require_possible(claim.measure["target"], f"{where}.measure.target")
     if claim.unit != (expected := _expected_unit(claim, objective)):

@@ -13,6 +13,7 @@ import pandas as pd
 
 from outagefl import components, plugins
 from outagefl.analysis import runs
+from outagefl.analysis.counted_clients import counted_clients_note
 from outagefl.analysis.distinct_styles import distinct_looks
 from outagefl.analysis.drawing import theme
 from outagefl.analysis.interactive.joining import borrowed_methods, joining_layer
@@ -300,4 +301,4 @@ def _results(index: pd.DataFrame, root: Path, analysis: ExperimentAnalysis) -> C
         draw, _ = components.load("figure", {"kind": kind})
         with theme(), drawn_by("figure", kind), distinct_looks(list(index["method"].unique())):
             figures[kind] = draw(index, root, **expand.output_options(analysis.content, "figure", kind))
-    return CompareResult(metrics, described_summary(judged, specs), figures)
+    return CompareResult(metrics, described_summary(judged, specs, counted_clients_note(index, root)), figures)

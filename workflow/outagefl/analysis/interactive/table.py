@@ -30,11 +30,11 @@ class NotedTable(pd.DataFrame):
         return f"<p>{heading}</p>\n{self.to_html()}\n<p>{note}</p>"
 
 
-def described_summary(judged: pd.DataFrame, specs: Sequence[Spec]) -> pd.DataFrame:
+def described_summary(judged: pd.DataFrame, specs: Sequence[Spec], counted_clients: str = "") -> pd.DataFrame:
     """Return the ``comparison_summary`` of some runs, saying what was scored and where their conditions differ."""
     noted = comparison_summary(judged)
     noted.attrs["heading"] = f"{Score.of_table(judged, 'mean').title} of {describe_scoring(specs)}"
-    noted.attrs["note"] = f"{unequal_conditions(specs)} {noted.attrs['note']}".strip()
+    noted.attrs["note"] = " ".join(filter(None, (counted_clients, unequal_conditions(specs), noted.attrs["note"])))
     return noted
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from pathlib import Path
 
+from outagefl.analysis.counted_clients import counted_clients_note
 from outagefl.analysis.runs import cell_specs, data_note, divergence_note, no_update_note, read_index
 from outagefl.analysis.score import Score
 from outagefl.analysis.scoring import describe_scoring, unequal_conditions
@@ -43,8 +44,8 @@ def write_comparisons(
     specs = cell_specs(index, root)
     heading = f"{title} ({describe_scoring(specs)})" if specs else title
     caption = f"{heading}: mean{spread} over seeds" + ("." if is_alone else f"{tests}. {legend(table)}")
-    if conditions := unequal_conditions(specs):
-        caption += f" {conditions}"
+    for note in filter(None, (unequal_conditions(specs), counted_clients_note(index, root))):
+        caption += f" {note}"
     if diverged := divergence_note(index, root):
         level = Score.of_table(table, "mean").diverged_level
         caption += f" Runs that diverged and are scored at {level} from then on: {diverged}."

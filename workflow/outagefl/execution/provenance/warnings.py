@@ -1,7 +1,6 @@
 """Collect the warnings about a plan's inputs and runs, so that every command can show them below its results."""
 
 import json
-import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
@@ -12,8 +11,7 @@ from outagefl.components import LOCAL_TRAINING
 from outagefl.data.notes import format_count
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.provenance import input_summaries
-
-COUNTED_CLIENTS = re.compile(r"\d+(?= of \d+ clients count)")  # in the warning of ``undefined_scores``
+from outagefl.simulation.metric_info import joined_warnings
 
 
 def warning_lines(plan: Plan, root: Path, *, with_assumptions: bool = False) -> list[str]:
@@ -41,17 +39,7 @@ def nobody_online(availability: Mapping[str, Any]) -> str:
 
 def of_records(records: Iterable[Mapping[str, Any]]) -> list[str]:
     """Return each different warning in the records of runs, beginning with what it is about."""
-    counts: dict[str, set[int]] = {}  # seeds differ in how many clients count, which must not multiply a warning
-    for record in records:
-        for warning in _of_record(record):
-            counts.setdefault(COUNTED_CLIENTS.sub("0", warning), set()).update(
-                map(int, COUNTED_CLIENTS.findall(warning))
-            )
-    return [COUNTED_CLIENTS.sub(_span(found), warning) if found else warning for warning, found in counts.items()]
-
-
-def _span(numbers: set[int]) -> str:
-    return f"{min(numbers)} to {max(numbers)}" if len(numbers) > 1 else str(min(numbers))
+    return joined_warnings(warning for record in records for warning in _of_record(record))
 
 
 def _of_record(record: Mapping[str, Any]) -> Iterator[str]:

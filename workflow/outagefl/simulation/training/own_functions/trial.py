@@ -124,7 +124,9 @@ class Trial:
     def _forms(self, function: Function, name: str) -> Iterator[OwnFunction]:
         """Yield the function with each form that single numbers can have. The first leaves everything as it is."""
         are_whole = name != LOSS and self.targets.is_floating_point() and not np.any(np.asarray(self.data.y_test) % 1)
-        possible = are_whole, self.outputs.shape[1:] == (1,), self.targets.shape[1:] == (1,)
+        # A loss for numbers must still fail on classes, which a reader may have numbered anew.
+        may_flatten = name != LOSS or self.targets.is_floating_point()
+        possible = are_whole, may_flatten and self.outputs.shape[1:] == (1,), self.targets.shape[1:] == (1,)
         for whole, flat_outputs, flat_targets in product(*([False, True][: 1 + each] for each in possible)):
             yield OwnFunction(function, flat_outputs, flat_targets, whole)
 
