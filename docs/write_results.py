@@ -21,8 +21,8 @@ from outagefl.study.settings import Settings
 
 PAGE = packaged.ROOT / "docs" / "reference" / "results.md"
 GROUPS = {
-    "papers": "the experiments of all three papers, without SFG's appendix; the default",
-    "appendix": "the tables of SFG's appendix",
+    "papers": "the experiments of all three papers, without SFG's Figure 4 and appendix; the default",
+    "appendix": "SFG's Figure 4 and appendix",
     "headline": "the headline claims, with the audits that three of them need",
     "audits": "our audits and extensions",
 }

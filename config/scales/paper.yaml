@@ -27,6 +27,20 @@ studies:
       iid_shares: {skip: false}
       iid_rates: {skip: false}
       six_days: {skip: false}
+      model_rules: {skip: false}
+      model_rules_six_days: {skip: false}
+      amplification: {skip: false}
+      outage_structures: {skip: false}
+      outage_modes: {skip: false}
+      full_model: {skip: false}
+      momentum: {skip: false}
+      ditto: {skip: false}
+      personal_head: {skip: false}
+      link_failures: {skip: false}
+      learning_rates: {skip: false}
+      sparse_mixing: {skip: false}
+      sparse_mixing_ditto: {skip: false}
+      iid_ditto: {skip: false}
   fedswe:
     setting: {training: {precision: bf16}}
     use_choices: true         # the rates that the paper does not publish

@@ -70,6 +70,12 @@ named:
     bursty_0.8: {kind: offline_share, share: 0.8, mean_off: 10}
     hetero_0.6: {kind: offline_share, share: 0.6, mean_off: 5, concentration: 2}
     hetero_0.77: {kind: offline_share, share: 0.8, mean_off: 5, concentration: 2}   # its target of 0.8 is out of reach
+    # The structures of Table 5, whose experiments vary the share. The length of a group's outages is our reading.
+    bursty: {kind: offline_share, share: 0.8, mean_off: 10}
+    regional_5: &regional_5 {kind: group_outages, share: 0.8, mean_off: 10, alone: 0.05, communities: {kind: k_means, count: 5}}
+    regional_20: &regional_20 {<<: *regional_5, communities: {kind: k_means, count: 20}}
+    scattered_5: {<<: *regional_5, scattered: true}
+    scattered_20: {<<: *regional_20, scattered: true}
     # Each seed draws its clients from the eligible phones, without replacement. A phone of unknown state is offline.
     flash_relaxed: {kind: trace, trace: flash_relaxed, replacement: never}
     flash_strict: {kind: trace, trace: flash_strict, replacement: never}
@@ -142,8 +148,15 @@ methods:
   dfedavg: {rule: {kind: dfedavg}}
   metropolis: {rule: {kind: metropolis}}
   random_1: {rule: {kind: random_mixing, count: 1}}
+  random_2: {rule: {kind: random_mixing, count: 2}}
+  random_3: {rule: {kind: random_mixing, count: 3}}
   oracle_gls: {rule: {kind: oracle_gls, rate: 3}}
   oracle_gls_10: {rule: {kind: oracle_gls, rate: 10}}
+  # Rules that store, scale or measure models
+  model_memory: {rule: {kind: model_memory}}
+  amplify: {rule: {kind: amplify, cap: 1}}
+  amplify_3: {rule: {kind: amplify, cap: 3}}
+  relative_variance: {rule: {kind: relative_variance, forgetting: 0.2}}
   # Age of information (AoI), and gossip learning
   aoi_received: {rule: {kind: aoi_received, gamma: 0.5}}
   aoi_ipw: {rule: {kind: aoi_received, gamma: 0.5, ipw: true}}
@@ -198,6 +211,12 @@ styles:
   dfedavg: {label: DFedAvg, colour: "#222222", dash: [8, 1.5]}
   metropolis: {label: Metropolis, colour: "#ca9161", dash: "-."}
   random_1: {label: Random(1)}
+  random_2: {label: Random(2)}
+  random_3: {label: Random(3)}
+  model_memory: {label: Memory}
+  amplify: {label: Amplify(1)}
+  amplify_3: {label: Amplify(3)}
+  relative_variance: {label: Relative variance}
   oracle_gls: {label: Oracle GLS(3)}
   oracle_gls_10: {label: Oracle GLS(10)}
   aoi_received: {label: AoI, colour: "#de8f05", dash: "--"}
@@ -250,6 +269,19 @@ styles:
   flash_strict: {label: FLASH strict}
   stunner: {label: STUNner}
   stunner_6day: {label: "STUNner, six days"}
+  scattered_5: {label: 5 scattered groups}
+  scattered_20: {label: 20 scattered groups}
+  regional_5: {label: 5 regions}
+  regional_20: {label: 20 regions}
+  idle: {label: full outage}
+  trains: {label: still trains}
+  sends: {label: still sends}
+  sends_and_mixes: {label: still sends and mixes}
+  ditto: {label: Ditto}
+  sparse_mixing: {label: no outages}
+  sparse_mixing_ditto: {label: "no outages, Ditto"}
+  iid_shares: {label: i.i.d. outages}
+  iid_ditto: {label: "i.i.d. outages, Ditto"}
   outages_of_2: {label: outages of 2 rounds}
   outages_of_5: {label: outages of 5 rounds}
   outages_of_20: {label: outages of 20 rounds}
@@ -380,6 +412,99 @@ experiments:
     methods: [local, dfedavg, model_age, limited_2, limited_5, limited_10, limited_50, sfg_counts, sfg_counts_ipw, aoi_received,
       dflaa_sync, aoi_ipw, youngest, reset, aoi_inclusive, freshest, sfg, sfg_ipw, sfg_cut, sfg_cut_2, sfg_cut_ipw,
       dfedavg_catch_up, sfg_catch_up]
+    analysis: *of_paper
+  model_rules:                # Table 4
+    title: Rules that store, scale or measure models
+    skip: true
+    appendix: true
+    factors: *grid
+    methods: &model_rules [dfedavg, model_memory, amplify, relative_variance]
+    analysis: *of_paper
+  model_rules_six_days:       # Table 35
+    title: Rules that store, scale or measure models, over six days of STUNner
+    skip: true
+    appendix: true
+    factors: {task: *tasks, availability: [stunner_6day]}
+    methods: *model_rules
+    analysis: *of_paper
+  amplification:              # Table 19
+    title: Stronger amplification of updates
+    skip: true
+    appendix: true
+    factors: {task: *tasks, availability: [iid_0.6, bursty_0.6, bursty_0.8, hetero_0.6, hetero_0.77, flash_relaxed, flash_strict]}
+    methods: [dfedavg, amplify_3]
+    analysis: *of_paper
+  outage_structures:          # Table 5 and Figure 8
+    title: Outages of single clients, scattered groups and regions
+    skip: true
+    appendix: true
+    setting: {offline: idle, topology: nearest6}
+    factors:
+      task: *tasks
+      availability: [bursty, scattered_20, scattered_5, regional_20, regional_5]
+      offline: [idle]
+      availability.share: [0.6, 0.8]
+    methods: [dfedavg, aoi_inclusive, always_on]
+    analysis: *of_paper
+  outage_modes:               # Table 5 and Figure 8
+    title: Outages that stop only training or only communication
+    skip: true
+    appendix: true
+    setting: {offline: idle, topology: nearest6}
+    factors: {task: *tasks, availability: [bursty], offline: [idle, trains, sends_and_mixes, sends], availability.share: [0.6, 0.8]}
+    methods: [dfedavg, aoi_inclusive, always_on]
+    analysis: *of_paper
+  full_model: &backbone       # Table 13 and Figure 4, as are the next three
+    title: Six rules with plain local training
+    skip: true
+    appendix: true
+    factors: {task: *tasks, availability: [bursty_0.8, flash_strict]}
+    methods: &six_rules [dfedavg, aoi_ipw, limited_2, aoi_inclusive, sfg, sfg_cut]
+    analysis: *of_paper
+  momentum: {<<: *backbone, title: Six rules with momentum, setting: {training: {optimiser: sgd, momentum: 0.9, learning_rate: 0.02}}}
+  ditto: {<<: *backbone, title: Six rules with Ditto, setting: &ditto {backbone: {kind: ditto, pull: 0.2}}}
+  personal_head: {<<: *backbone, title: Six rules with a personal head, setting: {backbone: personal_head}}
+  link_failures:              # Table 17 and Figure 4
+    title: Links that fail in addition to bursty outages
+    skip: true
+    appendix: true
+    setting: {links: {kind: homogeneous, loss: 0.3}}
+    factors: {task: *tasks, links.loss: [0.3, 0.6]}
+    methods: *six_rules
+    analysis: *of_paper
+  learning_rates:             # Table 32 and Figure 4
+    title: Four learning rates for each rule
+    skip: true
+    appendix: true
+    seeds: 3
+    factors:
+      task: *tasks
+      availability: [bursty_0.8, hetero_0.6, flash_strict, stunner]
+      training.learning_rate: [0.02, 0.05, 0.1, 0.2]
+    methods: [dfedavg, aoi_ipw, aoi_inclusive, sfg]
+    analysis: *of_paper
+  sparse_mixing:              # Table 29
+    title: Random mixing without outages
+    skip: true
+    appendix: true
+    factors: {task: *tasks, availability: [always]}
+    methods: [random_1, random_2, random_3, always_on]
+    analysis: &without_outages {<<: *of_paper, baseline: always_on, aided: []}
+  sparse_mixing_ditto:        # Table 29
+    title: Random mixing without outages, with Ditto
+    skip: true
+    appendix: true
+    setting: *ditto
+    factors: {task: *tasks, availability: [always]}
+    methods: [random_2, always_on]
+    analysis: *without_outages
+  iid_ditto:                  # Table 29
+    title: I.i.d. outages against no outages, with Ditto
+    skip: true
+    appendix: true
+    setting: *ditto
+    factors: {task: *tasks, availability: [iid_0.6]}
+    methods: [dfedavg, sfg, sfg_cut, sfg_cut_2, always_on]
     analysis: *of_paper
 
   # Our audits. They judge nothing about the paper.
@@ -596,21 +721,56 @@ results:
             sfg_cut: {gain_q1: 1.21, gain_q2: 1.34, gain_q3: 1.71, gain_q4: 2.08}
     note: Our copy of the paper has this figure's caption but not its image, so the choice of rules is ours.
   figure_4:
-    title: Gains under other protocols, backbones, models and networks
-    omitted: It needs failing links and personal models, which the gossip engine lacks, and a pretrained network.
+    title: Gains under other protocols, backbones and networks
+    experiment: [main, learning_rates, six_days, link_failures, full_model, momentum, ditto, personal_head]
+    methods: [dfedavg, aoi_ipw, sfg, sfg_cut]
+    figure:
+      bars:
+        - &by_setting
+          <<: *pooled
+          title: (a) Protocols and failing links
+          groups:
+            setting:
+              main grid: [main]
+              tuned learning rates: [learning_rates]
+              six days of STUNner: [six_days]
+              30 % of links fail: ["0.3"]
+              60 % of links fail: ["0.6"]
+          columns: [setting]
+          mean_over: [experiment, task, availability]
+          tuned: [training.learning_rate]
+          interval: true
+          published_rows:     # Tables 3, 32, 35 and 17
+            aoi_ipw: {gain: [1.77, 1.68, 1.26, 1.74, 1.01]}
+            sfg: {gain: [3.49, 4.08, 5.30, 6.11, 4.62]}
+            sfg_cut: {gain: [3.97, 5.31, 6.17, 4.61]}
+        - <<: *by_setting
+          title: (b) Backbones
+          groups: {setting: {full_model: [full_model], momentum: [momentum], ditto: [ditto], personal_head: [personal_head]}}
+          published_rows:     # Table 13
+            aoi_ipw: {gain: [1.85, 1.74, 1.52, 1.00]}
+            sfg: {gain: [5.67, 4.22, 5.17, 2.67]}
+            sfg_cut: {gain: [5.77, 3.07, 5.29, 2.70]}
+    note: >-
+      We leave out the paper's tenth setting, a pretrained ResNet-18, and its labels with the ratios of the gains. As in the
+      paper, the learning rate of SFG-Cut is not tuned. Our copy lacks this figure's image, so the values are those of the
+      tables that its caption names.
 
   # The appendix
   table_4:
     title: All rules on three data sets and eight outage processes
-    experiment: all_rules
-    methods: [local, dfedavg, random_1, placebo_cut, aoi_received, dflaa_sync, aoi_ipw, model_age, limited_10, limited_merge,
-      sfg_counts, sfg_counts_ipw, aoi_inclusive, aoi_inclusive_ipw, sfg, sfg_ipw, sfg_cut, sfg_cut_ipw, oracle_gls,
-      dfedavg_catch_up, sfg_catch_up, sfg_cut_catch_up]
+    experiment: [all_rules, model_rules]
+    methods: [local, dfedavg, model_memory, amplify, relative_variance, random_1, placebo_cut, aoi_received, dflaa_sync, aoi_ipw,
+      model_age, limited_10, limited_merge, sfg_counts, sfg_counts_ipw, aoi_inclusive, aoi_inclusive_ipw, sfg, sfg_ipw, sfg_cut,
+      sfg_cut_ipw, oracle_gls, dfedavg_catch_up, sfg_catch_up, sfg_cut_catch_up]
     table:
       <<: *by_data_set
       published_rows: &table_4
         <<: *table_3
         local: {test: [63.6, 23.3, 73.3], gain: -4.23, low: -4.52, high: -3.95, gain_p10: -5.08, wins: 5, pairs: 120, cells: 1, steps: 1.00}
+        model_memory: {test: [56.0, 15.8, 54.3], gain: -15.60, low: -16.05, high: -15.14, gain_p10: -17.43, wins: 0, pairs: 120, cells: 0, steps: 1.00}
+        amplify: {test: [65.3, 23.8, 78.9], gain: -1.63, low: -1.72, high: -1.54, gain_p10: -3.31, wins: 9, pairs: 120, cells: 0, steps: 1.00}
+        relative_variance: {test: [65.6, 23.7, 77.5], gain: -2.03, low: -2.17, high: -1.89, gain_p10: -2.30, wins: 0, pairs: 120, cells: 0, steps: 1.00}
         random_1: {test: [65.5, 25.5, 79.1], gain: -0.97, low: -1.17, high: -0.77, gain_p10: -1.70, wins: 24, pairs: 120, cells: 4, steps: 1.00}
         placebo_cut: {test: [66.8, 25.9, 80.3], gain: 0.00, low: -0.13, high: 0.13, gain_p10: -0.10, wins: 71, pairs: 120, cells: 13, steps: 1.00}
         model_age: {test: [67.8, 26.1, 82.0], gain: 1.01, low: 0.95, high: 1.06, gain_p10: 1.12, wins: 116, pairs: 120, cells: 24, steps: 1.00}
@@ -621,12 +781,42 @@ results:
         oracle_gls: {test: [70.6, 29.5, 83.9], gain: 3.71, low: 3.57, high: 3.85, gain_p10: 4.34, wins: 120, pairs: 120, cells: 24, steps: 1.00}
         sfg_catch_up: {test: [71.7, 30.3, 84.9], gain: 4.65, low: 4.49, high: 4.81, gain_p10: 5.59, wins: 120, pairs: 120, cells: 24, steps: 1.71}
       beside: [{<<: *against_dfedavg, published_rows: *table_4}]
-    note: >-
-      The paper also has model memory, update amplification and relative variance, which need the models themselves and which
-      we lack. The unit of its intervals is the pair of data set and seed.
+    note: *units
   table_5:
     title: The cost of outages by their structure and by what they disable
-    omitted: &modes It needs outages that stop only training or only communication, which the gossip engine lacks.
+    experiment: [outage_structures, outage_modes]
+    table:
+      <<: &by_outage {rows: [availability, offline], mean_over: [task], metrics: [gain], digits: 2}
+      title: against no outages
+      columns: [availability.share, method]
+      baseline: always_on
+      published_rows:
+        "bursty, idle": {gain: [-4.47, -1.11, -8.38, -4.59]}
+        "scattered_20, idle": {gain: [-4.52, -1.28, -8.31, -5.35]}
+        "scattered_5, idle": {gain: [-4.23, -1.93, -8.22, -6.46]}
+        "regional_20, idle": {gain: [-4.47, -2.74, -8.55, -7.22]}
+        "regional_5, idle": {gain: [-4.00, -3.24, -8.43, -7.71]}
+        "bursty, trains": {gain: [-2.89, -2.98, -4.50, -4.50]}
+        "bursty, sends_and_mixes": {gain: [-7.70, -5.82, -13.29, -9.03]}
+        "bursty, sends": {gain: [-9.28, -1.09, -11.59, -1.71]}
+      beside:
+        - <<: *by_outage
+          title: SFG against DFedAvg
+          methods: [aoi_inclusive]
+          columns: [availability.share]
+          baseline: dfedavg
+          published_rows:
+            "bursty, idle": {gain: [3.36, 3.79]}
+            "scattered_20, idle": {gain: [3.24, 2.96]}
+            "scattered_5, idle": {gain: [2.30, 1.76]}
+            "regional_20, idle": {gain: [1.73, 1.34]}
+            "regional_5, idle": {gain: [0.76, 0.72]}
+            "bursty, trains": {gain: [-0.09, -0.00]}
+            "bursty, sends_and_mixes": {gain: [1.88, 4.26]}
+            "bursty, sends": {gain: [8.20, 9.88]}
+    note: >-
+      The share is that of rounds offline. The paper's drops in accuracy are negative gains here. It ran the first row twice,
+      with results up to 0.09 points apart, and we show the first.
   table_6:
     title: Age of an offline neighbour's frozen model, and of the receiver's remembered copy
     theory: stale_models
@@ -688,8 +878,30 @@ results:
     title: The growth of distances with age and with lag
     omitted: *distances
   figure_8:
-    title: The cost of outages by data set
-    omitted: *modes
+    title: The cost of outages with 80 % of rounds offline
+    experiment: [outage_structures, outage_modes]
+    where: {availability.share: 0.8, offline: [idle, trains, sends]}
+    figure:
+      bars:
+        - &cost_of_outages
+          <<: *pooled
+          title: (a) By their structure
+          groups: {part: {idle: [idle]}}
+          columns: [availability, part]
+          mean_over: [task]
+          baseline: always_on
+          interval: true
+          published_rows:     # Table 5
+            dfedavg: {gain: [-8.38, -8.31, -8.22, -8.55, -8.43]}
+            aoi_inclusive: {gain: [-4.59, -5.35, -6.46, -7.22, -7.71]}
+        - <<: *cost_of_outages
+          title: (b) By what they disable
+          groups: {part: {bursty: [bursty]}}
+          columns: [part, offline]
+          published_rows:
+            dfedavg: {gain: [-8.37, -4.50, -11.59]}
+            aoi_inclusive: {gain: [-4.61, -4.50, -1.71]}
+    note: The paper also marks each data set. Our copy lacks this figure's image, so we show the means of Table 5.
   table_11:
     title: Loss and accuracy of returning clients
     omitted: *returns
@@ -710,7 +922,25 @@ results:
     note: Without outages, every rule here equals DFedAvg.
   table_13:
     title: Gains with momentum, Ditto and a personal head
-    omitted: It needs personal models, which the gossip engine lacks.
+    experiment: [full_model, momentum, ditto, personal_head]
+    table:
+      <<: &of_dfedavg {columns: [method], methods: [dfedavg], metrics: [test]}
+      rows: [experiment]
+      mean_over: [task, availability]
+      published_rows: &table_13
+        full_model: {test: 55.5, gain: [1.85, 5.71, 2.84, 5.67, 5.77], wins: [30, 30, 30, 30, 30]}
+        momentum: {test: 55.0, gain: [1.74, 3.76, 2.11, 4.22, 3.07], wins: [29, 26, 27, 28, 25]}
+        ditto: {test: 56.3, gain: [1.52, 5.19, 2.53, 5.17, 5.29], wins: [30, 30, 30, 30, 30]}
+        personal_head: {test: 53.4, gain: [1.00, 2.61, 1.56, 2.67, 2.70], wins: [30, 30, 30, 30, 30]}
+      beside:
+        - &of_rules
+          <<: *pooled
+          rows: [experiment]
+          columns: [method]
+          metrics: [gain, wins]
+          digits: 2
+          published_rows: *table_13
+    note: The outages are bursty 0.8 and FLASH strict. The paper's wins are out of 30 pairs.
   table_14:
     title: Gains with a pretrained ResNet-18
     omitted: It needs central pretraining, which we do not build.
@@ -757,7 +987,16 @@ results:
     note: *no_pwg
   table_17:
     title: Gains with unreliable links
-    omitted: It needs failing links, which the gossip engine lacks.
+    experiment: link_failures
+    table:
+      <<: *of_dfedavg
+      rows: [links.loss]
+      mean_over: [task]
+      published_rows: &table_17
+        "0.3": {test: 56.0, gain: [1.74, 6.11, 2.64, 6.11, 6.17], wins: [15, 15, 15, 15, 15]}
+        "0.6": {test: 55.6, gain: [1.01, 4.64, 1.49, 4.62, 4.61], wins: [15, 15, 15, 15, 15]}
+      beside: [{<<: *of_rules, rows: [links.loss], mean_over: [task], published_rows: *table_17}]
+    note: The loss is the probability that a link is down in a round. The outages are bursty 0.8. The paper's wins are out of 15 pairs.
   table_18:
     title: Gain of SFG-L over DFedAvg by the discount γ
     experiment: lag_discounts
@@ -772,8 +1011,8 @@ results:
         "femnist, flash_strict": {gain: [4.71, 4.93, 4.71, 4.36, 3.08]}
   table_19:
     title: Further baselines on three data sets and eight outage processes
-    experiment: all_rules
-    methods: [dfedavg, reset, limited_2, sfg_cut_2, freshest, oracle_gls_10, youngest, sfg_cut_10, aoi_inclusive_catch_up]
+    experiment: [all_rules, amplification]
+    methods: [dfedavg, reset, limited_2, sfg_cut_2, freshest, oracle_gls_10, youngest, sfg_cut_10, amplify_3, aoi_inclusive_catch_up]
     table:
       <<: *against_dfedavg
       metrics: [gain, wins, pairs]
@@ -785,10 +1024,11 @@ results:
         oracle_gls_10: {gain: 3.75, low: 3.61, high: 3.89, wins: 118, pairs: 120}
         youngest: {gain: 2.41, low: 2.32, high: 2.51, wins: 115, pairs: 120}
         sfg_cut_10: {gain: 1.97, low: 1.86, high: 2.09, wins: 118, pairs: 120}
+        amplify_3: {gain: -12.62, low: -14.37, high: -10.87, wins: 1, pairs: 105}
         aoi_inclusive_catch_up: {gain: 3.88, low: 3.78, high: 3.97, wins: 120, pairs: 120}
     note: >-
-      The paper's other 11 rows have PWG, model memory, local counts or update amplification, which we lack. The unit of its
-      intervals is the pair of data set and seed.
+      As in the paper, Amplify(3) is not run on STUNner. The paper's other ten rows have PWG, discounted model memory or local
+      counts, which we lack. The unit of its intervals is the pair of data set and seed.
   table_20:
     title: Gain over DFedAvg by the measure of staleness and its use
     experiment: all_rules
@@ -919,7 +1159,43 @@ results:
       for each data set and seed. The published accuracies under outages are means of Table 12.
   table_29:
     title: Random mixing and Ditto against training without outages
-    omitted: It needs Ditto's personal models, which the gossip engine lacks.
+    experiment: [sparse_mixing, sparse_mixing_ditto, iid_shares, iid_ditto]
+    where: {availability: [always, iid_0.6]}
+    methods: [random_1, random_2, random_3, dfedavg, sfg, sfg_cut, sfg_cut_2, always_on]
+    table:
+      <<: &against_no_outages {<<: *gains, rows: [experiment, method], baseline: always_on}
+      columns: [task]
+      published_rows:
+        "sparse_mixing, random_1": {gain: [-0.17, 2.97, -0.23]}
+        "sparse_mixing, random_2": {gain: [1.26, 2.51, 0.33]}
+        "sparse_mixing, random_3": {gain: [0.79, 1.33, 0.12]}
+        "sparse_mixing_ditto, random_2": {gain: [0.44, 1.02, 0.47]}
+        "iid_ditto, dfedavg": {gain: [-6.41, -9.77, -2.83]}
+        "iid_shares, dfedavg": {gain: [-4.66, -5.08, -2.93]}
+        "iid_ditto, sfg": {gain: [-3.73, -5.60, -1.48]}
+        "iid_shares, sfg": {gain: [-2.16, -1.66, -1.12]}
+        "iid_ditto, sfg_cut": {gain: [-1.66, -2.09, -0.17]}
+        "iid_shares, sfg_cut": {gain: [0.27, 2.95, 0.48]}
+        "iid_ditto, sfg_cut_2": {gain: [-3.40, -4.36, -0.88]}
+        "iid_shares, sfg_cut_2": {gain: [-1.36, 0.93, -0.43]}
+      beside:
+        - <<: *against_no_outages
+          mean_over: [task]
+          metrics: [gain, wins, pairs]
+          published_rows:
+            "sparse_mixing, random_1": {gain: 0.86, wins: 10, pairs: 15}
+            "sparse_mixing, random_2": {gain: 1.36, wins: 14, pairs: 15}
+            "sparse_mixing, random_3": {gain: 0.75, wins: 13, pairs: 15}
+            "sparse_mixing_ditto, random_2": {gain: 0.64, wins: 15, pairs: 15}
+            "iid_ditto, dfedavg": {gain: -6.34, wins: 0, pairs: 15}
+            "iid_shares, dfedavg": {gain: -4.22, wins: 0, pairs: 15}
+            "iid_ditto, sfg": {gain: -3.61, wins: 0, pairs: 15}
+            "iid_shares, sfg": {gain: -1.65, wins: 0, pairs: 15}
+            "iid_ditto, sfg_cut": {gain: -1.31, wins: 2, pairs: 15}
+            "iid_shares, sfg_cut": {gain: 1.23, wins: 11, pairs: 15}
+            "iid_ditto, sfg_cut_2": {gain: -2.88, wins: 1, pairs: 15}
+            "iid_shares, sfg_cut_2": {gain: -0.29, wins: 5, pairs: 15}
+    note: Under i.i.d. outages, 60 % of rounds are offline. Always on is DFedAvg without outages, with the backbone of the row.
   table_30:
     title: The objective of the theory against the gain
     omitted: It needs a diagnostic of the weights, which we do not build, for 20 rules that the paper does not list.
@@ -970,7 +1246,22 @@ results:
     note: *units
   table_32:
     title: Gains with the best learning rate of each rule
-    omitted: It pairs runs of different learning rates, each chosen on the scored runs. Our tables pair only runs of one setting.
+    experiment: learning_rates
+    table:
+      <<: &at_best_rate {<<: *by_data_set, tuned: [training.learning_rate]}
+      published_rows: &table_32
+        dfedavg: {test: [65.2, 24.2, 79.8]}
+        aoi_ipw: {gain: [1.64, 1.89, 1.50]}
+        aoi_inclusive: {gain: [2.35, 2.47, 1.98]}
+        sfg: {gain: [4.31, 4.24, 3.69]}
+      beside:
+        - {<<: *at_best_rate, title: Difference, metrics: [gain], baseline: dfedavg, digits: 2, published_rows: *table_32}
+        - <<: *pooled
+          tuned: [training.learning_rate]
+          metrics: [gain, wins, pairs]
+          digits: 2
+          published: {gain: [1.68, 2.27, 4.08], wins: 36, pairs: 36}
+    note: The paper's best rate is 0.05 on CIFAR-10 and for SFG-L on CIFAR-100, and otherwise 0.1.
   table_33:
     title: Gains averaged over time
     omitted: It scores each run over three spans of rounds, and our tables have one span for all columns.
@@ -1001,7 +1292,7 @@ results:
         sfg_cut_ipw: {gain_q1: [2.19, 4.45], gain_q2: [2.17, 4.34], gain_q3: [2.40, 4.17], gain_q4: [2.61, 4.21]}
   table_35:
     title: Accuracy and gain over six days of STUNner
-    experiment: six_days
+    experiment: [six_days, model_rules_six_days]
     table:
       <<: *by_data_set
       published_rows: &table_35
@@ -1028,8 +1319,11 @@ results:
         sfg_cut_ipw: {test: [69.6, 28.7, 82.7], gain: 5.79, wins: 15, pairs: 15}
         dfedavg_catch_up: {test: [65.4, 23.7, 78.4], gain: 1.28, wins: 15, pairs: 15}
         sfg_catch_up: {test: [69.9, 28.8, 83.1], gain: 6.02, wins: 15, pairs: 15}
+        model_memory: {test: [49.7, 10.9, 24.9], gain: -26.09, wins: 0, pairs: 15}
+        amplify: {test: [64.1, 22.5, 76.7], gain: -0.12, wins: 8, pairs: 15}
+        relative_variance: {test: [62.5, 21.2, 73.5], gain: -2.13, wins: 0, pairs: 15}
       beside: [{<<: *pooled, metrics: [gain, wins, pairs], digits: 2, published_rows: *table_35}]
-    note: The paper also has model memory, update amplification, relative variance, PWG and PWG-L, which we lack.
+    note: The paper also has PWG and PWG-L, which we lack.
 
   # Not in the paper: the article's example, and the results of our audit `outages`.
   weights:

@@ -173,6 +173,27 @@ components:
   random_mixing: {<<: *dense_gossip, rule: {kind: random_mixing, count: 1}, partition: {kind: shards, shards: 2, test_images: 20, set_aside: 0.15}}
   receiver_kept: {<<: *dense_gossip, rule: {kind: receiver_kept, margin: 0}}
   self_only: {<<: *dense_gossip, rule: {kind: self_only, gamma: 0}, availability: {kind: offline_share, share: 0.375, mean_off: 2}}
+  amplify: {<<: *dense_gossip, rule: {kind: amplify, cap: 1}}
+  model_memory:
+    <<: *dense_gossip
+    rule: {kind: model_memory}
+    topology: {kind: nearest_neighbours, neighbours: 2}
+    availability: &groups {kind: group_outages, share: 0.375, mean_off: 2, alone: 0.1, communities: {kind: k_means, count: 2}}
+  relative_variance:
+    <<: *dense_gossip
+    rule: {kind: relative_variance, forgetting: 0.2}
+    availability: {<<: *groups, scattered: true, communities: {kind: fluid, count: 2}}
+  gossip_links:
+    <<: *dense_gossip
+    rule: {kind: sfg, gamma: 0.5, ipw: true}
+    links: {kind: homogeneous, loss: 0.4}
+    evaluated: client_mean
+    evaluation: &with_costs {every: 2, images: 100, costs: true, consensus: true}
+  offline_trains: {<<: *dense_gossip, rule: {kind: model_age}, offline: trains, evaluated: clients}
+  offline_sends: {<<: *dense_gossip, rule: {kind: sfg, gamma: 0.5}, offline: sends}
+  offline_sends_and_mixes: {<<: *dense_gossip, rule: {kind: aoi_inclusive, gamma: 0.5}, offline: sends_and_mixes}
+  ditto: {<<: *dense_gossip, backbone: &ditto {kind: ditto, pull: 0.2}}
+  personal_head: {<<: *dense_gossip, backbone: {kind: personal_head}}
   fedavg_active: &dense_server
     <<: *server
     rounds: 4
@@ -183,6 +204,13 @@ components:
   fedavg_all: {<<: *dense_server, rule: {kind: fedavg_all}, partition: {kind: iid}, training: *momentum}
   fedprox: {<<: *dense_server, rule: {kind: fedprox, mu: 0.1}, partition: {kind: quantity_skew, alpha: 1.0}}
   scaffold: {<<: *dense_server, rule: {kind: scaffold}, partition: {kind: shards, shards: 2}}
+  server_regions:
+    <<: *dense_server
+    topology: {kind: nearest_neighbours, neighbours: 2}
+    availability: *groups
+    evaluated: clients
+    evaluation: {<<: *with_costs, last: 0, last_every: 1, train_images: 100}
+  server_ditto: {<<: *dense_server, backbone: *ditto, evaluated: personal, partition: &own_tests {kind: dirichlet, alpha: 1.0, test_images: 20}}
   cohort_stragglers:
     <<: *dense_server
     rule: {kind: fedavg_weighted}
@@ -216,3 +244,20 @@ components:
   ipw_only: {<<: *dense_events, rule: {kind: ipw_only, beta: 0.05, c_min: 0.1, q_floor: 0.05, update_on: reception}}
   swift: {<<: *dense_events, rule: {kind: swift, own_weight: 0.5}, topology: {kind: directed_complete}}
   swift_adaptive: {<<: *dense_events, rule: {kind: swift_adaptive}, topology: {kind: directed_ring, both_ways: true}}
+  events_outages:
+    <<: *dense_events
+    rule: *dflaa
+    availability: *markov
+    round_seconds: 0.75
+    backbone: {kind: personal_head}
+    partition: *own_tests
+    evaluated: personal
+  events_rounds:
+    <<: *dense_events
+    horizon: null
+    rounds: 4
+    round_seconds: 1.0
+    availability: *markov
+    topology: {kind: ring}
+    evaluated: client_mean
+    evaluation: {<<: *with_costs, clock: seconds}

@@ -159,6 +159,8 @@ def test_the_length_of_outages_changes_and_the_share_online_does_not():
     [
         ({"factors": {"tsak": ["cifar10"]}}, "mine.factors: unknown factor 'tsak'; did you mean 'task'"),
         ({"factors": {"task": ["cifar11"]}}, "task: unknown preset 'cifar11'; did you mean 'cifar10"),
+        ({"setting": {"availability": "regional_5", "topology": "ring"}}, "whose points k_means clusters"),
+        ({"setting": {"availability": "always", "offline": "send"}}, "sends_and_mixes"),
         ({"factors": {"rounds_offline": [3]}}, "rounds_offline: unknown preset '3'"),
         (
             {"setting": {"availability": "bernoulli"}, "factors": {"rounds_offline": [4, 16]}},
@@ -212,7 +214,8 @@ def test_experiments_that_ship_switched_off_need_not_suit_an_override():
 def test_the_runs_of_the_main_text_fill_the_tables_of_the_appendix(plan):
     study = packaged_study("sfg")
     finder = CellFinder("sfg", study, [plan.experiments["sfg/main"]])
-    for name, filled in {"table_12": 7 * 24 + 3, "table_4": 13 * 24, "table_20": 7 * 24}.items():
+    # Both experiments of Table 4 have DFedAvg.
+    for name, filled in {"table_12": 7 * 24 + 3, "table_4": 14 * 24, "table_20": 7 * 24}.items():
         cells = finder.cells(NamedResult.model_validate(study["results"][name]))
         assert [len(cell.runs) for cell in cells if cell.runs] == [5] * filled
 
@@ -250,3 +253,26 @@ def test_a_study_from_before_the_papers_experiments_may_replace_the_packaged_fil
 
     main = yaml.safe_load((CONFIG / "config.yaml").read_text()) | {"scale": "full_cpu", "studies": ["sfg"]}
     assert "main" not in load(main, CONFIG, without_main)["study_settings"]["sfg"]["experiments"]
+
+
+@pytest.mark.parametrize(
+    ("name", "own"), [("outage_structures", 240), ("outage_modes", 180), ("full_model", 30), ("link_failures", 180)]
+)
+def test_the_appendix_shares_its_plain_runs_with_the_main_text(name, own, plan):
+    runs, of_main = ({run for run, _ in plan.experiments[f"sfg/{each}"].members} for each in (name, "main"))
+    assert len(runs - of_main) == own
+
+
+@pytest.mark.parametrize(
+    "change", [{"offline": "sends"}, {"backbone": "personal_head"}, {"links": {"kind": "homogeneous", "loss": 0.3}}]
+)
+def test_table_12_does_not_describe_other_modes_backbones_or_links(change):
+    [spec] = specs(setting={"task": "cifar10", **change}).values()
+    assert published_for(read_published(CONFIG / "published" / "sfg.csv"), spec, "sfg_cut").empty
+
+
+def test_a_backbone_need_not_suit_a_method_that_no_experiment_runs():
+    study = sfg("quick", setting={"backbone": {"kind": "ditto", "pull": 0.2}})
+    check_declarations("sfg", study)
+    with pytest.raises(ConfigError, match=r"amplify.*local_training"):
+        list(experiment_runs("sfg", study, "model_rules"))

@@ -141,6 +141,8 @@ def online_share(availability: Mapping[str, Any]) -> float:
     match availability:
         case {"kind": "offline_share"} if components.is_packaged("availability", "offline_share"):
             share = _realised_share(**availability)
+        case {"kind": "group_outages", "share": offline}:
+            share = 1 - offline
         case {"mean_on": on, "mean_off": off}:
             share = on / (on + off)
         case {"low": low, "high": high}:

@@ -44,6 +44,7 @@ from outagefl.study.validation import sizes
 from outagefl.study.validation.comparable import check_comparable, check_scored_alike, check_tuned_alike
 from outagefl.study.validation.declarations import unmet_needs
 from outagefl.study.validation.factor_conflicts import Cell
+from outagefl.study.validation.hook_conflicts import hook_conflicts
 
 StudyContent = Mapping[str, Any]  # a completed study as a dictionary, see ``config.complete_study``
 
@@ -310,10 +311,10 @@ def check_declarations(study: str, settings: StudyContent) -> None:
 
 
 def _lacks_needs(settings: StudyContent, method: Mapping[str, Any]) -> bool:
-    """Return whether a method's rule needs something that the study's own setting lacks."""
+    """Return whether a method's rule needs something that the study's own setting lacks, or rejects its backbone."""
     with suppress(ConfigError):  # reported with its location when the method is checked
         fields, _ = _unchecked(settings, merge(settings["setting"], method), {}, "")
-        return any(unmet_needs(fields))
+        return any(unmet_needs(fields)) or any(key == "backbone.kind" for key, _ in hook_conflicts(fields))
     return False
 
 

@@ -9,7 +9,7 @@ seed. So no run that is compared has an influence on the tuning.
 
 from collections.abc import Iterable, Iterator, Mapping
 from functools import lru_cache
-from typing import Any
+from typing import Any, get_args
 
 from outagefl import components
 from outagefl.errors import ConfigError, Mistake, MistakeKind, bad_value, mistakes_located, require_known
@@ -107,7 +107,7 @@ def assemble(
         spec = with_round_defaults(spec)
     # An optional field that is null gives the same run, with the same cache key, as one that is left out.
     spec = {key: value for key, value in spec.items() if value is not None or not _is_optional(key, engine)}
-    if engine == "gossip" and spec.get("offline") == "idle":  # the default, which a factor has to name
+    if engine == "gossip" and _is_idle_when_offline(spec):  # the default, which a factor has to name
         del spec["offline"]
     return slots.with_slots(with_objective(_with_ordered_keep(spec))), unused
 
@@ -117,6 +117,13 @@ def _is_optional(field: str, engine: str) -> bool:
     declared = RUNS[engine].model_fields.get(field) if engine in RUNS else None
     # Null links lose nothing. A factor gives that level to all engines of an experiment.
     return field in (*OPTIONAL, "links") or (declared is not None and declared.default is None)
+
+
+def _is_idle_when_offline(spec: Mapping[str, Any]) -> bool:
+    """Return whether a gossip run's ``offline`` amounts to ``idle``. Without outages, every valid mode does."""
+    if spec.get("availability") == {"kind": "always"}:
+        return spec.get("offline") in get_args(RUNS["gossip"].model_fields["offline"].annotation)
+    return spec.get("offline") == "idle"
 
 
 def _with_ordered_keep(spec: dict[str, Any]) -> dict[str, Any]:

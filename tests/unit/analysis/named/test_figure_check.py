@@ -18,7 +18,7 @@ DYNAMICS = {"show": "availability", "probabilities": [0.5]}
 
 def test_the_packaged_figures_are_valid():
     figures = packaged_figures()
-    assert len(figures) == 27
+    assert len(figures) == 29
     for (study, name), result in figures.items():
         check(result, packaged_study(study), name)
 

@@ -176,7 +176,10 @@ def test_untrained_bars_show_the_published_values(name, count, tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["figure_2", *(f"table_{n}" for n in (4, 8, 15, 18, 19, 20, 25, 27, 28, 31))])
+@pytest.mark.parametrize(
+    "name",
+    ["figure_2", "figure_4", "figure_8", *(f"table_{n}" for n in (4, 5, 8, 13, 15, 18, 19, 20, 25, 27, 28, 29, 31))],
+)
 def test_the_stated_values_follow_from_table_12(name, tmp_path):
     result, cells = RESULTS[name], cells_of(name, tmp_path, {})
     compared = 0
@@ -220,6 +223,8 @@ POOLED = {"rows": ["method"], "mean_over": ["task", "availability"], "metrics": 
         ("table", {"metrics": ["wins"], "interval": True}, "no interval without a gain"),
         ("table", {"published_rows": {"rest": {"gain": 1}}}, "published_rows: unknown row 'rest'"),
         ("table", {"published_rows": {"reset": {"gain": [1, 2]}}}, "published_rows.reset.gain: [1"),
+        ("table", {"tuned": ["rate"]}, "table.tuned: unknown factor 'rate'"),
+        ("table", {"tuned": ["experiment"]}, "a factor of the experiment"),
         ("table", {"beside": [POOLED]}, "beside[0].title"),
         ("table", {"beside": [POOLED | {"baseline": "reset"}]}, "beside[0].rows: unknown row 'dfedavg'"),
         ("figure", {"line": "always_on"}, "bars[0].line: unknown row 'always_on'"),
@@ -241,3 +246,50 @@ def test_table_3_has_no_empty_heading_and_does_not_average_over_one_round(tmp_pa
     assert "{c}{}" not in text
     assert "Accuracies are in \\%, after the last round." in text
     assert "over the last round" not in text
+
+
+def at_rates(setting, **accuracies):
+    """Give each method one seed at each of the first rates of Table 32."""
+    by_rate = zip(("0.02", "0.05", "0.1", "0.2"), *accuracies.values(), strict=False)
+    return {(*setting, rate): {m: [a] for m, a in zip(accuracies, row, strict=True)} for rate, *row in by_rate}
+
+
+RATES = (
+    at_rates(BURSTY, dfedavg=[50, 61, 60, 40], sfg=[66, 64, 62, 40])
+    | at_rates(HETERO, dfedavg=[50, 57, 62, 40], sfg=[66, 64, 62, 40])
+    | at_rates(("femnist", "bursty_0.8"), dfedavg=[70, 70, 70, 80], sfg=[70, 82, 70, 70])
+    | at_rates(("cifar10", "stunner"), dfedavg=[10, 99], sfg=[10, 99])  # two rates are missing, so it must not count
+)
+
+
+def test_each_method_and_the_baseline_have_their_own_best_level_for_a_data_set(tmp_path):
+    table = table_of("table_32", tmp_path, RATES)
+    assert sides(table, "DFedAvg", "accuracy", "CIFAR-10") == ["61.0*", "–"]
+    assert sides(table, "SFG-L", "accuracy", "FEMNIST") == ["82.0*", "–"]  # Table 12 is not of tuned rates
+    assert sides(table, "SFG-L", GAIN) == ["+4.00*", "–"]  # 6, 4 and 2
+    assert "CIFAR-10: 0.1 for DFedAvg, 0.02 for SFG-L. Our best on FEMNIST: 0.2 for DFedAvg, 0.05 for" in table.caption
+
+
+@pytest.mark.slow
+def test_bars_may_come_from_different_experiments(tmp_path):
+    trained = RATES | {("cifar10", "0.6"): {"dfedavg": [60], "sfg": [63]}}
+    with drawing.theme():
+        drawn = figure.draw(RESULTS["figure_4"], cells_of("figure_4", tmp_path, trained))
+    protocols, backbones = drawn.axes
+    assert {round(bar.get_center()[0]): bar.get_height() for bar in protocols.patches} == pytest.approx({1: 4, 4: 3})
+    assert [y for _, y in marks(protocols)[5:10]] == pytest.approx([3.49, math.nan, 5.30, 6.11, math.nan], nan_ok=True)
+    assert len(marks(backbones)) == 12
+    assert_nothing_is_cut_off_or_overlaps(drawn)
+
+
+def test_a_metric_must_suit_the_engine_of_each_method_that_it_reads():
+    study = STUDY | {"methods": STUDY["methods"] | {"reset": {"engine": "server", "rule": "fedavg_active"}}}
+
+    def check(**changes):
+        content = {"title": "Gains", "experiment": "halves", "table": POOLED | {"metrics": ["gain_q1"]} | changes}
+        check_result(NamedResult.model_validate(content), study, "results.mine")
+
+    check(methods=["self_only"])
+    for changes in ({}, {"methods": ["self_only"], "baseline": "reset"}):
+        with pytest.raises(ConfigError, match="that the engine server records"):
+            check(**changes)

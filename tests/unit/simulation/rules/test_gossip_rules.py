@@ -18,7 +18,8 @@ from outagefl.simulation.rules import gossip_view
 from outagefl.simulation.rules.gossip_view import GossipView, normalise
 
 SIGNATURES = components.signatures("gossip rule")
-RULES = sorted(SIGNATURES)
+# test_model_rules.py has the rules without scores.
+RULES = sorted(kind for kind in SIGNATURES if components.defines("gossip rule", kind, "scores"))
 LAGS = st.integers(0, 5) | st.floats(0, 1e6)
 OPTIONS = {
     "gamma": st.floats(0.001, 1),

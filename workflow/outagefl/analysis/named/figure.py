@@ -301,7 +301,7 @@ class _Drawing:
     def _x_label(self) -> str:
         if self._layout.x != TIME:
             return styles.symbol(self._layout.x)
-        if all("horizon" in cell.spec for cell in self._cells.cells):
+        if all(cell.spec.get("horizon") for cell in self._cells.cells):
             return "virtual seconds"
         return "simulated seconds" if self._values.has_device_time else "round"
 

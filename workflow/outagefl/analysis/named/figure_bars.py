@@ -10,17 +10,20 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 from matplotlib.patches import Patch
+from matplotlib.patheffects import withStroke
 
 from outagefl.analysis import curves, drawing, styles
 from outagefl.analysis.named import table_caption
 from outagefl.analysis.named.cells import Cells
 from outagefl.analysis.named.table import HEADINGS
 from outagefl.analysis.named.table_grid import TableGrid
+from outagefl.analysis.named.table_tuned import at_best_levels
 from outagefl.analysis.named.table_values import Entry, Number, Value, entries
 from outagefl.analysis.text.figure_text import literal
 from outagefl.study.formats.result_figure import BarPanel
 
 INK = "#222222"
+HALO = withStroke(linewidth=2, foreground="white")  # keeps an interval visible on a dark bar
 ROOM = 0.84  # the share of the distance between two ticks that bars take
 ROW, CLUSTERS, FRAME = 0.17, 1.6, 0.6  # inches: a horizontal bar, a panel of vertical bars, a panel's title and axis
 TICK_CHARACTERS = 88  # in the width of a panel
@@ -55,7 +58,7 @@ def draw(panels: Sequence[BarPanel], cells: Cells, methods: Sequence[str] | None
         cells: The result's cells.
         methods: The result's methods, if it orders them.
     """
-    tables = [entries(TableGrid(panel, cells.cells, methods), cells) for panel in panels]
+    tables = [entries(TableGrid(panel, at_best_levels(cells, panel.tuned), methods), cells) for panel in panels]
     all_bars = [list(_bars(panel, table)) for panel, table in zip(panels, tables, strict=True)]
     heights = [
         CLUSTERS if panel.has_clusters else ROW * len(bars) for panel, bars in zip(panels, all_bars, strict=True)
@@ -122,11 +125,12 @@ def _draw_clusters(axes: Axes, panel: BarPanel, bars: Sequence[_Bar]) -> None:
         if bar.row == panel.line:
             y, width = (bar.published.mean, 0.5) if math.isnan(ours.mean) else (ours.mean, 1.2)
             axes.plot([x, x + ROOM], [y, y], "--", color=INK, linewidth=width)
-        axes.plot([x, x], [ours.low, ours.high], color=INK, linewidth=1.2)
+        axes.plot([x, x], [ours.low, ours.high], color=INK, linewidth=1.2, path_effects=[HALO])
         axes.plot(x, bar.published.mean, color=INK, **mark)
         if bar.value.is_partial and not math.isnan(ours.mean):
-            top = max(each for each in (ours.mean, ours.high, bar.published.mean) if not math.isnan(each))
-            axes.annotate(table_caption.PARTIAL, (x, top), (0, 1), textcoords="offset points", ha="center")
+            ends = [each for each in (ours.mean, ours.low, ours.high, bar.published.mean) if not math.isnan(each)]
+            end, offset = (min(ends), -9) if ours.mean < 0 else (max(ends), 1)
+            axes.annotate(table_caption.PARTIAL, (x, end), (0, offset), textcoords="offset points", ha="center")
     axes.set_xticks(range(len(clusters)), [literal(name, TICK_CHARACTERS // len(clusters)) for name in clusters])
     axes.set_xlim(-0.5, len(clusters) - 0.5)
     axes.margins(y=0.1)

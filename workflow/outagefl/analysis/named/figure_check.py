@@ -43,7 +43,7 @@ def check(result: NamedResult, study: StudyContent, where: str) -> None:
     # A study that is incomplete without a scale has no cells, and so nothing to check against.
     if not layout.bars and (cells := CellFinder(ANY_STUDY, study).cells(result)):
         _check_names(layout, cells, f"{where}.figure")
-        _check_metrics(layout, cells, study["engine"], f"{where}.figure.metrics")
+        _check_metrics(layout, cells, f"{where}.figure.metrics")
         for row in grid(layout, cells):
             for panel in row:
                 _require_own_places(layout, panel, f"{where}.figure")
@@ -92,10 +92,11 @@ def _check_names(layout: FigureLayout, cells: Sequence[Cell], where: str) -> Non
     require_known("name", layout.labels, [*levels, *layout.metrics], f"{where}.labels")
 
 
-def _check_metrics(layout: FigureLayout, cells: Sequence[Cell], engine: str, where: str) -> None:
+def _check_metrics(layout: FigureLayout, cells: Sequence[Cell], where: str) -> None:
     objective = requirements.planned_objective(cells[0].spec)
-    if recorded := requirements.recordable(engine, objective):
-        require_known("metric", map(layout.recorded, layout.metrics), recorded, where)
+    for engine in dict.fromkeys(cell.spec["engine"] for cell in cells):
+        if recorded := requirements.recordable(engine, objective):
+            require_known("metric", map(layout.recorded, layout.metrics), recorded, where)
     if layout.target is not None:
         Score.of(objective.score).require_possible(layout.target, where.removesuffix("metrics") + "target")
     others = {"consensus_error": requirements.OF_SOME_RUNS["consensus_over_time"]}

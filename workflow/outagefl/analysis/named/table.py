@@ -12,6 +12,7 @@ from outagefl.analysis.layout import marked, signed, spread
 from outagefl.analysis.named.cells import Cells
 from outagefl.analysis.named.table_caption import PARTIAL, caption
 from outagefl.analysis.named.table_grid import Levels, TableGrid
+from outagefl.analysis.named.table_tuned import at_best_levels
 from outagefl.analysis.named.table_values import Entry, Number, Value, entries
 from outagefl.analysis.runs import AREA, FINALS, level_names
 from outagefl.analysis.score import Score
@@ -65,7 +66,7 @@ def tabulate(result: NamedResult, cells: Cells) -> Table:
     layout = result.table
     if layout is None:
         raise ValueError(f"the result {result.title!r} has no table")
-    grids = [TableGrid(block, cells.cells, result.methods) for block in layout.blocks]
+    grids = [TableGrid(block, at_best_levels(cells, block.tuned), result.methods) for block in layout.blocks]
     sheets = [
         _Sheet(each.layout, entries(each, cells), each.columns, cells.analysis.aided, cells.score) for each in grids
     ]

@@ -4,6 +4,8 @@ import math
 from collections.abc import Iterator, Sequence
 
 from outagefl.analysis.named.cells import Cells
+from outagefl.analysis.named.table_grid import levels_of
+from outagefl.analysis.named.table_tuned import at_best_levels, is_tuned
 from outagefl.analysis.named.table_values import FEWEST_SEEDS, Entry, Number
 from outagefl.analysis.runs import AREA, last_rounds
 from outagefl.analysis.score import ACCURACY
@@ -31,7 +33,7 @@ def caption(layout: TableLayout, entries: Sequence[Entry], cells: Cells, *, is_m
         cells: Its cells.
         is_marked: Whether the table marks the best methods.
     """
-    parts = [*explanations(layout.blocks, entries, cells), *_published(layout, entries)]
+    parts = [*explanations(layout.blocks, entries, cells), *_chosen(layout, cells), *_published(layout, entries)]
     if is_marked:
         aided = [label(method) for method in cells.analysis.aided if any(method == c.method for c in cells.cells)]
         exceptions = f" except {', '.join(aided)}" if aided else ""
@@ -82,6 +84,11 @@ def _metrics(layout: TableBlock, cells: Cells) -> Iterator[str]:
     averaged = when if is_final else f"averaged {when}"
     if layout.best_of:
         yield f"Best: with the {score.highest} mean test {score.label} {when}."
+    if layout.tuned:
+        yield (
+            f"Where the {' and the '.join(map(symbol, layout.tuned))} varies, each method has its best level for each "
+            "data set, chosen on the scored runs. A run counts once all levels are trained."
+        )
     if metrics & {"train", "test"}:
         values = "Accuracies are in %" if score == ACCURACY else f"Values are the {score.heading}"
         yield f"{values}, {averaged}."
@@ -90,7 +97,8 @@ def _metrics(layout: TableBlock, cells: Cells) -> Iterator[str]:
     if AREA in metrics:
         yield area_note(score)
     if "age" in metrics:
-        unit = "virtual seconds" if cells.settings["engine"] == "events" else "rounds"
+        units = {"virtual seconds" if cell.spec["engine"] == "events" else "rounds" for cell in cells.cells}
+        unit = " or ".join(sorted(units))
         yield f"Mean age: the age of information in {unit}, averaged over clients and over the {tail}."
     if "rounds" in metrics:
         easy = "at most" if score.higher_is_better else "at least"
@@ -112,6 +120,18 @@ def _metrics(layout: TableBlock, cells: Cells) -> Iterator[str]:
             f"They need {FEWEST_SEEDS} seeds."
         )
     yield from (MEANINGS[metric] for metric in layout.metrics if metric in MEANINGS)
+
+
+def _chosen(layout: TableLayout, cells: Cells) -> Iterator[str]:
+    """Yield a sentence for each data set that names the methods' best levels of the tuned factors."""
+    for factors in dict.fromkeys(tuple(block.tuned) for block in layout.blocks):
+        by_data_set: dict[str, list[str]] = {}
+        for cell in at_best_levels(cells, factors):
+            if cell.runs and is_tuned(cell, factors):
+                levels = " and ".join(map(label, levels_of(cell, factors), factors))
+                by_data_set.setdefault(cell.spec["dataset"]["kind"], []).append(f"{levels} for {label(cell.method)}")
+        for name, choices in by_data_set.items():
+            yield f"Our best on {label(name, 'dataset')}: {', '.join(dict.fromkeys(choices))}."
 
 
 def _seeds(entries: Sequence[Entry]) -> str:

@@ -5,9 +5,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import product
 
 from outagefl.analysis.named.cells import Cell
-from outagefl.analysis.named.table_grid import TableGrid, levels_of
+from outagefl.analysis.named.table_grid import TableGrid, levels_of, names_in_groups
 from outagefl.errors import ConfigError, require_known
-from outagefl.study.expand import StudyContent, analysis_of, level_label
+from outagefl.study.engines import engines_of
+from outagefl.study.expand import StudyContent, analysis_of, level_label, shown_methods
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.result_table import BY_CLIENT, EXPERIMENT, METHOD, Numbers, TableBlock, row_name
 from outagefl.study.margins import named_objectives
@@ -80,19 +81,19 @@ def _check_names(layout: TableBlock, cells: Sequence[Cell], factors: Sequence[st
     for name, groups in layout.groups.items():
         if name in (EXPERIMENT, *factors):
             raise ConfigError(f"{where}.groups: {name!r} (expected: a name that no factor has)")
-        levels = {level for cell in cells for level in levels_of(cell, factors)}
+        levels = {level for cell in cells for level in names_in_groups(cell, layout)}
         for group, members in groups.items():
             require_known("method or level", members, levels, f"{where}.groups.{name}.{group}")
 
 
 def _check_metrics(layout: TableBlock, result: NamedResult, study: StudyContent, where: str) -> None:
-    recorded = declared_constant("engine", study["engine"], "METRICS", ())
-    for metric in layout.metrics:
+    methods = [*(layout.methods or shown_methods(result, study["experiments"]))]
+    methods += layout.baseline.values() if isinstance(layout.baseline, dict) else filter(None, [layout.baseline])
+    for engine, metric in product(engines_of(study, dict.fromkeys(methods)), layout.metrics):
+        recorded = declared_constant("engine", engine, "METRICS", ())
         is_missing = metric in OF_SOME_ENGINES and OF_SOME_ENGINES[metric] not in recorded
-        if is_missing or (metric in OF_GOSSIP and study["engine"] != "gossip"):
-            raise ConfigError(
-                f"{where}.metrics: {metric!r} (expected: a metric that the engine {study['engine']} records)"
-            )
+        if is_missing or (metric in OF_GOSSIP and engine != "gossip"):
+            raise ConfigError(f"{where}.metrics: {metric!r} (expected: a metric that the engine {engine} records)")
     if "rounds" in layout.metrics and any(named_objectives(study)):
         for name in result.experiments:
             if not analysis_of("", study, name).get("targets"):

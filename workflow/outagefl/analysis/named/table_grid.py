@@ -35,12 +35,17 @@ def levels_of(cell: Cell, names: Iterable[str]) -> Levels:
     return tuple(levels.get(name, "") for name in names)
 
 
+def names_in_groups(cell: Cell, layout: TableBlock) -> set[str]:
+    """Return the names by which a layout's groups can include a cell."""
+    return {cell.method, *cell.levels.values(), *([cell.experiment] if EXPERIMENT in layout.mean_over else [])}
+
+
 class TableGrid:
     """The cells of one block of a table, in their places and with their baselines.
 
     Args:
         layout: The block's layout. If it has no place for ``experiment``, the result's experiments count as one.
-        cells: The result's cells.
+        cells: The result's cells. Of those that differ only in ``tuned`` factors, one is kept: see ``table_tuned``.
         methods: The result's methods, if it orders them.
 
     Attributes:
@@ -51,7 +56,8 @@ class TableGrid:
 
     def __init__(self, layout: TableBlock, cells: Sequence[Cell], methods: Sequence[str] | None = None) -> None:
         self.layout = layout
-        self._setting = list(dict.fromkeys(factor for cell in cells for factor in cell.levels))
+        factors = dict.fromkeys(factor for cell in cells for factor in cell.levels)
+        self._setting = [factor for factor in factors if factor not in layout.tuned]
         self._orders = {name: list(groups) for name, groups in layout.groups.items()}
         if EXPERIMENT in layout.placed:
             self._setting.append(EXPERIMENT)
@@ -96,7 +102,7 @@ class TableGrid:
 
     def _in_groups(self, cell: Cell) -> Iterator[Cell]:
         """Yield a copy of a cell for each combination of groups that it belongs to, with these as further levels."""
-        own = {cell.method, *cell.levels.values()}
+        own = names_in_groups(cell, self.layout)
         memberships = [
             [(factor, group) for group, members in groups.items() if own.intersection(members)]
             for factor, groups in self.layout.groups.items()

@@ -44,4 +44,6 @@ def _steps(run: Path) -> float:
     """Return the mean number of local steps of a client in a round. A run records them only if they vary."""
     if runs.has_metric(run, "steps"):
         return float(runs.curve(run, "steps")["value"].mean())
-    return float(runs.curve(run, "online")["value"].mean() * runs.read_record(run, "spec")["training"]["steps"])
+    spec = runs.read_record(run, "spec")
+    share = 1 if spec.get("offline") == "trains" else runs.curve(run, "online")["value"].mean()
+    return float(share * spec["training"]["steps"])

@@ -13,6 +13,7 @@ from outagefl.analysis.claims.fidelity import FullExperiment
 from outagefl.analysis.named.cells import Cell, Cells
 from outagefl.analysis.named.table_grid import Levels, Place, TableGrid, levels_of
 from outagefl.analysis.named.table_pairs import compare
+from outagefl.analysis.named.table_tuned import is_tuned
 from outagefl.analysis.published import published_for, read_published
 from outagefl.analysis.stats.effects import t_interval
 from outagefl.analysis.tables.rounds_to_target import OTHERS, round_at_target
@@ -272,8 +273,8 @@ class _Values:
         return Number(self._cells.score.sign * (own.mean - other.mean)) if own and other else None
 
     def _from_file(self, metric: str, cells: Sequence[Cell], target: float | None = None) -> Number | None:
-        """Look up a value in ``analysis.published``. Its rows describe single cells, never several together."""
-        if self._facts is None or len(cells) > 1:
+        """Look up a value in ``analysis.published``. Its rows describe single cells, never pooled or tuned ones."""
+        if self._facts is None or len(cells) > 1 or is_tuned(cells[0], self._layout.tuned):
             return None
         facts = published_for(self._facts, cells[0].spec, cells[0].method)
         for row in facts.to_numpy():

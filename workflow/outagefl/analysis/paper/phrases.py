@@ -48,6 +48,7 @@ KINDS = {
         **{"always": "no outages", "bernoulli": "Bernoulli outages", "markov": "Markov outages"},
         **{"smartphone": "synthetic smartphone outages", "trace": "recorded outages"},
         "offline_share": "outages with a target share of rounds offline",
+        "group_outages": "outages of whole groups",
     },
     "trace": {
         **{"flash_events": "FLASH", "flash_matrix": "derived from FLASH", "fedscale": "FedScale"},

@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 
 from outagefl.data import checks
 from outagefl.errors import InputError
-from outagefl.simulation.scenario.graphs import ATTEMPTS, Edges, undirected
+from outagefl.simulation.scenario.graphs import ATTEMPTS, Edges, random_points, undirected
 
 
 def fluid(edges: Edges, clients: int, rng: np.random.Generator, *, count: int) -> NDArray[np.int64]:
@@ -36,3 +36,27 @@ def fluid(edges: Edges, clients: int, rng: np.random.Generator, *, count: int) -
         f"availability.communities.count: {count}: none of {ATTEMPTS} attempts divided the {clients} clients into "
         "connected communities; use fewer communities"
     )
+
+
+def k_means(edges: Edges, clients: int, rng: np.random.Generator, *, count: int) -> NDArray[np.int64]:
+    """Clusters of the points of the graph ``nearest_neighbours`` (k-means, the best of ten starts).
+
+    A graph's file holds only its edges. So ``rng`` must be the graph's generator, from which the points are drawn
+    again. Communities are numbered in the order of their lowest client.
+
+    Raises:
+        InputError: ``count`` exceeds the number of clients, or the graph was not made from these points.
+    """
+    from sklearn.cluster import KMeans  # noqa: PLC0415 (it takes a second)
+
+    checks.whole(f"availability.communities.count with {clients} clients", count, 1, clients)
+    points, distance = random_points(clients, rng)
+    graph = undirected(edges, clients)
+    if not all(graph.has_edge(client, nearest) for client, nearest in enumerate(distance.argmin(axis=1))):
+        raise InputError(
+            "availability.communities.kind: 'k_means' needs a graph of points; expected the topology "
+            "nearest_neighbours, or communities of the kind fluid"
+        )
+    labels = KMeans(count, n_init=10, random_state=int(rng.integers(1 << 32))).fit_predict(points).tolist()
+    order = list(dict.fromkeys(labels))
+    return np.array([order.index(label) for label in labels], dtype=np.int64)

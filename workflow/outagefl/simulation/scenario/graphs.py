@@ -31,6 +31,14 @@ def undirected(edges: Edges, clients: int) -> "nx.Graph[int]":
     return graph
 
 
+def random_points(clients: int, rng: np.random.Generator) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
+    """Draw points in the unit square, (clients, 2), and return them with their distances, which are ∞ to oneself."""
+    x, y = rng.random((2, clients))
+    distance = np.hypot(x[:, None] - x, y[:, None] - y)
+    np.fill_diagonal(distance, np.inf)
+    return np.column_stack([x, y]), distance
+
+
 def require_connected(draw: Callable[[], "nx.Graph[int]"], description: str, advice: str) -> Edges:
     """Draw graphs until one is connected, and return its edges. A directed graph must be strongly connected.
 

@@ -123,7 +123,10 @@ def create_devices(spec: Spec, needs: Files, target: Path) -> None:
 
 def create_communities(spec: Spec, needs: Files, target: Path) -> None:
     """Divide the clients of the ``topology`` into communities."""
-    community = _drawn("communities", spec, load_array(needs["topology"]), spec["clients"])
+    divide, options = components.load("communities", spec["communities"])
+    # k_means draws the graph's points again.
+    rng = generator(spec["seed"], "topology" if spec["communities"]["kind"] == "k_means" else "communities")
+    community = divide(load_array(needs["topology"]), spec["clients"], rng, **options)
     log.info("clients by community: %s", ", ".join(map(str, np.bincount(community))))
     save_array(target, community)
 

@@ -36,7 +36,7 @@ class TableBlock(FileModel):
         default={},
         description=(
             "further factors for rows and columns, each a mapping of its levels to the methods or levels that they "
-            "comprise; what is in no group is not shown"
+            "comprise, or to experiments if mean_over has `experiment`; what is in no group is not shown"
         ),
     )
     rows: Distinct[str] = Field(
@@ -63,6 +63,13 @@ class TableBlock(FileModel):
         default=[],
         description="a list of factors, or `method`; each cell shows only the best of their levels, and names it",
     )
+    tuned: Distinct[str] = Field(
+        default=[],
+        description=(
+            "a list of factors; on each data set, each method and the baseline take the levels with their own best "
+            "mean test score"
+        ),
+    )
     digits: Annotated[int, Field(ge=0, le=6)] = Field(default=1, description="the number of decimals in scores, 0 to 6")
     published: dict[str, Numbers] = Field(
         default={},
@@ -88,6 +95,8 @@ class TableBlock(FileModel):
             for name in names:
                 if placed.setdefault(name, key) != key:
                     raise BadKeyError(key, name, f"a name that is not in {placed[name]} too")
+        for name in {METHOD, EXPERIMENT}.intersection(self.tuned):
+            raise BadKeyError("tuned", name, "a factor of the experiment")
         for name in self.groups:
             if name not in (*self.rows, *self.columns):
                 raise BadKeyError("groups", name, "a name that is in rows or columns")
@@ -114,12 +123,18 @@ class TableBlock(FileModel):
 
     @property
     def axes(self) -> dict[str, list[str]]:
-        """The names in each of the four keys that place a factor."""
-        return {"rows": self.rows, "columns": self.columns, "mean_over": self.mean_over, "best_of": self.best_of}
+        """The names in each of the keys that place a factor."""
+        return {
+            "rows": self.rows,
+            "columns": self.columns,
+            "mean_over": self.mean_over,
+            "best_of": self.best_of,
+            "tuned": self.tuned,
+        }
 
     @property
     def placed(self) -> list[str]:
-        """The names in all four of these keys."""
+        """The names in all of these keys."""
         return [name for names in self.axes.values() for name in names]
 
     @property

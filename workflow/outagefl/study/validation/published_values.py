@@ -14,6 +14,7 @@ from typing import Any
 from outagefl import packaged
 from outagefl.errors import ConfigError, unknown
 from outagefl.study.config import load, read_study
+from outagefl.study.engines import engines_of
 from outagefl.study.expand import ExperimentRun, StudyContent, experiment_runs, is_declared
 from outagefl.study.folders import StudyLocator
 from outagefl.study.formats.claim import PROTOCOL
@@ -168,7 +169,7 @@ def _unmatched(
     declared: set[str] = set()
     for study in sizes:
         declared.update(study["methods"])
-        keys.update(column for column in columns if is_declared(column, study["engine"]))
+        keys.update(column for column in columns for engine in engines_of(study) if is_declared(column, engine))
         for run in _runs_of(name, study, {method for method, _ in left}):
             values.add(run)
             keys.update(dotted_keys(run.spec))

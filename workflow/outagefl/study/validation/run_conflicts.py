@@ -79,6 +79,10 @@ def _outage_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         yield "availability.communities", "no such key, or a topology whose communities go offline"
     elif spec["engine"] == "server" and spec.get("topology") and not needs_graph(spec):
         yield "topology", "no such key, since a server's clients form no graph and the availability needs none"
+    elif (spec.get("topology") or {}).get("kind") != "nearest_neighbours":
+        for key, family, settings in components_of({"availability": availability}):
+            if (family, settings["kind"]) == ("communities", "k_means"):
+                yield f"{key}.kind", "fluid, or the topology nearest_neighbours, whose points k_means clusters"
     base = availability.get("of", {})
     if base.get("kind") == "coupled":
         yield "availability.of.kind", "another kind of availability"

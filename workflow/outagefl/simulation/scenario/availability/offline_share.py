@@ -3,6 +3,8 @@
 These are the synthetic processes of the SFG paper (Appendix D).
 """
 
+from collections.abc import Callable
+
 import numpy as np
 from numpy.typing import NDArray
 
@@ -52,9 +54,16 @@ def matrix(
             f"availability.share: {share:g} is out of reach with outages of {mean_off:g} rounds; "
             f"expected at most {most:.3g}, or a larger availability.mean_off"
         )
-    nearest, least_error = np.zeros((rounds, clients), dtype=bool), np.inf
+    return nearest_trace(
+        lambda: draw_trace(rounds, _rates(clients, share, concentration, rng), mean_off, rng), share, draws
+    )
+
+
+def nearest_trace(draw: Callable[[], NDArray[np.bool_]], share: float, draws: int) -> NDArray[np.bool_]:
+    """Return the first trace whose share offline is within ``TOLERANCE`` of the target, or else the nearest one."""
+    nearest, least_error = np.zeros((0, 0), dtype=bool), np.inf
     for _ in range(draws):
-        online = _draw(rounds, _rates(clients, share, concentration, rng), mean_off, rng)
+        online = draw()
         error = abs(1 - online.mean() - share)
         if error < least_error:
             nearest, least_error = online, error
@@ -73,7 +82,7 @@ def _rates(clients: int, share: float, concentration: float | None, rng: np.rand
     return rates
 
 
-def _draw(
+def draw_trace(
     rounds: int, rates: NDArray[np.float64], mean_off: float | None, rng: np.random.Generator
 ) -> NDArray[np.bool_]:
     """Draw one trace. Outages keep their mean length even where a client then cannot reach its rate."""

@@ -4,7 +4,7 @@ import networkx as nx
 import numpy as np
 
 from outagefl.data import checks
-from outagefl.simulation.scenario.graphs import Edges, edge_array
+from outagefl.simulation.scenario.graphs import Edges, edge_array, random_points
 
 OPTION_SCHEMA = {
     "neighbours": {"type": "integer", "minimum": 1, "description": "number of nearest clients that each one chooses"}
@@ -21,9 +21,7 @@ def edges(clients: int, rng: np.random.Generator, *, neighbours: int) -> Edges:
         InputError: There are not that many other clients.
     """
     checks.whole(f"topology.neighbours with {clients} clients", neighbours, 1, clients - 1)
-    x, y = rng.random((2, clients))
-    distance = np.hypot(x[:, None] - x, y[:, None] - y)
-    np.fill_diagonal(distance, np.inf)
+    _, distance = random_points(clients, rng)
     nearest = distance.argsort(axis=1)[:, :neighbours]
     graph: nx.Graph[int] = nx.from_dict_of_lists(dict(enumerate(nearest.tolist())))
     while not nx.is_connected(graph):
