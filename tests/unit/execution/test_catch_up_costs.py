@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 
 from outagefl import components
-from outagefl.execution.costs import run_workload
+from outagefl.execution.costs import model_bytes, run_workload
 from tests.recorded import EVERY_RUN
 
 SAMPLES = {"shape": [8, 8, 1], "classes": 10, "train": 1000, "test": 100}
@@ -31,3 +31,9 @@ def test_steps_are_those_of_drawn_outages(availability):
     for most in (0, 3):
         steps, _ = run_workload(spec | {"rule": {"kind": "dfedavg", "catch_up": most}}, SAMPLES)
         assert steps == pytest.approx(spec["training"]["steps"] * (1 + np.minimum(ages_online, most)).sum(), rel=0.05)
+
+
+def test_the_memory_of_a_run_has_room_for_a_model_on_each_link():
+    spec = {"engine": "gossip", "clients": 100, "rule": {"kind": "model_memory"}}
+    assert model_bytes(spec, {"parameters": 1}) >= 4 * (100 + 720)  # SFG's graph has about 360 edges
+    assert model_bytes(spec | {"rule": {"kind": "dfedavg"}}, {"parameters": 1}) == 4 * 100

@@ -40,6 +40,7 @@ SELECTED_PHONES_ONLINE, UNPLUGGED_PHONES_ONLINE = 0.18, 0.384  # in the SFG pape
 PHONES_MEAN_ON = 10  # the rounds that a FLASH phone stays online, in both regimes of the SFG paper
 SAMPLE_SHAPE, SAMPLE_DRAWS = (300, 100), 30  # rounds and clients, and draws, to estimate a share online
 MODELS = {"gossip": 1, "server": 3, "events": 7}  # models held in memory per client, the optimiser's state included
+MODELS_OF_LINKS = 9  # per client, for a rule that merges: its message, and a copy for each link of a sparse graph
 # The components that take time.
 COMPONENTS = ("model", "objective", "rule", "backbone", "channel", "cohort", "clock", "availability", "speeds")
 EXTRAS = ("clip_norm", "nesterov", "weight_decay")  # training options that add operations to a step
@@ -331,6 +332,10 @@ def model_bytes(spec: AnyRun, measured: NetworkCost | TimedRun) -> int:
     models = spec.clients * MODELS[spec.engine]
     if spec.engine == "server" and spec.cohort:  # the rule may keep one model for each of the other clients
         models = spec.clients + spec.cohort["size"] * (MODELS["server"] - 1)
+    if spec.backbone:
+        models += spec.clients
+    if hasattr(spec, "rule") and components.defines(f"{spec.engine} rule", spec.rule["kind"], "merge_messages"):
+        models += spec.clients * MODELS_OF_LINKS
     return models * measured["parameters"] * 4
 
 

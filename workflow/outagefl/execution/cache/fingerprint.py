@@ -47,6 +47,8 @@ HELPERS = (
     "study",
     "study.spec",
     "study.typed_run",
+    "study.validation",
+    "study.validation.declarations",
 )
 IGNORED = frozenset({"outagefl", *(f"outagefl.{name}" for name in HELPERS)})
 
