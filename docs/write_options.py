@@ -115,8 +115,11 @@ def _run_sections() -> Iterator[str]:
     """Yield a section on the fields that all engines share, and one on each engine's own fields."""
     declared = definitions()
     by_engine = {engine: declared[run.__name__]["properties"] for engine, run in RUNS.items()}
+    differing = ("rounds", "topology", "availability", "evaluated")  # in whether they are required, or in their values
     shared = {
-        name: field for name, field in by_engine["gossip"].items() if all(name in own for own in by_engine.values())
+        name: field
+        for name, field in by_engine["gossip"].items()
+        if all(name in own for own in by_engine.values()) and name not in differing
     }
     elsewhere = ("study", "engine", "seed", "training", "evaluation")
     common = {name: field for name, field in shared.items() if name not in elsewhere}

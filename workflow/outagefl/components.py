@@ -119,13 +119,15 @@ def defined(family: str, functions: Iterable[Callable[..., Any]]) -> Iterator[No
 def role_of(family: str, function: Callable[..., Any]) -> tuple[str, int]:
     """Return the name that a function would have in a component's file, and how many arguments it is passed.
 
-    The names of its first arguments tell a rule's local training and its merging from the family's usual function.
+    The names of its first arguments tell a rule's local training, sending and merging from the family's usual function.
     """
     arguments = [*inspect.signature(function).parameters]
     if family in HOOKS and (arguments[:1] == ["module"] or arguments[1:2] == ["client"]):
         return LOCAL_TRAINING, 2
-    if family in HOOKS and arguments[:2] == ["peer", "messages"]:
+    if family in HOOKS and arguments[1:2] in (["messages"], ["msgs"]):
         return "merge_messages", 2
+    if family in HOOKS and arguments[:1] == ["peer"]:
+        return "send_message", 1
     return str(FAMILIES[family][1]), FAMILIES[family][2]
 
 
@@ -225,25 +227,16 @@ def _parse_signatures(declared: tuple[str, str | None, int], roots: tuple[Path, 
 
 def defines(family: str, kind: str, name: str) -> bool:
     """Return whether a component's module defines, assigns or imports a name. Nothing is imported."""
-    return name in defined_names(family, kind)
-
-
-def defined_names(family: str, kind: str) -> frozenset[str]:
-    """Return the names that a component's module defines, assigns or imports."""
-    return _names(family, kind).defined
-
-
-def unused_names(family: str, kind: str) -> frozenset[str]:
-    """Return the public names that a component's module defines but never uses itself."""
-    return _names(family, kind).unused
+    return name in module_names(family, kind).defined
 
 
 def is_helper(family: str, kind: str, name: str) -> bool:
     """Return whether a gossip rule calls its function for memory itself, as it had to before these were hooks."""
-    return family == "gossip rule" and name in ("memory", "update_memory") and name in _names(family, kind).called
+    return family == "gossip rule" and name in ("memory", "update_memory") and name in module_names(family, kind).called
 
 
-def _names(family: str, kind: str) -> ModuleNames:
+def module_names(family: str, kind: str) -> ModuleNames:
+    """Return the top-level names of a component's module."""
     if kind in _defined.get(family, {}):
         return names_of(sys.modules[module_name(family, kind)])
     file = source_file(family, kind)
@@ -327,6 +320,8 @@ def check(family: str, settings: Mapping[str, Any], where: str, names: Iterable[
     for folder in folders() if function and isinstance(kind, str) and kind not in kinds else ():
         for file in folder.rglob(f"{kind}.py"):
             expected = f"expected a function {function!r} in {folder / place / file.name}"
+            if hooks_with_options := [name for name, given in HOOKS.get(family, {}).items() if given]:
+                expected += f", or one of {', '.join(hooks_with_options[1:])}"
             message = f"{where}: {file}: no {family}; {expected}"
             raise ConfigError(Mistake(message, MistakeKind.BAD_VALUE, where, subject=repr(kind)))
     require_known(family, [kind], [*names, *kinds], where)

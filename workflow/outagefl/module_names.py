@@ -17,11 +17,13 @@ class ModuleNames:
         defined: Those that it defines, assigns or imports.
         unused: The public ones among them that it never reads.
         called: Those that it calls.
+        values: Those that are evidently no functions, and that it never reads.
     """
 
     defined: frozenset[str] = frozenset()
     unused: frozenset[str] = frozenset()
     called: frozenset[str] = frozenset()
+    values: frozenset[str] = frozenset()
 
 
 @cache
@@ -42,11 +44,15 @@ def names_in(file: Path) -> ModuleNames:
             case ast.Call(ast.Name(name)):
                 called.add(name)
     unused = {name for name in defined - read if not name.startswith("_")}
-    return ModuleNames(frozenset(defined), frozenset(unused), frozenset(called))
+    literals = ast.Constant | ast.List | ast.Tuple | ast.Set | ast.Dict
+    assignments = [each for each in tree.body if isinstance(each, ast.Assign) and isinstance(each.value, literals)]
+    values = unused.intersection(ast.unparse(each.targets[0]) for each in assignments)
+    return ModuleNames(frozenset(defined), frozenset(unused), frozenset(called), frozenset(values))
 
 
 def names_of(module: ModuleType) -> ModuleNames:
     """Return the names of a module without a file. All its functions and constants count as unused."""
     public = {name: value for name, value in vars(module).items() if not name.startswith("_")}
     unused = {name for name, value in public.items() if callable(value) or name.isupper()}
-    return ModuleNames(frozenset(public), frozenset(unused))
+    values = {name for name, value in public.items() if not callable(value)}
+    return ModuleNames(frozenset(public), frozenset(unused), values=frozenset(values))

@@ -227,9 +227,22 @@ def rule_file(tmp_path, monkeypatch):
     return write
 
 
-def test_a_misspelt_hook_in_a_file_is_reported(rule_file):
-    with pytest.raises(ConfigError, match="without merge, which nothing calls; did you mean 'merge_messages'"):
-        check_spec(rule_file("def scores(view): ...\ndef merge(peer, messages): ..."), "run")
+@pytest.mark.parametrize(
+    ("code", "reason"),
+    [
+        ("def merge(peer, messages): ...", "without merge, which nothing calls; did you mean 'merge_messages'"),
+        ("def send_msg(peer): ...", "did you mean 'send_message'"),
+        ("def private_params(names): ...", "did you mean 'private_parameters'"),
+        ("private_parameters = ['bias']", "private_parameters, which must be a function"),
+        ("catch_up = 3", "catch_up, which is an option"),
+    ],
+)
+def test_a_mistaken_hook_is_reported_in_a_file_and_as_an_attribute(code, reason, rule_file):
+    with pytest.raises(ConfigError, match=reason):
+        check_spec(rule_file(f"def scores(view): ...\n{code}"), "run")
+    exec(code, {}, attributes := {})
+    with pytest.raises(ConfigError, match=reason):
+        validate("gossip", {}, attributes)
 
 
 def test_functions_that_a_rule_calls_itself_are_its_helpers(rule_file):

@@ -142,6 +142,7 @@ def test_each_receiver_gets_its_own_copy_in_which_lost_numbers_are_zero(engine):
     ("hooks", "reason"),
     [
         ({"send_message": lambda peer: None}, r"send_message of client \d: expected a Tensor"),
+        ({"send_message": lambda peer: peer.model.to_sparse()}, "would count as a dense one"),
         ({"send_message": lambda peer: []}, "a message for each of"),
         ({"send_message": lambda peer: {"x": peer.model}}, "has no merge_messages"),
         ({"merge_messages": lambda peer, messages: peer.model[1:]}, rf"of shape \({PARAMETERS},\)"),

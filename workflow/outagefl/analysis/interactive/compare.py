@@ -33,6 +33,7 @@ from outagefl.data.catalog import sources
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.provenance.warnings import warning_lines
+from outagefl.execution.rank.description import short_run_warning
 from outagefl.execution.rank.replayed_trace import read_replayed_trace
 from outagefl.execution.training.train_job import make_inputs, train_missing
 from outagefl.files import checksum
@@ -44,6 +45,7 @@ from outagefl.study.engines import engines_of, require_engine_for_keys
 from outagefl.study.lookup import get_dotted
 from outagefl.study.margins import MARGIN, without_stale_margin
 from outagefl.study.settings import ExperimentAnalysis, ResolvedStudy, Settings
+from outagefl.study.slots import availability_rows
 from outagefl.study.styles import styles_of, use_styles
 from outagefl.study.typed_run import Spec
 from outagefl.study.validation.determinism_lint import function_notes, plugin_notes
@@ -180,6 +182,8 @@ def compare(
         asked = expand.analysis_of(name, content, TRIAL)
         members = list(expand.experiment_runs(name, content, TRIAL))
         analysis = as_model(ExperimentAnalysis, with_true_score_name(asked, (run.spec for run in members)))
+        if trace is not None and (note := short_run_warning(replayed, availability_rows(members[0].spec))):
+            warnings.warn(note, stacklevel=2)
         score = Score.of(common_objective(members, "objective").score)
         if "tune" in experiment and not score.is_percent and not has_margin(content, TRIAL):  # else there is no verdict
             raise ConfigError(missing_margin(MARGIN, score))

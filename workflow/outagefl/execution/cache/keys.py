@@ -186,7 +186,7 @@ def run_revision(spec: Spec) -> dict[str, str]:
     entries = revision(_run_modules(spec), spec) | key_of_network(spec) | corrections_of_functions(spec)
     entries |= named_files("rule", f"{spec['engine']} rule", spec["rule"])
     if spec["engine"] != "server":
-        defined = components.defined_names(f"{spec['engine']} rule", spec["rule"]["kind"])
+        defined = components.module_names(f"{spec['engine']} rule", spec["rule"]["kind"]).defined
         entries |= {f"hook:{name}": "called" for name in ONCE_IGNORED if name in defined}
     for family in OPTIONAL_CODE:
         entries |= named_files(family, family, spec[family]) if spec.get(family) else {}

@@ -3,11 +3,12 @@
 import math
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
 import numpy as np
+from numpy.typing import NDArray
 
 from outagefl import components
 from outagefl.data.recipes import unread_folder
@@ -34,6 +35,7 @@ class ReplayedTrace:
         online: The fraction of the time that these devices are online.
         all_devices: The number of devices in the whole trace.
         all_slots: The number of slots in the whole trace.
+        states: Whether each of those devices is online in each replayed slot.
     """
 
     availability: dict[str, Any]
@@ -43,6 +45,14 @@ class ReplayedTrace:
     online: float
     all_devices: int = 0
     all_slots: int = 0
+    states: NDArray[np.bool_] | None = field(default=None, compare=False, repr=False)
+
+    def online_in(self, rounds: int) -> float:
+        """Return the online share of a run of so many rounds. It follows only the devices that are online in them."""
+        if self.states is None:
+            return self.online
+        seen = self.states[:rounds]
+        return float(seen[:, seen.any(axis=0)].mean()) if seen.any() else 0.0
 
     @property
     def source(self) -> str:
@@ -103,7 +113,9 @@ def read_replayed_trace(
     replayed = online[:slots, online.any(axis=0)]
     availability = {"kind": "trace", "trace": settings, "start_slot": start}
     all_slots, all_devices = trace.state.shape
-    return ReplayedTrace(availability, slots, day, replayed.shape[1], float(replayed.mean()), all_devices, all_slots)
+    return ReplayedTrace(
+        availability, slots, day, replayed.shape[1], float(replayed.mean()), all_devices, all_slots, replayed
+    )
 
 
 def _detect_kind(file: Path, options: Mapping[str, Any]) -> str:

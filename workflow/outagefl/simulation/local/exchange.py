@@ -5,10 +5,10 @@ buffers, which are averaged with its weights. Private parameters are left out of
 changes them.
 """
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, cast
 
 import numpy as np
 import torch
@@ -138,6 +138,11 @@ class Exchange:
 
     def _packet(self, returned: object, turn: Turn) -> Packet:
         packet = named_tensors(returned, MODEL, turn.row[: self._width], "peer.model")
+        given = returned.values() if isinstance(returned, Mapping) else [returned]
+        if self.hooks.upload_bytes is None and any(cast("Tensor", each).layout != torch.strided for each in given):
+            raise RuleError(
+                "a sparse tensor would count as a dense one; expected its indices and values as two entries"
+            )
         if MODEL in packet:
             _require_finite(packet[MODEL], [turn.row], turn)
             packet[MODEL] = packet[MODEL][self._places[MODEL]]

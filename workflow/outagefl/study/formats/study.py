@@ -173,6 +173,7 @@ class Method(Style):
         default=None, description="the number of rounds of this method only, in a setting with devices"
     )
     choose: Choose | Unset = Field(default=None, description="a value that the paper omits, and how it is chosen")
+    backbone: Part[spec.Backbone] | Unset = Field(default=None, description="the backbone of this method only")
 
 
 class Targets(FileModel):

@@ -1,10 +1,12 @@
 """Find the functions of a rule or backbone that a run would never call, so that none is ignored in silence."""
 
+import re
 from collections.abc import Iterator, Mapping
 from functools import cache
 from typing import Any
 
 from outagefl import components
+from outagefl.module_names import ModuleNames
 from outagefl.spelling import misspelt_names
 from outagefl.study.spec import RUNS
 from outagefl.study.validation.declarations import value_at
@@ -22,7 +24,7 @@ def hook_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     engine = spec["engine"]
     owners: dict[str, str] = {}  # the field of each hook
     for field, family, kind in _parts(spec):
-        for reason in _ignored(family, components.unused_names(family, kind), _hooks(family, kind)):
+        for reason in _ignored(family, components.module_names(family, kind), _hooks(family, kind)):
             yield f"{field}.kind", f"a {field} without {reason}"
         for name in _hooks(family, kind):
             if name not in components.HOOKS[f"{engine} rule"]:
@@ -49,24 +51,36 @@ def _parts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str, str]]:
 
 
 def _hooks(family: str, kind: str) -> tuple[str, ...]:
-    defined = components.defined_names(family, kind)
+    defined = components.module_names(family, kind).defined
     return tuple(
         name for name in components.HOOKS[family] if name in defined and not components.is_helper(family, kind, name)
     )
 
 
 @cache
-def _ignored(family: str, unused: frozenset[str], hooks: tuple[str, ...]) -> list[str]:
+def _ignored(family: str, names: ModuleNames, hooks: tuple[str, ...]) -> list[str]:
     """Describe those of the names that a module never uses itself which were evidently meant for the engine."""
     of_any_family = {MESSAGE_SIZE}.union(*components.HOOKS.values())
     valid = {*components.HOOKS[family], *([MESSAGE_SIZE] if family == "server rule" else [])}
-    reasons = []
-    for name in sorted(unused - valid):
+    # A function that is given to ``compare`` may keep a dictionary as its own attribute ``memory``.
+    reasons = [f"a value as {name}, which must be a function" for name in hooks if name in names.values - {"memory"}]
+    for name in sorted(names.values.intersection(components.COMMON_OPTIONS.get(family, ()))):
+        reasons.append(f"{name}, which is an option for a method's rule in a study")
+    for name in sorted(names.unused - valid):
+        lacking = sorted(each for each in valid - {*hooks} if each.isupper() == name.isupper())
         if name in of_any_family:
             reasons.append(_called_by(name))
-        elif meant := misspelt_names(name, [each for each in valid - {*hooks} if each.isupper() == name.isupper()]):
+        elif meant := misspelt_names(name, lacking) or [each for each in lacking if _shortens(name, each)]:
             reasons.append(f"{name}, which nothing calls; did you mean {meant[0]!r}?")
     return reasons
+
+
+def _shortens(name: str, hook: str) -> bool:
+    """Return whether a name has a hook's words with letters left out, as ``send_msg`` has."""
+    short, words = name.split("_"), hook.split("_")
+    return len(short) == len(words) > 1 and all(
+        re.match(".*".join(one), word) for one, word in zip(short, words, strict=True)
+    )
 
 
 def _called_by(name: str) -> str:
