@@ -5,6 +5,8 @@
 #   files       files to download. `urls` are mirrors, tried in order. `checksum` (md5:…, sha256:… or git-blob:…) and `bytes`
 #               are compared before a file is read. If the publisher does not state the size, `bytes_at_most` limits how much a
 #               server may send. An address in a repository names a commit; one that follows a branch is only a fallback.
+#               A zip file may list the `members` that are read. They are downloaded one by one if no mirror serves the whole.
+#               An address marked "untried" was taken from public code or repositories, and we have never downloaded from it.
 #   bundled     true: the data come with a package.
 #   local_only  how to get the files; the user gives their path with the key `local` of config.yaml. `local` also
 #               replaces any download. Without a path, such a source is an error, or with `optional: true` costs only its runs.
@@ -68,6 +70,31 @@ emnist:
         - https://biometrics.nist.gov/cs_links/EMNIST/gzip.zip
       bytes: 561753746
       checksum: md5:58c8d27c78d21e728a6bc7b3cc06412e
+      members:
+        - name: emnist-balanced-train-images-idx3-ubyte.gz
+          urls:
+            - https://huggingface.co/datasets/Royc30ne/emnist-balanced/resolve/e6fd3608dc5d46960a89a423472f67c9c0f9ec31/emnist-balanced-train-images-idx3-ubyte.gz  # untried
+            - https://media.githubusercontent.com/media/aurelienduarte/emnist/845f29ee8fb6be30e60b115f638f0eab08bfe469/gzip/emnist-balanced-train-images-idx3-ubyte.gz  # untried
+          bytes_at_most: 30000000
+          checksum: md5:4041b0d6f15785d3fa35263901b5496b
+        - name: emnist-balanced-train-labels-idx1-ubyte.gz
+          urls:
+            - https://huggingface.co/datasets/Royc30ne/emnist-balanced/resolve/e6fd3608dc5d46960a89a423472f67c9c0f9ec31/emnist-balanced-train-labels-idx1-ubyte.gz  # untried
+            - https://media.githubusercontent.com/media/aurelienduarte/emnist/845f29ee8fb6be30e60b115f638f0eab08bfe469/gzip/emnist-balanced-train-labels-idx1-ubyte.gz  # untried
+          bytes_at_most: 200000
+          checksum: md5:7a35cc7b2b7ee7671eddf028570fbd20
+        - name: emnist-balanced-test-images-idx3-ubyte.gz
+          urls:
+            - https://huggingface.co/datasets/Royc30ne/emnist-balanced/resolve/e6fd3608dc5d46960a89a423472f67c9c0f9ec31/emnist-balanced-test-images-idx3-ubyte.gz  # untried
+            - https://media.githubusercontent.com/media/aurelienduarte/emnist/845f29ee8fb6be30e60b115f638f0eab08bfe469/gzip/emnist-balanced-test-images-idx3-ubyte.gz  # untried
+          bytes_at_most: 6000000
+          checksum: md5:6818d20fe2ce1880476f747bbc80b22b
+        - name: emnist-balanced-test-labels-idx1-ubyte.gz
+          urls:
+            - https://huggingface.co/datasets/Royc30ne/emnist-balanced/resolve/e6fd3608dc5d46960a89a423472f67c9c0f9ec31/emnist-balanced-test-labels-idx1-ubyte.gz  # untried
+            - https://media.githubusercontent.com/media/aurelienduarte/emnist/845f29ee8fb6be30e60b115f638f0eab08bfe469/gzip/emnist-balanced-test-labels-idx1-ubyte.gz  # untried
+          bytes_at_most: 100000
+          checksum: md5:acd3694070dcbf620e36670519d4b32f
   images: {shape: [28, 28, 1], classes: 47, train: 112800, test: 18800}
   licence: none stated; made from NIST Special Database 19
   citation: >-
@@ -114,31 +141,35 @@ cinic10:
     of Edinburgh, https://doi.org/10.7488/ds/2448
   note: size and MD5 (the archive's ETag at DataShare) as recorded in public code that downloads it
 
-# The next data sets are read by torchvision's classes. Addresses and checksums are torchvision's, which states no sizes.
+# The next data sets are read by torchvision's classes. Checksums and unmarked addresses are torchvision's, which states no sizes.
 mnist:
   title: MNIST (70,000 handwritten digits of 28×28)
   files:
     - name: train-images-idx3-ubyte.gz
       urls:
         - https://ossci-datasets.s3.amazonaws.com/mnist/train-images-idx3-ubyte.gz
+        - https://storage.googleapis.com/cvdf-datasets/mnist/train-images-idx3-ubyte.gz  # untried
         - http://yann.lecun.com/exdb/mnist/train-images-idx3-ubyte.gz
       bytes_at_most: 12000000
       checksum: md5:f68b3c2dcbeaaa9fbdd348bbdeb94873
     - name: train-labels-idx1-ubyte.gz
       urls:
         - https://ossci-datasets.s3.amazonaws.com/mnist/train-labels-idx1-ubyte.gz
+        - https://storage.googleapis.com/cvdf-datasets/mnist/train-labels-idx1-ubyte.gz  # untried
         - http://yann.lecun.com/exdb/mnist/train-labels-idx1-ubyte.gz
       bytes_at_most: 100000
       checksum: md5:d53e105ee54ea40749a09fcbcd1e9432
     - name: t10k-images-idx3-ubyte.gz
       urls:
         - https://ossci-datasets.s3.amazonaws.com/mnist/t10k-images-idx3-ubyte.gz
+        - https://storage.googleapis.com/cvdf-datasets/mnist/t10k-images-idx3-ubyte.gz  # untried
         - http://yann.lecun.com/exdb/mnist/t10k-images-idx3-ubyte.gz
       bytes_at_most: 2000000
       checksum: md5:9fb629c4189551a2d022fa330f9573f3
     - name: t10k-labels-idx1-ubyte.gz
       urls:
         - https://ossci-datasets.s3.amazonaws.com/mnist/t10k-labels-idx1-ubyte.gz
+        - https://storage.googleapis.com/cvdf-datasets/mnist/t10k-labels-idx1-ubyte.gz  # untried
         - http://yann.lecun.com/exdb/mnist/t10k-labels-idx1-ubyte.gz
       bytes_at_most: 100000
       checksum: md5:ec29112dd5afa0611ce80d1b7f02629c
@@ -210,21 +241,25 @@ qmnist:
   files:
     - name: qmnist-train-images-idx3-ubyte.gz
       urls:
+        - https://raw.githubusercontent.com/facebookresearch/qmnist/94061367ec2e099ea18c553c75727ecf849ddb9b/qmnist-train-images-idx3-ubyte.gz  # untried
         - https://raw.githubusercontent.com/facebookresearch/qmnist/master/qmnist-train-images-idx3-ubyte.gz
       bytes_at_most: 12000000
       checksum: md5:ed72d4157d28c017586c42bc6afe6370
     - name: qmnist-train-labels-idx2-int.gz
       urls:
+        - https://raw.githubusercontent.com/facebookresearch/qmnist/94061367ec2e099ea18c553c75727ecf849ddb9b/qmnist-train-labels-idx2-int.gz  # untried
         - https://raw.githubusercontent.com/facebookresearch/qmnist/master/qmnist-train-labels-idx2-int.gz
       bytes_at_most: 2000000
       checksum: md5:0058f8dd561b90ffdd0f734c6a30e5e4
     - name: qmnist-test-images-idx3-ubyte.gz
       urls:
+        - https://raw.githubusercontent.com/facebookresearch/qmnist/94061367ec2e099ea18c553c75727ecf849ddb9b/qmnist-test-images-idx3-ubyte.gz  # untried
         - https://raw.githubusercontent.com/facebookresearch/qmnist/master/qmnist-test-images-idx3-ubyte.gz
       bytes_at_most: 12000000
       checksum: md5:1394631089c404de565df7b7aeaf9412
     - name: qmnist-test-labels-idx2-int.gz
       urls:
+        - https://raw.githubusercontent.com/facebookresearch/qmnist/94061367ec2e099ea18c553c75727ecf849ddb9b/qmnist-test-labels-idx2-int.gz  # untried
         - https://raw.githubusercontent.com/facebookresearch/qmnist/master/qmnist-test-labels-idx2-int.gz
       bytes_at_most: 2000000
       checksum: md5:5b5b05890a5e13444e108efe57b788aa
@@ -360,6 +395,7 @@ flash_events:
       urls:
         - https://raw.githubusercontent.com/PKU-Chengxu/FLASH/55cbede0131877b583ed55333e980985a1925afd/data/state_traces.json
         - https://github.com/PKU-Chengxu/FLASH/raw/HEAD/data/state_traces.json
+        - https://raw.githubusercontent.com/Carkham/FLHetBench/633c07138b0cfb1dc2e65c5c8462993a5a7bfb14/bench/data/state_traces.json  # untried
       bytes_at_most: 100000000  # GitHub takes no larger files
       checksum: git-blob:ef5c8286588932652d3562183d0c962260c54dc9
   licence: BSD 2-Clause (the repository); the authors ask for the citation
@@ -372,6 +408,7 @@ fedscale:
       urls:
         - https://raw.githubusercontent.com/SymbioticLab/FedScale/7ec441c2afa99510535adebe155d89fa8bb2c637/benchmark/dataset/data/device_info/client_behave_trace
         - https://github.com/SymbioticLab/FedScale/raw/master/benchmark/dataset/data/device_info/client_behave_trace
+        - https://raw.githubusercontent.com/ahmedcs/REFL/aa7e6425fe8b888bccfcc722a086df120cbd833e/dataset/data/device_info/client_behave_trace  # untried
       bytes: 25640150
       checksum: git-blob:5bc3b516c0ee0a0de2c6267e39cd863717d5a63b
   licence: Apache 2.0 (the repository)

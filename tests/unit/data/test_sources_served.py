@@ -17,7 +17,8 @@ import yaml
 
 from outagefl.data import download, image_data
 from outagefl.data import trace as traces
-from outagefl.data.catalog import sources
+from outagefl.data.catalog import sources, verify_download
+from outagefl.errors import DataError
 from outagefl.execution.cache.keys import INPUTS
 from outagefl.execution.cache.plan import make_input
 from tests.paths import REPOSITORY
@@ -93,6 +94,7 @@ def catalog_of(files: Files, kind: str, start: Callable[..., Mirror], path: Path
     for file in catalog[kind]["files"]:
         content = files[file["name"]]
         file["urls"] = [start("cut", content=content).url]
+        file.pop("members", None)
         file["checksum"] = digest(file["checksum"], content)
         if "bytes" in file:
             file["bytes"] = len(content)
@@ -125,3 +127,25 @@ def test_every_source_goes_from_a_server_to_an_input(tmp_path, monkeypatch, kind
 def test_all_kinds_of_checksum_are_served():
     kinds = {file["checksum"].partition(":")[0] for files in DOWNLOADED.values() for file in files}
     assert kinds == {"md5", "sha256", "git-blob"}
+
+
+def test_emnist_is_packed_from_its_members_if_its_host_fails_and_keeps_its_identity(tmp_path):
+    source = sources(CATALOG, {})["emnist"]
+    assert source.identity == "md5:58c8d27c78d21e728a6bc7b3cc06412e"
+    contents = {Path(name).name: content for name, content in OFFICIAL["emnist"][1].items()}
+    [official] = source.downloads.values()
+    target = tmp_path / "resources" / "gzip.zip"
+    with mirrors() as start:
+        members = []
+        for each, faults in zip(official["members"], [(), (), (404,), ()], strict=True):
+            content = contents[each["name"]]
+            members.append(each | {"urls": [start(*faults, content=content).url], "checksum": digest("md5:", content)})
+        file = official | {"urls": [start(404, always=True).url], "members": members}
+        with pytest.raises(DataError, match=f"{file['urls'][0]}: 404.*{members[2]['urls'][0]}: 404"):
+            download.fetch(file, target)
+        assert not target.exists()
+        download.fetch(file, target)
+    assert not list(target.parent.glob("*.part"))
+    assert image_data.read_checked({"kind": "emnist"}, target).test[1].tolist() == OFFICIAL["emnist"].y_test
+    with pytest.raises(DataError, match="delete it"):
+        verify_download(target, official["checksum"], official["members"])

@@ -3,12 +3,14 @@
 import ast
 import hashlib
 import os
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
+from zipfile import ZIP_STORED, BadZipFile, ZipFile
 
 from outagefl import components, plugins
 from outagefl.data.symlinks import in_folder
@@ -173,12 +175,27 @@ def without_paths(settings: Mapping[str, Any], planned: Mapping[str, Source]) ->
     return {**settings, "local": local, **folders}
 
 
-def verify_download(path: Path, checksum: str) -> None:
-    """Verify a completed download like ``verify``, but add to the error how to download the file again."""
+def verify_download(path: Path, checksum: str, members: Sequence[Mapping[str, Any]] | None = None) -> None:
+    """Verify a completed download like ``verify``, but add to the error how to download the file again.
+
+    A zip file that was packed from the ``members`` of its catalog entry is verified by their checksums.
+    """
     try:
-        verify(path, checksum)
+        if not members or not _is_packed_from(path, {each["name"]: each["checksum"] for each in members}):
+            verify(path, checksum)
     except DataError as error:
         raise DataError(f"{error}; delete it to have it downloaded again") from None
+
+
+def _is_packed_from(path: Path, checksums: Mapping[str, str]) -> bool:
+    """Return whether a zip file holds exactly the files with these names and checksums, without compression."""
+    with suppress(BadZipFile, EOFError, DataError), ZipFile(path) as archive, TemporaryDirectory() as folder:
+        is_stored = all(each.compress_type == ZIP_STORED for each in archive.infolist())
+        if is_stored and sorted(archive.namelist()) == sorted(checksums):
+            for name, checksum in checksums.items():
+                verify(Path(archive.extract(name, folder)), checksum)
+            return True
+    return False
 
 
 def verify(path: Path, checksum: str) -> None:

@@ -7,12 +7,13 @@ renamed only after its checksum has been verified.
 import logging
 import os
 import time
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from email.utils import mktime_tz, parsedate_tz
 from pathlib import Path
 from typing import Any
+from zipfile import ZipFile, ZipInfo
 
 import httpx
 from httpx import codes
@@ -65,7 +66,8 @@ def fetch(file: File | Mapping[str, Any], target: Path, *, offline: bool = False
 
     Args:
         file: The file's entry in the catalog, as a model or a mapping. It gives the ``urls`` of the mirrors in order,
-            the ``checksum``, and either ``bytes`` or ``bytes_at_most``.
+            the ``checksum``, and either ``bytes`` or ``bytes_at_most``. If no mirror serves a zip file, it is packed
+            from its ``members``.
         target: The final path of the file.
         offline: Whether to forbid network access.
 
@@ -75,6 +77,7 @@ def fetch(file: File | Mapping[str, Any], target: Path, *, offline: bool = False
     """
     if not isinstance(file, File):
         file = File.model_construct(**file)  # the catalog was validated when it was read
+    members = [dict(each) for each in file.members or ()]
     remedy = (
         "give a copy that you have with --local SOURCE=PATH or the key `local` (forms: docs/reference/data.md), "
         f"or put the file at {target}"
@@ -87,12 +90,28 @@ def fetch(file: File | Mapping[str, Any], target: Path, *, offline: bool = False
             with _client() as client, locked(target.with_name(f"{target.name}.lock")):
                 if not target.exists():  # another process may have fetched it meanwhile
                     faults = _try_mirrors(client, file, part)
+                    if faults and members:
+                        of_members = _pack_members(client, members, part)
+                        faults = f"{faults}; {of_members}" if of_members else ""
                     if faults:
                         raise DataError(f"{target}: no mirror could serve it ({faults}); try again later, or {remedy}")
                     os.replace(part, target)
         except OSError as error:
             raise DataError(f"{part}: the download failed: {error}") from error
-    verify_download(target, file.checksum)
+    verify_download(target, file.checksum, members)
+
+
+def _pack_members(client: httpx.Client, members: Sequence[Mapping[str, Any]], part: Path) -> str:
+    """Download the members of a zip file, and pack them in place of its partial file. Return any mirrors' failures."""
+    paths = {each["name"]: part.with_name(f"{each['name']}.part") for each in members}
+    for each in members:
+        if faults := _try_mirrors(client, File.model_construct(**each), paths[each["name"]]):
+            return faults
+    with ZipFile(part, "w") as archive:
+        for name, path in paths.items():
+            archive.writestr(ZipInfo(name), path.read_bytes())
+            path.unlink()
+    return ""
 
 
 def _client() -> httpx.Client:

@@ -46,7 +46,9 @@ def test_the_catalog_has_the_addresses_and_checksums_of_torchvision():
     expected["stl10"] = [([datasets.STL10.url], datasets.STL10.tgz_md5)]
     catalog = sources(CONFIG / "sources.yaml", {})
     for kind, files in expected.items():
-        assert [(file.urls, file.checksum.removeprefix("md5:")) for file in catalog[kind].files] == files
+        for file, (urls, md5) in zip(catalog[kind].files, files, strict=True):
+            assert ([url for url in file.urls if url in urls], file.checksum) == (urls, f"md5:{md5}")
+            assert all(url.endswith(f"/{file.name}") for url in file.urls)
     for kind, each in {"gtsrb": datasets.GTSRB, "eurosat": datasets.EuroSAT}.items():  # these have no constants
         code = inspect.getsource(each.download)
         for file in catalog[kind].files:

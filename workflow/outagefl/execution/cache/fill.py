@@ -171,7 +171,7 @@ def _make_input(step: Step) -> None:
         return
     with recording(step) as record:
         for path, expected in step.params["checksums"].items():  # a file that the user copied there is unchecked
-            verify_download(Path(path), expected)
+            verify_download(Path(path), expected, step.params.get("members", {}).get(path))
         needs = {
             name: Path(files if isinstance(files, str) else os.path.commonpath(files))  # the folder of several files
             for name, files in step.input.items()

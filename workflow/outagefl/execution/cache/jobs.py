@@ -397,6 +397,8 @@ def input_step(plan: Plan, path: str) -> Step:
         "checksums": {path: file["checksum"] for path, file in source.downloads.items()} if source else {},
         "code": step_code(input_modules(planned)),
     }
+    if source and (members := {path: file["members"] for path, file in source.downloads.items() if "members" in file}):
+        params["members"] = members
     return Step(f"input/{path.removeprefix('inputs/')}", {"file": f"results/{path}"}, files, params)
 
 

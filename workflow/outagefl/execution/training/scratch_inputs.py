@@ -69,7 +69,7 @@ class ScratchInputs:
             if not all(file.exists() for file in source.paths):
                 return self._replace(source, planned.spec[planned.what].get("image_size"), target)
             for download, entry in source.downloads.items():
-                verify_download(Path(download), entry["checksum"])
+                verify_download(Path(download), entry["checksum"], entry.get("members"))
             needs["source"] = Path(os.path.commonpath(source.paths))
         make_input(planned.what, planned.spec, needs, target)
         return target

@@ -13,8 +13,8 @@ Url = Annotated[str, Field(pattern="^https?://", description="a URL that begins 
 Digest = Annotated[str, Field(pattern="^sha256:[0-9a-f]{64}$", description="sha256: followed by 64 hex digits")]
 
 
-class File(FileModel):
-    """A file with either bytes or bytes_at_most."""
+class Download(FileModel):
+    """A single download, with either bytes or bytes_at_most."""
 
     name: str = Field(pattern="^[^/]+$", description="a file name without folders")
     urls: Some[Url] = Field(description="mirrors, tried in order")
@@ -33,6 +33,14 @@ class File(FileModel):
     def _has_one_size(self) -> Self:
         self.require_one("bytes", "bytes_at_most")
         return self
+
+
+class File(Download):
+    """A file with either bytes or bytes_at_most."""
+
+    members: Some[Download] | Unset = Field(
+        default=None, description="the files that are read from this zip file; downloaded if no mirror serves the whole"
+    )
 
 
 class Images(FileModel):
