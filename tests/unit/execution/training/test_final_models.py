@@ -123,3 +123,13 @@ def test_a_prepared_table_states_how_new_rows_are_standardised(tmp_path):
     info = json.loads((tmp_path / "prepared/info.json").read_text(encoding="utf-8"))
     prepared = (table[info["features"]][210:] - info["feature_mean"]) / info["feature_std"]
     np.testing.assert_allclose(prepared, np.load(tmp_path / "prepared/x_test.npy"), atol=1e-5)
+
+
+def test_each_kept_model_and_prediction_names_its_user():
+    names = np.array(list("fedcba"))[np.arange(300) // 3 % 6]
+    data = (*DATA[0], names[:210]), (*DATA[1], names[210:])
+    result = compare("sfg", keep=BOTH, dataset=data, partition="by_user")
+    users, predictions = result.users["dfedavg", 100], result.predictions["dfedavg", 100]
+    assert sorted(users) == list("abcdef") != users
+    expected = names[210:][predictions["sample"]].tolist()
+    assert predictions["user"].tolist() == [users[client] for client in predictions["client"]] == expected

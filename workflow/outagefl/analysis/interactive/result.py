@@ -8,7 +8,7 @@ from typing import NamedTuple
 import pandas as pd
 from matplotlib.figure import Figure
 
-from outagefl.execution.training.final_models import Predictions, StateDict, read_models, read_predictions
+from outagefl.execution.training.final_models import Predictions, StateDict, read_models, read_predictions, read_users
 from outagefl.study import tuning
 
 
@@ -30,10 +30,13 @@ class CompareResult(_Fields):
         figures: The study's figures by name, such as ``paired_differences``.
         models: With ``keep``, the final ``state_dict`` by method and seed, or a list with that of each client.
         predictions: With ``keep``, the arrays ``client``, ``sample``, ``target`` and ``output`` by method and seed.
+            If the data have users, ``user`` names that of each sample.
+        users: With ``keep``, the name of each client's user by method and seed, if each client is one user.
     """
 
     models: Mapping[tuple[str, int], StateDict | list[StateDict]] = MappingProxyType({})
     predictions: Mapping[tuple[str, int], Predictions] = MappingProxyType({})
+    users: Mapping[tuple[str, int], list[str]] = MappingProxyType({})
 
 
 def with_kept_files(result: CompareResult, index: pd.DataFrame, root: Path) -> CompareResult:
@@ -46,4 +49,5 @@ def with_kept_files(result: CompareResult, index: pd.DataFrame, root: Path) -> C
     }
     result.models = {key: found for key, folder in folders.items() if (found := read_models(folder)) is not None}
     result.predictions = {key: arrays for key, folder in folders.items() if (arrays := read_predictions(folder))}
+    result.users = {key: names for key, folder in folders.items() if (names := read_users(folder))}
     return result

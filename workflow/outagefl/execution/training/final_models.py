@@ -1,5 +1,6 @@
 """Save what a run's setting ``keep`` asks for: its final models, and their predictions on the test set."""
 
+import json
 from collections.abc import Collection, Sequence
 from pathlib import Path
 from typing import Any
@@ -15,11 +16,12 @@ from outagefl.simulation.training.local_trainer import LocalTrainer
 
 MODEL = "model.pt"  # the state_dict of the global model
 CLIENT_MODELS = "client_models.pt"  # a list with the state_dict of each client
+CLIENT_USERS = "client_users.json"  # a list with the name of each client's user, if each client is one user
 PREDICTIONS = "predictions.npz"
 GLOBAL = -1  # stands in place of a client's number, as in the table of metrics
 
 StateDict = dict[str, Tensor]
-Predictions = dict[str, NDArray[Any]]  # the arrays client, sample, target and output, with a row for each prediction
+Predictions = dict[str, NDArray[Any]]  # the arrays client, sample, target, output and any user, by prediction
 
 
 class FinalModels:
@@ -30,9 +32,12 @@ class FinalModels:
         self._keep = keep
         self._models: dict[str, StateDict | list[StateDict]] = {}
         self._predictions: Predictions = {}
+        self._users: list[str] = []
 
     def collect(self, trainer: LocalTrainer, rows: Sequence[Tensor], per_client: bool) -> None:
         """Take what is to be kept from the row of the global model, or from those of all clients."""
+        if self._keep:
+            self._users = _users_of_clients(trainer)
         if "model" in self._keep:
             states = state_dicts(trainer, rows)
             self._models = {CLIENT_MODELS: states} if per_client else {MODEL: states[0]}
@@ -47,7 +52,9 @@ class FinalModels:
             torch.save(content, folder / name)
         if self._predictions:
             np.savez_compressed(folder / PREDICTIONS, allow_pickle=False, **self._predictions)
-        written = (folder / name for name in (MODEL, CLIENT_MODELS, PREDICTIONS))
+        if self._users:
+            (folder / CLIENT_USERS).write_text(json.dumps(self._users) + "\n", encoding="utf-8")
+        written = (folder / name for name in (MODEL, CLIENT_MODELS, CLIENT_USERS, PREDICTIONS))
         return {file.name: checksum(file) for file in written if file.exists()}
 
 
@@ -63,6 +70,20 @@ def read_predictions(folder: Path) -> Predictions | None:
         return None
     with np.load(folder / PREDICTIONS) as arrays:
         return dict(arrays)
+
+
+def read_users(folder: Path) -> list[str]:
+    """Return the name of each client's user, or an empty list if the run has kept none."""
+    file = folder / CLIENT_USERS
+    return list(json.loads(file.read_bytes())) if file.exists() else []
+
+
+def _users_of_clients(trainer: LocalTrainer) -> list[str]:
+    """Return the user of each client's training samples, or an empty list unless each client has exactly one."""
+    if not (users := trainer.data.writers):
+        return []
+    owners = [np.unique(users.train[samples]) for samples in trainer.partition.train]
+    return [users.names[each[0]] for each in owners] if all(len(each) == 1 for each in owners) else []
 
 
 def state_dicts(trainer: LocalTrainer, rows: Sequence[Tensor]) -> list[StateDict]:
@@ -99,9 +120,11 @@ def _predictions(trainer: LocalTrainer, row: Tensor, client: int) -> Predictions
     own_tests, targets = trainer.partition.test, trainer.data.y_test
     samples = own_tests[client] if client != GLOBAL and any(map(len, own_tests)) else np.arange(len(targets))
     outputs = trainer.predict(row, samples if len(samples) else np.zeros(1, dtype=np.int64))[: len(samples)]
+    users = trainer.data.writers
     return {
         "client": np.full(len(samples), client),
         "sample": samples,
         "target": np.asarray(targets[samples]),
         "output": outputs.numpy(),
+        **({"user": np.array([users.names[each] for each in users.test[samples]], dtype=str)} if users else {}),
     }
