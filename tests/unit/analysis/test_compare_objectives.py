@@ -107,3 +107,27 @@ def test_the_table_says_how_many_clients_count():
             dataset=data, objective={"kind": "classification", "score": "auc"}, seeds=2, cores=1, **setting
         )
     assert "Only 1 of 3 clients count towards auc" in repr(trial.table)
+
+
+GRID = torch.randn(200, 2, 4, generator=torch.Generator().manual_seed(1))
+
+
+@pytest.mark.parametrize(
+    ("targets", "shape", "loss"),
+    [
+        (GRID, (2, 4), None),
+        (GRID, (8,), None),
+        (GRID, (2, 4), lambda outputs, targets: (outputs - targets)[:, :, -1].abs().mean()),
+        ((GRID[:, 0, :3] > 0).long(), (3,), nn.MultiLabelSoftMarginLoss()),
+        (GRID.abs().long().clamp(max=2), (3, 2, 4), nn.CrossEntropyLoss()),
+    ],
+)
+def test_horizons_several_labels_and_masks_have_the_loss_of_plain_pytorch(targets, shape, loss):
+    model = nn.Sequential(nn.Linear(3, int(np.prod(shape))), nn.Unflatten(1, shape))
+    data = (X[:150], targets[:150]), (X[150:], targets[150:])
+    objective = loss or {"kind": "regression", "score": "r2"}
+    result = outagefl.compare(model=model, dataset=data, objective=objective, keep=["model", "predictions"], **SETTING)
+    model.load_state_dict(result.models["fedavg_active", 100])
+    outputs = model(X[150:])
+    expected = loss(outputs, targets[150:]) if loss else (outputs.view(50, 2, 4) - targets[150:]).square().mean()
+    assert result.metrics.query("metric == 'loss'")["value"].iloc[-1] == pytest.approx(expected.item(), rel=1e-5)

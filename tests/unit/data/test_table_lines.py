@@ -46,7 +46,7 @@ def test_rows_above_the_header_are_told_from_titles(tmp_path):
 
 
 def test_a_parser_that_drops_a_row_is_caught(tmp_path, monkeypatch):
-    monkeypatch.setattr(tables, "_data", lambda rows, *_: rows[1:])
+    monkeypatch.setattr(tables, "without_remarks", lambda rows, *_: rows[1:])
     [warning] = read(tmp_path, HEADER + "a,0,1,x\nb,2,3,y\n").warnings
     assert warning.startswith("the input has 3 lines, but its reader accounts for 2 (1 as header, 1 as rows)")
 

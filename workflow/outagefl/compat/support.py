@@ -90,6 +90,10 @@ class EarlierReleases:
 
     def was_misread(self, family: str, settings: Mapping[str, Any], path: Path) -> bool:
         """Read the file as the earlier releases did, and compare the result with today's."""
+        if settings.get("release") == "7d682b77":
+            from outagefl.compat.misread_statements import lost_records, misread
+
+            return misread(settings, path) if family == "dataset" else lost_records(path)
         if family == "trace":
             from outagefl.compat import misread_traces
 

@@ -4,7 +4,7 @@ A folder holds these files:
 
 - ``x_train.npy`` and ``x_test.npy``: the samples in C order. They are images, uint8 (n, height, width, channels); or
   float32 (n, …), which networks get as they are; or sequences of tokens, int32 (n, steps).
-- ``y_train.npy`` and ``y_test.npy``: the labels, int64 (n,); or k numbers for each sample, float32 (n, k); or the
+- ``y_train.npy`` and ``y_test.npy``: the labels, int64 (n,); or k numbers for each sample, float32 (n, …); or the
   token after each position, int64 (n, steps). ``classes`` then names the numbers or the tokens.
 - ``info.json``: ``name``, ``classes``, ``mean``, ``std``, ``note`` and ``notes``; for tokens ``vocabulary``;
   ``features``, if their names are known; and ``options``, if the reader states them.
@@ -23,6 +23,7 @@ import json
 import shutil
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from math import prod
 from pathlib import Path
 from typing import Any, Self
 
@@ -134,11 +135,12 @@ class PreparedData:
     vocabulary: int = 0
     features: tuple[str, ...] = ()
     options: Mapping[str, Any] = field(default_factory=dict)
+    scaling: tuple[NDArray[Any], NDArray[Any]] | None = None
 
     @property
     def targets(self) -> Targets:
         """The kind of targets. ``classes`` names the network's outputs: the classes, the numbers or the tokens."""
-        if self.y_train.dtype.kind == "f" and self.y_train.ndim == 2:
+        if self.y_train.dtype.kind == "f" and self.y_train.ndim >= 2:
             return "numbers"
         return "tokens" if self.y_train.ndim == 2 else "classes"
 
@@ -236,7 +238,8 @@ def _check(images: DataSplits, where: object) -> None:
         is_floats = x.dtype == np.float32 and x.ndim > 1
         is_tokens = x.dtype == np.int32 and x.ndim == 2 and images.vocabulary > 0
         has_labels = y.dtype == np.int64 and (y.shape == x.shape[:1] or (is_tokens and y.shape == x.shape))
-        has_numbers = y.dtype == np.float32 and y.shape == (*x.shape[:1], len(images.classes))
+        has_numbers = y.dtype == np.float32 and y.ndim > 1 and y.shape[:1] == x.shape[:1]
+        has_numbers &= prod(y.shape[1:]) == len(images.classes)
         if not (is_images or is_floats or is_tokens) or not (has_labels or has_numbers):
             raise DataError(
                 f"{where}: {part} {noun} {x.dtype} {x.shape} with labels {y.dtype} {y.shape}; "
@@ -250,7 +253,7 @@ def _check(images: DataSplits, where: object) -> None:
             raise DataError(f"{where}: test {noun} of type {x.dtype}, expected {images.train[0].dtype}")
         if x.shape[1:] != images.train[0].shape[1:]:
             raise DataError(f"{where}: test {noun} of shape {x.shape[1:]}, expected {images.train[0].shape[1:]}")
-        if (y.dtype, y.ndim) != (images.train[1].dtype, images.train[1].ndim):
+        if (y.dtype, y.shape[1:]) != (images.train[1].dtype, images.train[1].shape[1:]):
             raise DataError(f"{where}: test targets {y.dtype} {y.shape}, expected the kind of the training targets")
         _check_targets(y, len(images.classes), f"{where}: {part}")
         if not is_images:
@@ -357,6 +360,7 @@ def load(folder: Path) -> PreparedData:
             vocabulary=info.get("vocabulary", 0),
             features=tuple(info.get("features", ())),
             options=info.get("options", {}),
+            scaling=(np.array(info["feature_mean"]), np.array(info["feature_std"])) if "feature_std" in info else None,
         )
     except (OSError, ValueError, EOFError, KeyError) as error:
         raise DataError(f"{folder}: not a prepared data set ({type(error).__name__}: {error})") from error

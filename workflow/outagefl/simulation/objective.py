@@ -6,7 +6,7 @@ Losses and metrics are functions of a network's ``outputs`` for n samples and of
 targets     type and shape        meaning
 =========== ===================== ==========================================================
 classes     int64 (n,)            the class of each sample
-numbers     float32 (n, k)        k numbers for each sample
+numbers     float32 (n, k)        k numbers for each sample, which may also have more axes
 tokens      int64 (n, steps)      the token after each position, or ``NO_TARGET`` in padding
 =========== ===================== ==========================================================
 """

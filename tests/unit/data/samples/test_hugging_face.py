@@ -10,6 +10,7 @@ from PIL import Image
 
 from outagefl.analysis.interactive.objects import GivenObjects
 from outagefl.api import from_hugging_face
+from outagefl.compat.misread_statements import misread
 from outagefl.data.targets import NO_TARGET
 from outagefl.errors import DataError
 from tests.support.own_data import assert_refused, prepared, sensors
@@ -187,3 +188,15 @@ def test_test_files_do_not_take_the_place_of_training_files(tmp_path, hf):
     for name in ("data", "test"):
         pictures(hf, range(6)).to_parquet(tmp_path / "hub" / f"{name}.parquet")
     assert_refused(tmp_path / "hub", "expected one called train")
+
+
+def test_columns_that_the_format_hides_are_no_features(hf, tmp_path):
+    rows = hf.Dataset.from_pandas(sensors())
+    data = from_hugging_face(rows.with_format("torch", columns=["tilt", "label"]))
+    assert list(data.features) == ["tilt"]
+    assert "format hides: pressure" in data.note
+    for shows_all in (False, True):
+        folder = tmp_path / str(shows_all)
+        rows.with_format("numpy", columns=["tilt", "label"], output_all_columns=shows_all).save_to_disk(folder)
+        assert len(prepared(folder).features) == 1 + shows_all
+        assert misread({}, folder) != shows_all

@@ -133,7 +133,7 @@ def test_targets_that_are_not_the_next_tokens_get_a_warning(tmp_path):
     ("arrays", "options", "facts"),
     [
         ({"x": FLOATS, "y": [np.nan] * 10}, {"targets": "numbers"}, ["y[0]: nan"]),
-        ({"x": FLOATS, "y": np.ones((10, 2, 2))}, {"targets": "numbers"}, ["(n,) or (n, k)"]),
+        ({"x": FLOATS, "y": np.full((10, 2), "a")}, {"targets": "numbers"}, ["expected numbers of shape"]),
         ({"x": FLOATS, "y": FLOATS}, {}, ["not one-hot", "regression", "next_token"]),
         ({"x": FLOATS}, {"targets": "tokens"}, ["numeric features", "predicts tokens"]),
         ({"x": TOKENS, "y": TOKENS[:, 1:]}, {"targets": "tokens"}, ["(10, 3)", "of shape (10, 4)"]),

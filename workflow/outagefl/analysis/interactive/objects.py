@@ -194,9 +194,16 @@ def _evident_targets(dataset: Any) -> Targets:
     match next(iter(_items(part)), None):
         case (_, None, *_) | Tensor() | np.ndarray():
             return "tokens"
-        case (_, label, *_):
-            value = label.numpy(force=True) if isinstance(label, Tensor) else np.asarray(label)
-            return "numbers" if value.dtype.kind == "f" else "tokens" if value.size > 1 else "classes"
+        case (sample, label, *_):
+            y = label.numpy(force=True) if isinstance(label, Tensor) else np.asarray(label)
+            if y.size == 1 or y.dtype.kind == "f":
+                return "numbers" if y.dtype.kind == "f" else "classes"
+            # Several whole numbers are tokens only beside as many tokens. Otherwise they are labels, counts or a mask.
+            is_whole = (
+                not sample.is_floating_point() if isinstance(sample, Tensor) else np.asarray(sample).dtype.kind in "iu"
+            )
+            are_tokens = is_whole and y.dtype.kind in "iu" and np.shape(sample) == y.shape == (y.size,)
+            return "tokens" if are_tokens else "numbers"
     return "classes"
 
 
@@ -225,7 +232,7 @@ def _as_splits(dataset: Any, targets: Targets) -> DataSplits:
 
 def _from_parts(parts: Sequence[Any], targets: Targets) -> DataSplits:
     """Read the training part and any test part. A frame's columns keep their names, which warnings use."""
-    data = from_torch(*map(_items, parts), targets=targets)
+    data = from_torch(*(_items(part, targets) for part in parts), targets=targets)
     samples = None if isinstance(parts[0], Dataset) else parts[0][0]
     return replace(data, features=list(map(str, samples))) if isinstance(samples, pd.DataFrame) else data
 
@@ -260,13 +267,15 @@ def _is_part(value: Any, targets: Targets) -> bool:
     return all(isinstance(each, list) or (isinstance(each, ARRAYS) and each.ndim) for each in given)
 
 
-def _items(part: Any) -> Any:
+def _items(part: Any, targets: Targets | None = None) -> Any:
     if isinstance(part, Dataset):
         return part
     _require_same_order(part)
     samples, *others = part
     if others[0] is None:
         others[0] = [None] * len(samples)
+    if targets == "tokens" and isinstance(samples, pd.DataFrame):
+        samples = samples.to_numpy()
     columns = [
         _features(samples) if isinstance(samples, pd.DataFrame) else samples,
         *(each.to_numpy() if isinstance(each, pd.DataFrame) else each for each in others),

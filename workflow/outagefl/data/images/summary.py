@@ -1,10 +1,10 @@
 """Summarises a prepared data set of 8-bit images for its owner, and warns of what looks wrong in it."""
 
+import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import compress
 from pathlib import Path
-from string import ascii_lowercase
 
 import numpy as np
 from numpy.typing import NDArray
@@ -15,7 +15,7 @@ from outagefl.data.images.duplicates import Duplicates
 from outagefl.data.images.folder_layout import normalise_name
 from outagefl.data.input_summary import InputSummary
 from outagefl.data.notes import NoteKind, format_names
-from outagefl.data.samples import target_summary
+from outagefl.data.samples import placeholders, target_summary
 
 FEW = 5  # a class with fewer training images gets a warning
 MISLABELLED = 0.001  # a smaller share of images under several labels is normal; CIFAR-100 has some
@@ -62,6 +62,7 @@ def describe_counts(data: image_data.PreparedData) -> str:
 
 def class_warnings(data: image_data.PreparedData) -> Iterator[str]:
     """Yield warnings about the targets, such as classes that are rare, missing from a part, or spelled in two ways."""
+    yield from placeholders.warnings(data)
     if data.targets != "classes":
         yield from target_summary.number_warnings(data)
         return
@@ -78,10 +79,10 @@ def class_warnings(data: image_data.PreparedData) -> Iterator[str]:
         if concerned.any():
             yield f"classes with {fault}: {format_names(list(compress(data.classes, concerned)))}"
     has_stray_minus = {"0", "1", "2"} <= set(data.classes) and "-2" not in data.classes  # -1, 0, 1 is a usual scale
-    is_alphabet = len(data.classes) > len(ascii_lowercase) and all(len(name) == 1 for name in data.classes)
-    for name, is_doubtful in {"-1": has_stray_minus, "?": not is_alphabet}.items():
-        if is_doubtful and name in data.classes:
-            yield f"the label {name} is read as a class; if it marks {data.noun}s without a label, remove them"
+    stray = ["-1"] if has_stray_minus and "-1" in data.classes else []
+    if doubtful := [*stray, *placeholders.among_names(data.classes)]:
+        which = f"{'the label' if len(doubtful) == 1 else 'each of the labels'} {format_names(doubtful)}"
+        yield f"{which} is read as a class; if it marks {data.noun}s without a label, remove them"
     if alike := spelled_alike(data.classes):
         yield f"classes that may be one, spelled in several ways: {format_names(alike)}"
     if test.sum() > 2 * train.sum():
@@ -89,19 +90,21 @@ def class_warnings(data: image_data.PreparedData) -> Iterator[str]:
 
 
 def spelled_alike(names: Sequence[str]) -> list[str]:
-    """Return the names that differ from another only in case or separators."""
-    spellings = Counter(map(normalise_name, names))
+    """Return the names that differ from another only in case or separators, or as 7 does from 7.0."""
+    plain = [re.sub(r"^(-?\d+)[.,]0+$", r"\1", normalise_name(name)) for name in names]
+    spellings = Counter(plain)
     # Single letters are exempt, because A and a are different classes of handwriting.
-    return [name for name in names if spellings[normalise_name(name)] > 1 and len(name) > 1]
+    pairs = zip(names, plain, strict=True)
+    return [name for name, spelling in pairs if spellings[spelling] > 1 and (len(name) > 1 or name.isdecimal())]
 
 
 def _pixel_warnings(data: image_data.PreparedData) -> Iterator[str]:
     height, width = data.x_train.shape[1:3]
     if height * width > LARGE:
         yield f"images of {width}×{height} make training slow (dataset.image_size shrinks them)"
-    for channel, std in enumerate(data.std, start=1):
-        if std < FAINT:
-            yield f"channel {channel} of {len(data.std)} is nearly constant, so normalisation magnifies its noise"
+    if faint := [str(channel) for channel, std in enumerate(data.std, start=1) if std < FAINT]:
+        which = f"{'channel' if len(faint) == 1 else 'each of the channels'} {format_names(faint)}"
+        yield f"{which} of {len(data.std)} is nearly constant, so normalisation magnifies its noise"
 
 
 def _scaling_warnings(data: image_data.PreparedData) -> Iterator[str]:

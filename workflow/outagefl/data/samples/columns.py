@@ -65,12 +65,13 @@ class Columns:
             sheet=None if options.sheet is None else str(options.sheet),
             content=content,
             section="dataset",
+            texts=given.get("text"),
         )
         self.notes = [Note(NoteKind.INFO, text) for text in self.table.notes]
         self.notes += [Note(NoteKind.DATA_LOSS, text) for text in self.table.warnings]
         sheets = stated_split.named_like_splits(self.table.rows.other_sheets)
         self.notes += stated_split.signs("sheet", sheets, f"join the sheets, and {stated_split.USE_COLUMN}")
-        self._check_header()
+        self._check_header([*wanted, *ignored], given.get("text"))
         names = self.table.names
         self._account = Account("column", len(names))
         self._ignored = list(dict.fromkeys(ignored))
@@ -107,7 +108,9 @@ class Columns:
         cells = self._names("label", self.label_columns[0])
         labels = cells.text.to_numpy(object)
         if cells.match(NUMBER).all():  # 1 and 1.0 are one class, and 10 comes after 9
-            labels = cells.text.str.replace(",", ".").to_numpy(np.float64)
+            values = cells.text.str.replace(",", ".").to_numpy(np.float64)
+            are_codes = (values != np.rint(values)).any() or len(np.unique(values)) < cells.text.nunique()
+            labels = labels if are_codes and self._holds_strings(self.label_columns[0]) else values
         where = f"{self.table.source}: {self.table.label(self.label_columns[0])}"
         if labels.dtype == np.float64 and (others := self._other_one_hot_columns(labels)):
             text = (
@@ -152,7 +155,17 @@ class Columns:
 
     def users(self) -> NDArray[Any] | None:
         """Return the name of each row's user, or None if the table has no user column."""
-        return self._names("user", self.roles["user"]).text.to_numpy(object) if "user" in self.roles else None
+        if "user" not in self.roles:
+            return None
+        names = self._names("user", self.roles["user"]).text
+        if not self._holds_strings(self.roles["user"]):  # 7 and 7.0 are one user
+            whole = names.str.replace(r"^(-?\d+)[.,]0{1,2}$", r"\1", regex=True)
+            names = whole if whole.nunique() < names.nunique() else names
+        return names.to_numpy(object)
+
+    def _holds_strings(self, column: int) -> bool:
+        """Return whether the format states that a column's values are strings, even those like NA or 1.10."""
+        return self.table.names[column] in self.table.rows.text_columns
 
     def parts(self, by_path: NDArray[np.int64] | None = None) -> NDArray[np.int64] | None:
         """Return each row's index into ``samples.PARTS``, or None if neither a column nor paths state it.
@@ -245,7 +258,8 @@ class Columns:
 
     def _names(self, role: str, column: int) -> Cells:
         cells = self.table.cells(column)
-        cells.refuse(cells.text.isin(NO_NAME), f"is a missing value; expected a {role} in every row")
+        missing = ("",) if self._holds_strings(column) else NO_NAME
+        cells.refuse(cells.text.isin(missing), f"is a missing value; expected a {role} in every row")
         return cells
 
     def _require_repeated_users(self) -> None:
@@ -258,7 +272,7 @@ class Columns:
                 "one sample, set dataset.user_column to user"
             )
 
-    def _check_header(self) -> None:
+    def _check_header(self, named: Sequence[str], texts: str | None) -> None:
         table = self.table
         if not any(table.names):
             raise DataError(f"{table.source}: has no header; expected a first row with the names of the columns")
@@ -269,7 +283,14 @@ class Columns:
                 f"{table.source}: {len(table.names):,} columns (limit: {MOST_COLUMNS:,}); expected a row for each "
                 "sample, or arrays in an .npz file for so many features"
             )
-        if first_row_is_values(table):
+        if (table.rows.width > len(table.names)).all() and (table.rows.filled(len(table.names)) == 1).all():
+            raise DataError(
+                f"{table.source}: the header is one cell short, with {len(table.names)} names for the "
+                f"{len(table.names) + 1} fields of each row; add the missing name, or begin the header with a "
+                "separator if the rows begin with row names"
+            )
+        has_only_texts = self._options.targets == "tokens" and texts in table.names  # a text may equal the name
+        if not has_only_texts and first_row_is_values(table, named):
             raise DataError(
                 f"{table.source}: has no header, since its first row ({format_names(table.names, 5):.100}) looks like "
                 "the rows below it; add a first row with the names of the columns, and name the class column label"

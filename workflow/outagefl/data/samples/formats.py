@@ -33,7 +33,7 @@ PLUG_IN = (
 
 def read_samples(source: Path, options: Options) -> Samples:
     """Read a file, folder or archive in a format of docs/how_to/own_data.md. Raises DataError for any other."""
-    if not source.is_dir() and not _is_archive(source):
+    if not source.is_dir() and not is_archive(source):
         if hugging_face_files.has_nested_samples(source, options):
             return hugging_face_files.read_parquet(source, [""], options)
         return _read_file(source, unpacked(source), options)
@@ -45,7 +45,7 @@ def read_samples(source: Path, options: Options) -> Samples:
             samples = hugging_face_files.read_saved(source, options)
             used: Sequence[str] = list(filter(hugging_face_files.SAVED.search, listing.names))
         else:
-            samples, used = _read_collection(source, list(filter(_is_visible, listing.names)), options)
+            samples, used = _read_collection(source, list(filter(is_visible, listing.names)), options)
     files = Account("file", len(listing.names))
     files.use("data", len(used))
     is_chosen = options.label_file or any(map(leaf.FILE_NAME.search, used))  # LEAF leaves copies beside its parts
@@ -144,7 +144,7 @@ def _contents(source: Path, names: Sequence[str]) -> Iterator[tuple[str, bytes]]
         yield name, unpacked(source / name, content)
 
 
-def _is_archive(file: Path) -> bool:
+def is_archive(file: Path) -> bool:
     """Return whether a file is a zip file or a tar file, as opposed to a single file that may be compressed."""
     with file.open("rb") as stream:
         head = stream.read(archives.HEAD_BYTES)
@@ -155,5 +155,6 @@ def _is_archive(file: Path) -> bool:
     return archives.is_zip(head) or archives.is_tar(head)
 
 
-def _is_visible(name: str) -> bool:
+def is_visible(name: str) -> bool:
+    """Return whether a path has no hidden part, and none that an operating system has made."""
     return not any(step in SYSTEM_NAMES or (step.startswith(".") and step != ".") for step in name.split("/"))

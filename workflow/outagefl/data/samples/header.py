@@ -1,5 +1,6 @@
 """Recognises a table of samples whose first row holds values, although it was taken for the header."""
 
+from collections.abc import Collection
 from itertools import pairwise
 
 from outagefl.data.images.folder_layout import is_picture
@@ -10,13 +11,19 @@ INSPECTED_ROWS = 1000
 USUAL_NAMES = {*LABEL_WORDS, *USER_WORDS, *IDENTIFIER_WORDS, *FILE_WORDS, "text", "message", "split"} - {"y"}
 
 
-def first_row_is_values(table: Table) -> bool:
+def first_row_is_values(table: Table, named: Collection[str] = ()) -> bool:
     """Return whether the names of the columns are like the cells below them.
 
     One word above a column of numbers proves a header. Numbers in ascending or descending order may be names, too:
-    pandas numbers its columns, and a spectrum has a column for each wavelength.
+    pandas numbers its columns, and a spectrum has a column for each wavelength. A format that names its columns
+    proves it as well, and so do words that the user has ``named`` as columns, unless one recurs below.
     """
+    if table.rows.has_names:
+        return False
     top = table.rows[:INSPECTED_ROWS]
+    stated = {column: name for column, name in enumerate(table.names) if name in named and _as_number(name) is None}
+    if stated and not any(name in top.block([column]).to_pylist() for column, name in stated.items()):
+        return False
     numbers = []
     has_recurring_word = False
     for column, name in enumerate(table.names):

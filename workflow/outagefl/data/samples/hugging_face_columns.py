@@ -22,6 +22,7 @@ from outagefl.data.targets import NO_TARGET
 from outagefl.errors import DataError, unknown
 
 TOKENS, MASK = "input_ids", "attention_mask"  # the columns that tokenizers write
+LABELS = ("label", "labels")
 TEXTS = (pa.string(), pa.large_string())
 ROLE_OPTIONS = ("label_column", "user_column", "split_column", "ignore_columns")
 
@@ -68,6 +69,7 @@ class Reader:
         self._account = Account("column", len(self._types))
         self._account.use("named by an option", len(taken))
         self._user = options.user_column or self._take("user")
+        self._skip_hidden(rows.format)
         self._labels = options.label_columns or self._usual_labels()
         if len(self._labels) > 1 and options.targets != "numbers":
             raise DataError(f"{where}: label_column: {format_names(self._labels)}; expected one column")
@@ -118,6 +120,15 @@ class Reader:
         self._account.skip(reason, names)
         self._free = [name for name in self._free if name not in names]
 
+    def _skip_hidden(self, form: dict[str, Any]) -> None:
+        """Leave out the columns that ``with_format`` hides. Padding stays marked, and the only label stays in use."""
+        if form["output_all_columns"]:
+            return
+        kept = {*form["columns"], *([MASK] if self._options.targets == "tokens" else [])}
+        if not self._options.label_columns and kept.isdisjoint(LABELS):
+            kept.update([name for name in LABELS if name in self._free][:1])
+        self._skip([name for name in self._free if name not in kept], "that the data set's format hides")
+
     def _states_split(self, rows: Any, name: str) -> bool:
         is_plain = _is_number(self._types[name]) or self._types[name] in TEXTS
         return is_plain and stated_split.is_split_column(name, _values(rows, name).unique())
@@ -132,7 +143,7 @@ class Reader:
             has_targets = "labels" in self._free and element_type(self._types["labels"])
             return [found] if has_targets and (found := self._take("labels")) else []
         named = [name for name in self._free if hasattr(self._features[name], "names")]
-        if found := self._take("label", "labels", *(named if len(named) == 1 else ())):
+        if found := self._take(*LABELS, *(named if len(named) == 1 else ())):
             return [found]
         raise DataError(
             f"{self._where}: has no column 'label'; set label_column to the one with the {self._options.targets} "

@@ -1,23 +1,18 @@
 """Reads image files whose labels are in a table beside them. A column of the table names each image."""
 
-import re
 from collections.abc import Sequence
 from pathlib import Path
-
-import numpy as np
-from numpy.typing import NDArray
 
 from outagefl.data.accounting import Account, audit
 from outagefl.data.images import limits, stacking
 from outagefl.data.images.depth import window_of
-from outagefl.data.images.folder_layout import ROLES
 from outagefl.data.images.name_index import Index, images_named, index_images
 from outagefl.data.notes import Note, NoteKind, format_names
-from outagefl.data.samples import stated_split
+from outagefl.data.samples import split_folders, stated_split
 from outagefl.data.samples.columns import Columns
 from outagefl.data.samples.label_files import as_records
 from outagefl.data.samples.options import OF_IMAGE_FILES, OF_IMAGES, OF_TABLES, Options
-from outagefl.data.samples.samples import PARTS, TRAIN, Samples
+from outagefl.data.samples.samples import Samples
 from outagefl.errors import DataError
 
 INSPECTED = 100  # how many cells of a column are looked up to find the column of file names
@@ -37,19 +32,16 @@ def read(source: Path, pictures: Sequence[str], table: str, content: bytes, opti
     columns = Columns(source / table, options, as_records(content))
     labels, classes = columns.labels()
     users = columns.users()
-    index = index_images(pictures)
-    if "image" not in columns.roles:
-        columns.roles["image"] = _find_column(columns, index, pictures[0])
-        columns.others.remove(columns.roles["image"])
-    files = _files(columns, index)
-    parts = columns.parts(_parts_by_folder(files))
+    files = listed_files(columns, pictures)
+    groups = groups_of(columns)
+    parts = columns.parts(split_folders.parts_of(files, groups))
     columns.skip_others("beside the images")
     account = Account("image", len(pictures))
     account.use("samples", len(files))
     account.skip(f"missing from {table} that are not read", sorted(set(pictures) - set(files)), NoteKind.DATA_LOSS)
     notes = columns.all_notes() + audit([account])
     if parts is None:
-        notes += stated_split.signs("name", stated_split.examples(files))
+        notes += stated_split.signs("name", stated_split.examples(split_folders.without_named_folders(files, groups)))
     elif "split" not in columns.roles:
         notes.append(Note(NoteKind.INFO, "training and test part taken from the names of the folders"))
     window = window_of(source, options.pixel_min, options.pixel_max)
@@ -58,6 +50,21 @@ def read(source: Path, pictures: Sequence[str], table: str, content: bytes, opti
         shape, resized = stacking.common_shape(source, files, options.image_size, decoding)
         images, conversions = stacking.stack_images(source, files, shape, decoding=decoding)
     return Samples(images, labels, classes, users, parts, [*notes, *conversions, *resized], options=columns.options())
+
+
+def listed_files(columns: Columns, pictures: Sequence[str]) -> list[str]:
+    """Return the image file of each row, and give the column that names them its role."""
+    index = index_images(pictures)
+    if "image" not in columns.roles:
+        columns.roles["image"] = _find_column(columns, index, pictures[0])
+        columns.others.remove(columns.roles["image"])
+    return _files(columns, index)
+
+
+def groups_of(columns: Columns) -> list[list[str]]:
+    """Return the cells of the columns by which images may be sorted into folders: the label and any user."""
+    user = [columns.roles["user"]] if "user" in columns.roles else []
+    return [columns.table.cells(column).text.tolist() for column in (*columns.label_columns[:1], *user)]
 
 
 def _find_column(columns: Columns, index: Index, example: str) -> int:
@@ -100,16 +107,3 @@ def _files(columns: Columns, index: Index) -> list[str]:
             earlier = f"{rows.counts} {rows.number[row_of[found[0]]]}"
             raise DataError(f"{cells.place(row)}: {cell!r} is also in {earlier}; expected one row for each image")
     return list(row_of)
-
-
-def _parts_by_folder(files: Sequence[str]) -> NDArray[np.int64] | None:
-    """Return each image's part if folders such as ``train_images/`` and ``test/`` split all images, or else None."""
-    parts = []
-    for name in files:
-        # The innermost folder decides, because an outer one may be called train_and_test.
-        words = reversed(re.split(r"[^a-z]+", name.rpartition("/")[0].lower()))
-        role = next((ROLES[word] for word in words if word in ROLES), None)
-        if role is None:
-            return None
-        parts.append(PARTS.index(role))
-    return np.array(parts) if TRAIN in parts and len(set(parts)) > 1 else None

@@ -31,30 +31,41 @@ EVIDENCE = 12  # a pattern among fewer rows may be chance
 # Fisher's irises leaves more. A feature that grows from row to row is a clock or a counter, so it needs less proof.
 MIXED, MIXED_IF_GROWING = 0.05, 0.3
 UNEXPLAINED = 1e-4  # likewise for the variance of a numeric target's ranks
+ROUNDING = 1e-11  # the share of its variance by which a copy in float32 may differ
 TIED = 0.75  # a feature whose values recur in this share of the rows sorts them into groups
 
 
 def warnings(data: PreparedData) -> Iterator[str]:
-    """Yield a warning for each target that single features give away. Images are not inspected."""
+    """Yield one warning if single features give away targets. Images are not inspected."""
     if data.x_train.ndim > 3 or data.targets == "tokens":
         return
     rows = _sampled_rows(data)
     x, y = np.asarray(data.x_train[rows]).reshape(len(rows), -1), data.y_train[rows]
     has_classes = data.targets == "classes"
-    titles = ["the label"] if has_classes else [f"the target {name!r}" for name in data.classes[:MOST_TARGETS]]
-    targets = y.reshape(len(y), -1).T[: len(titles)]
+    targets = y.reshape(len(y), -1).T[:MOST_TARGETS]
     found = np.array([_follows_from(x, target, has_classes) for target in targets])
     if not data.vocabulary:
         found |= list(_predict(x, targets, has_classes))
-    for title, is_leak in zip(titles, found, strict=True):
-        if is_leak.any():
-            names = [_name(data, feature) for feature in np.flatnonzero(is_leak).tolist()]
-            is_table = data.features and data.options  # Python objects have no options
-            cure = "list it in dataset.ignore_columns" if is_table else "remove it from the samples"
-            yield (
-                f"features that alone give away {title}: {format_names(names)}; if one is derived from {title}, or "
-                f"is a time or an identifier, {cure}"
-            )
+    if not has_classes and x.shape[1] > 2 and found.any(axis=0).all():
+        # In windows of a series with a trend, every input orders the targets. Only a copy of a target is then a leak.
+        found &= [_is_linear(x, target) for target in targets]
+    if not found.any():
+        return
+    given = [repr(data.classes[target]) for target in np.flatnonzero(found.any(axis=1)).tolist()]
+    title = "the label" if has_classes else f"the target{'s' * (len(given) > 1)} {format_names(given, 3)}"
+    names = [_name(data, feature) for feature in np.flatnonzero(found.any(axis=0)).tolist()]
+    is_table = data.features and data.options  # Python objects have no options
+    cure = "list it in dataset.ignore_columns" if is_table else "remove it from the samples"
+    yield (
+        f"features that alone give away {title}: {format_names(names)}; if one is derived from "
+        f"{title if len(given) == 1 else 'a target'}, or is a time or an identifier, {cure}"
+    )
+
+
+def _is_linear(x: NDArray[Any], target: NDArray[Any]) -> Mask:
+    """Return for each feature whether it is the target in another unit, up to rounding."""
+    x, target = (each - each.mean(axis=0, dtype=np.float64) for each in (x, target))
+    return np.asarray((target @ x) ** 2 >= (1 - ROUNDING) * (target @ target) * np.square(x).sum(axis=0))
 
 
 def _predict(x: NDArray[Any], targets: NDArray[Any], has_classes: bool) -> Iterator[Mask]:

@@ -107,12 +107,16 @@ def encode_classes(labels: NDArray[Any], where: str, place: Place) -> tuple[NDAr
 def encode_numbers(targets: NDArray[Any], where: str, place: Place) -> tuple[NDArray[np.float32], list[str]]:
     """Return targets (n,) or (n, k) as float32 (n, k), and a name for each of the k. They are not rescaled.
 
+    Targets with several longer axes, such as (n, horizon, channels), keep their shape.
+
     Raises:
-        DataError: If the targets have more axes, or are not finite numbers.
+        DataError: If the targets are not finite numbers.
     """
-    if targets.dtype.kind not in "biuf" or targets.ndim > 2 or not targets.size:
-        raise DataError(f"{where}: targets {targets.dtype} {targets.shape}; expected numbers of shape (n,) or (n, k)")
+    if targets.dtype.kind not in "biuf" or not targets.size:
+        raise DataError(f"{where}: targets {targets.dtype} {targets.shape}; expected numbers of shape (n,) or (n, …)")
     require_finite(targets, place)
+    if targets[0].squeeze().ndim > 1:
+        return targets.astype(np.float32), [f"y{list(index)}" for index in np.ndindex(targets.shape[1:])]
     numbers = targets.reshape(len(targets), -1).astype(np.float32)
     return numbers, ["y"] if numbers.shape[1] == 1 else [f"y{index}" for index in range(numbers.shape[1])]
 

@@ -15,7 +15,7 @@ from outagefl.data.images import summary as image_summary
 from outagefl.data.images.duplicates import Duplicates
 from outagefl.data.input_summary import InputSummary
 from outagefl.data.notes import format_count, format_names
-from outagefl.data.samples import leaks, stated_split
+from outagefl.data.samples import leaks, placeholders, stated_split
 
 UNLIKE = 1000  # features whose standard deviations differ by a larger factor get a warning
 INSPECTED = 1 << 22  # about how many values are inspected for that warning
@@ -90,9 +90,14 @@ def _distribution_warnings(data: PreparedData) -> Iterator[str]:
 
 def _split_warnings(data: PreparedData) -> Iterator[str]:
     """Warn of a feature such as ``is_test`` that varies in the training part. Its name is too little for a refusal."""
-    for column, name in enumerate(data.features):
-        if stated_split.FLAG.fullmatch(name) and stated_split.is_split_column(name, np.unique(data.x_train[:, column])):
-            yield f"the feature {name!r} seems to state a split. If so, remove it, and {stated_split.USE_COLUMN}"
+    flags = [
+        repr(name)
+        for column, name in enumerate(data.features)
+        if stated_split.FLAG.fullmatch(name) and stated_split.is_split_column(name, np.unique(data.x_train[:, column]))
+    ]
+    if flags:
+        which = f"{'the feature' if len(flags) == 1 else 'each of the features'} {format_names(flags)}"
+        yield f"{which} seems to state a split. If so, remove it, and {stated_split.USE_COLUMN}"
 
 
 def _with_users(summary: InputSummary, users: Writers, noun: str) -> InputSummary:
@@ -107,4 +112,6 @@ def _with_users(summary: InputSummary, users: Writers, noun: str) -> InputSummar
         warnings.append(f"users without test {noun}s, which the gossip engine needs: {format_names(untested, 5)}")
     if alike := image_summary.spelled_alike(users.names):
         warnings.append(f"users that may be one, spelled in several ways: {format_names(alike)}")
+    if doubtful := placeholders.among_names(users.names):
+        warnings.append(f"users whose name may only mark {noun}s without a user: {format_names(doubtful)}")
     return replace(summary, notes=(*notes, *summary.notes), warnings=(*summary.warnings, *warnings))

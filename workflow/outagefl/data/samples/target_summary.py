@@ -30,7 +30,8 @@ def number_warnings(data: PreparedData) -> Iterator[str]:
     """Yield warnings about numeric targets that are constant or large."""
     if data.targets != "numbers":
         return
-    if constant := list(compress(data.classes, data.y_train.min(axis=0) == data.y_train.max(axis=0))):
+    constant = list(compress(data.classes, np.ptp(data.y_train, axis=0).ravel() == 0))
+    if constant and (data.y_train.ndim == 2 or len(constant) == len(data.classes)):  # a mask may have an empty border
         yield f"targets that are constant in training: {format_names(constant)}"
     if (size := float(np.abs(data.y_train).mean(axis=0, dtype=np.float64).max())) > LARGE:
         yield (

@@ -38,6 +38,10 @@ LARGEST_TOKEN = MOST_TOKENS - 1
 MOST_ITEMS = 50_000_000  # in a part; as many as a table may have rows
 MOST_UNCOUNTED_ITEMS = 1_000_000  # in a part without a length, which may be an endless stream
 MOST_UNCOUNTED_BYTES = 2 * limits.GIB
+ONE_SAMPLE_EACH = (
+    "the third value of an item is read as its user, and no two training items have the same. If it is an index, a "
+    "path or a weight, give only (sample, label)"
+)
 TYPES = {"uint8": "an 8-bit image", "float32": "floats", "int32": "tokens"}
 
 
@@ -93,6 +97,7 @@ def from_torch(
             if test is not None:
                 items.read(test, "test")
         x, notes = items.stacked()
+    notes += _notes_on_users(items, has_test_part=test is not None)
     if targets != "classes":
         options = Options(targets=targets, padding=padding, test_share=test_share if test is None else None)
         return replace(prepare(name, _samples(items, x, notes, classes, vocabulary), options), name=name)
@@ -248,6 +253,16 @@ class _Items:
         return x, notes
 
 
+def _notes_on_users(items: _Items, *, has_test_part: bool) -> list[Note]:
+    """Return a warning if each training item has its own user. Raises DataError if a test part is then to be drawn."""
+    users = items.users[: items.training_count]
+    if len(users) < 2 or len(set(users)) < len(users):
+        return []
+    if not has_test_part:
+        raise DataError(f"{items.name}: no sample can be held out for tests, since {ONE_SAMPLE_EACH}")
+    return [Note(NoteKind.DATA_LOSS, ONE_SAMPLE_EACH)]
+
+
 def _length(dataset: Any) -> int | None:
     """Return the number of items that a data set declares, if it does."""
     try:
@@ -338,7 +353,8 @@ def _as_label(value: Any) -> int | str:
     array = _as_array(value)
     if array.size != 1:
         raise DataError(
-            f"a label of shape {array.shape}; expected one class number or name, not a one-hot vector; {FOR_NUMBERS}"
+            f"a label of shape {array.shape}; expected one class number or name, not a one-hot vector; several "
+            f"labels or a mask need a loss of your own, and {FOR_NUMBERS}"
         )
     label = array.item()
     if not isinstance(label, int | float) or not 0 <= label < MOST_CLASSES or label != int(label):
@@ -349,9 +365,9 @@ def _as_label(value: Any) -> int | str:
 
 def _as_numbers(value: Any) -> NDArray[Any]:
     array = _as_array(value)
-    if array.dtype.kind not in "biuf" or not array.size or array.squeeze().ndim > 1:
-        raise DataError(f"target {' '.join(repr(value).split()):.60}; expected a number, or one row of numbers")
-    return array.flatten()
+    if array.dtype.kind not in "biuf" or not array.size:
+        raise DataError(f"target {' '.join(repr(value).split()):.60}; expected a number, or an array of numbers")
+    return array.copy() if array.squeeze().ndim > 1 else array.flatten()
 
 
 def _with_label(item: Any) -> Any:
@@ -386,7 +402,8 @@ def _as_user(value: Any) -> str:
     array = _as_array(value)
     if array.size != 1 or value is None or (array.dtype.kind == "f" and np.isnan(array).any()):
         raise DataError(f"user {' '.join(repr(value).split()):.60}; expected one name or number")
-    return str(array.item())
+    user = array.item()
+    return str(int(user) if isinstance(user, float) and user.is_integer() else user)  # 7 and 7.0 are one user
 
 
 def _declared_classes(dataset: Any) -> Sequence[str] | None:

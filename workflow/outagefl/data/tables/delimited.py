@@ -26,6 +26,7 @@ Score = Callable[[Sequence[str]], int]  # how many of the wanted columns a row n
 TOP = 100  # rows among which the header is
 SAMPLE = 1 << 20  # bytes
 SEPARATORS = "\t;,|"  # where two fit, the earlier wins: commas may be decimal ones
+NO_SEPARATOR = "\x1f"  # of a table with one column; no text has this control character
 MARKS = {
     codecs.BOM_UTF32_LE: "utf-32",
     codecs.BOM_UTF32_BE: "utf-32",
@@ -112,11 +113,17 @@ def _code_page(content: bytes, fault: int) -> str:
     return best.encoding if best else "cp1252"
 
 
-def separator_of(content: bytes, score: Score) -> str:
-    """The separator that gives the best header, then the most rows of one length; a blank if none does."""
+def separator_of(content: bytes, score: Score, texts: str | None = None) -> str:
+    """The separator that gives the best header, then the most rows of one length; a blank if none does.
+
+    There is none if the header is only the column of ``texts``, or one word in a file that lacks this name.
+    """
     lines = [line.decode(errors="ignore") for line in islice(filter(None, content[:SAMPLE].splitlines()), TOP)]
     if lines and (declared := re.fullmatch(r'"?sep=(.)"?', lines[0], re.IGNORECASE)):
         return declared[1]
+    header = next((line.strip(' "') for line in lines if not line.startswith("#")), "")
+    if texts and (header == texts or (header.isidentifier() and not any(texts in line for line in lines))):
+        return NO_SEPARATOR
     unquoted = [re.sub('"[^"]*"', "", line) for line in lines]
     fits = dict.fromkeys(SEPARATORS, (0, 0))
     for separator in SEPARATORS:
@@ -144,7 +151,9 @@ def split(source: Path, content: bytes, separator: str) -> Grid:
 def _rows(source: Path, content: bytes, separator: str) -> Iterator[tuple[int, list[str]]]:
     lines = TextIOWrapper(BytesIO(content), encoding="utf-8", newline="")
     # The added line is an empty row, unless an open quotation has swallowed it.
-    reader = csv.reader(chain(lines, ["\n"]), delimiter=separator, skipinitialspace=True)
+    reader = csv.reader(
+        chain(lines, ["\n"]), delimiter=separator, skipinitialspace=True, strict=separator == NO_SEPARATOR
+    )
     row: list[str] = []
     begins = 1
     ended = 0
@@ -155,6 +164,11 @@ def _rows(source: Path, content: bytes, separator: str) -> Iterator[tuple[int, l
             if row:
                 yield begins, row
     except csv.Error as error:
+        if separator == NO_SEPARATOR and "limit" not in str(error):
+            raise DataError(
+                f"{source}: line {ended + 1}: a text begins with a quotation mark but does not end with it; expected "
+                "CSV, which encloses such a text in quotation marks and doubles those within it"
+            ) from None
         raise DataError(f"{source}: line {ended + 1}: {error}; is a quotation mark not closed?") from None
     if row:
         raise DataError(f"{source}: line {begins}: a quotation mark is never closed")

@@ -39,6 +39,7 @@ class Grid:
     title: str = ""  # of its sheet
     other_sheets: Sequence[str] = ()
     class_names: Mapping[str, Sequence[str]] = field(default_factory=dict)  # by column, from the file's metadata
+    text_columns: Sequence[str] = ()  # those whose values the format states to be strings
 
     @classmethod
     def of_rows(cls, rows: Iterable[tuple[int, list[str]]], counts: str = "line") -> Self:

@@ -15,7 +15,7 @@ from outagefl.data.notes import Note, NoteKind
 from outagefl.data.tables import delimited, parquet_folder, typed
 from outagefl.data.tables.cells import Cells, plain
 from outagefl.data.tables.delimited import TOP, Score
-from outagefl.data.tables.grid import Grid
+from outagefl.data.tables.grid import Grid, Mask
 from outagefl.data.tables.lines import account_of_text, are_alike
 from outagefl.data.tables.unpacking import unpacked
 from outagefl.errors import DataError
@@ -97,8 +97,12 @@ def read_table(
     content: bytes | None = None,
     section: str = "trace",
     holds_values: Callable[[Sequence[str]], bool] | None = None,
+    texts: str | None = None,
 ) -> Table:
     """Read a table of any format.
+
+    Titles, comments and totals are looked for only in text files and sheets. A format that names its columns, such as
+    Parquet or JSON records, has none.
 
     Args:
         source: The file, or a folder of Parquet files.
@@ -108,6 +112,7 @@ def read_table(
         content: The unpacked content of the file, if the caller has read it already.
         section: The part of the settings whose options the messages name, ``trace`` or ``dataset``.
         holds_values: Recognises a row that cannot be the header, although it has words in it.
+        texts: The name of a column of free text. A complete row is then data, whatever its text looks like.
     """
     notes: list[str] = []
     warnings: list[str] = []
@@ -120,19 +125,13 @@ def read_table(
         grid = typed.of_binary(source, content, sheet, score, notes, section)
     if grid is None:
         content = delimited.in_utf8(source, content, encoding, notes, warnings, section)
-        grid = typed.of_json(source, content, score, notes)
+        grid = typed.of_json(source, content, score, notes, texts)
     if grid is None:
-        separator = delimited.separator_of(content, score)
-        grid = delimited.split(source, content, separator)
-        if len(grid) > 1 and grid.width.max() == 1 and re.search("[,;\t]", grid.row(0)[0]):  # pasted into one column
-            content = "\n".join(grid.cells.to_pylist()).encode()
-            separator = delimited.separator_of(content, score)
-            grid = delimited.split(source, content, separator)
+        content, separator, grid = _split_text(source, content, score, texts)
         lines = account_of_text(content, separator, grid)
     else:
         lines = Account("row", len(grid))
-    first_row_of_r = f'\n"1"{separator}'.encode()
-    may_number_rows = separator == " " or first_row_of_r in content[: delimited.SAMPLE]
+    quotes_numbers = bool(re.search(rb'\n"\d+"' + re.escape(separator.encode()), content[: delimited.SAMPLE]))
     del content
     is_filled = grid.filled() > 0
     if not is_filled.any():
@@ -141,23 +140,41 @@ def read_table(
     lines.use("blank lines", np.count_nonzero(~is_filled[: lines.total]))
     grid = grid[is_filled]
     counts: dict[str, int] = {}
-    names, rows = _header_and_rows(grid, score, holds_values or (lambda _: False), notes, counts)
+    if section == "dataset" and _has_short_header(grid, score):  # other tables may have a title and no header
+        names, rows = grid.row(0), grid[1:]
+    else:
+        names, rows = _header_and_rows(grid, score, holds_values or (lambda _: False), notes, counts)
     above = [cell for row in range(len(grid) - len(rows) - 1) for cell in grid.row(row)]
     lines.use("header", any(names))
     _skip_titles(grid[: len(grid) - len(rows) - any(names)], rows, lines)
-    if may_number_rows and _has_row_numbers(rows, len(names)):
+    if (quotes_numbers or separator == " ") and _has_row_numbers(rows, len(names), quotes_numbers):
         names = ["", *names]
     # A number in a workbook never ends in a decimal 0, so 14.400 was typed as text.
     has_typed_points = grid.counts == "row" and np.any(pc.match_substring_regex(grid.cells, r"^\d+\.\d\d0$"))
     decimal = "." if separator == "," and not has_typed_points else None
     titles = [source.name, grid.title, *above]
-    rows = _data(rows, names, lines, titles)
+    if not grid.has_names:
+        rows = without_remarks(rows, names, lines, titles, _complete_texts(rows, names, score, texts))
+    elif len(rows) > 1 and not texts and (label := _label_of_totals(rows)):
+        warnings.append(f"the last row ({label!r}) is read like the others; if it holds totals, remove it")
     lines.use("rows", len(rows))
     losses = [note for note in notes if isinstance(note, Note) and note.kind is NoteKind.DATA_LOSS]
     notes = [note for note in notes if note not in losses]
     table = Table(source, list(map(plain, names)), rows, decimal, titles, notes, [*warnings, *map(str, losses)], counts)
     table.report(lines)
     return table
+
+
+def _split_text(source: Path, content: bytes, score: Score, texts: str | None) -> tuple[bytes, str, Grid]:
+    """Return a text, its separator and its cells. A table that was pasted into one column loses its quotes first."""
+    separator = delimited.separator_of(content, score, texts)
+    grid = delimited.split(source, content, separator)
+    is_unsplit = separator != delimited.NO_SEPARATOR and len(grid) > 1 and grid.width.max() == 1
+    if is_unsplit and re.search("[,;\t]", grid.row(0)[0]):
+        content = "\n".join(grid.cells.to_pylist()).encode()
+        separator = delimited.separator_of(content, score)
+        grid = delimited.split(source, content, separator)
+    return content, separator, grid
 
 
 def _header_and_rows(
@@ -196,10 +213,20 @@ def _skip_titles(above: Grid, rows: Grid, lines: Account) -> None:
     lines.skip("that look like rows, but are skipped", lost, NoteKind.DATA_LOSS, "Move the header above them")
 
 
-def _has_row_numbers(rows: Grid, named: int) -> bool:
-    """R and pandas print them without a cell in the header."""
+def _has_short_header(grid: Grid, score: Score) -> bool:
+    """Whether the first row has only words, and is followed by rows of values that all have one cell more."""
+    if len(grid) < 3 or grid.width[0] < 2 or any(map(NUMBER.fullmatch, grid.row(0))) or score(grid.row(1)):
+        return False
+    return are_alike(grid.row(1), grid.row(2)) and bool((grid[1:].filled(grid.width[0]) == 1).all())
+
+
+def _has_row_numbers(rows: Grid, named: int, are_quoted: bool) -> bool:
+    """R and pandas print them without a cell in the header. R quotes them, and keeps them in a subset of the rows."""
     if not len(rows) or (rows.filled() != named + 1).any():
         return False
+    if are_quoted:
+        first = rows[:TOP].block([0]).to_pylist()
+        return all(map(str.isdecimal, first)) and len(set(first)) == len(first)
     return all(rows.row(row)[0] in (str(row), str(row + 1)) for row in range(len(rows[:TOP])))
 
 
@@ -210,18 +237,38 @@ def _is_data(row: Sequence[str]) -> bool:
     return not are_names and all(map(NUMBER.fullmatch, row))
 
 
-def _data(rows: Grid, names: Sequence[str], lines: Account, titles: list[str]) -> Grid:
-    """The rows without comments, repeated headers and the last ones of totals. Comments are added to ``titles``."""
+def _complete_texts(rows: Grid, names: Sequence[str], score: Score, texts: str | None) -> Mask:
+    """Mark the rows of a table of texts that have all its columns, and a value in each wanted one."""
+    if texts not in names:
+        return np.zeros(len(rows), dtype=bool)
+    wanted = [column for column, name in enumerate(names) if score([name])]
+    is_filled = np.asarray(pc.not_equal(rows.block(wanted), "")).reshape(len(rows), len(wanted))
+    return np.asarray(is_filled.all(axis=1) & (rows.width >= len(names)))
+
+
+def _label_of_totals(rows: Grid) -> str:
+    """Return the first word of the last row if it is like ``Total`` and no other row has it, or an empty string."""
+    column, label = next((place, cell) for place, cell in enumerate(rows.row(-1)) if cell)
+    return label if TOTAL.fullmatch(label) and np.count_nonzero(pc.equal(rows.block([column]), label)) == 1 else ""
+
+
+def without_remarks(rows: Grid, names: Sequence[str], lines: Account, titles: list[str], is_data: Mask) -> Grid:
+    """The rows without comments, repeated headers and the last ones of totals. Comments are added to ``titles``.
+
+    A row that ``is_data`` marks is kept, unless it repeats or underlines a header of several columns.
+    """
+    if len(names) == 1 and is_data.all():
+        return rows
     if len(rows) and all(map(RULE.fullmatch, rows.row(0))):
         lines.use("header")
-        rows = rows[1:]
+        rows, is_data = rows[1:], is_data[1:]
     column = next((place for place, name in enumerate(names) if name), 0)
     leading = rows.block([column])
-    is_skipped = np.array(pc.match_substring_regex(rows.block([0]), COMMENT))
+    is_skipped = np.array(pc.match_substring_regex(rows.block([0]), COMMENT)) & ~is_data
     footers = []
     for row in range(len(rows) - 1, 0, -1):  # a footer is a phrase on its own
         phrase, *others = rows.row(row)
-        if any(others) or not re.search(r" \S+ |: | rows?\b", phrase):
+        if is_data[row] or any(others) or not re.search(r" \S+ |: | rows?\b", phrase):
             break
         footers += [] if is_skipped[row] else [row]
         is_skipped[row] = True
@@ -236,11 +283,8 @@ def _data(rows: Grid, names: Sequence[str], lines: Account, titles: list[str]) -
         lost = [str(rows.number[row]) for row, cells in split.items() if are_alike(cells[-len(usual) :], usual)]
         lines.skip("that look like rows with another separator, but are skipped", lost, NoteKind.DATA_LOSS)
         lines.skip("with comments, footers and repeated headers that are skipped", int(is_skipped.sum()) - len(lost))
-        rows = rows[~is_skipped]
-    while len(rows) > 1:
-        column, label = next((place, cell) for place, cell in enumerate(rows.row(-1)) if cell)
-        if not TOTAL.fullmatch(label) or np.count_nonzero(pc.equal(rows.block([column]), label)) > 1:
-            break
+        rows, is_data = rows[~is_skipped], is_data[~is_skipped]
+    while len(rows) > 1 and not is_data[len(rows) - 1] and (label := _label_of_totals(rows)):
         lines.skip("that are skipped as a row of totals", [f"{rows.number[-1]} ({label!r})"])
         rows = rows[:-1]
     return rows

@@ -56,8 +56,11 @@ def of_binary(
     return None
 
 
-def of_json(source: Path, content: bytes, score: Score, notes: list[str]) -> Grid | None:
-    """The cells of a list of records or rows, or of a record a line; None for a text that is no JSON."""
+def of_json(source: Path, content: bytes, score: Score, notes: list[str], texts: str | None = None) -> Grid | None:
+    """The cells of a list of records or rows, or of a record a line; None for a text that is no JSON.
+
+    Records with a string under the key ``texts`` are the rows, whatever is nested beside it.
+    """
     if not re.match(rb'\s*((\[\s*)?\{\s*"|\[\s*\[)', content[:4096]):
         _refuse_json_lists(source, content)
         return None
@@ -78,7 +81,8 @@ def of_json(source: Path, content: bytes, score: Score, notes: list[str]) -> Gri
         records = _unwrapped(records, notes)
     nested = [name for name, value in records[0].items() if isinstance(value, dict | list)]
     is_by_columns = len(nested) == len(records[0])
-    if nested and (score(list(records[0])) < 2 or (is_by_columns and len(records) > 1)):
+    has_text = isinstance(records[0].get(texts), str)
+    if nested and not has_text and (score(list(records[0])) < 2 or (is_by_columns and len(records) > 1)):
         problem = f"JSON with nested values under {', '.join(nested):.100}; {expected}"
         lists = "pd.read_json(path, typ='series', convert_axes=False)"
         if not is_by_columns or len(records) > 1:
@@ -91,6 +95,8 @@ def of_json(source: Path, content: bytes, score: Score, notes: list[str]) -> Gri
     names = list({name: None for record in records for name in record})
     require_cells(source, len(records), len(records) * len(names))
     grid = Grid.of_columns(names, [_texts([record.get(name) for record in records]) for name in names])
+    strings = [name for name in names if all(isinstance(record.get(name), str | None) for record in records)]
+    grid = replace(grid, text_columns=strings)
     # What wraps the records may state their unit or meaning, as a title does.
     stated = [f"{key}: {value}" for key, value in first.items() if isinstance(value, str) and key not in names]
     return replace(grid, title=", ".join([*(key for key, _ in _lists_of_records(first) if key not in names), *stated]))
@@ -190,7 +196,9 @@ def of_arrow(table: pa.Table) -> Grid:
     table = table.select(order)
     names = [re.sub(r"__index_level_\d+__", "", name) for name in table.column_names]
     grid = Grid.of_columns(names, [_as_text(column.combine_chunks()) for column in table.columns])
-    return replace(grid, class_names=class_names(table.schema))
+    kinds = (kind.value_type if pa.types.is_dictionary(kind) else kind for kind in table.schema.types)
+    strings = [name for name, kind in zip(names, kinds, strict=True) if kind in (pa.string(), TEXT)]
+    return replace(grid, class_names=class_names(table.schema), text_columns=strings)
 
 
 def class_names(schema: pa.Schema) -> dict[str, list[str]]:

@@ -16,6 +16,7 @@ from outagefl.study.expand import canonical_json
 
 MARK = " read anew"  # appended to the identity of a misread file, which changes its key
 TRACE_MARK = " read anew after fff6f82"  # a trace may have had MARK in that release already
+STATED_MARK = " read anew after 7d682b77"
 
 # Below this concentration NumPy draws Dirichlet shares by breaking a stick, which can leave a client none at all.
 TINY_ALPHA = 0.1
@@ -40,6 +41,8 @@ def source_path(planned: Input, source: Source, already_planned: Container[str],
         already_planned: The paths of the inputs planned so far, which save searching the stored records again.
         results: The results folder.
     """
+    if _was_overridden(source, planned.what, planned.spec[planned.what]):
+        return input_path(planned, source.identity + STATED_MARK)
     if _was_guessed_wrongly(source, planned.what, planned.spec[planned.what]):
         return input_path(planned, source.identity + TRACE_MARK)
     if _was_parsed_wrongly(source, planned.what, planned.spec[planned.what]):
@@ -80,7 +83,13 @@ def was_misread(source: Source, what: str, settings: Mapping[str, Any]) -> bool:
         what: ``dataset`` or ``trace``.
         settings: The component's kind and options.
     """
-    return _was_guessed_wrongly(source, what, settings) or _was_parsed_wrongly(source, what, settings)
+    return any(test(source, what, settings) for test in (_was_overridden, _was_guessed_wrongly, _was_parsed_wrongly))
+
+
+def _was_overridden(source: Source, what: str, settings: Mapping[str, Any]) -> bool:
+    """Return whether a guess of release 7d682b77 overrode what a file or its options state."""
+    is_own = source.name in ("own_data", "custom", "device_table") and bool(source.local)
+    return is_own and _cached_answer(source, what, {**settings, "release": "7d682b77"})
 
 
 def _was_parsed_wrongly(source: Source, what: str, settings: Mapping[str, Any]) -> bool:

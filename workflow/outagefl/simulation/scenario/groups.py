@@ -60,7 +60,7 @@ def _by_quantile(data: PreparedData, count: int) -> PreparedData:
         raise InputError(f"partition.by: quantile needs numbers as targets, but the data set holds {data.targets}")
     if count > len(data.y_train):
         raise InputError(f"partition.quantiles: {count:,} is more than the {len(data.y_train):,} training samples")
-    train, test = (y.mean(axis=1, dtype=np.float64) for y in (data.y_train, data.y_test))
+    train, test = (y.reshape(len(y), -1).mean(axis=1, dtype=np.float64) for y in (data.y_train, data.y_test))
     tops = np.unique(np.quantile(train, np.arange(1, count + 1) / count, method="inverted_cdf"))
 
     def group_of(values: NDArray[Any]) -> NDArray[np.int64]:

@@ -26,10 +26,12 @@ def has_fast_loss(objective: Objective) -> bool:
 def shaped(outputs: Tensor, targets: Tensor) -> Tensor:
     """Return a batch's outputs in float32, with the axes of length 1 that a network's ``squeeze()`` has dropped.
 
-    Without them, outputs (n,) and targets (n, 1) would silently broadcast to (n, n).
+    Without them, outputs (n,) and targets (n, 1) would silently broadcast to (n, n). A row of outputs for each
+    sample, as the packaged networks return, takes the shape of targets with more axes.
     """
     outputs = outputs.float()
-    if targets.is_floating_point() and outputs.squeeze().shape == targets.squeeze().shape:
+    is_flat = targets.ndim > 2 and outputs.shape == targets.flatten(1).shape
+    if targets.is_floating_point() and (is_flat or outputs.squeeze().shape == targets.squeeze().shape):
         return outputs.reshape(targets.shape)
     lacks_batch = len(targets) == 1 and outputs.shape[:1] != (1,)
     return outputs[None] if lacks_batch else outputs

@@ -11,7 +11,7 @@ def split(data: PreparedData, clients: int, rng: np.random.Generator, *, min_sam
     """Draw a user for each client, without repeats, among those with at least ``min_samples`` training samples.
 
     A client trains on all training samples of its user, and its own test samples are those of the same user. It may
-    have none, since only the gossip engine tests clients on their own samples.
+    have none, which matters only if clients are tested on their own samples.
 
     Raises:
         InputError: If the data set has no users, or fewer such users than there are clients.

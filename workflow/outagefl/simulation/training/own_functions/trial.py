@@ -123,7 +123,9 @@ class Trial:
 
     def _forms(self, function: Function, name: str) -> Iterator[OwnFunction]:
         """Yield the function with each form that single numbers can have. The first leaves everything as it is."""
-        are_whole = name != LOSS and self.targets.is_floating_point() and not np.any(np.asarray(self.data.y_test) % 1)
+        parts = (self.data.y_train, self.data.y_test) if name == LOSS else (self.data.y_test,)
+        may_be_labels = self.targets.is_floating_point() and (name != LOSS or self.targets[0].numel() > 1)
+        are_whole = may_be_labels and not any(np.any(np.asarray(part) % 1) for part in parts)
         # A loss for numbers must still fail on classes, which a reader may have numbered anew.
         may_flatten = name != LOSS or self.targets.is_floating_point()
         possible = are_whole, may_flatten and self.outputs.shape[1:] == (1,), self.targets.shape[1:] == (1,)
