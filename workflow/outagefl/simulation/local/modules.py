@@ -45,7 +45,7 @@ def module_with(row: Tensor, network: FlatNetwork) -> Iterator[nn.Module]:
         if isinstance(layer, _BatchNorm) and layer.track_running_stats and layer.num_batches_tracked is None:
             # ``FlatNetwork`` has dropped this count, but another object of the network expects it in a state_dict.
             layer.num_batches_tracked = row.new_zeros((), dtype=torch.int64)
-            layer.register_load_state_dict_pre_hook(_default_count)  # type: ignore[no-untyped-call]
+            layer.register_load_state_dict_pre_hook(_default_count)
     yield module.train()
     for name, parameter in shared.items():
         if parameter.requires_grad or parameter.grad is not None:
