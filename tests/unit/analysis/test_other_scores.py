@@ -22,7 +22,7 @@ from outagefl.errors import DataError
 from outagefl.files import checksum
 from outagefl.simulation.metric_info import MetricInfo
 from outagefl.study.formats.study import Calibration
-from tests.support.tuned_runs import write_experiment
+from tests.support.tuned_runs import choice, write_experiment
 
 ERROR_RATE, RMSE = MetricInfo("error_rate", "%", False), MetricInfo("rmse", "kW", False)
 NOISE = np.array([0.3, -0.2, 0.1, -0.3, 0.2, -0.1, 0.0, 0.15])
@@ -37,7 +37,7 @@ ACCURACIES = {
 
 def scored(root, metric=None, size=1.0, accuracies=ACCURACIES, diverged=()):
     """Write a tuned experiment whose score is the accuracy, or else 100 minus it times ``size``; return its index."""
-    file = write_experiment(root, {"tuned": accuracies})
+    file = write_experiment(root, {"tuned": accuracies}, dict.fromkeys(("base", "same"), choice((79.8, 80, 10))))
     index = runs.read_index(file)
     for row in index.itertuples() if metric else ():
         path = root / row.run / "metrics.parquet"

@@ -23,6 +23,8 @@ from tests.support.tuned_runs import RATE, choice, write_experiment
 
 NOISE = np.array([-1.0, 1.0, -0.5, 0.5])
 BASE = 70 + np.arange(4.0)
+FINE = choice((79.7, 80, 10))
+COARSE = "none: tuning too coarse for equivalence"
 AT_EDGE = choice((70, 75, 80))
 
 
@@ -41,7 +43,9 @@ def reproduce(root, accuracies, choices=None, baseline="a"):
     ("level", "behind", "choices", "expected", "mark"),
     [
         ("tuned", 5 + NOISE / 10, {}, "worse", "***"),
-        ("tuned", 0.1 + NOISE / 10, {}, "equivalent", ""),
+        ("tuned", 0.1 + NOISE / 10, {"a": FINE, "b": FINE}, "equivalent", ""),
+        ("tuned", 0.1 + NOISE / 10, {"a": FINE}, f"{COARSE} (2.0)", ""),
+        ("tuned", 0.1 + NOISE / 10, {"a": choice((79.56, 80, 10)), "b": FINE}, f"{COARSE} (0.4)", ""),
         ("tuned", 1 + 3 * NOISE, {}, "undecided", ""),
         ("tuned", 0 * NOISE, {}, "undecided", ""),
         ("tuned", 1 + NOISE / 10, {}, "none: within tuning error (2.0)", "†"),
@@ -57,7 +61,7 @@ def test_all_three_give_the_same_runs_the_same_verdict(tmp_path, level, behind, 
 
     stored = pd.read_csv(folder / "comparisons.csv", keep_default_na=False).iloc[-1]
     assert (stored["verdict"], stored["reason"]) == (verdict, reason)
-    assert stored["decision"] == ("worse" if mark else verdict.replace("undecided", "unresolved"))
+    assert stored["decision"] == ("worse" if mark else "unresolved" if verdict == "undecided" else "equivalent")
     difference, compared = _results(index, tmp_path, analysis).table.iloc[-1, -2:]
     assert (compared, difference.lstrip("−0123456789.")) == (expected, mark)
     page = (folder / "comparison.html").read_text()
@@ -73,7 +77,8 @@ def test_all_three_give_the_same_runs_the_same_verdict(tmp_path, level, behind, 
     assert tuple(ranked.iloc[-1][["verdict", "reason"]]) == (verdict, reason)
     assert expected.startswith(ranking_table.for_readers(ranked)["verdict"].iloc[-1])
     assert ("is significantly ahead" in ranking.describe_ranking(ranked)[0]) == (verdict == "worse")
-    assert ("Provisional" in advice.advise(ranked)[0]) == (level == "untuned" or bool(choices))
+    assert ("Provisional" in advice.advise(ranked)[0]) == (level == "untuned" or reason.endswith(("tuned", "rate)")))
+    assert ("too coarse" in ranking.describe_ranking(ranked)[0]) == expected.startswith(COARSE)
 
 
 def test_a_pooled_comparison_needs_complete_tuning_in_every_setting(tmp_path):

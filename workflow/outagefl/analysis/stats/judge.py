@@ -14,7 +14,7 @@ import pandas as pd
 
 from outagefl.analysis import runs
 from outagefl.analysis.score import ACCURACY, Score
-from outagefl.analysis.stats.comparisons import SIGNIFICANT, UNRESOLVED, comparisons, decision_label, pools
+from outagefl.analysis.stats.comparisons import EQUIVALENT, SIGNIFICANT, UNRESOLVED, comparisons, decision_label, pools
 from outagefl.analysis.stats.searches import Search, key_name, searches
 from outagefl.analysis.stats.spending import spending_by_method
 from outagefl.study import tuning
@@ -27,6 +27,7 @@ NOT_TUNED = "nothing was tuned"
 NOT_ENCLOSED = "not enclosed"
 BASELINE_NOT_TUNED = "baseline not fully tuned"
 TUNING_ERROR = "within tuning error"
+TOO_COARSE = "tuning too coarse for equivalence"
 CORRECTED = "not significant after correction"
 
 WIDEN_SEARCH = "allow more trials, or give ranges, which the search may leave"
@@ -98,7 +99,10 @@ def judge(
         return Verdict(BASELINE)
     if baseline.flaw:
         return Verdict(NONE, BASELINE_NOT_TUNED)
-    error = max(own.error, baseline.error, margin)
+    of_tuning = max(own.error, baseline.error)
+    if decision == EQUIVALENT and abs(tested["difference"]) + of_tuning > margin:
+        return Verdict(NONE, f"{TOO_COARSE} ({score.number(of_tuning, 1)})")
+    error = max(of_tuning, margin)
     if decision in SIGNIFICANT and abs(tested["difference"]) <= error:
         return Verdict(NONE, f"{TUNING_ERROR} ({score.number(error, 1)})")
     excludes_zero = tested["low"] > 0 or tested["high"] < 0

@@ -40,6 +40,8 @@ def legend(judged: pd.DataFrame) -> str:
             "A verdict needs worse trials on both sides of both methods' best step sizes. Better and worse also need a "
             "difference that exceeds the equivalence margin and the effect of one step of the search."
         )
+    if any(reason.startswith(judge.TOO_COARSE) for reason in reasons):
+        sentences.append("Equivalent needs a difference that stays within the margin if that effect is added to it.")
     if judge.CORRECTED in reasons:
         sentences.append(
             f"{judge.CORRECTED.capitalize()} means that the 95 % interval of the difference excludes zero, but the "

@@ -310,6 +310,8 @@ def _describe_leader(rows: pd.DataFrame) -> str:
         text += f" With {counted(str(int(best['n'])), 'seeds')}, it is not significantly ahead of {join_labels(tied)}."
     if len(equivalent := others[others["verdict"] == EQUIVALENT]):
         text += f" It is equivalent to {join_labels(equivalent)}."
+    if len(alike := others[others["reason"].str.startswith(judge.TOO_COARSE)]):
+        text += f" It scores like {join_labels(alike)}, but the tuning is too coarse to call them equivalent."
     if len(close := others[others["reason"].str.startswith(judge.TUNING_ERROR)]):
         text += f" Its lead over {join_labels(close)} is significant, but within the tuning error."
     if len(behind := others[others["verdict"] == WORSE]):

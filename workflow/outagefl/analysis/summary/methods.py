@@ -30,6 +30,7 @@ NOT_CHECKED = "tuning not checked by the release that stored this"
 _EXPLANATIONS = {  # by the beginning of a reason
     judge.NOT_TUNED: "so a difference may come from the learning rates",
     judge.TUNING_ERROR: "which is the equivalence margin or the effect of one step of the search{unit}",
+    judge.TOO_COARSE: "since the difference exceeds the margin if one adds the effect of one step of the search{unit}",
     judge.CORRECTED: "because the p-value is corrected for the number of comparisons and the interval is not",
     NOT_CHECKED: "so run `outagefl report` to judge the runs again",
 }
