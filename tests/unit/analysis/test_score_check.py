@@ -75,6 +75,7 @@ def experiment(**keys):
     ("layers", "overrides", "message"),
     [
         ([BY_LOSS], "", r"mine.analysis.equivalence_margin is missing \(expected: the largest difference in loss"),
+        ([MARGIN], f"experiments: {{a: {BY_LOSS}}}", "equivalence_margin is missing"),
         ([experiment(**BY_LOSS)], "", "equivalence_margin is missing"),
         ([MARGIN], f"setting: {{objective: {LOSS}}}", "equivalence_margin is missing"),
         (
@@ -99,6 +100,17 @@ def test_a_score_in_percent_keeps_the_default_margin_and_the_studys_own():
     override = f"setting: {{objective: {ERROR_RATE}}}"
     plans = [planned(overrides=override), planned(MARGIN, overrides=override)]
     assert [plan.experiments["mine/a"].analysis["equivalence_margin"] for plan in plans] == [0.5, 0.02]
+
+
+def test_an_own_objective_in_percent_keeps_the_margin_of_the_study(tmp_path):
+    file = tmp_path / "own/simulation/objectives/hits.py"
+    file.parent.mkdir(parents=True)
+    file.write_text(
+        "from outagefl.simulation.objectives.classification import BY_ACCURACY\ndef objective(): return BY_ACCURACY\n"
+    )
+    main = "plugins: [own]\noverrides: {mine: {setting: {objective: hits}}}"
+    own_study.write(yaml.safe_dump(STUDY | MARGIN), main)
+    assert own_study.Project.resolve({}).plan().experiments["mine/a"].analysis["equivalence_margin"] == 0.02
 
 
 @pytest.mark.parametrize(("given", "tolerance"), [({}, 0.01), ({"tolerance": 0.3}, 0.3)])

@@ -12,7 +12,7 @@ from pydantic import BaseModel
 
 from outagefl.study.engines import EVALUATION, evaluation_model
 from outagefl.study.formats.study import TAIL, Study, Style
-from outagefl.study.margins import DEFAULT_MARGIN, MARGIN, has_only_percent
+from outagefl.study.margins import MARGIN, has_only_percent, margin_of
 from outagefl.study.spec import RUNS, StudyDefault
 
 EVALUATED = "evaluated"
@@ -23,7 +23,7 @@ def with_defaults(study: Mapping[str, Any]) -> dict[str, Any]:
     analysis = dict(study.get("analysis", {}))
     analysis.setdefault("baseline", next(iter(study["methods"])))
     if has_only_percent(study):
-        analysis.setdefault(MARGIN, DEFAULT_MARGIN)
+        analysis.setdefault(MARGIN, margin_of(analysis))
     analysis.setdefault("score", "test accuracy")
     if "last_rounds" not in analysis:
         analysis.setdefault("tail", TAIL)

@@ -23,7 +23,7 @@ from outagefl.study.engines import ENGINE, check_engines, engine_of, engines_of,
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.tune import Tune
 from outagefl.study.lookup import get_dotted
-from outagefl.study.margins import DEFAULT_MARGIN, MARGIN, is_in_percent
+from outagefl.study.margins import DEFAULT_MARGIN, MARGIN, PERCENT_MARGIN, is_in_percent, margin_of
 from outagefl.study.resolve import (
     COMPONENTS,
     NESTED,
@@ -372,7 +372,8 @@ def analysis_of(study: str, settings: StudyContent, experiment: str) -> dict[str
     """
     declared = settings["experiments"][experiment]
     analysis = _with_tail(settings["analysis"]) | _with_tail(declared.get("analysis", {}))
-    analysis.setdefault(MARGIN, DEFAULT_MARGIN)  # planning has refused this default for a score that is not in %
+    analysis[MARGIN] = margin_of(analysis)
+    analysis.pop(PERCENT_MARGIN, None)
     if isinstance(analysis["baseline"], str):
         analysis["baseline"] = [analysis["baseline"]]
     where = f"studies.{study}.experiments.{experiment}"

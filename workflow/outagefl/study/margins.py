@@ -1,18 +1,25 @@
 """Keep a margin of equivalence in percentage points from being applied to a score with another unit.
 
-Only an objective's code knows its unit. So this module leaves the margin out wherever a study may have another unit,
-and ``analysis.score_check`` asks for it if the unit is indeed not %.
+Only an objective's code knows its unit. So this module restricts the margin to scores in % wherever a study may have
+another unit, and ``analysis.score_check`` asks for a new one if the unit is indeed not %.
 """
 
 from collections.abc import Iterator, Mapping
 from typing import Any
 
 MARGIN = "equivalence_margin"
+PERCENT_MARGIN = "percent_margin"
 DEFAULT_MARGIN = 0.5  # percentage points
 IN_PERCENT = {  # the scores of the packaged objectives that are in %; None is an objective's default score
     "classification": (None, "accuracy", "error_rate", "macro_f1", "auc"),
     "next_token": ("accuracy",),
 }
+
+
+def margin_of(analysis: Mapping[str, Any]) -> float:
+    """Return the margin of an analysis. Planning refuses to fall back on points for a score that is not in %."""
+    margin: float = analysis.get(MARGIN, analysis.get(PERCENT_MARGIN, DEFAULT_MARGIN))
+    return margin
 
 
 def is_in_percent(objective: Any) -> bool:
@@ -39,7 +46,7 @@ def has_only_percent(study: Mapping[str, Any]) -> bool:
 
 
 def without_stale_margin(before: Mapping[str, Any], after: dict[str, Any], layer: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a study after a layer, without its earlier margin in points if the layer has brought another unit.
+    """Return a study after a layer. If that may change the unit, the inherited margin holds only for scores in %.
 
     Args:
         before: The study without the layer.
@@ -49,8 +56,11 @@ def without_stale_margin(before: Mapping[str, Any], after: dict[str, Any], layer
     own, analysis = layer.get("analysis"), after.get("analysis")
     if not isinstance(analysis, Mapping) or (isinstance(own, Mapping) and MARGIN in own):
         return after
+    others = {key: value for key, value in analysis.items() if key != MARGIN}
+    if isinstance(own, Mapping) and PERCENT_MARGIN in own and has_only_percent(before):
+        return after | {"analysis": others}
     if not has_only_percent(before) or has_only_percent(after):
         return after
-    if analysis.get(MARGIN) != DEFAULT_MARGIN and has_only_percent(layer.get("setting") or {}):
-        return after  # the study's own margin still serves the experiments that the layer has left alone
-    return after | {"analysis": {key: value for key, value in analysis.items() if key != MARGIN}}
+    if margin_of(others) != margin_of(analysis):
+        others[PERCENT_MARGIN] = margin_of(analysis)
+    return after | {"analysis": others}

@@ -248,6 +248,11 @@ class StudyAnalysis(Analysis):
     equivalence_margin: Positive = Field(
         default=DEFAULT_MARGIN, description=Analysis.model_fields["equivalence_margin"].description
     )
+    percent_margin: Positive = Field(
+        default=DEFAULT_MARGIN,
+        description="a number above 0: the default of equivalence_margin for scores in %; an override of the objective "
+        "keeps the study's margin here",
+    )
 
 
 class Calibration(FileModel):
