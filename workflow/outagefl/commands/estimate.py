@@ -14,7 +14,6 @@ measured a GPU, they are modelled for an H200 from each network's operations. No
 
 import argparse
 import json
-import os
 import sys
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
@@ -76,7 +75,9 @@ def execute(arguments: argparse.Namespace) -> int:
 
 def count_cores(cores: str) -> int:
     """The number of cores that ``all`` or a number stands for; ConfigError for anything else."""
-    available = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+    import joblib  # noqa: PLC0415 (slow, and most commands count no cores)
+
+    available: int = joblib.cpu_count()  # it respects the affinity and a container's quota
     count = available if cores == "all" else int(cores) if cores.isdecimal() else 0
     if not count:
         raise ConfigError(f"--cores {cores}: expected all or a number above 0")

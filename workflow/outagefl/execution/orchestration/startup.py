@@ -11,6 +11,7 @@ from typing import Any
 
 from snakemake.logging import logger
 from snakemake.settings.enums import RerunTrigger
+from snakemake.utils import available_cpu_count
 
 from outagefl.errors import ConfigError, OutageflError, unknown
 from outagefl.execution.cache import retrain_reasons
@@ -131,6 +132,7 @@ def _refuse_arrays(workflow: Any) -> None:
 
 def _prepare_jobs(workflow: Any, project: Project, pipeline: Pipeline) -> None:
     if workflow.local_exec:
+        _respect_quota(workflow)
         patches.lift_rate_limit(workflow)
         patches.fork_scripts(SCRIPTS)
         idle_cores.lend(workflow)
@@ -154,6 +156,15 @@ def _prepare_jobs(workflow: Any, project: Project, pipeline: Pipeline) -> None:
     atexit.register(remove_leftovers, pipeline.plan.runs, RESULTS.absolute())
     atexit.register(_print_failures, workflow, RESULTS.absolute())
     atexit.register(repeat_warnings, RESULTS.absolute())
+
+
+def _respect_quota(workflow: Any) -> None:
+    """Limit ``cores: all`` to a container's CPU quota. Snakemake has replaced it by the cores of the whole machine."""
+    import joblib  # noqa: PLC0415 (slow, and a cluster's jobs do not need it)
+
+    if workflow.cores == available_cpu_count() > (quota := joblib.cpu_count()):
+        _note(f"uses {quota} of the {workflow.cores} cores, which is the CPU quota of this process")
+        workflow.register_resource("_cores", quota)
 
 
 def _print_failures(workflow: Any, root: Path) -> None:
