@@ -3,6 +3,8 @@
 SCALE ?=
 CORES ?= all
 PYTHON ?= python3
+# PyTorch's build, cu130 or for older GPUs and drivers cu126. It stays until you name another: make setup TORCH_BUILD=cu126
+TORCH_BUILD ?=
 # The hours of training that `make reproduce` may spend on more seeds, in place of the scale's `hours`
 HOURS ?=
 # A part of the scale: make reproduce SCALE=paper ONLY=fedswe/table_2 BUDGET=10. REHEARSE=true tries it with a few rounds.
@@ -38,10 +40,16 @@ OUTAGEFL := PYTHONPATH=workflow $(RUN) outagefl
 SOURCES := workflow/outagefl workflow/scripts workflow/templates examples envs tests benchmarks docs
 
 # make itself would take a misspelled variable, or SEEDS=3, without a word.
-KNOWN := SCALE ONLY BUDGET REHEARSE CORES PYTHON HOURS LOCAL DESCRIBE CONFIG ARGS TARGET
+KNOWN := SCALE ONLY BUDGET REHEARSE CORES PYTHON TORCH_BUILD HOURS LOCAL DESCRIBE CONFIG ARGS TARGET
 GIVEN := $(foreach name,$(.VARIABLES),$(if $(filter command,$(origin $(name))),$(name)))
 ifneq ($(filter-out $(KNOWN),$(GIVEN)),)
 $(error $(firstword $(filter-out $(KNOWN),$(GIVEN))): unknown variable; expected one of $(KNOWN). Keys of the configuration: CONFIG="key=value …")
+endif
+
+INSTALLED_BUILD := $(or $(shell cat $(VENV)/.torch-build 2>/dev/null),cu130)
+BUILD := $(or $(TORCH_BUILD),$(INSTALLED_BUILD))
+ifneq ($(BUILD),$(firstword $(filter cu130 cu126,$(BUILD))))
+$(error TORCH_BUILD=$(BUILD): expected cu130 or cu126)
 endif
 
 .DEFAULT_GOAL := help
@@ -49,14 +57,20 @@ endif
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 18
-	@echo 'Options: SCALE=quick|paper  ONLY=NAME  BUDGET=HOURS  REHEARSE=true  CORES=all|N  HOURS=N  LOCAL="source: path"  CONFIG="key=value"  ARGS="…"  PYTHON=python3'
+	@echo 'Options: SCALE=quick|paper  ONLY=NAME  BUDGET=HOURS  REHEARSE=true  CORES=all|N  HOURS=N  LOCAL="source: path"  CONFIG="key=value"  ARGS="…"  PYTHON=python3  TORCH_BUILD=cu126'
 
 setup: $(VENV)/.ready ## create .venv with the pinned dependencies
 
+ifneq ($(BUILD),$(INSTALLED_BUILD))
+$(VENV)/.ready: FORCE
+FORCE:
+endif
+
 $(VENV)/.ready: envs/requirements.lock envs/requirements-dev.lock $(VENV)/bin/python | $(VENV)/bin/outagefl
 	@echo 'Installing PyTorch, Snakemake and what they need into $(VENV): two to five minutes, 7 GB of disk.'
+	@rm -f $@
 	@$(RUN) pip $(INSTALL) envs/requirements-pip.lock
-	@PYTHONPATH=workflow $(VENV)/bin/python envs/install.py envs/requirements.lock envs/requirements-dev.lock
+	@PYTHONPATH=workflow $(VENV)/bin/python envs/install.py envs/requirements.lock envs/requirements-dev.lock --build $(BUILD)
 	@$(VENV)/bin/python envs/precompile.py
 	@touch $@
 

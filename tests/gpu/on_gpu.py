@@ -113,7 +113,9 @@ def test_jobs_take_a_gpu_each_if_torch_can_use_it(
         chosen, error = (pool.apply(job, (device, environment)) for device in ("auto", "cuda"))
     assert chosen == ("cpu 0" if fault else "auto 0")
     assert (
-        pd.Series([error]).str.contains(f"torch cannot use the GPU 0: .*{fault}.* 580" if fault else "^cuda 0$").all()
+        pd.Series([error])
+        .str.contains(f"torch cannot use the GPU 0: .*{fault}.* 580.*cu126" if fault else "^cuda 0$")
+        .all()
     )
     del first
 

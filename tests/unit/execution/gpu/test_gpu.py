@@ -3,6 +3,7 @@
 import logging
 import os
 import re
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from multiprocessing import get_context
@@ -15,6 +16,7 @@ import torch
 from outagefl.errors import ConfigError, TrainingError
 from outagefl.execution.cache.jobs import size_of_jobs
 from outagefl.execution.gpu import devices
+from outagefl.execution.gpu.builds import build_advice
 from outagefl.execution.gpu.devices import commit_to_gpus, one_gpu, usable_gpus, visible_devices
 from outagefl.execution.gpu.sharing import JobsPerGpu
 from outagefl.study.config import load
@@ -240,7 +242,7 @@ def test_the_list_for_cuda_ends_at_the_first_entry_that_is_no_gpu(machine, monke
     assert visible_devices() == {"3": uuids[3], "GPU-0": "GPU-0"}
 
 
-def test_each_mig_slice_counts_as_a_gpu(machine, tmp_path):
+def test_each_mig_slice_counts_as_a_gpu(machine, tmp_path, monkeypatch):
     machine(0)
     nvidia_smi(
         tmp_path,
@@ -249,6 +251,9 @@ def test_each_mig_slice_counts_as_a_gpu(machine, tmp_path):
     )
     assert list(visible_devices()) == ["MIG-b", "MIG-c", "GPU-d"]
     assert commit_to_gpus("auto", "auto") == 4 + 4 + 1  # each by its own memory; that of the last is unknown
+    with monkeypatch.context() as patch:
+        patch.setenv("CUDA_VISIBLE_DEVICES", "1,0")
+        assert visible_devices() == {"1": "GPU-d", "0": "MIG-b"}
     nvidia_smi(tmp_path, "NVIDIA-SMI has failed because it could not communicate with the NVIDIA driver.\n", 9)
     assert visible_devices() == {}
 
@@ -316,3 +321,12 @@ def test_cuda_on_a_cluster_without_gres_names_the_variable(machine, monkeypatch)
     for start in (one_gpu("cuda").__enter__, lambda: usable_gpus("cuda")):
         with pytest.raises(ConfigError, match="export CUDA_VISIBLE_DEVICES=0"):
             start()
+
+
+def test_the_command_for_the_other_build_suits_the_installation(tmp_path, monkeypatch):
+    monkeypatch.setattr(sys, "prefix", str(tmp_path))
+    assert "+cu126 --index-url https://download.pytorch.org/whl/cu126`" in build_advice("13.0", "driver is too old")
+    (tmp_path / ".ready").touch()
+    assert "`make setup TORCH_BUILD=cu126`" in build_advice("13.0", "no kernel image is available")
+    assert "`make setup TORCH_BUILD=cu130`" in build_advice("12.6", "no kernel image is available")
+    assert "make" not in build_advice("13.0", "uncorrectable ECC error")

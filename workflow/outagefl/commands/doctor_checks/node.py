@@ -20,7 +20,7 @@ from outagefl.commands.common.arguments import RESULTS, format_bytes
 from outagefl.commands.doctor_checks import fast_paths
 from outagefl.commands.doctor_checks.protocol import NETWORKS, REPORT, TO_CHECK, Finding, Report, losses, other_way
 from outagefl.execution.cache.keys import Run
-from outagefl.execution.gpu.devices import one_gpu, visible_devices
+from outagefl.execution.gpu.devices import gpu_fault, one_gpu, visible_devices
 from outagefl.execution.gpu.fast_path import needs_check
 from outagefl.execution.gpu.sharing import JobsPerGpu
 from outagefl.execution.orchestration.job_log import format_error
@@ -154,9 +154,7 @@ def _device(report: Report, asked: str, has_gpu: bool) -> Finding:
         )
     found = f"the CPU of {report.host}"
     if has_gpu:
-        return Finding(
-            "device", "warning", f"{found}: torch cannot use the GPU", "run again with --device cuda to see why"
-        )
+        return Finding("device", "warning", f"{found}: torch cannot use the GPU", gpu_fault())
     if report.is_remote and asked == "auto":
         return Finding(
             "device",

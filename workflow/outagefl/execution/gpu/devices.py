@@ -19,6 +19,8 @@ from itertools import product, takewhile
 from pathlib import Path
 
 from outagefl.errors import ConfigError, TrainingError
+from outagefl.execution.gpu.builds import NEEDED as NEEDED  # noqa: PLC0414 (released under this module)
+from outagefl.execution.gpu.builds import build_advice
 from outagefl.execution.gpu.memory import is_out_of_memory
 from outagefl.execution.gpu.sharing import JobsPerGpu, cards_of, jobs_per_device, limit_memory, nvidia_smi
 
@@ -32,9 +34,10 @@ NOT_GIVEN = (
     "device: 'cuda' asked for, but Slurm has given this job no GPU (CUDA_VISIBLE_DEVICES is not set); ask Slurm for "
     "one or, on a cluster without gres, `export CUDA_VISIBLE_DEVICES=0` before the start (docs/how_to/gpu.md)"
 )
-NEEDED = "it needs driver 580 or newer, and a GPU of compute capability 7.5 or newer"  # for the pinned torch
 # Finds the UUID in "GPU 0: NVIDIA A100 (UUID: GPU-…)". For a MIG GPU it finds the slices on the lines below instead.
 LISTED = re.compile(r"UUID: (MIG-[^)]+|GPU-[^)]+(?=\)(?!\n\s+MIG)))")
+# Finds the number and the UUID of each GPU. To CUDA, the number of a MIG GPU stands for its first slice.
+_NUMBERED = re.compile(rf"^GPU (\d+):.*?{LISTED.pattern}", re.MULTILINE | re.DOTALL)
 DRIVER = Path("/proc/driver/nvidia/gpus")  # a folder for each GPU, named by its PCI bus address
 
 
@@ -154,7 +157,7 @@ def gpu_fault() -> str:
         if is_out_of_memory(error) or "busy or unavailable" in str(error):
             return BUSY
         name = f"{torch.cuda.get_device_name()}: " if torch.cuda.is_available() else ""
-        return f"{name}{str(error).splitlines()[0].partition('. ')[0]} ({NEEDED})"
+        return f"{name}{str(error).splitlines()[0].partition('. ')[0]} ({build_advice(torch.version.cuda, str(error))})"
     return ""
 
 
@@ -166,11 +169,11 @@ def visible_devices() -> dict[str, str]:
     """
     if (listing := nvidia_smi("-L")) is not None:
         listed = {uuid: uuid for uuid in LISTED.findall(listing)}
+        uuid_of = dict(_NUMBERED.findall(listing))
     else:  # some containers have the driver but no nvidia-smi
-        listed = {str(number): path.name for number, path in enumerate(sorted(DRIVER.glob("*")))}
+        listed = uuid_of = {str(number): path.name for number, path in enumerate(sorted(DRIVER.glob("*")))}
     if "CUDA_VISIBLE_DEVICES" not in os.environ:
         return {} if "SLURM_JOB_ID" in os.environ else listed
-    uuid_of = {str(number): uuid for number, uuid in enumerate(listed.values())}
     entries = (entry.strip() for entry in os.environ["CUDA_VISIBLE_DEVICES"].split(","))
     # As in CUDA, the list ends at the first entry that names no GPU.
     gpus = takewhile(lambda entry: entry.isdigit() or entry.startswith(("GPU-", "MIG-")), entries)
