@@ -180,3 +180,14 @@ def test_modules_from_a_notebook_are_checked_once_or_train_on_the_plain_path(mac
     assert done.stdout.split() == ["passed", "0", "inconclusive", "0"], done.stderr
     assert done.stderr.count("could not be checked on Fake GPU: TypeError: cannot pickle") == 1
     assert not (tmp_path / "cache/outagefl/gpu_checks").exists()
+
+
+def test_compare_trains_on_the_cpu_beside_a_gpu_that_the_build_does_not_support(
+    machine: Machine, tmp_path: Path
+) -> None:
+    call = "outagefl.compare(methods=['dfedavg'], seeds=2, rounds=1, cores=1)"
+    (tmp_path / "notebook.py").write_text(f"import outagefl\nprint(len({call}.table))")
+    done = Machine(machine.python, machine.environment | {"FAKE_GPU_CHIP": "70"}).start(tmp_path, "notebook")
+    assert done.stdout.split() == ["1"], done.stderr
+    assert "trains on the CPU" in done.stderr
+    assert "cu126" in done.stderr

@@ -2,6 +2,7 @@
 
 import warnings
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import ExitStack
 from dataclasses import replace
 from numbers import Integral
 from pathlib import Path
@@ -21,6 +22,7 @@ from outagefl.analysis.interactive.objects import GivenObjects
 from outagefl.analysis.interactive.parallel import train_plan
 from outagefl.analysis.interactive.result import CompareResult, with_kept_files
 from outagefl.analysis.interactive.table import described_summary
+from outagefl.analysis.interactive.torch_settings import as_in_a_job
 from outagefl.analysis.requirements import OF_SOME_RUNS
 from outagefl.analysis.score import Score
 from outagefl.analysis.score_check import common_objective, has_margin, missing_margin
@@ -32,13 +34,13 @@ from outagefl.conversion import as_model
 from outagefl.data.catalog import sources
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import Plan
+from outagefl.execution.gpu.devices import usable_gpus
 from outagefl.execution.provenance.warnings import warning_lines
 from outagefl.execution.rank.description import short_run_warning
 from outagefl.execution.rank.replayed_trace import read_replayed_trace
 from outagefl.execution.training.train_job import make_inputs, train_missing
 from outagefl.files import checksum
 from outagefl.packaged import CONFIG
-from outagefl.simulation.training.devices import resolve
 from outagefl.study import expand, tuning
 from outagefl.study.config import load
 from outagefl.study.engines import engines_of, require_engine_for_keys
@@ -93,6 +95,7 @@ def compare(
     objective: Any = None,
     equivalence_margin: float | None = None,
     cores: int | None = None,
+    device: str = "auto",
     **setting: Any,
 ) -> CompareResult:
     """Train rules of your own and methods of a study under the same outages, in short runs of scale ``quick``.
@@ -101,7 +104,7 @@ def compare(
     whatever looks wrong in your data or network.
 
     On a CPU, several runs train at once, in worker processes that get copies of your rules and model. The results do
-    not depend on the number of cores.
+    not depend on the number of cores, or on your settings of PyTorch, which are restored afterwards.
 
     Args:
         *rules: Functions like those in ``simulation/rules/``, for the study's engine. A function of ``module`` is a
@@ -130,6 +133,7 @@ def compare(
             in %.
         cores: The most cores to use. The default is all that this process may use. With 1, every run trains in this
             process, where a debugger can stop in your rule.
+        device: ``cpu``, ``cuda``, or ``auto``, which takes a GPU if PyTorch can compute on it.
         **setting: Fields of a run that replace the study's, such as ``rounds=50``. With
             ``keep=["model", "predictions"]`` the result has the final models and their predictions.
 
@@ -138,7 +142,7 @@ def compare(
         DataError: For a trace or data set that cannot be used, before anything is trained.
         TrainingError: If runs have failed. The message gives the reason.
     """
-    cores = _usable_cores(cores)
+    cores, device = _usable_cores(cores), _usable_device(str(device))
     name, declared = _load_study(study, {})
     local_sources = {}
     if trace is not None:
@@ -174,10 +178,11 @@ def compare(
     own_styles = dict.fromkeys(own_methods if name in METHODS else ())  # removes the label of a packaged namesake
     overrides = {"setting": setting, "methods": added, "styles": own_styles, "experiments": {TRIAL: experiment}}
     _, settings = _load_study(study, {name: _with_defaults(overrides, defaults)})
-    given = GivenObjects.of(model, dataset, setting.get("training"), objective, settings.content)
-    given = given.with_rules(f"{settings.engine} rule", rules)
-    content = _with_last_preset(settings.content, given.fields)
-    with given.registered(), TemporaryDirectory() as folder:
+    with as_in_a_job(), TemporaryDirectory() as folder, ExitStack() as stack:
+        given = GivenObjects.of(model, dataset, setting.get("training"), objective, settings.content)
+        given = given.with_rules(f"{settings.engine} rule", rules)
+        content = _with_last_preset(settings.content, given.fields)
+        stack.enter_context(given.registered())
         plan = Plan(sources(CONFIG / "sources.yaml", local_sources))
         asked = expand.analysis_of(name, content, TRIAL)
         members = list(expand.experiment_runs(name, content, TRIAL))
@@ -187,7 +192,7 @@ def compare(
         score = Score.of(common_objective(members, "objective").score)
         if "tune" in experiment and not score.is_percent and not has_margin(content, TRIAL):  # else there is no verdict
             raise ConfigError(missing_margin(MARGIN, score))
-        index = _train(members, plan, Path(folder), trace, given, cores)
+        index = _train(members, plan, Path(folder), trace, given, cores, device)
         with use_styles(styles_of([settings.content])):
             return with_kept_files(_results(index, Path(folder), analysis), index, Path(folder))
 
@@ -209,6 +214,13 @@ def _usable_cores(limit: object) -> int:
     if isinstance(limit, bool) or not isinstance(limit, Integral) or int(limit) < 1:
         raise ConfigError(f"cores: {limit!r} (expected: a whole number above 0, or None for all)")
     return min(int(limit), available)
+
+
+def _usable_device(asked: str) -> str:
+    """Return ``cuda`` if the workflow would train on a GPU here, and otherwise ``cpu``."""
+    if asked not in ("auto", "cpu", "cuda"):
+        raise ConfigError(f"device: {asked!r} (expected: auto, cpu or cuda; CUDA_VISIBLE_DEVICES selects a GPU)")
+    return "cuda" if usable_gpus(asked) else "cpu"
 
 
 def _with_defaults(overrides: Mapping[str, Any], defaults: Mapping[str, Any]) -> dict[str, Any]:
@@ -257,6 +269,7 @@ def _train(
     trace: Path | str | None,
     given: GivenObjects,
     cores: int,
+    device: str,
 ) -> pd.DataFrame:
     """Train the runs in the folder ``root`` and return their index. Warnings about data precede the training."""
     index = pd.DataFrame(
@@ -268,9 +281,9 @@ def _train(
     make_inputs(replace(plan, choices={}, searches={}), root, "cpu", {"trace": Path(trace)} if trace else {})
     of_inputs = warning_lines(plan, root)
     _warn(of_inputs)
-    if cores == 1 or resolve("auto").type != "cpu":  # a GPU trains the runs together, in batches
-        make_inputs(replace(plan, inputs={}), root, "auto", {})  # what is left is the tuning
-        train_missing(plan.runs, root, "auto")
+    if cores == 1 or device != "cpu":  # a GPU trains the runs together, in batches
+        make_inputs(replace(plan, inputs={}), root, device, {})  # what is left is the tuning
+        train_missing(plan.runs, root, device)
     else:
         train_plan(plan, root, cores, given.without_data().registered)
     _warn([line for line in warning_lines(plan, root) if line not in of_inputs])

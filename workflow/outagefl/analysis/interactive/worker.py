@@ -26,7 +26,6 @@ from typing import Any, NamedTuple
 
 import cloudpickle
 import numpy as np
-import torch
 
 from outagefl.analysis.interactive import sending
 from outagefl.execution.cache.keys import Run
@@ -70,7 +69,7 @@ def train_run(path: str, run: Run, root: Path) -> str:
 
 def save_setup(setup: Setup, root: Path) -> None:
     """Save the user's code for the workers, with the settings of this process that may change what it computes."""
-    sending.save((setup, torch.get_default_dtype(), np.geterr()), root / SETUP_FILE)
+    sending.save((setup, np.geterr()), root / SETUP_FILE)
 
 
 class Worker:
@@ -166,8 +165,7 @@ def serve() -> None:
 
     try:
         with open(root / SETUP_FILE, "rb") as stream:
-            setup, dtype, float_errors = pickle.load(stream)
-        torch.set_default_dtype(dtype)
+            setup, float_errors = pickle.load(stream)
         np.seterr(**float_errors)
         _forward_output(send)
         with setup(), using_threads(partial(ThreadShares(root / SHARES_FILE).read, name)):

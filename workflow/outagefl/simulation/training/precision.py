@@ -11,17 +11,51 @@ Stored models, losses, optimisers, clipping and mixing always use float32.
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from functools import partial
+from itertools import product
 from typing import Any
 
 import torch
 from torch import Tensor, nn
 from torch.utils._pytree import tree_map_only
 
+# PyTorch's settings ``fp32_precision`` by back end and operation. With the value "none", one inherits from an earlier.
+_SWITCHES = [("generic", "all"), *product(("cuda", "mkldnn"), ("all", "matmul", "conv", "rnn"))]
+
 
 def set_tf32(on: bool) -> None:
-    """Switch TF32 on or off for all float32 products and convolutions of this process on a GPU."""
+    """Switch TF32 on or off for all float32 products and convolutions of this process on a GPU.
+
+    PyTorch refuses to read ``allow_tf32`` if its successor ``fp32_precision`` disagrees, so that is cleared first.
+    """
+    for backend, operation in _SWITCHES:
+        if backend != "cuda" or operation == "all":  # ``allow_tf32`` sets the others
+            torch._C._set_fp32_precision_setter(backend, operation, "none")
     torch.backends.cuda.matmul.allow_tf32 = on
     torch.backends.cudnn.allow_tf32 = on
+
+
+@contextmanager
+def full_precision() -> Iterator[None]:
+    """Compute in full float32, and then restore both of PyTorch's interfaces for TF32, even if they disagree."""
+    read, write = torch._C._get_fp32_precision_getter, torch._C._set_fp32_precision_setter
+    before = {switch: read(*switch) for switch in _SWITCHES}
+    for switch in _SWITCHES:
+        if read(*switch) != before[switch]:  # it has inherited from a switch that is cleared by now
+            before[switch] = "none"
+        write(*switch, "none")
+    of_products = torch.get_float32_matmul_precision()
+    try:
+        of_cudnn = torch.backends.cudnn.allow_tf32
+    except RuntimeError:  # it disagrees with the cleared switches
+        of_cudnn = True
+    set_tf32(False)
+    try:
+        yield
+    finally:
+        torch.set_float32_matmul_precision(of_products)
+        torch.backends.cudnn.allow_tf32 = of_cudnn
+        for switch, value in before.items():
+            write(*switch, value)
 
 
 @contextmanager
