@@ -239,3 +239,20 @@ def test_the_workflow_ends_with_each_warning_of_its_jobs_once(tmp_path, capsys):
     os.utime(tmp_path / "logs/train/earlier.log", (0, 0))
     repeat_warnings(tmp_path)
     assert capsys.readouterr().err == "outagefl: warning: plain\n"
+
+
+def test_an_error_of_cudnn_that_may_hide_a_shortage_falls_back_without_a_lasting_failure(checks, monkeypatch):
+    checks[0](PASSED)
+    monkeypatch.setattr(fast_path, "gpu_fault", lambda: "")
+    monkeypatch.setattr(fast_path.LocalTrainer, "__module__", __name__)  # so that the error comes from training
+    error = RuntimeError("GET was unable to find an engine to execute this computation")
+
+    def attempt(backend):
+        if backend == "auto":
+            raise error
+        return backend
+
+    backend, outcome = in_new_job().train(attempt, is_alone=True)
+    assert (backend, outcome.check) == ("autograd", "inconclusive")
+    assert str(error) in outcome.reason
+    assert in_new_job().outcome() == PASSED

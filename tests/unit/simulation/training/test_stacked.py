@@ -125,6 +125,8 @@ def evaluated_within(
     def short_of_memory(self: StackedNetwork, rows: Tensor, x: Tensor, y: Tensor) -> tuple[Tensor, Tensor]:
         tried.append((len(rows), len(y)))
         if len(rows) > most_models or len(rows) * len(y) > most_images:
+            if len(tried) % 2:
+                raise RuntimeError("GET was unable to find an engine to execute this computation")  # from cuDNN
             raise torch.OutOfMemoryError("CUDA out of memory")
         return measure(self, rows, x, y)
 

@@ -8,7 +8,6 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterable
-from contextlib import suppress
 from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
@@ -34,6 +33,7 @@ from outagefl.simulation.training.devices import keep_freed_memory
 from outagefl.simulation.training.initialisation import initial_model
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.scoring import has_fast_loss
+from outagefl.simulation.training.shortage import is_out_of_memory
 from outagefl.simulation.training.stacked import trainer_for
 from outagefl.study.spec import Training
 from outagefl.study.typed_run import AnyRun, typed_run
@@ -70,13 +70,16 @@ def seconds_per_unit(call: Callable[[int], int], most: int, device: torch.device
     amount = 1
     timed(amount)  # compiles and loads kernels
     taken, units = timed(amount)
-    with suppress(torch.OutOfMemoryError):
+    try:
         while taken < ENOUGH and amount < most:
             more = min(amount * GROWTH, most)
             if device.type == "cuda":
                 timed(more)  # warm up, since each shape needs its own kernels and memory blocks
             taken, units = timed(more)
             amount = more
+    except RuntimeError as error:
+        if not is_out_of_memory(error):
+            raise
     times = [taken]
     while sum(times) < ENOUGH:
         times.append(timed(amount)[0])

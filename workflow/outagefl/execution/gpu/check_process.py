@@ -26,6 +26,7 @@ from outagefl.execution.gpu.memory import is_out_of_memory
 from outagefl.execution.gpu.sharing import inherit_memory_limit
 from outagefl.execution.training.interrupts import raise_if_interrupted
 from outagefl.files import write_json
+from outagefl.simulation.training.shortage import found_no_algorithm
 
 log = logging.getLogger(__name__)
 
@@ -66,7 +67,7 @@ def is_accident(error: BaseException) -> bool:
 
 def summarise(error: BaseException) -> str:
     """Return an error as a short line. It omits amounts of memory, so that all jobs report a shortage alike."""
-    if is_out_of_memory(error):
+    if is_out_of_memory(error) and not found_no_algorithm(error):
         return "the GPU ran out of memory"
     first_line = str(error).strip().partition("\n")[0]
     return f"{type(error).__name__}: {first_line:.{LONGEST_REASON}}".rstrip(": ")

@@ -40,6 +40,7 @@ from outagefl.execution.orchestration.job_log import WARNING
 from outagefl.execution.training.interrupts import Interrupted, raise_if_interrupted
 from outagefl.files import locked, write_json
 from outagefl.simulation.training.local_trainer import LocalTrainer
+from outagefl.simulation.training.shortage import found_no_algorithm
 from outagefl.simulation.training.stacked import network_builder
 from outagefl.study.typed_run import AnyRun
 
@@ -141,6 +142,8 @@ class FastPath:
                 raise GpuLostError(f"this process has lost the GPU ({summarise(error)}); {advice}") from error
             if not (is_fast and is_alone and _is_fault_of_training(error)):
                 raise
+            if is_accident(error):
+                failure = Outcome("inconclusive", failure.reason)
             log.info("tries the run with plain PyTorch, since the fast path has raised an error", exc_info=True)
         gc.collect()  # frees the tensors of the first attempt
         result = attempt(failure.backend)
@@ -202,7 +205,7 @@ class FastPath:
 
 def _is_fault_of_training(error: Exception) -> bool:
     """Return whether an error is unexpected and comes from local training or evaluation, unlike that of a rule."""
-    if isinstance(error, OutageflError) or is_accident(error):
+    if isinstance(error, OutageflError) or (is_accident(error) and not found_no_algorithm(error)):
         return False
     return any(frame.f_globals.get("__name__") == LocalTrainer.__module__ for frame, _ in walk_tb(error.__traceback__))
 

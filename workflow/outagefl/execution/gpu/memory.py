@@ -1,17 +1,13 @@
-"""Recognise errors that mean that a GPU is out of memory, and explain what the user can do about them."""
+"""Explain what the user can do about a GPU that is out of memory."""
 
 import re
 
-# The out-of-memory messages of torch's allocator, CUDA, cuBLAS and cuDNN.
-EXHAUSTED = re.compile(r"CUDA (error: )?out of memory|CU\w+_STATUS_\w*ALLOC\w*_FAILED")
+from outagefl.simulation.training.shortage import EXHAUSTED, found_no_algorithm, is_out_of_memory
+
+__all__ = ["EXHAUSTED", "describe_shortage", "is_out_of_memory"]
+
 AMOUNT = r"([\d.]+) (bytes|KiB|MiB|GiB)"
 GIB = {"bytes": 2.0**-30, "KiB": 2.0**-20, "MiB": 2.0**-10, "GiB": 1.0}
-
-
-def is_out_of_memory(error: BaseException) -> bool:
-    """Return whether an error says that the GPU, or this job's share of it, is full."""
-    has_message = isinstance(error, RuntimeError) and EXHAUSTED.search(str(error)) is not None
-    return has_message or type(error).__name__ == "OutOfMemoryError"  # by name, because importing torch is slow
 
 
 def describe_shortage(error: BaseException) -> str:
@@ -27,6 +23,11 @@ def describe_shortage(error: BaseException) -> str:
     larger = "use a GPU with more free memory"
     if not asked or not total:
         cause = str(error).partition("\n")[0]
+        if found_no_algorithm(error):
+            return (
+                f"perhaps not enough memory on the GPU ({cause}); set a smaller jobs_per_gpu, or {larger}. "
+                "Otherwise cuDNN does not support a layer, or LD_LIBRARY_PATH holds another cuDNN"
+            )
         return f"not enough memory on the GPU ({cause}); set a smaller jobs_per_gpu, or {larger}"
     needs = f"not enough memory on the GPU: the run needs more than {held + asked:.2f} GiB"
     if allowed and held + asked < total:

@@ -17,6 +17,7 @@ from torch.nn.parameter import is_lazy
 from outagefl.data.global_random import seeded
 from outagefl.errors import NetworkError
 from outagefl.simulation.training.buffers import Buffers
+from outagefl.simulation.training.shortage import is_out_of_memory
 
 # The packages whose layers are known to accept images in channels-last layout, in which convolutions are faster.
 CHANNELS_LAST = ("torch.nn.modules.", "torchvision.models.resnet", "outagefl.simulation.models.residual_cnn")
@@ -59,9 +60,9 @@ def first_outputs(module: nn.Module, samples: Tensor, seed: int) -> Any:
     try:
         with seeded(seed, samples.device), torch.no_grad():
             outputs = logits_of(module.eval()(samples))
-    except torch.OutOfMemoryError:
-        raise
     except (RuntimeError, IndexError, TypeError, ValueError, AssertionError) as error:
+        if is_out_of_memory(error):
+            raise
         reason = f"{type(error).__name__}: {' '.join(str(error).split())}"
         raise NetworkError(f"cannot take {describe_batch(samples)}: {reason}") from error
     module.train()

@@ -23,6 +23,7 @@ from outagefl.simulation.training import scoring
 from outagefl.simulation.training.backends.interface import Backend, Ids, Pixels, Setup, Term, Work
 from outagefl.simulation.training.network import flattened, logits_of, parts
 from outagefl.simulation.training.precision import forward, products, recurrent_in_float32
+from outagefl.simulation.training.shortage import is_out_of_memory
 
 log = logging.getLogger(__name__)
 
@@ -84,8 +85,8 @@ class Autograd(Backend):
                 # Not inference mode: a layer may keep a tensor that it makes here, and use it in training.
                 with torch.no_grad(), products(self._setup.options.precision):
                     return measure()
-            except torch.OutOfMemoryError:
-                if tried <= 1:
+            except RuntimeError as error:
+                if not is_out_of_memory(error) or tried <= 1:
                     raise
             self._at_once = -(-tried // 2)
             log.info("not enough memory to evaluate %d samples at once; continuing with %d", tried, self._at_once)

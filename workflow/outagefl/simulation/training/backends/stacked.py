@@ -18,6 +18,7 @@ from outagefl.simulation.training.devices import moved
 from outagefl.simulation.training.pack import TRAINING, together
 from outagefl.simulation.training.precision import products
 from outagefl.simulation.training.recognition.chain import Chain, UnsupportedError
+from outagefl.simulation.training.shortage import is_out_of_memory
 from outagefl.simulation.training.stacked_network import (
     MEASURED,
     MEASURED_NUMBERS,
@@ -89,8 +90,8 @@ class Stacked(Backend):
                     results.append(work(stack))
                 done += len(stack)
                 continue
-            except torch.OutOfMemoryError:
-                if len(stack) == 1:
+            except RuntimeError as error:
+                if not is_out_of_memory(error) or len(stack) == 1:
                     raise
             self._most_models = -(-len(stack) // 2)
             log.info("not enough memory for %d models at once; continuing with %d", len(stack), self._most_models)
@@ -148,8 +149,8 @@ class Stacked(Backend):
             batch = max(1, min(self._most_images // len(rows), max(map(len, chosen))))
             try:
                 return measure_stack(self._stack, self._setup.load, x, y, chosen, rows, batch)
-            except torch.OutOfMemoryError:
-                if batch == 1 or (len(rows) > 1 and batch * self._widest < len(rows[0])):
+            except RuntimeError as error:
+                if not is_out_of_memory(error) or batch == 1 or (len(rows) > 1 and batch * self._widest < len(rows[0])):
                     raise
             tried, self._most_images = batch * len(rows), -(-batch // 2) * len(rows)
             log.info("not enough memory to evaluate %d samples at once; continuing with %d", tried, self._most_images)
