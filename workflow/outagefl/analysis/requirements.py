@@ -61,6 +61,13 @@ GLOBAL_MODEL = Requirement(
     lambda spec: bool(get_dotted(spec, "evaluation.global_model")),
     "a server run with 'evaluation: {global_model: true}'",
 )
+CLOSING = Requirement(
+    lambda spec: (
+        get_dotted(spec, "evaluation.clock") == "events"
+        or any(name.startswith("closing_") for name in planned_objective(spec).metrics)
+    ),
+    "an asynchronous run with 'evaluation: {clock: events}'",
+)
 ANY_FLEET_METRIC = Requirement(
     lambda spec: TRAFFIC.is_met(spec) or BY_CLIENT.is_met(spec),
     f"{COSTS.expected}, or with 'evaluation: {{by_client: true}}', or any run with {COUNTS_COSTS.expected}",
@@ -107,7 +114,7 @@ def _evaluated_multiples(spec: Spec, step: int) -> Iterator[int]:
     """Yield the evaluated rounds of a run that are multiples of ``step``."""
     evaluation = spec["evaluation"]
     if "horizon" in spec:  # every evaluation counts as a round
-        return iter(range(step, int(spec["horizon"] // evaluation["every"]) + 1, step))
+        return iter(range(step, int(-(-spec["horizon"] // evaluation["every"])) + 1, step))
     schedule = {key: evaluation[key] for key in ("every", "last", "last_every") if key in evaluation}
     return (number for number in range(step, spec["rounds"] + 1, step) if due(number, spec["rounds"], **schedule))
 
@@ -156,6 +163,8 @@ def of_metric(name: str) -> Requirement | None:
     """Return what a run needs in order to record a metric, whichever score its name ends with."""
     if name.startswith("global_model_"):
         return GLOBAL_MODEL
+    if name.startswith("closing_"):
+        return CLOSING
     return BY_CLIENT if name.startswith(OF_CLIENTS) and name != "client_memory" else OF_METRICS.get(name)
 
 

@@ -16,7 +16,17 @@ from outagefl.errors import DataError
 SCORE = "score"  # a placeholder for the name of the run's score, as in ``score`` or ``train_score``
 COUNTED_CLIENTS = re.compile(r"\d+(?= of \d+ clients count)")  # in the warning of ``training.undefined_scores``
 # Engines record a metric of the objective under its name, and under these prefixes.
-PREFIXES = ("", "train_", "unamplified_", "global_model_", "client_", "worst_tenth_", "rarely_online_", "often_online_")
+PREFIXES = (
+    "",
+    "train_",
+    "unamplified_",
+    "global_model_",
+    "client_",
+    "worst_tenth_",
+    "rarely_online_",
+    "often_online_",
+    "closing_",
+)
 
 
 @dataclass(frozen=True)

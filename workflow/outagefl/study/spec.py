@@ -174,7 +174,7 @@ class EventsEvaluation(_Measured):
     """When nodes are evaluated."""
 
     every: Annotated[Count, by_default(50)]
-    """virtual seconds between evaluations, or rounds if the run has `rounds`"""
+    """virtual seconds between evaluations, or rounds if the run has `rounds`; the end is always evaluated"""
     clock: Annotated[Literal["seconds", "events"], by_default("seconds")]
     """whether to evaluate exactly on time, or after the first event once an evaluation is due"""
     consensus: bool = True
@@ -664,8 +664,8 @@ class EventsRun(Run):
 
     @property
     def evaluations(self) -> int:
-        """The number of evaluations on time."""
-        return -(-self.rounds // self.evaluation.every) if self.rounds else int(self.seconds // self.evaluation.every)
+        """The number of evaluations on time, including the one at the end."""
+        return int(-(-(self.rounds or self.seconds) // self.evaluation.every))
 
 
 RUNS: dict[str, type[Run]] = {"gossip": GossipRun, "server": ServerRun, "events": EventsRun}

@@ -245,6 +245,9 @@ def test_a_run_that_diverges_counts_as_guessing_to_its_end(data: PreparedData, c
     found = run(data, **changes, training={"steps": steps, "batch_size": 8, "learning_rate": 1e38})
     wide = found[found["client"] == -1].pivot(index="time", columns="metric", values="value")
     assert wide.index.tolist() == healthy["time"].unique().tolist()
+    if clock == "events":
+        assert wide.loc[6, "closing_accuracy"] == 0.5
+        wide = wide.drop(6)
     assert (wide[["accuracy", "diverged"]] == [0.5, 1]).all(axis=None)
     assert set(wide) == set(healthy["metric"]) | {"diverged"}
 

@@ -16,7 +16,7 @@ from outagefl.execution.cache.fingerprint import closure
 from outagefl.execution.cache.named_files import named_files
 from outagefl.execution.cache.own_functions import corrections_of_functions
 from outagefl.execution.cache.own_networks import key_of_network
-from outagefl.execution.cache.revisions import revision
+from outagefl.execution.cache.revisions import CORRECTION, revision
 from outagefl.study.expand import canonical_json
 from outagefl.study.resolve import HOLDOUT, choice_of, chosen_option, nested_components, walk_components
 from outagefl.study.typed_run import AnyRun, Spec, typed_run
@@ -188,9 +188,24 @@ def run_revision(spec: Spec) -> dict[str, str]:
     if spec["engine"] != "server":
         defined = components.module_names(f"{spec['engine']} rule", spec["rule"]["kind"]).defined
         entries |= {f"hook:{name}": "called" for name in ONCE_IGNORED if name in defined}
+    if _lacked_last_evaluation(spec):
+        entries[f"{CORRECTION}last-evaluation"] = ""
     for family in OPTIONAL_CODE:
         entries |= named_files(family, family, spec[family]) if spec.get(family) else {}
     return entries
+
+
+def _lacked_last_evaluation(spec: Spec) -> bool:
+    """Return whether releases up to 0.3.0 may have scored an asynchronous run well before its end."""
+    if spec["engine"] != "events" or not spec.get("horizon"):
+        return False
+    every = spec["evaluation"]["every"]
+    rest = spec["horizon"] % every
+    if spec["evaluation"]["clock"] == "seconds":
+        return bool(rest)
+    # These evaluations come a second early, and they drift unless some node is active at every whole second.
+    intervals = spec["speeds"]["intervals"] if spec["speeds"]["kind"] == "classes" else ()
+    return rest not in (0, every - 1) or all(1 % interval for interval in intervals)
 
 
 def _run_modules(spec: Spec) -> list[str]:

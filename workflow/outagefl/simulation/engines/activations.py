@@ -51,3 +51,15 @@ class Activations:
         if rounds > earlier + 1 - TOLERANCE:  # a rounding error must not move it past the round's evaluation
             return (row + 1) * self._seconds, row
         return work + (row - earlier) * self._seconds, row
+
+
+def activations_before(time: float, intervals: NDArray[np.float64]) -> NDArray[np.float64]:
+    """Return how often each node has been active before a time, if all start at 0 and are always online, (n,)."""
+    nearest = np.round(time / intervals)
+    return nearest + (nearest * intervals < time)
+
+
+def first_event_from(time: float, intervals: NDArray[np.float64]) -> tuple[float, int]:
+    """Return the time and the node of the first activation that ``activations_before`` does not count."""
+    times = activations_before(time, intervals) * intervals
+    return float(times.min()), int(times.argmin())

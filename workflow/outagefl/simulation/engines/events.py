@@ -30,7 +30,7 @@ from outagefl import components
 from outagefl.conversion import accepts_mappings
 from outagefl.randomness import generator
 from outagefl.simulation.engines import common
-from outagefl.simulation.engines.activations import Activations
+from outagefl.simulation.engines.activations import Activations, first_event_from
 from outagefl.simulation.engines.messages import Message, Network, check_weights, merge
 from outagefl.simulation.local.clients import Clients
 from outagefl.simulation.local.evaluation import Scorer, consensus_distance
@@ -44,7 +44,21 @@ from outagefl.study.spec import EventsRun
 from outagefl.study.validation.declarations import is_directed
 
 Floats = NDArray[np.float64]
-METRICS = ("accuracy", "loss", "age", "consensus_distance", "diverged", "local_steps", "bytes_sent")
+METRICS = (
+    "accuracy",
+    "loss",
+    "age",
+    "consensus_distance",
+    "diverged",
+    "local_steps",
+    "bytes_sent",
+    # with the clock ``events``, see ``Evaluator.close``
+    "closing_accuracy",
+    "closing_loss",
+    "closing_age",
+    "closing_consensus_distance",
+)
+HEAD_START = 1.0  # the seconds by which the released code's evaluations precede the multiples of their interval
 
 Rule = Callable[[InboxView, Memory], Floats]
 
@@ -125,13 +139,23 @@ def run(
             hooks, trainer, state.memory, state.client_states, linked, sends_buffers=spec.exchange == "all"
         )
     activations = _activations(spec, speeds, availability)
-    for time in process_events(state, network, weights, peers, speeds, horizon, activations, exchange):
+    by_events = evaluation.clock == "events"
+    end = first_event_from(horizon, speeds)[0] if by_events else horizon
+    closing = {}
+    for time in process_events(state, network, weights, peers, speeds, end, activations, exchange):
         checkpoint.offer(len(state.times), state)
+        if by_events and state.previous >= end:
+            closing = evaluator.close(state)
+            break
         evaluator.before(time, state)
     if not state.diverged:
         checkpoint.conclude(trainer, scorer.models(state.models, state.activations), per_client=scorer.per_client)
     metrics = {name: np.stack([measured[name] for measured in state.metrics]) for name in state.metrics[0]}
     table = common.tidy(metrics, np.array(state.times))
+    if closing:
+        last = common.tidy({name: values[None] for name, values in closing.items()}, np.array([end]))
+        table = pd.concat([table, last.assign(round=table["round"].max())], ignore_index=True)
+        table = table.astype({"metric": "category"})
     if spec.rounds:
         table["round"] = np.minimum(table["round"] * min(evaluation.every, spec.rounds), spec.rounds)
         table["time"] = table["round"].astype(float)
@@ -432,11 +456,11 @@ class Evaluator:
             every: The seconds between evaluations.
             clock: With ``seconds``, evaluations happen at exact multiples of ``every``, after all events up to then.
                 With ``events``, as in the released code, one follows the first event that is at least ``every`` seconds
-                later than the last evaluation.
+                later than the last evaluation. With both, the end of the run is evaluated too.
             images: How many of the common test samples to use, or None for all.
             scorer: Scores the models. By default each node's model is scored on those samples.
             costs: Whether to record the local steps and the bytes sent.
-            round_seconds: If given, ``every`` counts rounds of this length, and the last round is evaluated too.
+            round_seconds: If given, ``every`` counts rounds of this length.
         """
         self._trainer, self._horizon, self._report = trainer, horizon, report
         self._every, self._clock = every, clock
@@ -445,44 +469,65 @@ class Evaluator:
 
     def _due(self, state: EventState) -> float:
         """Return the time at which the next evaluation is due."""
-        if self._round_seconds:
-            due = (len(state.times) + 1) * self._every * self._round_seconds
-            return math.inf if self._horizon in state.times[-1:] else min(due, self._horizon)
-        first = 0.0 if self._clock == "seconds" else -1.0
-        return (state.times or [first])[-1] + self._every
+        if self._clock == "events":
+            return (state.times or [-HEAD_START])[-1] + self._every
+        due = (len(state.times) + 1) * self._every * (self._round_seconds or 1)
+        return math.inf if self._horizon in state.times[-1:] else float(min(due, self._horizon))
 
     def before(self, time: float, state: EventState) -> None:
         """Run the evaluations that are due before an event at ``time``. It must be called before every event."""
         if self._clock == "events" and state.previous >= self._due(state):
             self._evaluate(state.previous, state)
-        while self._clock == "seconds" and (due := self._due(state)) < time and due <= self._horizon:
+        while self._clock == "seconds" and (due := self._due(state)) < time:
             self._evaluate(due, state)
         state.previous = time
 
+    def close(self, state: EventState) -> dict[str, Floats]:
+        """Evaluate after the first event at or beyond the horizon, as the released code does last.
+
+        The regular evaluations usually end one second earlier. This one is then not added to them, since the last
+        evaluations of a score would count the same moment twice, and would differ from those of cached runs.
+
+        Returns:
+            The metrics under names that begin with ``closing_``. The age is the mean over all messages.
+        """
+        time = state.previous
+        if not state.times or state.times[-1] < self._horizon - HEAD_START or time >= self._due(state):
+            self._evaluate(time, state)
+        measured = state.metrics[-1] if state.times[-1] == time else self._measure(time, state)
+        sent = [message.generated_at for inbox in state.inboxes for message in inbox.values()]
+        names = (*common.objective(self._trainer).names, common.CONSENSUS)
+        age = np.array(time - np.mean(sent) if sent else np.nan)
+        return {f"closing_{name}": measured[name] for name in names} | {"closing_age": age}
+
     def _evaluate(self, time: float, state: EventState) -> None:
+        measured = self._measure(time, state)
+        state.times.append(time)
+        state.metrics.append(measured)
+        scores = measured[common.objective(self._trainer).score]
+        self._report(len(state.times), common.mean_score(np.atleast_1d(scores)))
+
+    def _measure(self, time: float, state: EventState) -> dict[str, Floats]:
         scorer = self._scorer
         results = np.tile(common.chance_values(self._trainer), (len(state.models), 1)).T
         if not state.diverged:
             with common.divergence_noted(state):
                 results = scorer.measure(scorer.models(state.models, state.activations), len(state.times) + 1)
         distance = consensus_distance(state.models[:, : len(self._trainer.network.trained)])
-        state.times.append(time)
-        state.metrics.append(
-            {
-                **common.named(common.objective(self._trainer), results if scorer.per_client else results[:, 0]),
-                "age": ages(state, time),
-                # Without training, averaging makes the models alike. That must not look like a good consensus.
-                "consensus_distance": np.array(np.inf if state.diverged else distance),
-                "diverged": np.array(1.0 if state.diverged else np.nan),
-            }
-        )
+        measured = {
+            **common.named(common.objective(self._trainer), results if scorer.per_client else results[:, 0]),
+            "age": ages(state, time),
+            # Without training, averaging makes the models alike. That must not look like a good consensus.
+            "consensus_distance": np.array(np.inf if state.diverged else distance),
+            "diverged": np.array(1.0 if state.diverged else np.nan),
+        }
         if self._costs:
             steps = sum(self._trainer.steps(node) * count for node, count in enumerate(state.activations.tolist()))
-            state.metrics[-1] |= {
+            measured |= {
                 "local_steps": np.array(float(steps)),
                 "bytes_sent": np.array(float(state.bytes_sent)),
             }
-        self._report(len(state.times), common.mean_score(results[0]))
+        return measured
 
 
 def ages(state: EventState, time: float) -> Floats:

@@ -18,3 +18,6 @@ corrections:
   own-local-training:
     reason: training can no longer change client.model, and a trained copy of the module now brings its buffers
     modules: []
+  last-evaluation:
+    reason: an asynchronous run that ends between two evaluations is now evaluated at its end too
+    modules: []  # execution/cache/keys.py selects the runs

@@ -8,6 +8,8 @@ This is Algorithm 1 of the paper. With k = 0 it is FedAWE (Xiang et al., NeurIPS
     Learning},
   journal = {Journal of Machine Learning Research},
   volume = {27},
+  number = {173},
+  pages = {1--73},
   year = {2026},
 }
 
