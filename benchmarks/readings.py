@@ -118,7 +118,7 @@ TESTS = {
         "dflaa",
         "paper",
         "emnist",
-        "Figure 4, 10 % loss, at 49 s: DFL-AA 45.1, SWIFT 36.9",
+        "Figure 4, 10 % loss, at 49 s: DFL-AA 44.9, SWIFT 36.7",
         {"protocol": "released", "horizon": 49},
         {
             "DFL-AA, three batches": Case("dflaa", seeds=THREE_SEEDS),

@@ -1193,15 +1193,22 @@ dflaa:
   D6-fewer-emnist: &slightly
     source: VI-C, Figure 6
     quote: absolute accuracy decreases slightly across all methods
-    text: "On EMNIST 80 nodes in place of 20 cost DFL-AA, SWIFT and AD-PSGD little accuracy (read as less than 3 points)"
+    text: "On EMNIST 80 nodes in place of 20 change the accuracy of DFL-AA, SWIFT and AD-PSGD little (read as less than 3 points)"
     experiment: nodes
     statistic: {kind: change, method: [dflaa, swift, ad_psgd], factor: task, base: emnist_80, level: emnist}
     says: about
     within: 3
     published: 0
     unit: points
-    note: the text says it of all methods, but also that FedAvg collapses and Soft-DSGD degrades
-  D6-fewer-cifar10: {<<: *slightly, text: "On CIFAR-10 80 nodes in place of 20 cost DFL-AA, SWIFT and AD-PSGD little accuracy (read as less than 3 points)", statistic: {kind: change, method: [dflaa, swift, ad_psgd], factor: task, base: cifar10_80, level: cifar10}}
+    note: the text speaks of a decrease, but in the figure these three gain 0.5 to 1.9 points
+  D6-fewer-cifar10:
+    <<: *slightly
+    text: On CIFAR-10 80 nodes in place of 20 cost DFL-AA, SWIFT and AD-PSGD at most 7.1 points
+    statistic: {kind: change, method: [dflaa, swift, ad_psgd], factor: task, base: cifar10_80, level: cifar10}
+    says: at most
+    within: 2
+    published: 7.1
+    note: the bound is read from the figure, in which these three lose 5.1 to 7.1 points
   D6-collapse-emnist: &collapse
     source: VI-C, Figure 6
     quote: accuracy collapses at 40 and 80 nodes on both datasets
@@ -1210,7 +1217,11 @@ dflaa:
     statistic: {kind: change, method: [dflaa, swift, ad_psgd], baseline: fedavg_drop, factor: task, base: emnist, level: [emnist_40, emnist_80]}
     published: null
     unit: points
-  D6-collapse-cifar10: {<<: *collapse, text: "On CIFAR-10 FedAvg falls more than DFL-AA, SWIFT and AD-PSGD from 20 nodes to 40 and to 80", statistic: {kind: change, method: [dflaa, swift, ad_psgd], baseline: fedavg_drop, factor: task, base: cifar10, level: [cifar10_40, cifar10_80]}}
+  D6-collapse-cifar10:
+    <<: *collapse
+    text: On CIFAR-10 FedAvg loses accuracy from 20 to 80 nodes
+    statistic: {kind: change, method: fedavg_drop, factor: task, base: cifar10_80, level: cifar10}
+    note: in the figure it loses 7.2 points, hardly more than AD-PSGD, so it is not compared with the others
   D6-soft-emnist: &soft
     source: VI-C, Figure 6
     quote: another notable performance degradation for Soft-DSGD as the node count increases

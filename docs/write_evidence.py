@@ -58,7 +58,15 @@ def result(study: str, name: str, *headings: str) -> Rows:
     labels = "method" if "method" in table else table.columns[0]
     yield [heading.replace("_", " ") for heading in headings]
     for _, row in table.dropna(subset=columns, how="all").iterrows():
-        cells = [_accuracy(row[each], row[f"{each} sd"], row.get(f"{each} paper", math.nan)) for each in columns]
+        cells = [
+            _accuracy(
+                row[each],
+                row[f"{each} sd"],
+                row.get(f"{each} paper", math.nan),
+                pd.notna(row.get(f"{each} paper read from")),
+            )
+            for each in columns
+        ]
         yield [str(row[labels]), *cells]
 
 
@@ -112,9 +120,9 @@ def _ours(row: ClaimResult) -> str:
     return f"{_number(row.ours)} [{_number(row.low)}, {_number(row.high)}]"
 
 
-def _accuracy(mean: float, deviation: float, published: float) -> str:
+def _accuracy(mean: float, deviation: float, published: float, is_read: bool) -> str:
     ours = NOT_TRAINED if math.isnan(mean) else f"{mean:.2f} ± {deviation:.2f}"
-    return ours if math.isnan(published) else f"{ours} (paper: {published:.2f})"
+    return ours if math.isnan(published) else f"{ours} ({'figure' if is_read else 'paper'}: {published:.2f})"
 
 
 def _cell(text: str) -> str:

@@ -60,12 +60,17 @@ class PaperPlan:
             self.cells[each.study][each.name] = [Cell(run, each.analysis_settings) for _, run in first]
             self.cell_hours |= {cell_key(run): seconds[path] / 3600 for path, run in first}
         tested = [
-            ((study, name), claim)
+            ((study, name), claim.without(self.collapsed(study)))
             for study, own in claims.items()
             for name, claim in own.items()
             if claim.experiment in self.cells[study]
         ]
         self.claims = dict(sorted(tested, key=lambda item: worth_of(item[1])))
+
+    def collapsed(self, study: str) -> list[str]:
+        """Return the baselines that the plan expects to collapse, and without which claims are judged."""
+        collapses = self.settings.study_settings[study].collapses_in(self.cells[study])
+        return [method for methods in collapses.values() for method in methods]
 
     def cells_of(self, key: Key) -> list[Cell]:
         """Return the cells that a claim compares."""

@@ -9,7 +9,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from outagefl.analysis.claims.calibration import ROUNDS
-from outagefl.analysis.published import published_for, read_curves, read_published
+from outagefl.analysis.published import published_for, read_curves, read_published, stated
 from outagefl.study.expand import ExperimentRun, canonical_json
 from outagefl.study.formats.study import Analysis
 from power.spreads import Spread
@@ -61,7 +61,7 @@ def cell_key(run: ExperimentRun) -> str:
     return canonical_json({**run.spec, "seed": None})
 
 
-_values, _curves = cache(read_published), cache(read_curves)
+_values, _curves = cache(lambda path: stated(read_published(path))), cache(read_curves)
 
 
 class Scores:

@@ -80,7 +80,7 @@ def calibration_rows(simulation: Simulation) -> Iterator[Row]:
             cells = [cell for own in plan.cells[study].values() for cell in own]
             published = {cell.run.method for cell in cells if (cell.marks if fault.slower > 1 else cell.entries)}
             faulty = simulation.comparisons(study, fault)
-            for method in published.intersection(plan.tolerance(study).baselines):
+            for method in published.intersection(plan.tolerance(study).baselines).difference(plan.collapsed(study)):
                 resting = simulation.resting_on(study, method)
                 others = [key for key, claim in plan.claims.items() if key[0] == study and method not in claim.methods]
                 worlds = [with_faulty(*pair, method) for pair in zip(faithful[study], faulty, strict=True)]

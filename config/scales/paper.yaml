@@ -46,7 +46,12 @@ studies:
     use_choices: true         # the rates that the paper does not publish
     looks: [5, 8]
     experiments:
-      dynamics: {seeds: 6}
+      # gFedAvg collapses, so it has experiments of its own, of which only the first trains by default.
+      dynamics: {seeds: 6, methods: [fedswe_k0, fedswe_km, fedavg_active, fedavg_all, fedau, f3ast, fedavg_known, mifa, fedvarp]}
+      periodic: {methods: [fedswe_k0, fedswe_km, fedavg_active, fedau, fedavg_known, mifa, fedvarp]}
+      gfedavg: {skip: false}
+      gfedavg_dynamics: {skip: false, seeds: 6}
+      gfedavg_periodic: {skip: false}
       nonstationarity: {seeds: 8}
       heterogeneity: {seeds: 8}
       bias: {methods: [fedavg_active]}      # as in Figure 3

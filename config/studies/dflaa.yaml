@@ -30,19 +30,18 @@ setting:
 presets:
   task:
     emnist: &emnist {dataset: emnist, model: mlp}
-    emnist_40: {<<: *emnist, clients: 40, horizon: 2000}
-    emnist_80: {<<: *emnist, clients: 80, horizon: 4000}
+    emnist_40: {<<: *emnist, clients: 40}
+    emnist_80: {<<: *emnist, clients: 80}
     cifar10: &cifar10
       dataset: cifar10
       model: cnn
       horizon: 4000
       evaluation.every: 80
       training: {steps: 3, unit: batches, batch_size: 64, order: whole_epochs, optimiser: sgd, momentum: 0.9, learning_rate: 0.01, weight_decay: 0.0005, nesterov: false, clip_norm: null}
-    cifar10_40: {<<: *cifar10, clients: 40, horizon: 8000}
-    cifar10_80: {<<: *cifar10, clients: 80, horizon: 15000}
+    cifar10_40: {<<: *cifar10, clients: 40}
+    cifar10_80: {<<: *cifar10, clients: 80}
     cifar10_resnet: {<<: *cifar10, model: resnet18}
-  # Differences between the released code and the paper: all together (released), and each alone (only_…). Runs with 40 and
-  # 80 nodes are as long as the paper's. The released code's are shorter, and so contained in them.
+  # Differences between the released code and the paper: all together (released), and each alone (only_…).
   protocol:
     paper: {}
     released: &released
@@ -283,7 +282,7 @@ results:
     table: {rows: [task, method], columns: [links.loss], metrics: [test, loss, AUC], digits: 2}
     note: &only_captions >-
       Our copy of the paper has this table's caption but not its cells. So the arrangement is ours, and the published values
-      are those that the text states or that follow from its differences.
+      come from its text and from the curves of Figure 4.
   figure_4:
     title: Accuracy of 20 nodes over virtual time, by packet loss
     experiment: loss
@@ -302,7 +301,9 @@ results:
       metrics: &both [accuracy, consensus_distance]
       log: [consensus_distance]
       labels: {emnist: "EMNIST, 20 nodes", cifar10: "CIFAR-10, 20 nodes"}
-    note: The published curves for 20 nodes are those of Figure 4. We have none for 40 or 80 nodes.
+    note: >-
+      The paper's axis "Virtual Time" shows wall-clock seconds, which grow with the nodes. Its curves are drawn here at their
+      simulated times.
   table_4:
     label: Table IV
     title: Accuracy, loss and AUC of 20 nodes by topology, at 10 % packet loss
@@ -329,17 +330,16 @@ results:
     title: DFL-AA on EMNIST by the time constant τ, at 10 % packet loss
     experiment: tau
     methods: [dflaa]
-    table: {rows: [rule.tau], metrics: [test, loss, AUC, age], digits: 2, published: {age: *lowest_mean_age}}
+    table: {rows: [rule.tau], metrics: [test, loss, AUC, closing_age], digits: 2, published: {closing_age: *lowest_mean_age}}
     note: &ages >-
-      Our copy of the paper lacks this table's cells, so the published values are those that its text states or implies. Its mean
-      ages were taken at t = 1000 s, when nearly all messages are at their oldest. Ours are taken at the last evaluations and are
-      lower; the theory check message_age compares them at the same moment.
+      Our copy of the paper lacks this table's cells, so the published values are those that its text states or implies. As in
+      the authors' code, ages are taken after the first event at the horizon, when nearly all messages are at their oldest.
   table_6:
     label: Table VI
     title: DFL-AA on EMNIST by the level of staleness, at 10 % packet loss and τ = 5
     experiment: staleness
     methods: [dflaa]
-    table: {rows: [speeds], metrics: [age, test, loss, AUC], digits: 2, published: {age: *mean_ages}}
+    table: {rows: [speeds], metrics: [closing_age, test, loss, AUC], digits: 2, published: {closing_age: *mean_ages}}
     note: *ages
   figure_9:
     title: The estimate of a link's reception rate by the forgetting factor β

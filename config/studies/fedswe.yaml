@@ -260,6 +260,29 @@ experiments:
     methods: [fedswe]
     analysis: {tail: 100, baseline: fedswe, figures: [], published: null}
     skip: true                # but for the scales that ask for it
+  # gFedAvg collapses (docs/explanation/fedswe.md). Scale paper trains one cell that shows it, and the others on request.
+  gfedavg:
+    title: gFedAvg in one setting of Table 2
+    shows_collapse_in: [dynamics, periodic]
+    factors: {task: [cifar10], availability: [sine]}
+    methods: [gfedavg]
+    analysis: &alone {baseline: gfedavg, figures: [accuracy_over_time]}
+    skip: true                # but for the scales that ask for it
+  gfedavg_dynamics:
+    title: gFedAvg in all settings of Table 2
+    audit: true
+    factors: {task: [svhn, cifar10, cinic10], availability: [stationary, staircase, sine]}
+    methods: [gfedavg]
+    analysis: *alone
+    skip: true                # but for the scales that ask for it
+  gfedavg_periodic:
+    title: gFedAvg under cyclic participation
+    audit: true
+    setting: *periodic
+    factors: {task: [svhn_long, cifar10_long], availability: [periodic, periodic_staircase]}
+    methods: [gfedavg]
+    analysis: {<<: *alone, tail: 500}
+    skip: true                # but for the scales that ask for it
   protocols:
     title: The paper's protocol and the released code's
     audit: true

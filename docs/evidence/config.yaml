@@ -858,8 +858,8 @@ study_settings:
           - AUC
           digits: 2
         note: Our copy of the paper has this table's caption but not its cells. So
-          the arrangement is ours, and the published values are those that the text
-          states or that follow from its differences.
+          the arrangement is ours, and the published values come from its text and
+          from the curves of Figure 4.
       figure_4:
         title: Accuracy of 20 nodes over virtual time, by packet loss
         experiment: loss
@@ -898,8 +898,8 @@ study_settings:
           labels:
             emnist: EMNIST, 20 nodes
             cifar10: CIFAR-10, 20 nodes
-        note: The published curves for 20 nodes are those of Figure 4. We have none
-          for 40 or 80 nodes.
+        note: The paper's axis "Virtual Time" shows wall-clock seconds, which grow
+          with the nodes. Its curves are drawn here at their simulated times.
       table_4:
         label: Table IV
         title: Accuracy, loss and AUC of 20 nodes by topology, at 10 % packet loss
@@ -916,8 +916,8 @@ study_settings:
           - AUC
           digits: 2
         note: Our copy of the paper has this table's caption but not its cells. So
-          the arrangement is ours, and the published values are those that the text
-          states or that follow from its differences.
+          the arrangement is ours, and the published values come from its text and
+          from the curves of Figure 4.
       figure_7:
         title: Accuracy and consensus distance on CIFAR-10 with less heterogeneous
           data, at 10 % packet loss
@@ -966,15 +966,14 @@ study_settings:
           - test
           - loss
           - AUC
-          - age
+          - closing_age
           digits: 2
           published:
-            age: 1.09
+            closing_age: 1.09
         note: Our copy of the paper lacks this table's cells, so the published values
-          are those that its text states or implies. Its mean ages were taken at t
-          = 1000 s, when nearly all messages are at their oldest. Ours are taken at
-          the last evaluations and are lower; the theory check message_age compares
-          them at the same moment.
+          are those that its text states or implies. As in the authors' code, ages
+          are taken after the first event at the horizon, when nearly all messages
+          are at their oldest.
       table_6:
         label: Table VI
         title: DFL-AA on EMNIST by the level of staleness, at 10 % packet loss and
@@ -986,21 +985,20 @@ study_settings:
           rows:
           - speeds
           metrics:
-          - age
+          - closing_age
           - test
           - loss
           - AUC
           digits: 2
           published:
-            age:
+            closing_age:
             - 1.09
             - 1.38
             - 1.96
         note: Our copy of the paper lacks this table's cells, so the published values
-          are those that its text states or implies. Its mean ages were taken at t
-          = 1000 s, when nearly all messages are at their oldest. Ours are taken at
-          the last evaluations and are lower; the theory check message_age compares
-          them at the same moment.
+          are those that its text states or implies. As in the authors' code, ages
+          are taken after the first event at the horizon, when nearly all messages
+          are at their oldest.
       figure_9:
         title: The estimate of a link's reception rate by the forgetting factor β
         theory: reception_rate
@@ -1822,22 +1820,22 @@ study_settings:
         - dfedavg_catch_up
         - sfg_cut_catch_up
         table:
-          rows: &id008
+          rows: &id011
           - method
-          columns: &id009
+          columns: &id012
           - task
-          mean_over: &id010
+          mean_over: &id013
           - availability
-          metrics: &id011
+          metrics: &id014
           - test
           published_rows: &id003
-            dfedavg: &id012
+            dfedavg: &id015
               test:
               - 66.8
               - 25.2
               - 80.8
               steps: 1.0
-            aoi_received: &id013
+            aoi_received: &id016
               test:
               - 68.0
               - 26.2
@@ -1850,7 +1848,7 @@ study_settings:
               pairs: 120
               cells: 22
               steps: 1.0
-            dflaa_sync: &id014
+            dflaa_sync: &id017
               test:
               - 68.3
               - 27.1
@@ -1863,7 +1861,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            aoi_ipw: &id015
+            aoi_ipw: &id018
               test:
               - 68.6
               - 27.3
@@ -1876,7 +1874,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            limited_merge: &id016
+            limited_merge: &id019
               test:
               - 70.6
               - 29.7
@@ -1889,7 +1887,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            aoi_inclusive: &id017
+            aoi_inclusive: &id020
               test:
               - 69.4
               - 28.0
@@ -1902,7 +1900,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            sfg: &id018
+            sfg: &id021
               test:
               - 70.4
               - 29.1
@@ -1915,7 +1913,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            sfg_ipw: &id019
+            sfg_ipw: &id022
               test:
               - 71.0
               - 30.2
@@ -1928,7 +1926,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            sfg_cut: &id020
+            sfg_cut: &id023
               test:
               - 70.7
               - 30.0
@@ -1941,7 +1939,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            sfg_cut_ipw: &id021
+            sfg_cut_ipw: &id024
               test:
               - 71.2
               - 30.6
@@ -1954,7 +1952,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            dfedavg_catch_up: &id022
+            dfedavg_catch_up: &id025
               test:
               - 68.8
               - 26.9
@@ -1967,7 +1965,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.71
-            sfg_cut_catch_up: &id023
+            sfg_cut_catch_up: &id026
               test:
               - 72.0
               - 31.0
@@ -1986,7 +1984,7 @@ study_settings:
             mean_over: &id005
             - task
             - availability
-            metrics: &id024
+            metrics: &id027
             - gain
             - gain_p10
             - wins
@@ -2096,7 +2094,7 @@ study_settings:
             metrics: *id007
             baseline: dfedavg
             interval: true
-            published_rows: &id026
+            published_rows: &id032
               aoi_received:
                 gain: 0.99
                 wins: 53
@@ -2118,7 +2116,7 @@ study_settings:
           rates
         experiment: main
         where:
-          availability: &id040
+          availability: &id057
           - hetero_0.6
           - hetero_0.77
         methods:
@@ -2133,7 +2131,7 @@ study_settings:
           bars:
           - rows: *id004
             mean_over: *id005
-            metrics: &id039
+            metrics: &id056
             - gain_q1
             - gain_q2
             - gain_q3
@@ -2174,15 +2172,121 @@ study_settings:
         note: Our copy of the paper has this figure's caption but not its image, so
           the choice of rules is ours.
       figure_4:
-        title: Gains under other protocols, backbones, models and networks
-        omitted: It needs failing links and personal models, which the gossip engine
-          lacks, and a pretrained network.
+        title: Gains under other protocols, backbones and networks
+        experiment:
+        - main
+        - learning_rates
+        - six_days
+        - link_failures
+        - full_model
+        - momentum
+        - ditto
+        - personal_head
+        methods:
+        - dfedavg
+        - aoi_ipw
+        - sfg
+        - sfg_cut
+        figure:
+          bars:
+          - rows: *id004
+            mean_over: &id008
+            - experiment
+            - task
+            - availability
+            metrics: *id007
+            baseline: dfedavg
+            title: (a) Protocols and failing links
+            groups:
+              setting:
+                main grid:
+                - main
+                tuned learning rates:
+                - learning_rates
+                six days of STUNner:
+                - six_days
+                30 % of links fail:
+                - '0.3'
+                60 % of links fail:
+                - '0.6'
+            columns: &id009
+            - setting
+            tuned: &id010
+            - training.learning_rate
+            interval: true
+            published_rows:
+              aoi_ipw:
+                gain:
+                - 1.77
+                - 1.68
+                - 1.26
+                - 1.74
+                - 1.01
+              sfg:
+                gain:
+                - 3.49
+                - 4.08
+                - 5.3
+                - 6.11
+                - 4.62
+              sfg_cut:
+                gain:
+                - 3.97
+                - 5.31
+                - 6.17
+                - 4.61
+          - rows: *id004
+            mean_over: *id008
+            metrics: *id007
+            baseline: dfedavg
+            title: (b) Backbones
+            groups:
+              setting:
+                full_model:
+                - full_model
+                momentum:
+                - momentum
+                ditto:
+                - ditto
+                personal_head:
+                - personal_head
+            columns: *id009
+            tuned: *id010
+            interval: true
+            published_rows:
+              aoi_ipw:
+                gain:
+                - 1.85
+                - 1.74
+                - 1.52
+                - 1.0
+              sfg:
+                gain:
+                - 5.67
+                - 4.22
+                - 5.17
+                - 2.67
+              sfg_cut:
+                gain:
+                - 5.77
+                - 3.07
+                - 5.29
+                - 2.7
+        note: We leave out the paper's tenth setting, a pretrained ResNet-18, and
+          its labels with the ratios of the gains. As in the paper, the learning rate
+          of SFG-Cut is not tuned. Our copy lacks this figure's image, so the values
+          are those of the tables that its caption names.
       table_4:
         title: All rules on three data sets and eight outage processes
-        experiment: all_rules
+        experiment:
+        - all_rules
+        - model_rules
         methods:
         - local
         - dfedavg
+        - model_memory
+        - amplify
+        - relative_variance
         - random_1
         - placebo_cut
         - aoi_received
@@ -2204,23 +2308,23 @@ study_settings:
         - sfg_catch_up
         - sfg_cut_catch_up
         table:
-          rows: *id008
-          columns: *id009
-          mean_over: *id010
-          metrics: *id011
-          published_rows: &id025
-            dfedavg: *id012
-            aoi_received: *id013
-            dflaa_sync: *id014
-            aoi_ipw: *id015
-            limited_merge: *id016
-            aoi_inclusive: *id017
-            sfg: *id018
-            sfg_ipw: *id019
-            sfg_cut: *id020
-            sfg_cut_ipw: *id021
-            dfedavg_catch_up: *id022
-            sfg_cut_catch_up: *id023
+          rows: *id011
+          columns: *id012
+          mean_over: *id013
+          metrics: *id014
+          published_rows: &id028
+            dfedavg: *id015
+            aoi_received: *id016
+            dflaa_sync: *id017
+            aoi_ipw: *id018
+            limited_merge: *id019
+            aoi_inclusive: *id020
+            sfg: *id021
+            sfg_ipw: *id022
+            sfg_cut: *id023
+            sfg_cut_ipw: *id024
+            dfedavg_catch_up: *id025
+            sfg_cut_catch_up: *id026
             local:
               test:
               - 63.6
@@ -2233,6 +2337,45 @@ study_settings:
               wins: 5
               pairs: 120
               cells: 1
+              steps: 1.0
+            model_memory:
+              test:
+              - 56.0
+              - 15.8
+              - 54.3
+              gain: -15.6
+              low: -16.05
+              high: -15.14
+              gain_p10: -17.43
+              wins: 0
+              pairs: 120
+              cells: 0
+              steps: 1.0
+            amplify:
+              test:
+              - 65.3
+              - 23.8
+              - 78.9
+              gain: -1.63
+              low: -1.72
+              high: -1.54
+              gain_p10: -3.31
+              wins: 9
+              pairs: 120
+              cells: 0
+              steps: 1.0
+            relative_variance:
+              test:
+              - 65.6
+              - 23.7
+              - 77.5
+              gain: -2.03
+              low: -2.17
+              high: -1.89
+              gain_p10: -2.3
+              wins: 0
+              pairs: 120
+              cells: 0
               steps: 1.0
             random_1:
               test:
@@ -2354,18 +2497,128 @@ study_settings:
           beside:
           - rows: *id004
             mean_over: *id005
-            metrics: *id024
+            metrics: *id027
             baseline: dfedavg
             interval: true
             digits: 2
-            published_rows: *id025
-        note: The paper also has model memory, update amplification and relative variance,
-          which need the models themselves and which we lack. The unit of its intervals
-          is the pair of data set and seed.
+            published_rows: *id028
+        note: The unit of the paper's intervals is the pair of data set and seed,
+          of which it has 15.
       table_5:
         title: The cost of outages by their structure and by what they disable
-        omitted: It needs outages that stop only training or only communication, which
-          the gossip engine lacks.
+        experiment:
+        - outage_structures
+        - outage_modes
+        table:
+          rows: &id029
+          - availability
+          - offline
+          mean_over: &id030
+          - task
+          metrics: &id031
+          - gain
+          digits: 2
+          title: against no outages
+          columns:
+          - availability.share
+          - method
+          baseline: always_on
+          published_rows:
+            bursty, idle:
+              gain:
+              - -4.47
+              - -1.11
+              - -8.38
+              - -4.59
+            scattered_20, idle:
+              gain:
+              - -4.52
+              - -1.28
+              - -8.31
+              - -5.35
+            scattered_5, idle:
+              gain:
+              - -4.23
+              - -1.93
+              - -8.22
+              - -6.46
+            regional_20, idle:
+              gain:
+              - -4.47
+              - -2.74
+              - -8.55
+              - -7.22
+            regional_5, idle:
+              gain:
+              - -4.0
+              - -3.24
+              - -8.43
+              - -7.71
+            bursty, trains:
+              gain:
+              - -2.89
+              - -2.98
+              - -4.5
+              - -4.5
+            bursty, sends_and_mixes:
+              gain:
+              - -7.7
+              - -5.82
+              - -13.29
+              - -9.03
+            bursty, sends:
+              gain:
+              - -9.28
+              - -1.09
+              - -11.59
+              - -1.71
+          beside:
+          - rows: *id029
+            mean_over: *id030
+            metrics: *id031
+            digits: 2
+            title: SFG against DFedAvg
+            methods:
+            - aoi_inclusive
+            columns:
+            - availability.share
+            baseline: dfedavg
+            published_rows:
+              bursty, idle:
+                gain:
+                - 3.36
+                - 3.79
+              scattered_20, idle:
+                gain:
+                - 3.24
+                - 2.96
+              scattered_5, idle:
+                gain:
+                - 2.3
+                - 1.76
+              regional_20, idle:
+                gain:
+                - 1.73
+                - 1.34
+              regional_5, idle:
+                gain:
+                - 0.76
+                - 0.72
+              bursty, trains:
+                gain:
+                - -0.09
+                - -0.0
+              bursty, sends_and_mixes:
+                gain:
+                - 1.88
+                - 4.26
+              bursty, sends:
+                gain:
+                - 8.2
+                - 9.88
+        note: The share is that of rounds offline. The paper's drops in accuracy are
+          negative gains here. It ran the first row twice, with results up to 0.09
+          points apart, and we show the first.
       table_6:
         title: Age of an offline neighbour's frozen model, and of the receiver's remembered
           copy
@@ -2394,7 +2647,7 @@ study_settings:
           baseline: dfedavg
           title: against DFedAvg
           digits: 2
-          published_rows: *id026
+          published_rows: *id032
           beside:
           - title: SFG against the rule
             groups:
@@ -2457,9 +2710,73 @@ study_settings:
         omitted: It needs a diagnostic of the distances between models, which we do
           not build.
       figure_8:
-        title: The cost of outages by data set
-        omitted: It needs outages that stop only training or only communication, which
-          the gossip engine lacks.
+        title: The cost of outages with 80 % of rounds offline
+        experiment:
+        - outage_structures
+        - outage_modes
+        where:
+          availability.share: 0.8
+          offline:
+          - idle
+          - trains
+          - sends
+        figure:
+          bars:
+          - rows: *id004
+            mean_over: &id033
+            - task
+            metrics: *id007
+            baseline: always_on
+            title: (a) By their structure
+            groups:
+              part:
+                idle:
+                - idle
+            columns:
+            - availability
+            - part
+            interval: true
+            published_rows:
+              dfedavg:
+                gain:
+                - -8.38
+                - -8.31
+                - -8.22
+                - -8.55
+                - -8.43
+              aoi_inclusive:
+                gain:
+                - -4.59
+                - -5.35
+                - -6.46
+                - -7.22
+                - -7.71
+          - rows: *id004
+            mean_over: *id033
+            metrics: *id007
+            baseline: always_on
+            title: (b) By what they disable
+            groups:
+              part:
+                bursty:
+                - bursty
+            columns:
+            - part
+            - offline
+            interval: true
+            published_rows:
+              dfedavg:
+                gain:
+                - -8.37
+                - -4.5
+                - -11.59
+              aoi_inclusive:
+                gain:
+                - -4.61
+                - -4.5
+                - -1.71
+        note: The paper also marks each data set. Our copy lacks this figure's image,
+          so we show the means of Table 5.
       table_11:
         title: Loss and accuracy of returning clients
         omitted: It needs a diagnostic that evaluates clients within the round of
@@ -2519,7 +2836,94 @@ study_settings:
         note: Without outages, every rule here equals DFedAvg.
       table_13:
         title: Gains with momentum, Ditto and a personal head
-        omitted: It needs personal models, which the gossip engine lacks.
+        experiment:
+        - full_model
+        - momentum
+        - ditto
+        - personal_head
+        table:
+          columns: &id037
+          - method
+          methods: &id038
+          - dfedavg
+          metrics: &id039
+          - test
+          rows:
+          - experiment
+          mean_over:
+          - task
+          - availability
+          published_rows: &id034
+            full_model:
+              test: 55.5
+              gain:
+              - 1.85
+              - 5.71
+              - 2.84
+              - 5.67
+              - 5.77
+              wins:
+              - 30
+              - 30
+              - 30
+              - 30
+              - 30
+            momentum:
+              test: 55.0
+              gain:
+              - 1.74
+              - 3.76
+              - 2.11
+              - 4.22
+              - 3.07
+              wins:
+              - 29
+              - 26
+              - 27
+              - 28
+              - 25
+            ditto:
+              test: 56.3
+              gain:
+              - 1.52
+              - 5.19
+              - 2.53
+              - 5.17
+              - 5.29
+              wins:
+              - 30
+              - 30
+              - 30
+              - 30
+              - 30
+            personal_head:
+              test: 53.4
+              gain:
+              - 1.0
+              - 2.61
+              - 1.56
+              - 2.67
+              - 2.7
+              wins:
+              - 30
+              - 30
+              - 30
+              - 30
+              - 30
+          beside:
+          - rows:
+            - experiment
+            mean_over: *id005
+            metrics: &id040
+            - gain
+            - wins
+            baseline: dfedavg
+            columns: &id041
+            - method
+            digits: 2
+            published_rows: *id034
+        note: The outages are bursty 0.8 and FLASH strict. The paper's wins are out
+          of 30 pairs.
       table_14:
         title: Gains with a pretrained ResNet-18
         omitted: It needs central pretraining, which we do not build.
@@ -2527,7 +2931,7 @@ study_settings:
         title: Gain of SFG and AoI over DFedAvg on CIFAR-10, by the discount γ
         experiment: age_discounts
         table:
-          metrics: &id027
+          metrics: &id035
           - gain
           baseline: dfedavg
           digits: 2
@@ -2591,7 +2995,7 @@ study_settings:
           - dfedavg
           metrics:
           - test
-          published_rows: &id028
+          published_rows: &id036
             outages_of_2:
               test: 69.2
               gain:
@@ -2668,23 +3072,72 @@ study_settings:
               - 0.72
               - 2.1
           beside:
-          - metrics: *id027
+          - metrics: *id035
             baseline: dfedavg
             digits: 2
             rows:
             - variation
             columns:
             - method
-            published_rows: *id028
+            published_rows: *id036
         note: The paper also has precision-weighted gossip (PWG), which we lack.
       table_17:
         title: Gains with unreliable links
-        omitted: It needs failing links, which the gossip engine lacks.
+        experiment: link_failures
+        table:
+          columns: *id037
+          methods: *id038
+          metrics: *id039
+          rows:
+          - links.loss
+          mean_over:
+          - task
+          published_rows: &id042
+            '0.3':
+              test: 56.0
+              gain:
+              - 1.74
+              - 6.11
+              - 2.64
+              - 6.11
+              - 6.17
+              wins:
+              - 15
+              - 15
+              - 15
+              - 15
+              - 15
+            '0.6':
+              test: 55.6
+              gain:
+              - 1.01
+              - 4.64
+              - 1.49
+              - 4.62
+              - 4.61
+              wins:
+              - 15
+              - 15
+              - 15
+              - 15
+              - 15
+          beside:
+          - rows:
+            - links.loss
+            mean_over:
+            - task
+            metrics: *id040
+            baseline: dfedavg
+            columns: *id041
+            digits: 2
+            published_rows: *id042
+        note: The loss is the probability that a link is down in a round. The outages
+          are bursty 0.8. The paper's wins are out of 15 pairs.
       table_18:
         title: Gain of SFG-L over DFedAvg by the discount γ
         experiment: lag_discounts
         table:
-          metrics: *id027
+          metrics: *id035
           baseline: dfedavg
           digits: 2
           rows:
@@ -2723,7 +3176,9 @@ study_settings:
               - 3.08
       table_19:
         title: Further baselines on three data sets and eight outage processes
-        experiment: all_rules
+        experiment:
+        - all_rules
+        - amplification
         methods:
         - dfedavg
         - reset
@@ -2733,6 +3188,7 @@ study_settings:
         - oracle_gls_10
         - youngest
         - sfg_cut_10
+        - amplify_3
         - aoi_inclusive_catch_up
         table:
           rows: *id004
@@ -2787,15 +3243,21 @@ study_settings:
               high: 2.09
               wins: 118
               pairs: 120
+            amplify_3:
+              gain: -12.62
+              low: -14.37
+              high: -10.87
+              wins: 1
+              pairs: 105
             aoi_inclusive_catch_up:
               gain: 3.88
               low: 3.78
               high: 3.97
               wins: 120
               pairs: 120
-        note: The paper's other 11 rows have PWG, model memory, local counts or update
-          amplification, which we lack. The unit of its intervals is the pair of data
-          set and seed.
+        note: As in the paper, Amplify(3) is not run on STUNner. The paper's other
+          ten rows have PWG, discounted model memory or local counts, which we lack.
+          The unit of its intervals is the pair of data set and seed.
       table_20:
         title: Gain over DFedAvg by the measure of staleness and its use
         experiment: all_rules
@@ -2814,7 +3276,7 @@ study_settings:
         - sfg_cut_10
         - sfg
         table:
-          metrics: *id027
+          metrics: *id035
           baseline: dfedavg
           digits: 2
           groups:
@@ -2909,14 +3371,14 @@ study_settings:
         - oracle_gls
         - oracle_gls_10
         table:
-          metrics: *id027
+          metrics: *id035
           baseline: sfg
           digits: 2
-          rows: &id029
+          rows: &id043
           - method
-          columns: &id030
+          columns: &id044
           - availability
-          mean_over: &id031
+          mean_over: &id045
           - task
           published_rows:
             sfg_cut:
@@ -3014,7 +3476,7 @@ study_settings:
             mean_over: *id005
             metrics: *id007
             baseline: sfg
-            groups: &id032
+            groups: &id046
               processes:
                 all:
                 - iid_0.6
@@ -3033,7 +3495,7 @@ study_settings:
                 - flash_relaxed
                 - flash_strict
                 - stunner
-            columns: &id033
+            columns: &id047
             - processes
             digits: 2
             published_rows:
@@ -3079,12 +3541,12 @@ study_settings:
         title: Gain over DFedAvg by the margin of SFG-Cut, with one pilot seed
         experiment: pilot
         table:
-          metrics: *id027
+          metrics: *id035
           baseline: dfedavg
           digits: 2
-          rows: *id029
-          columns: *id030
-          mean_over: *id031
+          rows: *id043
+          columns: *id044
+          mean_over: *id045
           published_rows:
             sfg_cut_half:
               gain:
@@ -3141,8 +3603,8 @@ study_settings:
             mean_over: *id005
             metrics: *id007
             baseline: dfedavg
-            groups: *id032
-            columns: *id033
+            groups: *id046
+            columns: *id047
             digits: 2
             published_rows:
               sfg_cut_half:
@@ -3177,9 +3639,9 @@ study_settings:
           - pairs
           baseline: always_on
           digits: 2
-          rows: *id029
-          columns: *id030
-          mean_over: *id031
+          rows: *id043
+          columns: *id044
+          mean_over: *id045
           published_rows:
             dfedavg:
               gain:
@@ -3246,15 +3708,15 @@ study_settings:
           rate
         experiment: iid_rates
         table:
-          rows: &id034
+          rows: &id048
           - method
-          columns: &id035
+          columns: &id049
           - training.learning_rate
-          mean_over: &id036
+          mean_over: &id050
           - task
           metrics:
           - test
-          published_rows: &id037
+          published_rows: &id051
             dfedavg:
               gain:
               - -5.36
@@ -3301,9 +3763,9 @@ study_settings:
               - 64.5
               - 60.0
           beside:
-          - rows: *id034
-            columns: *id035
-            mean_over: *id036
+          - rows: *id048
+            columns: *id049
+            mean_over: *id050
             title: Difference
             metrics:
             - gain
@@ -3311,13 +3773,161 @@ study_settings:
             - pairs
             baseline: always_on
             digits: 2
-            published_rows: *id037
+            published_rows: *id051
         note: One diverged run without outages raises the paper's gains at 0.1. We
           leave out its last column, which takes the best rate for each data set and
           seed. The published accuracies under outages are means of Table 12.
       table_29:
         title: Random mixing and Ditto against training without outages
-        omitted: It needs Ditto's personal models, which the gossip engine lacks.
+        experiment:
+        - sparse_mixing
+        - sparse_mixing_ditto
+        - iid_shares
+        - iid_ditto
+        where:
+          availability:
+          - always
+          - iid_0.6
+        methods:
+        - random_1
+        - random_2
+        - random_3
+        - dfedavg
+        - sfg
+        - sfg_cut
+        - sfg_cut_2
+        - always_on
+        table:
+          metrics: *id035
+          baseline: always_on
+          digits: 2
+          rows: &id052
+          - experiment
+          - method
+          columns:
+          - task
+          published_rows:
+            sparse_mixing, random_1:
+              gain:
+              - -0.17
+              - 2.97
+              - -0.23
+            sparse_mixing, random_2:
+              gain:
+              - 1.26
+              - 2.51
+              - 0.33
+            sparse_mixing, random_3:
+              gain:
+              - 0.79
+              - 1.33
+              - 0.12
+            sparse_mixing_ditto, random_2:
+              gain:
+              - 0.44
+              - 1.02
+              - 0.47
+            iid_ditto, dfedavg:
+              gain:
+              - -6.41
+              - -9.77
+              - -2.83
+            iid_shares, dfedavg:
+              gain:
+              - -4.66
+              - -5.08
+              - -2.93
+            iid_ditto, sfg:
+              gain:
+              - -3.73
+              - -5.6
+              - -1.48
+            iid_shares, sfg:
+              gain:
+              - -2.16
+              - -1.66
+              - -1.12
+            iid_ditto, sfg_cut:
+              gain:
+              - -1.66
+              - -2.09
+              - -0.17
+            iid_shares, sfg_cut:
+              gain:
+              - 0.27
+              - 2.95
+              - 0.48
+            iid_ditto, sfg_cut_2:
+              gain:
+              - -3.4
+              - -4.36
+              - -0.88
+            iid_shares, sfg_cut_2:
+              gain:
+              - -1.36
+              - 0.93
+              - -0.43
+          beside:
+          - metrics:
+            - gain
+            - wins
+            - pairs
+            baseline: always_on
+            digits: 2
+            rows: *id052
+            mean_over:
+            - task
+            published_rows:
+              sparse_mixing, random_1:
+                gain: 0.86
+                wins: 10
+                pairs: 15
+              sparse_mixing, random_2:
+                gain: 1.36
+                wins: 14
+                pairs: 15
+              sparse_mixing, random_3:
+                gain: 0.75
+                wins: 13
+                pairs: 15
+              sparse_mixing_ditto, random_2:
+                gain: 0.64
+                wins: 15
+                pairs: 15
+              iid_ditto, dfedavg:
+                gain: -6.34
+                wins: 0
+                pairs: 15
+              iid_shares, dfedavg:
+                gain: -4.22
+                wins: 0
+                pairs: 15
+              iid_ditto, sfg:
+                gain: -3.61
+                wins: 0
+                pairs: 15
+              iid_shares, sfg:
+                gain: -1.65
+                wins: 0
+                pairs: 15
+              iid_ditto, sfg_cut:
+                gain: -1.31
+                wins: 2
+                pairs: 15
+              iid_shares, sfg_cut:
+                gain: 1.23
+                wins: 11
+                pairs: 15
+              iid_ditto, sfg_cut_2:
+                gain: -2.88
+                wins: 1
+                pairs: 15
+              iid_shares, sfg_cut_2:
+                gain: -0.29
+                wins: 5
+                pairs: 15
+        note: Under i.i.d. outages, 60 % of rounds are offline. Always on is DFedAvg
+          without outages, with the backbone of the row.
       table_30:
         title: The objective of the theory against the gain
         omitted: It needs a diagnostic of the weights, which we do not build, for
@@ -3337,11 +3947,11 @@ study_settings:
         - sfg_counts
         - sfg_cut
         table:
-          metrics: *id027
+          metrics: *id035
           baseline: dfedavg
           digits: 2
           groups:
-            staleness: &id038
+            staleness: &id053
               ages:
               - neighbours_age
               - aoi_inclusive
@@ -3446,13 +4056,70 @@ study_settings:
                 pairs: 120
             title: Difference
             groups:
-              staleness: *id038
+              staleness: *id053
         note: The unit of the paper's intervals is the pair of data set and seed,
           of which it has 15.
       table_32:
         title: Gains with the best learning rate of each rule
-        omitted: It pairs runs of different learning rates, each chosen on the scored
-          runs. Our tables pair only runs of one setting.
+        experiment: learning_rates
+        table:
+          rows: *id011
+          columns: *id012
+          mean_over: *id013
+          metrics: *id014
+          tuned: &id054
+          - training.learning_rate
+          published_rows: &id055
+            dfedavg:
+              test:
+              - 65.2
+              - 24.2
+              - 79.8
+            aoi_ipw:
+              gain:
+              - 1.64
+              - 1.89
+              - 1.5
+            aoi_inclusive:
+              gain:
+              - 2.35
+              - 2.47
+              - 1.98
+            sfg:
+              gain:
+              - 4.31
+              - 4.24
+              - 3.69
+          beside:
+          - rows: *id011
+            columns: *id012
+            mean_over: *id013
+            metrics:
+            - gain
+            tuned: *id054
+            title: Difference
+            baseline: dfedavg
+            digits: 2
+            published_rows: *id055
+          - rows: *id004
+            mean_over: *id005
+            metrics:
+            - gain
+            - wins
+            - pairs
+            baseline: dfedavg
+            tuned:
+            - training.learning_rate
+            digits: 2
+            published:
+              gain:
+              - 1.68
+              - 2.27
+              - 4.08
+              wins: 36
+              pairs: 36
+        note: The paper's best rate is 0.05 on CIFAR-10 and for SFG-L on CIFAR-100,
+          and otherwise 0.1.
       table_33:
         title: Gains averaged over time
         omitted: It scores each run over three spans of rounds, and our tables have
@@ -3484,11 +4151,11 @@ study_settings:
         table:
           rows: *id004
           mean_over: *id005
-          metrics: *id039
+          metrics: *id056
           baseline: dfedavg
           groups:
             processes:
-              heterogeneous rates: *id040
+              heterogeneous rates: *id057
               real traces:
               - flash_relaxed
               - flash_strict
@@ -3655,13 +4322,15 @@ study_settings:
               - 4.21
       table_35:
         title: Accuracy and gain over six days of STUNner
-        experiment: six_days
+        experiment:
+        - six_days
+        - model_rules_six_days
         table:
-          rows: *id008
-          columns: *id009
-          mean_over: *id010
-          metrics: *id011
-          published_rows: &id041
+          rows: *id011
+          columns: *id012
+          mean_over: *id013
+          metrics: *id014
+          published_rows: &id058
             local:
               test:
               - 62.5
@@ -3843,6 +4512,30 @@ study_settings:
               gain: 6.02
               wins: 15
               pairs: 15
+            model_memory:
+              test:
+              - 49.7
+              - 10.9
+              - 24.9
+              gain: -26.09
+              wins: 0
+              pairs: 15
+            amplify:
+              test:
+              - 64.1
+              - 22.5
+              - 76.7
+              gain: -0.12
+              wins: 8
+              pairs: 15
+            relative_variance:
+              test:
+              - 62.5
+              - 21.2
+              - 73.5
+              gain: -2.13
+              wins: 0
+              pairs: 15
           beside:
           - rows: *id004
             mean_over: *id005
@@ -3852,9 +4545,8 @@ study_settings:
             - pairs
             baseline: dfedavg
             digits: 2
-            published_rows: *id041
-        note: The paper also has model memory, update amplification, relative variance,
-          PWG and PWG-L, which we lack.
+            published_rows: *id058
+        note: The paper also has PWG and PWG-L, which we lack.
   fedswe:
     title: 'FedSWE: federated learning under non-stationary client availability'
     idea: Clients scale their updates by the rounds they missed, so the server does
@@ -4841,7 +5533,7 @@ study_settings:
           - consensus_error
           lines: rule.k
           every: 100
-          labels: &id042
+          labels: &id059
             periodic: stationary windows
             periodic_staircase: staircase windows
         note: The values of k are ours. The panels (e) and (f) of this figure and
@@ -4852,7 +5544,7 @@ study_settings:
         experiment: periodic
         where:
           task: svhn_long
-        figure: &id043
+        figure: &id060
           rows:
           - method
           columns:
@@ -4865,7 +5557,7 @@ study_settings:
           - mifa
           - fedvarp
           every: 100
-          labels: *id042
+          labels: *id059
         note: As in the paper, the curves are sampled every 100 rounds, and so always
           after the second group's window. The figure window_ends of the experiment
           periodic shows both groups' windows.
@@ -4880,7 +5572,7 @@ study_settings:
           columns:
           - availability
           x: rule.k
-          labels: *id042
+          labels: *id059
         note: The text of the paper does not list its values of k, so these are ours.
       figure_9:
         title: Rounds until FedSWE reaches a test accuracy of 40 % on SVHN, by k
@@ -4894,7 +5586,7 @@ study_settings:
           - availability
           x: rule.k
           target: 40
-          labels: *id042
+          labels: *id059
         note: The text of the paper does not list its values of k, so these are ours.
       figure_10:
         title: Test accuracy on CIFAR-10 under cyclic participation, without and with
@@ -4902,7 +5594,7 @@ study_settings:
         experiment: periodic
         where:
           task: cifar10_long
-        figure: *id043
+        figure: *id060
         note: As in the paper, the curves are sampled every 100 rounds, and so always
           after the second group's window. The figure window_ends of the experiment
           periodic shows both groups' windows.
@@ -4917,7 +5609,7 @@ study_settings:
           columns:
           - availability
           x: rule.k
-          labels: *id042
+          labels: *id059
         note: The text of the paper does not list its values of k, so these are ours.
       figure_12:
         title: Rounds until FedSWE reaches a test accuracy of 40 % on CIFAR-10, by
@@ -4932,7 +5624,7 @@ study_settings:
           - availability
           x: rule.k
           target: 40
-          labels: *id042
+          labels: *id059
         note: The text of the paper does not list its values of k, so these are ours.
       table_2:
         title: Accuracy under stationary and non-stationary availability
@@ -4953,7 +5645,7 @@ study_settings:
             show: classes
             setting:
               clients: 20
-            class_sizes: &id044
+            class_sizes: &id061
             - 5000
             - 5000
             - 5000
@@ -5004,7 +5696,7 @@ study_settings:
         figure:
           inputs:
             show: probabilities
-            class_sizes: *id044
+            class_sizes: *id061
         note: This is a random sample, as in the paper. The study's own code draws
           it with the first seed from the sizes of CIFAR-10's classes, which is all
           that the partition uses of a data set.
@@ -5088,14 +5780,14 @@ study_settings:
           as in the paper
         experiment: cyclic_start_seeds
         figure:
-          rows: &id045
+          rows: &id062
           - metric
-          columns: &id046
+          columns: &id063
           - rule.k
-          metrics: &id047
+          metrics: &id064
           - accuracy
           - global_model_accuracy
-          labels: &id048
+          labels: &id065
             accuracy: accuracy of the mean model (%)
             global_model_accuracy: accuracy of the global model (%)
           every: 100
@@ -5105,11 +5797,11 @@ study_settings:
         label: Figure 10, within the first windows
         title: Test accuracy on CIFAR-10 under cyclic participation, every 25 rounds
         experiment: cyclic_start_seeds
-        figure: &id049
-          rows: *id045
-          columns: *id046
-          metrics: *id047
-          labels: *id048
+        figure: &id066
+          rows: *id062
+          columns: *id063
+          metrics: *id064
+          labels: *id065
         note: The mean model is the mean of the clients' models. The paper trains
           for 20,000 rounds, so these runs say nothing about final accuracy.
       figure_10_fedavg:
@@ -5121,7 +5813,7 @@ study_settings:
           rule.k:
           - 0
           - 100
-        figure: *id049
+        figure: *id066
         note: The mean model is the mean of the clients' models. FedAvg has only a
           global model and no k, so its curve is the same in every panel. The paper
           trains for 20,000 rounds, so these runs say nothing about final accuracy.

@@ -727,22 +727,22 @@ study_settings:
         - dfedavg_catch_up
         - sfg_cut_catch_up
         table:
-          rows: &id006
+          rows: &id009
           - method
-          columns: &id007
+          columns: &id010
           - task
-          mean_over: &id008
+          mean_over: &id011
           - availability
-          metrics: &id009
+          metrics: &id012
           - test
           published_rows: &id001
-            dfedavg: &id010
+            dfedavg: &id013
               test:
               - 66.8
               - 25.2
               - 80.8
               steps: 1.0
-            aoi_received: &id011
+            aoi_received: &id014
               test:
               - 68.0
               - 26.2
@@ -755,7 +755,7 @@ study_settings:
               pairs: 120
               cells: 22
               steps: 1.0
-            dflaa_sync: &id012
+            dflaa_sync: &id015
               test:
               - 68.3
               - 27.1
@@ -768,7 +768,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            aoi_ipw: &id013
+            aoi_ipw: &id016
               test:
               - 68.6
               - 27.3
@@ -781,7 +781,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            limited_merge: &id014
+            limited_merge: &id017
               test:
               - 70.6
               - 29.7
@@ -794,7 +794,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            aoi_inclusive: &id015
+            aoi_inclusive: &id018
               test:
               - 69.4
               - 28.0
@@ -807,7 +807,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            sfg: &id016
+            sfg: &id019
               test:
               - 70.4
               - 29.1
@@ -820,7 +820,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            sfg_ipw: &id017
+            sfg_ipw: &id020
               test:
               - 71.0
               - 30.2
@@ -833,7 +833,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            sfg_cut: &id018
+            sfg_cut: &id021
               test:
               - 70.7
               - 30.0
@@ -846,7 +846,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            sfg_cut_ipw: &id019
+            sfg_cut_ipw: &id022
               test:
               - 71.2
               - 30.6
@@ -859,7 +859,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            dfedavg_catch_up: &id020
+            dfedavg_catch_up: &id023
               test:
               - 68.8
               - 26.9
@@ -872,7 +872,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.71
-            sfg_cut_catch_up: &id021
+            sfg_cut_catch_up: &id024
               test:
               - 72.0
               - 31.0
@@ -891,7 +891,7 @@ study_settings:
             mean_over: &id003
             - task
             - availability
-            metrics: &id022
+            metrics: &id025
             - gain
             - gain_p10
             - wins
@@ -1001,7 +1001,7 @@ study_settings:
             metrics: *id005
             baseline: dfedavg
             interval: true
-            published_rows: &id024
+            published_rows: &id030
               aoi_received:
                 gain: 0.99
                 wins: 53
@@ -1023,7 +1023,7 @@ study_settings:
           rates
         experiment: main
         where:
-          availability: &id038
+          availability: &id055
           - hetero_0.6
           - hetero_0.77
         methods:
@@ -1038,7 +1038,7 @@ study_settings:
           bars:
           - rows: *id002
             mean_over: *id003
-            metrics: &id037
+            metrics: &id054
             - gain_q1
             - gain_q2
             - gain_q3
@@ -1079,15 +1079,121 @@ study_settings:
         note: Our copy of the paper has this figure's caption but not its image, so
           the choice of rules is ours.
       figure_4:
-        title: Gains under other protocols, backbones, models and networks
-        omitted: It needs failing links and personal models, which the gossip engine
-          lacks, and a pretrained network.
+        title: Gains under other protocols, backbones and networks
+        experiment:
+        - main
+        - learning_rates
+        - six_days
+        - link_failures
+        - full_model
+        - momentum
+        - ditto
+        - personal_head
+        methods:
+        - dfedavg
+        - aoi_ipw
+        - sfg
+        - sfg_cut
+        figure:
+          bars:
+          - rows: *id002
+            mean_over: &id006
+            - experiment
+            - task
+            - availability
+            metrics: *id005
+            baseline: dfedavg
+            title: (a) Protocols and failing links
+            groups:
+              setting:
+                main grid:
+                - main
+                tuned learning rates:
+                - learning_rates
+                six days of STUNner:
+                - six_days
+                30 % of links fail:
+                - '0.3'
+                60 % of links fail:
+                - '0.6'
+            columns: &id007
+            - setting
+            tuned: &id008
+            - training.learning_rate
+            interval: true
+            published_rows:
+              aoi_ipw:
+                gain:
+                - 1.77
+                - 1.68
+                - 1.26
+                - 1.74
+                - 1.01
+              sfg:
+                gain:
+                - 3.49
+                - 4.08
+                - 5.3
+                - 6.11
+                - 4.62
+              sfg_cut:
+                gain:
+                - 3.97
+                - 5.31
+                - 6.17
+                - 4.61
+          - rows: *id002
+            mean_over: *id006
+            metrics: *id005
+            baseline: dfedavg
+            title: (b) Backbones
+            groups:
+              setting:
+                full_model:
+                - full_model
+                momentum:
+                - momentum
+                ditto:
+                - ditto
+                personal_head:
+                - personal_head
+            columns: *id007
+            tuned: *id008
+            interval: true
+            published_rows:
+              aoi_ipw:
+                gain:
+                - 1.85
+                - 1.74
+                - 1.52
+                - 1.0
+              sfg:
+                gain:
+                - 5.67
+                - 4.22
+                - 5.17
+                - 2.67
+              sfg_cut:
+                gain:
+                - 5.77
+                - 3.07
+                - 5.29
+                - 2.7
+        note: We leave out the paper's tenth setting, a pretrained ResNet-18, and
+          its labels with the ratios of the gains. As in the paper, the learning rate
+          of SFG-Cut is not tuned. Our copy lacks this figure's image, so the values
+          are those of the tables that its caption names.
       table_4:
         title: All rules on three data sets and eight outage processes
-        experiment: all_rules
+        experiment:
+        - all_rules
+        - model_rules
         methods:
         - local
         - dfedavg
+        - model_memory
+        - amplify
+        - relative_variance
         - random_1
         - placebo_cut
         - aoi_received
@@ -1109,23 +1215,23 @@ study_settings:
         - sfg_catch_up
         - sfg_cut_catch_up
         table:
-          rows: *id006
-          columns: *id007
-          mean_over: *id008
-          metrics: *id009
-          published_rows: &id023
-            dfedavg: *id010
-            aoi_received: *id011
-            dflaa_sync: *id012
-            aoi_ipw: *id013
-            limited_merge: *id014
-            aoi_inclusive: *id015
-            sfg: *id016
-            sfg_ipw: *id017
-            sfg_cut: *id018
-            sfg_cut_ipw: *id019
-            dfedavg_catch_up: *id020
-            sfg_cut_catch_up: *id021
+          rows: *id009
+          columns: *id010
+          mean_over: *id011
+          metrics: *id012
+          published_rows: &id026
+            dfedavg: *id013
+            aoi_received: *id014
+            dflaa_sync: *id015
+            aoi_ipw: *id016
+            limited_merge: *id017
+            aoi_inclusive: *id018
+            sfg: *id019
+            sfg_ipw: *id020
+            sfg_cut: *id021
+            sfg_cut_ipw: *id022
+            dfedavg_catch_up: *id023
+            sfg_cut_catch_up: *id024
             local:
               test:
               - 63.6
@@ -1138,6 +1244,45 @@ study_settings:
               wins: 5
               pairs: 120
               cells: 1
+              steps: 1.0
+            model_memory:
+              test:
+              - 56.0
+              - 15.8
+              - 54.3
+              gain: -15.6
+              low: -16.05
+              high: -15.14
+              gain_p10: -17.43
+              wins: 0
+              pairs: 120
+              cells: 0
+              steps: 1.0
+            amplify:
+              test:
+              - 65.3
+              - 23.8
+              - 78.9
+              gain: -1.63
+              low: -1.72
+              high: -1.54
+              gain_p10: -3.31
+              wins: 9
+              pairs: 120
+              cells: 0
+              steps: 1.0
+            relative_variance:
+              test:
+              - 65.6
+              - 23.7
+              - 77.5
+              gain: -2.03
+              low: -2.17
+              high: -1.89
+              gain_p10: -2.3
+              wins: 0
+              pairs: 120
+              cells: 0
               steps: 1.0
             random_1:
               test:
@@ -1259,18 +1404,128 @@ study_settings:
           beside:
           - rows: *id002
             mean_over: *id003
-            metrics: *id022
+            metrics: *id025
             baseline: dfedavg
             interval: true
             digits: 2
-            published_rows: *id023
-        note: The paper also has model memory, update amplification and relative variance,
-          which need the models themselves and which we lack. The unit of its intervals
-          is the pair of data set and seed.
+            published_rows: *id026
+        note: The unit of the paper's intervals is the pair of data set and seed,
+          of which it has 15.
       table_5:
         title: The cost of outages by their structure and by what they disable
-        omitted: It needs outages that stop only training or only communication, which
-          the gossip engine lacks.
+        experiment:
+        - outage_structures
+        - outage_modes
+        table:
+          rows: &id027
+          - availability
+          - offline
+          mean_over: &id028
+          - task
+          metrics: &id029
+          - gain
+          digits: 2
+          title: against no outages
+          columns:
+          - availability.share
+          - method
+          baseline: always_on
+          published_rows:
+            bursty, idle:
+              gain:
+              - -4.47
+              - -1.11
+              - -8.38
+              - -4.59
+            scattered_20, idle:
+              gain:
+              - -4.52
+              - -1.28
+              - -8.31
+              - -5.35
+            scattered_5, idle:
+              gain:
+              - -4.23
+              - -1.93
+              - -8.22
+              - -6.46
+            regional_20, idle:
+              gain:
+              - -4.47
+              - -2.74
+              - -8.55
+              - -7.22
+            regional_5, idle:
+              gain:
+              - -4.0
+              - -3.24
+              - -8.43
+              - -7.71
+            bursty, trains:
+              gain:
+              - -2.89
+              - -2.98
+              - -4.5
+              - -4.5
+            bursty, sends_and_mixes:
+              gain:
+              - -7.7
+              - -5.82
+              - -13.29
+              - -9.03
+            bursty, sends:
+              gain:
+              - -9.28
+              - -1.09
+              - -11.59
+              - -1.71
+          beside:
+          - rows: *id027
+            mean_over: *id028
+            metrics: *id029
+            digits: 2
+            title: SFG against DFedAvg
+            methods:
+            - aoi_inclusive
+            columns:
+            - availability.share
+            baseline: dfedavg
+            published_rows:
+              bursty, idle:
+                gain:
+                - 3.36
+                - 3.79
+              scattered_20, idle:
+                gain:
+                - 3.24
+                - 2.96
+              scattered_5, idle:
+                gain:
+                - 2.3
+                - 1.76
+              regional_20, idle:
+                gain:
+                - 1.73
+                - 1.34
+              regional_5, idle:
+                gain:
+                - 0.76
+                - 0.72
+              bursty, trains:
+                gain:
+                - -0.09
+                - -0.0
+              bursty, sends_and_mixes:
+                gain:
+                - 1.88
+                - 4.26
+              bursty, sends:
+                gain:
+                - 8.2
+                - 9.88
+        note: The share is that of rounds offline. The paper's drops in accuracy are
+          negative gains here. It ran the first row twice, with results up to 0.09
+          points apart, and we show the first.
       table_6:
         title: Age of an offline neighbour's frozen model, and of the receiver's remembered
           copy
@@ -1299,7 +1554,7 @@ study_settings:
           baseline: dfedavg
           title: against DFedAvg
           digits: 2
-          published_rows: *id024
+          published_rows: *id030
           beside:
           - title: SFG against the rule
             groups:
@@ -1362,9 +1617,73 @@ study_settings:
         omitted: It needs a diagnostic of the distances between models, which we do
           not build.
       figure_8:
-        title: The cost of outages by data set
-        omitted: It needs outages that stop only training or only communication, which
-          the gossip engine lacks.
+        title: The cost of outages with 80 % of rounds offline
+        experiment:
+        - outage_structures
+        - outage_modes
+        where:
+          availability.share: 0.8
+          offline:
+          - idle
+          - trains
+          - sends
+        figure:
+          bars:
+          - rows: *id002
+            mean_over: &id031
+            - task
+            metrics: *id005
+            baseline: always_on
+            title: (a) By their structure
+            groups:
+              part:
+                idle:
+                - idle
+            columns:
+            - availability
+            - part
+            interval: true
+            published_rows:
+              dfedavg:
+                gain:
+                - -8.38
+                - -8.31
+                - -8.22
+                - -8.55
+                - -8.43
+              aoi_inclusive:
+                gain:
+                - -4.59
+                - -5.35
+                - -6.46
+                - -7.22
+                - -7.71
+          - rows: *id002
+            mean_over: *id031
+            metrics: *id005
+            baseline: always_on
+            title: (b) By what they disable
+            groups:
+              part:
+                bursty:
+                - bursty
+            columns:
+            - part
+            - offline
+            interval: true
+            published_rows:
+              dfedavg:
+                gain:
+                - -8.37
+                - -4.5
+                - -11.59
+              aoi_inclusive:
+                gain:
+                - -4.61
+                - -4.5
+                - -1.71
+        note: The paper also marks each data set. Our copy lacks this figure's image,
+          so we show the means of Table 5.
       table_11:
         title: Loss and accuracy of returning clients
         omitted: It needs a diagnostic that evaluates clients within the round of
@@ -1424,7 +1743,94 @@ study_settings:
         note: Without outages, every rule here equals DFedAvg.
       table_13:
         title: Gains with momentum, Ditto and a personal head
-        omitted: It needs personal models, which the gossip engine lacks.
+        experiment:
+        - full_model
+        - momentum
+        - ditto
+        - personal_head
+        table:
+          columns: &id035
+          - method
+          methods: &id036
+          - dfedavg
+          metrics: &id037
+          - test
+          rows:
+          - experiment
+          mean_over:
+          - task
+          - availability
+          published_rows: &id032
+            full_model:
+              test: 55.5
+              gain:
+              - 1.85
+              - 5.71
+              - 2.84
+              - 5.67
+              - 5.77
+              wins:
+              - 30
+              - 30
+              - 30
+              - 30
+              - 30
+            momentum:
+              test: 55.0
+              gain:
+              - 1.74
+              - 3.76
+              - 2.11
+              - 4.22
+              - 3.07
+              wins:
+              - 29
+              - 26
+              - 27
+              - 28
+              - 25
+            ditto:
+              test: 56.3
+              gain:
+              - 1.52
+              - 5.19
+              - 2.53
+              - 5.17
+              - 5.29
+              wins:
+              - 30
+              - 30
+              - 30
+              - 30
+              - 30
+            personal_head:
+              test: 53.4
+              gain:
+              - 1.0
+              - 2.61
+              - 1.56
+              - 2.67
+              - 2.7
+              wins:
+              - 30
+              - 30
+              - 30
+              - 30
+              - 30
+          beside:
+          - rows:
+            - experiment
+            mean_over: *id003
+            metrics: &id038
+            - gain
+            - wins
+            baseline: dfedavg
+            columns: &id039
+            - method
+            digits: 2
+            published_rows: *id032
+        note: The outages are bursty 0.8 and FLASH strict. The paper's wins are out
+          of 30 pairs.
       table_14:
         title: Gains with a pretrained ResNet-18
         omitted: It needs central pretraining, which we do not build.
@@ -1432,7 +1838,7 @@ study_settings:
         title: Gain of SFG and AoI over DFedAvg on CIFAR-10, by the discount γ
         experiment: age_discounts
         table:
-          metrics: &id025
+          metrics: &id033
           - gain
           baseline: dfedavg
           digits: 2
@@ -1496,7 +1902,7 @@ study_settings:
           - dfedavg
           metrics:
           - test
-          published_rows: &id026
+          published_rows: &id034
             outages_of_2:
               test: 69.2
               gain:
@@ -1573,23 +1979,72 @@ study_settings:
               - 0.72
               - 2.1
           beside:
-          - metrics: *id025
+          - metrics: *id033
             baseline: dfedavg
             digits: 2
             rows:
             - variation
             columns:
             - method
-            published_rows: *id026
+            published_rows: *id034
         note: The paper also has precision-weighted gossip (PWG), which we lack.
       table_17:
         title: Gains with unreliable links
-        omitted: It needs failing links, which the gossip engine lacks.
+        experiment: link_failures
+        table:
+          columns: *id035
+          methods: *id036
+          metrics: *id037
+          rows:
+          - links.loss
+          mean_over:
+          - task
+          published_rows: &id040
+            '0.3':
+              test: 56.0
+              gain:
+              - 1.74
+              - 6.11
+              - 2.64
+              - 6.11
+              - 6.17
+              wins:
+              - 15
+              - 15
+              - 15
+              - 15
+              - 15
+            '0.6':
+              test: 55.6
+              gain:
+              - 1.01
+              - 4.64
+              - 1.49
+              - 4.62
+              - 4.61
+              wins:
+              - 15
+              - 15
+              - 15
+              - 15
+              - 15
+          beside:
+          - rows:
+            - links.loss
+            mean_over:
+            - task
+            metrics: *id038
+            baseline: dfedavg
+            columns: *id039
+            digits: 2
+            published_rows: *id040
+        note: The loss is the probability that a link is down in a round. The outages
+          are bursty 0.8. The paper's wins are out of 15 pairs.
       table_18:
         title: Gain of SFG-L over DFedAvg by the discount γ
         experiment: lag_discounts
         table:
-          metrics: *id025
+          metrics: *id033
           baseline: dfedavg
           digits: 2
           rows:
@@ -1628,7 +2083,9 @@ study_settings:
               - 3.08
       table_19:
         title: Further baselines on three data sets and eight outage processes
-        experiment: all_rules
+        experiment:
+        - all_rules
+        - amplification
         methods:
         - dfedavg
         - reset
@@ -1638,6 +2095,7 @@ study_settings:
         - oracle_gls_10
         - youngest
         - sfg_cut_10
+        - amplify_3
         - aoi_inclusive_catch_up
         table:
           rows: *id002
@@ -1692,15 +2150,21 @@ study_settings:
               high: 2.09
               wins: 118
               pairs: 120
+            amplify_3:
+              gain: -12.62
+              low: -14.37
+              high: -10.87
+              wins: 1
+              pairs: 105
             aoi_inclusive_catch_up:
               gain: 3.88
               low: 3.78
               high: 3.97
               wins: 120
               pairs: 120
-        note: The paper's other 11 rows have PWG, model memory, local counts or update
-          amplification, which we lack. The unit of its intervals is the pair of data
-          set and seed.
+        note: As in the paper, Amplify(3) is not run on STUNner. The paper's other
+          ten rows have PWG, discounted model memory or local counts, which we lack.
+          The unit of its intervals is the pair of data set and seed.
       table_20:
         title: Gain over DFedAvg by the measure of staleness and its use
         experiment: all_rules
@@ -1719,7 +2183,7 @@ study_settings:
         - sfg_cut_10
         - sfg
         table:
-          metrics: *id025
+          metrics: *id033
           baseline: dfedavg
           digits: 2
           groups:
@@ -1814,14 +2278,14 @@ study_settings:
         - oracle_gls
         - oracle_gls_10
         table:
-          metrics: *id025
+          metrics: *id033
           baseline: sfg
           digits: 2
-          rows: &id027
+          rows: &id041
           - method
-          columns: &id028
+          columns: &id042
           - availability
-          mean_over: &id029
+          mean_over: &id043
           - task
           published_rows:
             sfg_cut:
@@ -1919,7 +2383,7 @@ study_settings:
             mean_over: *id003
             metrics: *id005
             baseline: sfg
-            groups: &id030
+            groups: &id044
               processes:
                 all:
                 - iid_0.6
@@ -1938,7 +2402,7 @@ study_settings:
                 - flash_relaxed
                 - flash_strict
                 - stunner
-            columns: &id031
+            columns: &id045
             - processes
             digits: 2
             published_rows:
@@ -1984,12 +2448,12 @@ study_settings:
         title: Gain over DFedAvg by the margin of SFG-Cut, with one pilot seed
         experiment: pilot
         table:
-          metrics: *id025
+          metrics: *id033
           baseline: dfedavg
           digits: 2
-          rows: *id027
-          columns: *id028
-          mean_over: *id029
+          rows: *id041
+          columns: *id042
+          mean_over: *id043
           published_rows:
             sfg_cut_half:
               gain:
@@ -2046,8 +2510,8 @@ study_settings:
             mean_over: *id003
             metrics: *id005
             baseline: dfedavg
-            groups: *id030
-            columns: *id031
+            groups: *id044
+            columns: *id045
             digits: 2
             published_rows:
               sfg_cut_half:
@@ -2082,9 +2546,9 @@ study_settings:
           - pairs
           baseline: always_on
           digits: 2
-          rows: *id027
-          columns: *id028
-          mean_over: *id029
+          rows: *id041
+          columns: *id042
+          mean_over: *id043
           published_rows:
             dfedavg:
               gain:
@@ -2151,15 +2615,15 @@ study_settings:
           rate
         experiment: iid_rates
         table:
-          rows: &id032
+          rows: &id046
           - method
-          columns: &id033
+          columns: &id047
           - training.learning_rate
-          mean_over: &id034
+          mean_over: &id048
           - task
           metrics:
           - test
-          published_rows: &id035
+          published_rows: &id049
             dfedavg:
               gain:
               - -5.36
@@ -2206,9 +2670,9 @@ study_settings:
               - 64.5
               - 60.0
           beside:
-          - rows: *id032
-            columns: *id033
-            mean_over: *id034
+          - rows: *id046
+            columns: *id047
+            mean_over: *id048
             title: Difference
             metrics:
             - gain
@@ -2216,13 +2680,161 @@ study_settings:
             - pairs
             baseline: always_on
             digits: 2
-            published_rows: *id035
+            published_rows: *id049
         note: One diverged run without outages raises the paper's gains at 0.1. We
           leave out its last column, which takes the best rate for each data set and
           seed. The published accuracies under outages are means of Table 12.
       table_29:
         title: Random mixing and Ditto against training without outages
-        omitted: It needs Ditto's personal models, which the gossip engine lacks.
+        experiment:
+        - sparse_mixing
+        - sparse_mixing_ditto
+        - iid_shares
+        - iid_ditto
+        where:
+          availability:
+          - always
+          - iid_0.6
+        methods:
+        - random_1
+        - random_2
+        - random_3
+        - dfedavg
+        - sfg
+        - sfg_cut
+        - sfg_cut_2
+        - always_on
+        table:
+          metrics: *id033
+          baseline: always_on
+          digits: 2
+          rows: &id050
+          - experiment
+          - method
+          columns:
+          - task
+          published_rows:
+            sparse_mixing, random_1:
+              gain:
+              - -0.17
+              - 2.97
+              - -0.23
+            sparse_mixing, random_2:
+              gain:
+              - 1.26
+              - 2.51
+              - 0.33
+            sparse_mixing, random_3:
+              gain:
+              - 0.79
+              - 1.33
+              - 0.12
+            sparse_mixing_ditto, random_2:
+              gain:
+              - 0.44
+              - 1.02
+              - 0.47
+            iid_ditto, dfedavg:
+              gain:
+              - -6.41
+              - -9.77
+              - -2.83
+            iid_shares, dfedavg:
+              gain:
+              - -4.66
+              - -5.08
+              - -2.93
+            iid_ditto, sfg:
+              gain:
+              - -3.73
+              - -5.6
+              - -1.48
+            iid_shares, sfg:
+              gain:
+              - -2.16
+              - -1.66
+              - -1.12
+            iid_ditto, sfg_cut:
+              gain:
+              - -1.66
+              - -2.09
+              - -0.17
+            iid_shares, sfg_cut:
+              gain:
+              - 0.27
+              - 2.95
+              - 0.48
+            iid_ditto, sfg_cut_2:
+              gain:
+              - -3.4
+              - -4.36
+              - -0.88
+            iid_shares, sfg_cut_2:
+              gain:
+              - -1.36
+              - 0.93
+              - -0.43
+          beside:
+          - metrics:
+            - gain
+            - wins
+            - pairs
+            baseline: always_on
+            digits: 2
+            rows: *id050
+            mean_over:
+            - task
+            published_rows:
+              sparse_mixing, random_1:
+                gain: 0.86
+                wins: 10
+                pairs: 15
+              sparse_mixing, random_2:
+                gain: 1.36
+                wins: 14
+                pairs: 15
+              sparse_mixing, random_3:
+                gain: 0.75
+                wins: 13
+                pairs: 15
+              sparse_mixing_ditto, random_2:
+                gain: 0.64
+                wins: 15
+                pairs: 15
+              iid_ditto, dfedavg:
+                gain: -6.34
+                wins: 0
+                pairs: 15
+              iid_shares, dfedavg:
+                gain: -4.22
+                wins: 0
+                pairs: 15
+              iid_ditto, sfg:
+                gain: -3.61
+                wins: 0
+                pairs: 15
+              iid_shares, sfg:
+                gain: -1.65
+                wins: 0
+                pairs: 15
+              iid_ditto, sfg_cut:
+                gain: -1.31
+                wins: 2
+                pairs: 15
+              iid_shares, sfg_cut:
+                gain: 1.23
+                wins: 11
+                pairs: 15
+              iid_ditto, sfg_cut_2:
+                gain: -2.88
+                wins: 1
+                pairs: 15
+              iid_shares, sfg_cut_2:
+                gain: -0.29
+                wins: 5
+                pairs: 15
+        note: Under i.i.d. outages, 60 % of rounds are offline. Always on is DFedAvg
+          without outages, with the backbone of the row.
       table_30:
         title: The objective of the theory against the gain
         omitted: It needs a diagnostic of the weights, which we do not build, for
@@ -2242,11 +2854,11 @@ study_settings:
         - sfg_counts
         - sfg_cut
         table:
-          metrics: *id025
+          metrics: *id033
           baseline: dfedavg
           digits: 2
           groups:
-            staleness: &id036
+            staleness: &id051
               ages:
               - neighbours_age
               - aoi_inclusive
@@ -2351,13 +2963,70 @@ study_settings:
                 pairs: 120
             title: Difference
             groups:
-              staleness: *id036
+              staleness: *id051
         note: The unit of the paper's intervals is the pair of data set and seed,
           of which it has 15.
       table_32:
         title: Gains with the best learning rate of each rule
-        omitted: It pairs runs of different learning rates, each chosen on the scored
-          runs. Our tables pair only runs of one setting.
+        experiment: learning_rates
+        table:
+          rows: *id009
+          columns: *id010
+          mean_over: *id011
+          metrics: *id012
+          tuned: &id052
+          - training.learning_rate
+          published_rows: &id053
+            dfedavg:
+              test:
+              - 65.2
+              - 24.2
+              - 79.8
+            aoi_ipw:
+              gain:
+              - 1.64
+              - 1.89
+              - 1.5
+            aoi_inclusive:
+              gain:
+              - 2.35
+              - 2.47
+              - 1.98
+            sfg:
+              gain:
+              - 4.31
+              - 4.24
+              - 3.69
+          beside:
+          - rows: *id009
+            columns: *id010
+            mean_over: *id011
+            metrics:
+            - gain
+            tuned: *id052
+            title: Difference
+            baseline: dfedavg
+            digits: 2
+            published_rows: *id053
+          - rows: *id002
+            mean_over: *id003
+            metrics:
+            - gain
+            - wins
+            - pairs
+            baseline: dfedavg
+            tuned:
+            - training.learning_rate
+            digits: 2
+            published:
+              gain:
+              - 1.68
+              - 2.27
+              - 4.08
+              wins: 36
+              pairs: 36
+        note: The paper's best rate is 0.05 on CIFAR-10 and for SFG-L on CIFAR-100,
+          and otherwise 0.1.
       table_33:
         title: Gains averaged over time
         omitted: It scores each run over three spans of rounds, and our tables have
@@ -2389,11 +3058,11 @@ study_settings:
         table:
           rows: *id002
           mean_over: *id003
-          metrics: *id037
+          metrics: *id054
           baseline: dfedavg
           groups:
             processes:
-              heterogeneous rates: *id038
+              heterogeneous rates: *id055
               real traces:
               - flash_relaxed
               - flash_strict
@@ -2560,13 +3229,15 @@ study_settings:
               - 4.21
       table_35:
         title: Accuracy and gain over six days of STUNner
-        experiment: six_days
+        experiment:
+        - six_days
+        - model_rules_six_days
         table:
-          rows: *id006
-          columns: *id007
-          mean_over: *id008
-          metrics: *id009
-          published_rows: &id039
+          rows: *id009
+          columns: *id010
+          mean_over: *id011
+          metrics: *id012
+          published_rows: &id056
             local:
               test:
               - 62.5
@@ -2748,6 +3419,30 @@ study_settings:
               gain: 6.02
               wins: 15
               pairs: 15
+            model_memory:
+              test:
+              - 49.7
+              - 10.9
+              - 24.9
+              gain: -26.09
+              wins: 0
+              pairs: 15
+            amplify:
+              test:
+              - 64.1
+              - 22.5
+              - 76.7
+              gain: -0.12
+              wins: 8
+              pairs: 15
+            relative_variance:
+              test:
+              - 62.5
+              - 21.2
+              - 73.5
+              gain: -2.13
+              wins: 0
+              pairs: 15
           beside:
           - rows: *id002
             mean_over: *id003
@@ -2757,9 +3452,8 @@ study_settings:
             - pairs
             baseline: dfedavg
             digits: 2
-            published_rows: *id039
-        note: The paper also has model memory, update amplification, relative variance,
-          PWG and PWG-L, which we lack.
+            published_rows: *id056
+        note: The paper also has PWG and PWG-L, which we lack.
       weights:
         label: Worked example
         title: The weight that a returning client gives its own stale model
@@ -2774,7 +3468,7 @@ study_settings:
         table:
           rows:
           - method
-          mean_over: &id040
+          mean_over: &id057
           - task
           - availability
           - topology
@@ -2791,7 +3485,7 @@ study_settings:
         table:
           rows:
           - method
-          mean_over: *id040
+          mean_over: *id057
           metrics:
           - wins
           - pairs
@@ -2807,7 +3501,7 @@ study_settings:
         table:
           best_of:
           - method
-          mean_over: *id040
+          mean_over: *id057
           metrics:
           - gain
           baseline: dfedavg
@@ -3647,7 +4341,7 @@ study_settings:
           - consensus_error
           lines: rule.k
           every: 100
-          labels: &id041
+          labels: &id058
             periodic: stationary windows
             periodic_staircase: staircase windows
         note: The values of k are ours. The panels (e) and (f) of this figure and
@@ -3658,7 +4352,7 @@ study_settings:
         experiment: periodic
         where:
           task: svhn_long
-        figure: &id042
+        figure: &id059
           rows:
           - method
           columns:
@@ -3671,7 +4365,7 @@ study_settings:
           - mifa
           - fedvarp
           every: 100
-          labels: *id041
+          labels: *id058
         note: As in the paper, the curves are sampled every 100 rounds, and so always
           after the second group's window. The figure window_ends of the experiment
           periodic shows both groups' windows.
@@ -3686,7 +4380,7 @@ study_settings:
           columns:
           - availability
           x: rule.k
-          labels: *id041
+          labels: *id058
         note: The text of the paper does not list its values of k, so these are ours.
       figure_9:
         title: Rounds until FedSWE reaches a test accuracy of 40 % on SVHN, by k
@@ -3700,7 +4394,7 @@ study_settings:
           - availability
           x: rule.k
           target: 40
-          labels: *id041
+          labels: *id058
         note: The text of the paper does not list its values of k, so these are ours.
       figure_10:
         title: Test accuracy on CIFAR-10 under cyclic participation, without and with
@@ -3708,7 +4402,7 @@ study_settings:
         experiment: periodic
         where:
           task: cifar10_long
-        figure: *id042
+        figure: *id059
         note: As in the paper, the curves are sampled every 100 rounds, and so always
           after the second group's window. The figure window_ends of the experiment
           periodic shows both groups' windows.
@@ -3723,7 +4417,7 @@ study_settings:
           columns:
           - availability
           x: rule.k
-          labels: *id041
+          labels: *id058
         note: The text of the paper does not list its values of k, so these are ours.
       figure_12:
         title: Rounds until FedSWE reaches a test accuracy of 40 % on CIFAR-10, by
@@ -3738,7 +4432,7 @@ study_settings:
           - availability
           x: rule.k
           target: 40
-          labels: *id041
+          labels: *id058
         note: The text of the paper does not list its values of k, so these are ours.
       table_2:
         title: Accuracy under stationary and non-stationary availability
@@ -3759,7 +4453,7 @@ study_settings:
             show: classes
             setting:
               clients: 20
-            class_sizes: &id043
+            class_sizes: &id060
             - 5000
             - 5000
             - 5000
@@ -3810,7 +4504,7 @@ study_settings:
         figure:
           inputs:
             show: probabilities
-            class_sizes: *id043
+            class_sizes: *id060
         note: This is a random sample, as in the paper. The study's own code draws
           it with the first seed from the sizes of CIFAR-10's classes, which is all
           that the partition uses of a data set.
@@ -3894,14 +4588,14 @@ study_settings:
           as in the paper
         experiment: cyclic_start_seeds
         figure:
-          rows: &id044
+          rows: &id061
           - metric
-          columns: &id045
+          columns: &id062
           - rule.k
-          metrics: &id046
+          metrics: &id063
           - accuracy
           - global_model_accuracy
-          labels: &id047
+          labels: &id064
             accuracy: accuracy of the mean model (%)
             global_model_accuracy: accuracy of the global model (%)
           every: 100
@@ -3911,11 +4605,11 @@ study_settings:
         label: Figure 10, within the first windows
         title: Test accuracy on CIFAR-10 under cyclic participation, every 25 rounds
         experiment: cyclic_start_seeds
-        figure: &id048
-          rows: *id044
-          columns: *id045
-          metrics: *id046
-          labels: *id047
+        figure: &id065
+          rows: *id061
+          columns: *id062
+          metrics: *id063
+          labels: *id064
         note: The mean model is the mean of the clients' models. The paper trains
           for 20,000 rounds, so these runs say nothing about final accuracy.
       figure_10_fedavg:
@@ -3927,7 +4621,7 @@ study_settings:
           rule.k:
           - 0
           - 100
-        figure: *id048
+        figure: *id065
         note: The mean model is the mean of the clients' models. FedAvg has only a
           global model and no k, so its curve is the same in every panel. The paper
           trains for 20,000 rounds, so these runs say nothing about final accuracy.
@@ -4668,8 +5362,8 @@ study_settings:
           - AUC
           digits: 2
         note: Our copy of the paper has this table's caption but not its cells. So
-          the arrangement is ours, and the published values are those that the text
-          states or that follow from its differences.
+          the arrangement is ours, and the published values come from its text and
+          from the curves of Figure 4.
       figure_4:
         title: Accuracy of 20 nodes over virtual time, by packet loss
         experiment: loss
@@ -4700,7 +5394,7 @@ study_settings:
           columns:
           - task
           wrap: 3
-          metrics: &id049
+          metrics: &id066
           - accuracy
           - consensus_distance
           log:
@@ -4708,8 +5402,8 @@ study_settings:
           labels:
             emnist: EMNIST, 20 nodes
             cifar10: CIFAR-10, 20 nodes
-        note: The published curves for 20 nodes are those of Figure 4. We have none
-          for 40 or 80 nodes.
+        note: The paper's axis "Virtual Time" shows wall-clock seconds, which grow
+          with the nodes. Its curves are drawn here at their simulated times.
       table_4:
         label: Table IV
         title: Accuracy, loss and AUC of 20 nodes by topology, at 10 % packet loss
@@ -4726,8 +5420,8 @@ study_settings:
           - AUC
           digits: 2
         note: Our copy of the paper has this table's caption but not its cells. So
-          the arrangement is ours, and the published values are those that the text
-          states or that follow from its differences.
+          the arrangement is ours, and the published values come from its text and
+          from the curves of Figure 4.
       figure_7:
         title: Accuracy and consensus distance on CIFAR-10 with less heterogeneous
           data, at 10 % packet loss
@@ -4741,7 +5435,7 @@ study_settings:
           - partition.alpha
           columns:
           - metric
-          metrics: *id049
+          metrics: *id066
           log:
           - consensus_distance
       figure_8:
@@ -4757,7 +5451,7 @@ study_settings:
           - experiment
           columns:
           - metric
-          metrics: *id049
+          metrics: *id066
           log:
           - consensus_distance
           labels:
@@ -4776,15 +5470,14 @@ study_settings:
           - test
           - loss
           - AUC
-          - age
+          - closing_age
           digits: 2
           published:
-            age: 1.09
+            closing_age: 1.09
         note: Our copy of the paper lacks this table's cells, so the published values
-          are those that its text states or implies. Its mean ages were taken at t
-          = 1000 s, when nearly all messages are at their oldest. Ours are taken at
-          the last evaluations and are lower; the theory check message_age compares
-          them at the same moment.
+          are those that its text states or implies. As in the authors' code, ages
+          are taken after the first event at the horizon, when nearly all messages
+          are at their oldest.
       table_6:
         label: Table VI
         title: DFL-AA on EMNIST by the level of staleness, at 10 % packet loss and
@@ -4796,21 +5489,20 @@ study_settings:
           rows:
           - speeds
           metrics:
-          - age
+          - closing_age
           - test
           - loss
           - AUC
           digits: 2
           published:
-            age:
+            closing_age:
             - 1.09
             - 1.38
             - 1.96
         note: Our copy of the paper lacks this table's cells, so the published values
-          are those that its text states or implies. Its mean ages were taken at t
-          = 1000 s, when nearly all messages are at their oldest. Ours are taken at
-          the last evaluations and are lower; the theory check message_age compares
-          them at the same moment.
+          are those that its text states or implies. As in the authors' code, ages
+          are taken after the first event at the horizon, when nearly all messages
+          are at their oldest.
       figure_9:
         title: The estimate of a link's reception rate by the forgetting factor β
         theory: reception_rate

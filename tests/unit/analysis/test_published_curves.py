@@ -1,17 +1,16 @@
 """Published curves: what is kept agrees with what was read from the figures, and mistakes are told."""
 
-from csv import DictReader
-
+import pandas as pd
 import pytest
 
-from outagefl.analysis.published import read_curves, read_published
+from outagefl.analysis.claims import evidence
+from outagefl.analysis.published import read_curves, read_published, stated
 from outagefl.errors import DataError
+from outagefl.study.config import read_yaml
+from outagefl.study.formats.claim import Claim
 from tests.paths import REPOSITORY
 
 PUBLISHED = REPOSITORY / "config" / "published"
-NAMES = {
-    "FedAvg": "fedavg_drop", "AD-PSGD": "ad_psgd", "SWIFT": "swift", "Soft-DSGD": "soft_dsgd", "DFL-AA": "dflaa",
-}  # fmt: skip
 
 
 def facts_of(setting):
@@ -28,27 +27,46 @@ def facts_of(setting):
 
 def test_every_curve_is_kept_with_its_end_and_points_of_the_right_time(shared):
     kept = read_curves(PUBLISHED / "dflaa_curves.csv")
-    with (shared / "papers" / "dflaa_figures.csv").open() as file:
-        figures = list(DictReader(file))
-    assert kept.groupby([name for name in kept if name not in ("time", "time_error", "accuracy")]).ngroups == 70
-    for row in figures:
-        wanted = facts_of(row["setting"]) | {"dataset.kind": row["dataset"].lower().replace("-", "")}
-        wanted |= {"method": NAMES[row["method"]]}
+    points = pd.read_csv(shared / "papers" / "dflaa_curves.csv")
+    points = points.query("metric == 'accuracy' and not (figure == 'fig6' and nodes == 20)")  # these repeat Figure 4
+    assert kept.groupby([name for name in kept if name not in ("time", "time_error", "accuracy")]).ngroups == 90
+    assert not kept["time_error"].any()
+    for (dataset, nodes, setting, method), curve in points.groupby(["dataset", "nodes", "setting", "method"]):
+        model, thin = ("mlp", 2) if dataset == "EMNIST" else ("residual_cnn", 5)
+        wanted = {"model.kind": model, "clients": str(nodes), "method": method} | facts_of(setting)
         chosen = kept[(kept[list(wanted)] == wanted).all(axis=1)]
-        if row["dataset"] == "CIFAR-10" and "ResNet" not in row["setting"]:
-            chosen = chosen[chosen["model.kind"] == "residual_cnn"]
-        curve = [float(value) for value in row["accuracy_sequence"].split()]
-        whole, every, horizon = (21, 50, 1000) if row["dataset"] == "EMNIST" else (51, 80, 4000)
-        thin = 2 if whole == 21 else 5
-        assert chosen["accuracy"].to_list() == curve[::thin] + ([] if (len(curve) - 1) % thin == 0 else [curve[-1]])
-        assert chosen["time_error"].iloc[0] == (whole - len(curve)) * every / 2  # lost points may be anywhere
-        assert chosen["time"].iloc[0] - chosen["time_error"].iloc[0] == every - 1
-        assert chosen["time"].iloc[-1] + chosen["time_error"].iloc[-1] == horizon
+        expected = pd.concat([curve[::thin], curve[-1:]]).drop_duplicates()
+        assert chosen[["time", "accuracy"]].to_numpy().tolist() == expected[["time", "value"]].to_numpy().tolist()
+
+
+def test_the_values_are_those_of_the_figures(shared):
+    facts = read_published(PUBLISHED / "dflaa.csv").query("table.str.match('III|Figure 6|repository')")
+    ours = facts.astype({"clients": int, "links.loss": float})[
+        ["dataset.kind", "clients", "links.loss", "method", "mean"]
+    ]
+    read = pd.read_csv(shared / "papers" / "dflaa_tables.csv").replace({"EMNIST": "emnist", "CIFAR-10": "cifar10"})
+    theirs = read[["dataset", "nodes", "packet_loss", "method", "value"]]
+    assert sorted(ours.to_numpy().tolist()) == sorted(theirs.to_numpy().tolist())
+    assert list(facts["read_from"] == "") == list(facts["table"].str.contains("text"))
+
+
+def test_the_claims_on_more_nodes_are_true_of_the_authors_own_runs():
+    facts = read_published(PUBLISHED / "dflaa.csv").query("table.str.match('III|Figure 6') and metric == 'test'")
+    facts = facts[facts["links.loss"] == "0.1"]
+    tasks = (facts["dataset.kind"] + "_" + facts["clients"]).str.removesuffix("_20")
+    values = pd.DataFrame({"task": tasks, "method": facts["method"], "seed": 0, "value": facts["mean"]})
+    entries = read_yaml(REPOSITORY / "config" / "claims.yaml")["dflaa"].values()
+    claims = [Claim(**each) for each in entries if each.get("experiment") == "nodes" and "measure" not in each]
+    assert len(claims) == 7
+    for claim in claims:
+        bounds = evidence.bounds(claim, 0.5)
+        for each in evidence.comparisons(claim, evidence.contrasts(claim, values)):
+            assert bounds.smallest < each.value < bounds.high, claim.text
 
 
 def test_numbers_of_the_text_are_as_printed(shared):
     text = (shared / "papers" / "dflaa.txt").read_text()
-    facts = read_published(PUBLISHED / "dflaa.csv")
+    facts = stated(read_published(PUBLISHED / "dflaa.csv"))
     for printed in ("73.19", "50.47", "49.39", "41.71", "74.89", "40.6", "40.4", "43.9", "49.7"):
         assert printed in text
         assert float(printed) in facts["mean"].to_list()

@@ -1,5 +1,6 @@
 """The shipped evidence agrees with the pages that print it, with its own scores, and with the scale that repeats it."""
 
+import math
 import os
 import runpy
 import shutil
@@ -9,7 +10,7 @@ import sys
 import pandas as pd
 import pytest
 
-from outagefl.analysis.claims.outcomes import FAILS, HOLDS, UNDECIDED, outcome
+from outagefl.analysis.claims.outcomes import FAILS, HOLDS, NOT_TESTED, UNDECIDED, outcome
 from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, from_table
 from outagefl.analysis.recorded import files
@@ -64,7 +65,7 @@ def test_a_study_is_quoted_from_scale_paper_once_that_gives_a_verdict(tmp_path, 
 
 @pytest.mark.parametrize("folder", files.shipped_folders(), ids=lambda folder: folder.name)
 def test_the_scale_repeats_the_recorded_runs(folder):
-    """The recorded audits of SFG have a setting of their own, see docs/evidence/design.md."""
+    """The recorded audits of SFG have a setting of their own, and the runs with 40 nodes are too long."""
     recorded = read_yaml(folder / "config.yaml")
     keys = {key: recorded[key] for key in ("scale", "studies", "overrides")}
     today = load(main_config(**keys), CONFIG)["study_settings"]
@@ -72,6 +73,8 @@ def test_the_scale_repeats_the_recorded_runs(folder):
         then = recorded["study_settings"][study]
         assert then["title"] == today[study]["title"]  # or reports would not quote it
         specs = [run.spec for run in experiment_runs(study, then, name)]
+        if name == "nodes":
+            specs = [spec | {"horizon": 1000} for spec in specs]
         assert [run.spec for run in experiment_runs(study, today[study], name)] == specs
 
 
@@ -141,8 +144,8 @@ def test_the_sentences_on_claims_outside_the_tables_have_the_recorded_outcomes()
         "D4-tiny": HOLDS,
         "D5-stable": HOLDS,
         "D5-large": FAILS,
-        "D6-order": HOLDS,
-        "D6-consensus": HOLDS,
+        "D6-order": NOT_TESTED,
+        "D6-consensus": NOT_TESTED,
         "D3-necessary": FAILS,
         "D3-necessary-unequal": UNDECIDED,
     }
@@ -154,25 +157,17 @@ def test_the_sentences_on_claims_outside_the_tables_have_the_recorded_outcomes()
     assert f"{-claims['D3-necessary'].ours:.2f} points behind inverse weighting alone" in page
 
 
-def test_the_runs_give_the_stated_effect_of_more_nodes():
-    scores = pd.read_csv(SHIPPED / "scores.csv").query("experiment == 'nodes'")
-    means = scores.pivot_table(index="method", columns="setting", values="score")
-    forty, change = means["task=emnist_40"], means["task=emnist_40"] - means["task=emnist"]
-    others = ["dflaa", "swift", "ad_psgd"]
-    claim = pd.read_csv(SHIPPED / "claims.csv", index_col="id").loc["D6-order"]
-    lead = f"{forty['dflaa'] - forty['swift']:.1f} [{claim['low']:.1f}, {claim['high']:.1f}]".replace("-", "−")
-    assert f"leads SWIFT by {lead} points" in (SHIPPED / "README.md").read_text()
-    page = unwrapped(SHIPPED.parent / "explanation/dflaa.md")
-    assert f"Soft-DSGD loses {-change['soft_dsgd']:.1f} points and FedAvg {-change['fedavg_drop']:.1f}" in page
-    assert f"gain {change[others].min():.1f} to {change[others].max():.1f}." in page
+def test_the_runs_with_40_nodes_agree_with_figure_6_at_its_horizon():
+    scores = pd.read_csv(SHIPPED / "scores.csv").query("setting == 'task=emnist_40'")
 
-    def accuracy_after_1000_seconds(run):
+    def accuracy_after_999_seconds(run):
         metrics = pd.read_parquet(RECORDED / run / "metrics.parquet")
-        return 100 * metrics.query("metric == 'accuracy' and time <= 1000")["value"].iloc[-1]
+        return 100 * metrics.query("metric == 'accuracy' and time == 999")["value"].item()
 
-    scores = scores.assign(early=scores["run"].map(accuracy_after_1000_seconds))
-    early = scores.pivot_table(index="method", columns="setting", values="early").loc[others]
-    assert (early["task=emnist_40"] - early["task=emnist"]).between(0, 1).all()
+    gaps = (scores["run"].map(accuracy_after_999_seconds) - scores["published"]).groupby(scores["method"]).mean()
+    assert gaps.count() == 5
+    for page in (SHIPPED / "README.md", SHIPPED.parent / "explanation/dflaa.md"):
+        assert f"within {math.ceil(10 * gaps.abs().max()) / 10} points of" in unwrapped(page)
 
 
 def test_the_further_seeds_of_table_5_score_lower_as_stated():
@@ -303,7 +298,7 @@ def test_the_table_of_calibration_names_what_misses(tmp_path):
 
 def test_every_headline_claim_is_decided_or_says_what_it_needs():
     claims = pd.read_csv(SHIPPED / "claims.csv").query("n > 0 and id != 'S5-coupling'")
-    assert set(claims["fidelity"]) <= {"reduced", "as published"}
+    assert set(claims.query("experiment != 'nodes'")["fidelity"]) <= {"reduced", "as published"}
     assert claims.query("experiment != 'nodes'")["n"].min() >= 5
     assert set(claims.query("experiment == 'nodes'")["n"]) == {3}  # the seeds of Figure 6 at scale paper
     still_open = claims.query("family == 'headline' and verdict in ['unresolved', 'direction holds, size open']")

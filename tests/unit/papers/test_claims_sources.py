@@ -60,6 +60,8 @@ def agrees(value: float, published: float) -> bool:
 def runs(study: str, experiment: str) -> pd.DataFrame:
     """The runs of an experiment at scale ``paper``, one for all seeds: factors, method, seed, spec (``run``)."""
     config = load(read_yaml(CONFIG / "config.yaml") | {"scale": "paper", "studies": [study]}, CONFIG)
+    full = read_yaml(CONFIG / "studies" / f"{study}.yaml")["experiments"][experiment]
+    config["study_settings"][study]["experiments"][experiment]["methods"] = full["methods"]  # those on request too
     rows = [
         {**run.factors, "method": run.method, "seed": 0, "run": run.spec}
         for run in experiment_runs(study, config["study_settings"][study], experiment)

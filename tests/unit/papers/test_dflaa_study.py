@@ -77,11 +77,11 @@ def test_each_difference_can_be_switched_alone_and_together_they_are_the_release
     assert sum(map(len, single.values())) == len(protocols["released"])
 
 
-def test_the_horizon_grows_with_the_number_of_nodes():
+def test_the_horizon_does_not_depend_on_the_number_of_nodes():
     tasks = ["emnist", "emnist_40", "emnist_80", "cifar10", "cifar10_40", "cifar10_80"]
     found = specs(factors={"task": tasks})
     horizons = [(found[task, "dflaa"]["clients"], found[task, "dflaa"]["horizon"]) for task in tasks]
-    assert horizons == [(20, 1000), (40, 2000), (80, 4000), (20, 4000), (40, 8000), (80, 15000)]
+    assert horizons == [(20, 1000), (40, 1000), (80, 1000), (20, 4000), (40, 4000), (80, 4000)]
 
 
 def test_results_say_how_much_a_node_trains_at_a_time():

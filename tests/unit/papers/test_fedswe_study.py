@@ -4,6 +4,10 @@ import pytest
 import yaml
 
 from outagefl.commands.common.arguments import load_config_and_plan
+from outagefl.execution.project import Project
+from outagefl.execution.selection.names import named_pieces
+from outagefl.execution.selection.pieces import pieces_of
+from outagefl.study.claim_files import claims_by_study
 from outagefl.study.config import load
 from outagefl.study.expand import experiment_runs
 from outagefl.study.resolve import choice_of, validation_specs
@@ -13,11 +17,12 @@ UNCHOSEN = {name: {"choose": {"chosen": None}} for name in ("fedswe_km", "gfedav
 
 
 def specs(scale, experiment, **override):
-    """Method → spec, for one seed of an experiment."""
+    """Method → spec, for one seed of an experiment. At scale paper, gFedAvg's cells of Table 2 stand apart."""
     main = yaml.safe_load((CONFIG / "config.yaml").read_text())
     main |= {"scale": scale, "studies": ["fedswe"], "overrides": {"fedswe": override}}
     settings = load(main, CONFIG)["study_settings"]["fedswe"]
-    return {member.method: member.spec for member in experiment_runs("fedswe", settings, experiment)}
+    names = [experiment, *(["gfedavg_dynamics"] if (scale, experiment) == ("paper", "dynamics") else [])]
+    return {member.method: member.spec for name in names for member in experiment_runs("fedswe", settings, name)}
 
 
 def schedule(spec):
@@ -85,8 +90,8 @@ def test_without_the_stored_rates_scale_paper_chooses_them_from_seven_runs():
     rates = [(each["rule"]["kind"], each["training"]["learning_rate"], each["server_learning_rate"]) for each in trials]
     assert rates == [
         *(("fedswe", 0.1, rate) for rate in (1.0, 1.5)),
-        *(("gfedavg", rate, 1.0) for rate in (0.001, 0.005, 0.01)),
         *(("fedvarp", rate, 1.0) for rate in (0.05, 0.1)),
+        *(("gfedavg", rate, 1.0) for rate in (0.001, 0.005, 0.01)),
     ]
     settings = {
         (each["dataset"]["kind"], each["availability"]["probability"]["kind"], each["rounds"]) for each in trials
@@ -109,3 +114,20 @@ def test_groups_take_at_least_thirty_turns(scale):
     for spec in specs(scale, "periodic").values():
         probability = spec["availability"]["probability"]
         assert spec["rounds"] >= 30 * probability["groups"] * probability["window"]
+
+
+@pytest.mark.slow
+def test_scale_paper_trains_one_cell_of_gfedavg_and_the_others_on_request(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    project = Project.resolve({"scale": "paper", "studies": ["fedswe"]})
+    claims = claims_by_study(project.resolved, project.shelf)
+    pieces = pieces_of(project.whole_plan(), project.resolved, claims)
+
+    def cells(name):
+        chosen = named_pieces([f"fedswe/{name}"], pieces, project.resolved, claims)
+        return len(
+            {tuple(run.factors.values()) for each in chosen for *_, run in each.members if run.method == "gfedavg"}
+        )
+
+    expected = {"papers": 1, "F2-km": 1, "FP-order": 1, "table_2": 1, "F2-fedau": 0, "figure_7": 0, "audits": 13}
+    assert {name: cells(name) for name in expected} == expected

@@ -2,7 +2,8 @@
 
 ``<study>.csv`` has values. A row holds: table (where it is published), method, metric (``train`` or ``test``: the score
 in its unit; ``rounds``: the first round at which the test score reaches ``target``, ``inf`` for never), target, mean
-and sd (over seeds, may be empty).
+and sd (over seeds, may be empty). The metric may also be ``AUC``. The optional column read_from names the figure from
+which a value was read, if the paper does not state it.
 
 ``<study>_curves.csv`` has curves. A row is a point: figure (where it is published), method, time (virtual seconds),
 time_error (how far off the time may be at most, where not all points of a curve could be read and so not which ones are
@@ -23,14 +24,15 @@ from typing import Any
 import pandas as pd
 
 from outagefl import packaged
-from outagefl.analysis.runs import read_record, read_table, setting
+from outagefl.analysis.runs import AREA, read_record, read_table, setting
 from outagefl.errors import DataError, unknown
 from outagefl.study.formats.claim import PROTOCOL
+from outagefl.study.validation.published_rows import READ_FROM, REMARKS
 from outagefl.study.validation.published_rows import fits as fits  # noqa: PLC0414 (released under this module)
 from outagefl.study.validation.published_values import CURVE_COLUMNS as CURVE_COLUMNS  # noqa: PLC0414 (likewise)
 from outagefl.study.validation.published_values import VALUE_COLUMNS as VALUE_COLUMNS  # noqa: PLC0414 (released under this module)
 
-METRICS = ("train", "test", "rounds")
+METRICS = ("train", "test", "rounds", AREA)
 
 
 def read_published(path: Path | str) -> pd.DataFrame:
@@ -46,8 +48,13 @@ def read_published(path: Path | str) -> pd.DataFrame:
             raise DataError(f"{path}: line {line}: {unknown('metric', metric, METRICS)}")
         if metric == "rounds" and pd.isna(target):
             raise DataError(f"{path}: line {line}: target: '', expected a number")
-    _require_different(table.drop(columns="table").drop_duplicates(), ("mean", "sd", PROTOCOL), path)
+    _require_different(table.drop(columns="table").drop_duplicates(), ("mean", "sd", *REMARKS), path)
     return table
+
+
+def stated(facts: pd.DataFrame) -> pd.DataFrame:
+    """Return the values that calibrate baselines: the paper's own numbers, without those read from its figures."""
+    return facts[facts[READ_FROM] == ""] if READ_FROM in facts else facts
 
 
 def read_curves(path: Path | str) -> pd.DataFrame:
@@ -63,7 +70,8 @@ def read_curves(path: Path | str) -> pd.DataFrame:
 def published_beside(index: pd.DataFrame, root: Path, path: str | None, metrics: Sequence[str]) -> pd.DataFrame:
     """The published values of ``metrics`` for the settings and methods of an index, one row at most for each target.
 
-    Columns: setting, method, metric, target, published_mean, published_sd. No path, no rows.
+    Columns: setting, method, metric, target, published_mean, published_sd, and read_from if any was read from a
+    figure. No path, no rows.
     """
     names = {"mean": "published_mean", "sd": "published_sd"}
     columns = ["setting", "method", "metric", "target", *names.values()]
@@ -71,7 +79,8 @@ def published_beside(index: pd.DataFrame, root: Path, path: str | None, metrics:
         return pd.DataFrame(columns=columns)
     facts = read_published(path)
     facts = facts[facts["metric"].isin(metrics)]
-    return _beside(index, root, facts).rename(columns=names)[columns]
+    found = _beside(index, root, facts).rename(columns=names)
+    return found[columns if len(stated(found)) == len(found) else [*columns, READ_FROM]]
 
 
 def curves_beside(index: pd.DataFrame, root: Path, path: str | None) -> pd.DataFrame:

@@ -49,8 +49,9 @@ def format_claims(claims: pd.DataFrame, width: int) -> str:
         if (finding := found.get(str(study))) and finding.lead.fidelity:
             lines += textwrap.wrap(f"Fidelity of the main claim. {describe_fidelity(finding.lead)}", width)
         lines += [*_aligned([HEADINGS, *map(_cells, from_table(sort_claims(tested)))], width)]
-        for row in from_table(tested[tested["verdict"] == TUNING_INCOMPLETE]):
-            lines += textwrap.wrap(f"{name(row)}: {row.note}.", width, subsequent_indent="  ")
+        for row in from_table(tested):
+            if row.verdict == TUNING_INCOMPLETE or row.left_out:
+                lines += textwrap.wrap(f"{name(row)}: {row.note}.", width, subsequent_indent="  ")
         lines += [*_calibrations(from_table(sort_claims(tested)), width), ""]
     return "\n".join(lines[:-1])
 

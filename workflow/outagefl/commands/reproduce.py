@@ -153,7 +153,9 @@ def describe_planned_claims(settings: Settings, plan: Plan, registry: Mapping[st
             experiment = plan.experiments.get(f"{study}/{claim.experiment}")
             if not claim.headline or experiment is None:
                 continue
-            _, gap = select_runs(claim, pd.DataFrame(experiment.rows(experiment.members)))
+            collapses = settings.study_settings[study].collapses_in([experiment.name])
+            expected = claim.without([method for methods in collapses.values() for method in methods])
+            _, gap = select_runs(expected, pd.DataFrame(experiment.rows(experiment.members)))
             counts = interim_seed_counts(settings.study_settings[study], experiment.name)
             if not gap and len(counts) > 1:
                 yield f"  {study}: {claim.headline}: {', '.join(map(str, counts))} seeds"

@@ -276,6 +276,9 @@ def check_declarations(study: str, settings: StudyContent) -> None:
     require_known("protocol", settings.get("protocols", []), protocols, f"{where}.protocols")
     baselines = settings.get("calibration", {}).get("baselines", [])
     require_known("method", baselines, settings["methods"], f"{where}.calibration.baselines")
+    for name, declared in settings["experiments"].items():
+        place = f"{where}.experiments.{name}.shows_collapse_in"
+        require_known("experiment", declared.get("shows_collapse_in", []), settings["experiments"], place)
     for family, names in named.items():
         for name in names:
             component(name, family, named, f"{where}.named.{family}.{name}")

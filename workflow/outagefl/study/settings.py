@@ -4,6 +4,7 @@
 ``content``, because that is what gets hashed, recorded and passed to Snakemake's jobs.
 """
 
+from collections.abc import Collection
 from typing import Any, Literal
 
 from pydantic import Field
@@ -17,6 +18,15 @@ class ResolvedStudy(Study):
     """A study with its scale, overrides and defaults applied."""
 
     content: dict[str, Any]
+
+    def collapses_in(self, experiments: Collection[str]) -> dict[str, list[str]]:
+        """Return the experiments that show the collapse of methods which these lack, each with its methods."""
+        return {
+            name: each.methods
+            for name, each in self.experiments.items()
+            for other in each.shows_collapse_in
+            if not each.skip and other in experiments and set(each.methods) - set(self.experiments[other].methods)
+        }
 
     def seeds_of_experiment(self, name: str) -> int | list[int]:
         """Return an experiment's seeds as they are declared: its own, or else the study's."""

@@ -61,6 +61,7 @@ def write_run(folder, accuracy, diverged):
         for metric, values in metrics.items()
         for number, value in zip(ROUNDS, values, strict=True)
     ]
+    rows.append(rows[-1] | {"metric": "closing_age", "value": 1.5})
     folder.mkdir()
     pd.DataFrame(rows).to_parquet(folder / "metrics.parquet", index=False)
     (folder / "run.json").write_text('{"spec": {}}')
@@ -145,13 +146,15 @@ def test_the_csv_file_reads_as_the_table(make, tmp_path):
     table = make("dflaa", declared("dflaa", "table_6"), lambda cell: accuracies[cell.levels["speeds"]])
     write_csv(table.tidy, tmp_path / "table.csv")
     assert (tmp_path / "table.csv").read_text().splitlines() == [
-        "speeds,mean age,mean age paper,accuracy,accuracy paper,loss,AUC,mean age sd,mean age paper sd,accuracy sd,"
-        "accuracy paper sd,loss sd,AUC sd,seeds,state",
-        "low,1.25,1.09,74.5,74.86,0.255,111191,0.0,,0.71,,0.007,1055,2,trained",
-        "medium,not trained,1.38,not trained,,not trained,not trained,,,,,,,0,not trained",
-        'high,1.25,1.96,2.0,73.05,0.98,2985,,,,,,,1,"trained, diverged"',
+        "speeds,mean age,mean age paper,accuracy,accuracy paper,loss,AUC,AUC paper,mean age sd,mean age paper sd,"
+        "accuracy sd,accuracy paper sd,loss sd,AUC sd,AUC paper sd,seeds,state,AUC paper read from",
+        "low,1.5,1.09,74.5,74.86,0.255,111191,66195,0.0,,0.71,,0.007,1055,,2,trained,Figure 4",
+        "medium,not trained,1.38,not trained,,not trained,not trained,,,,,,,,,0,not trained,",
+        'high,1.5,1.96,2.0,73.05,0.98,2985,,,,,,,,,1,"trained, diverged",',
     ]
-    assert table.shown.columns.get_level_values(1).to_list() == ["ours", "paper", "ours", "paper", "", ""]
+    assert table.shown.columns.get_level_values(1).to_list() == ["ours", "paper", "ours", "paper", "", "ours", "paper"]
+    assert fields(table, "low")[-1].endswith("195‡")
+    assert "‡: read from" in table.caption
     assert fields(table, "high")[2] == "2.00†"
     assert "1 to 2 seeds" in table.caption
     assert "diverged" in table.caption

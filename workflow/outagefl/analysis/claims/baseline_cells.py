@@ -10,7 +10,7 @@ from itertools import chain, zip_longest
 from pathlib import Path
 
 from outagefl.analysis.claims.registry import declared_claims
-from outagefl.analysis.published import VALUE_COLUMNS, fits, read_published
+from outagefl.analysis.published import VALUE_COLUMNS, fits, read_published, stated
 from outagefl.execution.cache.plan import Experiment, Plan
 from outagefl.study import tuning
 from outagefl.study.expand import ExperimentRun, canonical_json
@@ -93,7 +93,7 @@ def _implied_baselines(experiment: Experiment, claims: Iterable[Claim]) -> set[s
 
 def _matcher(file: str) -> Callable[[ExperimentRun], bool]:
     """Return a function that says whether a table of published values has a row for a run."""
-    table = read_published(file)
+    table = stated(read_published(file))
     keys = [str(key) for key in table if key not in VALUE_COLUMNS]
     facts = table.drop_duplicates([*keys, "method"]).to_dict("records")
     return lambda run: any(fact["method"] == run.method and fits(fact, keys, run.spec) for fact in facts)

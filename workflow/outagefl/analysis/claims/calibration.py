@@ -16,7 +16,7 @@ from outagefl.analysis import runs
 from outagefl.analysis.claims.fidelity import has_same_length, has_same_scenario
 from outagefl.analysis.claims.selection import Experiment
 from outagefl.analysis.claims.verdicts import CALIBRATED, MISSED, NOTHING_PUBLISHED
-from outagefl.analysis.published import published_for, read_published
+from outagefl.analysis.published import published_for, read_published, stated
 from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.stats.effects import Seeds
 from outagefl.analysis.styles import label
@@ -148,7 +148,7 @@ def compare(experiment: Experiment) -> list[Comparison]:
     """
     if not experiment.published:
         return []
-    published = read_published(experiment.published)
+    published = stated(read_published(experiment.published))
     index = experiment.index
     if experiment.looks:
         index = index[index["seed"].isin(sorted(set(index["seed"]))[: experiment.looks[0]])]

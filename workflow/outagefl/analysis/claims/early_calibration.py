@@ -9,6 +9,7 @@ import pandas as pd
 
 from outagefl.analysis.claims import calibration
 from outagefl.analysis.claims.baseline_cells import BaselineCell, baseline_cells
+from outagefl.analysis.claims.collapse import has_collapsed
 from outagefl.analysis.claims.fidelity import FullExperiment
 from outagefl.analysis.claims.registry import experiment_settings
 from outagefl.analysis.claims.selection import Experiment
@@ -68,9 +69,11 @@ class EarlyCalibration:
         with use_styles(experiment.styles):
             comparisons = [each for each in calibration.compare(experiment) if not math.isnan(each.ours)]
             outcome = calibration.summarise(comparisons, experiment.calibration)
-        if outcome.status == MISSED:
+        planned = self._plan.experiments[cell.experiment]
+        is_expected = self._project.resolved.study_settings[planned.study].experiments[planned.name].shows_collapse_in
+        if outcome.status == MISSED and not (is_expected and has_collapsed(comparisons)):
             self._missed.add(cell.runs)
-            file = self._project.shelf.study(self._plan.experiments[cell.experiment].study)
+            file = self._project.shelf.study(planned.study)
             yield MISS.format(experiment=cell.experiment, values=outcome.baselines, file=file)
 
     def _report_fault(self, error: Exception) -> Iterator[str]:

@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 
 from outagefl import components
-from outagefl.analysis.claims import calibration, evidence, own_cells, selection, verdicts
+from outagefl.analysis.claims import calibration, collapse, evidence, own_cells, selection, verdicts
 from outagefl.analysis.claims.fidelity import AS_PUBLISHED, DEMONSTRATION, REDUCED, Fidelity
 from outagefl.analysis.claims.judgement import Analysis, Judgement, decide
 from outagefl.analysis.claims.samples import Sample
@@ -204,10 +204,16 @@ def _under_each_protocol(
         for protocol, index in selection.by_protocol(claim, experiment):
             for hyperparameters, runs in selection.by_tuning(index):
                 variant = replace(result, protocol=protocol, hyperparameters=hyperparameters)
+                of_study = _of_study(result.study, comparisons)
+                judged, variant = collapse.without_collapsed(claim, variant, experiment, runs, of_study)
                 try:
-                    yield _analyse(claim, variant, experiment, runs, comparisons)
+                    yield _analyse(judged, variant, experiment, runs, comparisons)
                 except InsufficientDataError as error:
                     yield _with_notes(variant, str(error))
+
+
+def _of_study(study: str, comparisons: Comparisons) -> list[calibration.Comparison]:
+    return [each for name in comparisons if name.startswith(f"{study}/") for each in comparisons[name]]
 
 
 def _has_full_schedule(claim: Claim, experiment: Experiment | None) -> bool:
@@ -243,7 +249,7 @@ def _analyse(
     """
     runs, missing = selection.select_runs(claim, index)
     if missing:
-        raise InsufficientDataError(f"{missing} of {claim.experiment} here")
+        raise InsufficientDataError(f"{missing} of {claim.experiment} here{collapse.remedy(claim, experiment)}")
     fidelity = experiment.fidelity(claim, runs, result.protocol)
     if claim.scale == FULL_SCALE and fidelity.level == REDUCED and not _admits(claim, fidelity):
         raise InsufficientDataError(f"needs the full setting, but has {fidelity.differences}")
@@ -285,8 +291,7 @@ def _check_preconditions(
         return replace(result, verdict=verdicts.DEMONSTRATION)
     rows = selection.with_all_factors(runs, experiment, result.protocol, result.hyperparameters)
     own = comparisons[f"{result.study}/{claim.experiment}"]
-    of_study = [each for name in comparisons if name.startswith(f"{result.study}/") for each in comparisons[name]]
-    outcome = calibration.calibrate(claim, experiment, rows, own, of_study)
+    outcome = calibration.calibrate(claim, experiment, rows, own, _of_study(result.study, comparisons))
     result = replace(result, calibration=outcome.status, baselines=outcome.baselines)
     open_searches = [each for each in searches(rows, experiment.root) if each.edges] if result.is_tuned else []
     if open_searches:

@@ -49,6 +49,10 @@ def outcome(result: ClaimResult) -> str:
 
 def qualifier(result: ClaimResult) -> str:
     """Return the few words that complete an outcome, such as why a claim was not tested. They may be empty."""
+    return ", ".join(filter(None, [_verdict_qualifier(result), result.left_out and f"without {result.left_out}"]))
+
+
+def _verdict_qualifier(result: ClaimResult) -> str:
     if fidelity.NOT_RECORDED in (result.fidelity, result.calibration):
         return "stored by an earlier release"
     if result.fidelity == fidelity.DEMONSTRATION:

@@ -10,7 +10,7 @@ from typing import Any
 
 import pandas as pd
 
-from outagefl.analysis.claims import evidence, selection, verdicts
+from outagefl.analysis.claims import collapse, evidence, selection, verdicts
 from outagefl.analysis.claims.selection import Experiment
 from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import ClaimResult
@@ -47,6 +47,7 @@ def by_length(
         experiment = experiments[f"{result.study}/{claim.experiment}"]
         facts = {key: getattr(result, key) for key in OF_CLAIM}
         with use_styles(experiment.styles):
+            claim = collapse.as_judged(claim, result)
             rows += [
                 facts | effect for effect in _effects_by_length(claim, experiment, _runs_of(claim, result, experiment))
             ]

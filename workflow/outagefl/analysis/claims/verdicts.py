@@ -112,6 +112,7 @@ class ClaimResult:
     settings_claimed: float = nan  # how many settings the claim is about, if not all were run
     own_settings: bool = False  # whether the paper gives no settings, so that the study's full settings are our own
     stand_in: bool = False  # whether the data only stand in for the paper's
+    left_out: str = ""  # the labels of the collapsed baselines without which the claim was judged
 
     @property
     def is_theory(self) -> bool:

@@ -19,7 +19,7 @@ from outagefl.analysis.score import Score
 from outagefl.analysis.stats.comparisons import ALL
 from outagefl.analysis.stats.searches import key_name
 from outagefl.analysis.styles import SEPARATOR, label, labels
-from outagefl.analysis.tables.accuracy_table import DIGITS, DIVERGED, loss_of
+from outagefl.analysis.tables.accuracy_table import DIGITS, DIVERGED, READ, loss_of
 from outagefl.analysis.writers import DASH, NEVER, NO_BREAK, Table
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.result_table import GAINS, METHOD, TableBlock
@@ -33,6 +33,7 @@ HEADINGS = {
     "loss": "loss",
     AREA: AREA,
     "age": "mean age",
+    "closing_age": "mean age",
     "wins": "wins",
     "pairs": "pairs",
     "cells": "cells",
@@ -45,7 +46,7 @@ HEADINGS = {
     "gain_q4": "most available",
 }
 COUNTS = ("rounds", "wins", "pairs", "cells")  # whole numbers without a standard deviation
-FIXED_DIGITS = {"age": 2, "steps": 2, **dict.fromkeys(COUNTS, 0)}
+FIXED_DIGITS = {"age": 2, "closing_age": 2, "steps": 2, **dict.fromkeys(COUNTS, 0)}
 
 Fields = defaultdict[str, dict[Levels, float | str | None]]  # of a CSV file, by column and row
 
@@ -114,7 +115,7 @@ class _Item:
                 low, high = (signed(end, self.digits).removeprefix("+") for end in (content.low, content.high))
                 text += f"{NO_BREAK}[{low},{NO_BREAK}{high}]"
         else:
-            text = spread(content.mean, content.sd, self.digits)
+            text = spread(content.mean, content.sd, self.digits) + READ * bool(content.read_from)
         return text + PARTIAL * self.is_partial + DIVERGED * (self.source == OURS and self.entry.diverged)
 
     @property
@@ -165,6 +166,8 @@ class _Sheet:
                 spreads[f"{name} high"][entry.row] = item.rounded(number.high)
             elif metric not in (*COUNTS, "steps", *self.layout.best_of):
                 spreads[f"{name} sd"][entry.row] = item.rounded(number.sd)
+            if number.read_from:
+                states[f"{name} read from"][entry.row] = number.read_from
             states[self._csv_name(entry, "seeds")][entry.row] = entry.seeds
             states[self._csv_name(entry, "state")][entry.row] = _state(entry)
 
@@ -197,6 +200,8 @@ class _Sheet:
             return f"best {key_name(value.name)}"
         if value.target is not None:
             return self.score.amount(value.target)
+        if value.name == "closing_age" and "age" in self.layout.metrics:
+            return "closing age"
         if value.name == "gain":
             return self.score.with_gain_unit("gain")
         return self.score.label if value.name == "test" and "train" not in self.layout.metrics else HEADINGS[value.name]

@@ -10,7 +10,7 @@ from outagefl.analysis.named.table_values import FEWEST_SEEDS, Entry, Number
 from outagefl.analysis.runs import AREA, last_rounds
 from outagefl.analysis.score import ACCURACY
 from outagefl.analysis.styles import counted, label, symbol
-from outagefl.analysis.tables.accuracy_table import DIVERGED_NOTE, area_note
+from outagefl.analysis.tables.accuracy_table import DIVERGED_NOTE, READ_NOTE, area_note
 from outagefl.analysis.writers import DASH, NEVER
 from outagefl.study.expand import LAST_ROUND
 from outagefl.study.formats.result_table import BY_CLIENT, QUARTILES, TableBlock, TableLayout
@@ -19,6 +19,7 @@ PARTIAL = "*"  # follows a value that comes from only some of its cells
 MEANINGS = {
     "gain_p10": "p10: the gain in the 10th percentile of the clients' scores, counted from the worst.",
     **dict.fromkeys(QUARTILES, "Quartiles rank the clients of a run by their share of rounds online."),
+    "closing_age": "The age after the last event is the mean over all messages, in virtual seconds.",
     "cells": "Cells: the settings with a positive mean gain.",
     "steps": "Local steps are relative to the baseline's.",
 }
@@ -151,5 +152,7 @@ def _published(layout: TableLayout, entries: Sequence[Entry]) -> Iterator[str]:
     if published - set(layout.best_of):
         has_gaps = any(value.published in (None, Number()) and value.name in published for value in values)
         yield f"Paper: the published value ({DASH}: none is known)." if has_gaps else "Paper: the published value."
+    if any(number.read_from for number in numbers):
+        yield READ_NOTE
     if published & set(layout.best_of):
         yield "The paper's best levels are those that this study uses in its other experiments."

@@ -14,7 +14,8 @@ from outagefl.study.formats.result_table import BY_CLIENT, EXPERIMENT, METHOD, N
 from outagefl.study.margins import named_objectives
 from outagefl.study.validation.declarations import declared_constant
 
-OF_SOME_ENGINES = {"train": "train_accuracy", "age": "age"}  # a table's metric → the metric that runs must record
+# A table's metric → the metric that runs must record.
+OF_SOME_ENGINES = {"train": "train_accuracy", "age": "age", "closing_age": "closing_age"}
 OF_GOSSIP = (*BY_CLIENT, "steps")
 
 

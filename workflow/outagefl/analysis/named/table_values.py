@@ -11,6 +11,7 @@ import pandas as pd
 from outagefl.analysis import runs
 from outagefl.analysis.claims.fidelity import FullExperiment
 from outagefl.analysis.named.cells import Cell, Cells
+from outagefl.analysis.named.closing_age import CLOSING_AGE, closing_age
 from outagefl.analysis.named.table_grid import Levels, Place, TableGrid, levels_of
 from outagefl.analysis.named.table_pairs import compare
 from outagefl.analysis.named.table_tuned import is_tuned
@@ -19,6 +20,7 @@ from outagefl.analysis.stats.effects import t_interval
 from outagefl.analysis.tables.rounds_to_target import OTHERS, round_at_target
 from outagefl.study.expand import ExperimentRun, analysis_of
 from outagefl.study.formats.result_table import EXPERIMENT, GAINS, METHOD, PAIRED, Numbers, row_name
+from outagefl.study.validation.published_rows import READ_FROM
 
 FEWEST_SEEDS = 3  # for an interval, as in ``effects.over_seeds``
 
@@ -31,6 +33,7 @@ class Number:
     sd: float = math.nan
     low: float = math.nan
     high: float = math.nan
+    read_from: str = ""  # the figure, if a published value was read from one
 
 
 @dataclass(frozen=True)
@@ -188,6 +191,8 @@ class _Values:
         """Return a final value of each of a cell's runs that has recorded it. Counts such as wins are of the gain."""
         if metric in PAIRED:
             return self._gains(cell, metric if metric in (*GAINS, "steps") else "gain")
+        if metric == CLOSING_AGE:
+            return {seed: closing_age(self._cells.root / run) for seed, run in cell.runs}
         values = {}
         recorded = runs.FINALS.get(metric, metric)
         tail = self._cells.analysis.tail
@@ -253,7 +258,7 @@ class _Values:
 
     def _derived(self, metric: str, cells: Sequence[Cell]) -> Number | None:
         """Compute a value of some cells from ``analysis.published``. None unless that has every one of them."""
-        if metric in ("train", "test") and len(cells) == 1:
+        if metric in ("train", "test", runs.AREA) and len(cells) == 1:
             return self._from_file(metric, cells)
         if metric not in ("train", "test", "gain", "cells") or len(self._grid.split(cells, self._layout.best_of)) > 1:
             return None
@@ -280,7 +285,7 @@ class _Values:
         for row in facts.to_numpy():
             fact = dict(zip(facts, row, strict=True))
             if fact["metric"] == metric and target in (None, fact["target"]):
-                return Number(fact["mean"], fact["sd"])
+                return Number(fact["mean"], fact["sd"], read_from=fact.get(READ_FROM, ""))
         return None
 
     @cached_property

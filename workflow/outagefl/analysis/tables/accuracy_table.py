@@ -17,9 +17,12 @@ from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.styles import label
 from outagefl.analysis.writers import Table
 from outagefl.simulation.metric_info import MetricInfo
+from outagefl.study.validation.published_rows import READ_FROM
 
 KEYS = ["setting", "method", "metric"]
 DIGITS = {"train": 1, "test": 1, "loss": 3, AREA: 0}
+READ = "‡"
+READ_NOTE = f"{READ}: read from the paper's figures."
 DIVERGED = "†"
 DIVERGED_NOTE = f"{DIVERGED}: training diverged in at least one run, which is scored at chance level from then on."
 
@@ -72,12 +75,14 @@ def _cells(tidy: pd.DataFrame, aided: Sequence[str], score: Score, loss: Score) 
     flag = np.where(tidy["diverged"] > 0, DIVERGED, "")
     ours = tidy[KEYS].assign(source="ours", mean=tidy["mean"], sd=tidy["sd"], flag=flag)
     paper = tidy[KEYS].assign(source="paper", mean=tidy["published_mean"], sd=tidy["published_sd"], flag="")
+    if READ_FROM in tidy:
+        paper["flag"] = np.where(tidy[READ_FROM].fillna("") != "", READ, "")
     cells = pd.concat([ours, paper] if paper["mean"].notna().any() else [ours]).sort_index(kind="stable")
     texts, goodness = [], []
     for cell in cells.to_dict("records"):
         shown, digits = loss if cell["metric"] == "loss" else score, DIGITS[cell["metric"]]
         texts.append(shown.spread(cell["mean"], cell["sd"], digits))
-        competes = cell["method"] not in aided and (score.counts_hits or not cell["flag"])
+        competes = cell["method"] not in aided and (score.counts_hits or cell["flag"] != DIVERGED)
         goodness.append(shown.sign * round(cell["mean"], shown.decimals(digits)) if competes else np.nan)
     cells["mark"] = marked(pd.Series(goodness, cells.index), [cells["setting"], cells["metric"], cells["source"]])
     return cells.assign(text=texts + cells["flag"])
@@ -98,6 +103,8 @@ def _caption(tidy: pd.DataFrame, tail: float, aided: Sequence[str], score: Score
     parts.append(f"Bold and underlined: the best and the second best{among}.")
     if tidy["published_mean"].notna().any():
         parts.append("Paper: the published values, which come from the full-size study.")
+    if READ_FROM in tidy:
+        parts.append(READ_NOTE)
     if tidy["diverged"].any():
         parts.append(DIVERGED_NOTE)
     return " ".join(parts)

@@ -18,7 +18,9 @@ GREEK = {  # those that look Latin have no command
     if code in SPELLINGS
 }
 # Those of our own tables and claims. pylatexenc takes some from fonts that a small TeX has only as bitmaps.
-SYMBOLS = dict(zip("±†·×≥≤≈→∞", ("pm", "dagger", "cdot", "times", "geq", "leq", "approx", "to", "infty"), strict=True))
+SYMBOLS = dict(
+    zip("±†‡·×≥≤≈→∞", ("pm", "dagger", "ddagger", "cdot", "times", "geq", "leq", "approx", "to", "infty"), strict=True)
+)
 LATEX = str.maketrans(
     {
         **GREEK,

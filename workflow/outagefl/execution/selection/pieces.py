@@ -91,9 +91,12 @@ def _parts(
     for name, claim in claims.items():
         if claim.experiment in experiments:
             compared = members([claim.experiment], claim.compares)
-            yield name, worth_of(claim), compared if PROTOCOL in claim.factors else _deciding(compared, study.protocols)
+            if PROTOCOL not in claim.factors:
+                compared = _deciding(compared, study.protocols)
+            collapses = members(study.collapses_in([claim.experiment]), lambda levels, method: True)
+            yield name, worth_of(claim), compared + [each for each in collapses if each[2].method in claim.methods]
     for name, result in study.results.items():
-        yield name, Worth.RESULT, members(result.experiments, result.shows)
+        yield name, Worth.RESULT, members([*result.experiments, *study.collapses_in(result.experiments)], result.shows)
     for name in experiments:
         yield name, Worth.EXPERIMENT, members([name], lambda levels, method: True)
 

@@ -1,7 +1,7 @@
 """The model of a published claim. ``analysis.claims.registry`` reads and checks the files that list claims."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import MISSING, dataclass, field, fields
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import MISSING, dataclass, field, fields, replace
 from functools import cache
 from typing import Annotated, Any, Literal, Required
 
@@ -181,6 +181,15 @@ class Claim:
     def under(self, protocol: str) -> dict[str, list[str]]:
         """Return the claim's ``restrictions`` when it is tested under a protocol."""
         return self.restrictions if PROTOCOL in self.factors else {PROTOCOL: [protocol], **self.restrictions}
+
+    def without(self, methods: Collection[str]) -> "Claim":
+        """Return an ordering without some methods. A group that has no others keeps them, as does any other claim."""
+        if self.statistic.get("kind") != "ordering" or set(methods).isdisjoint(self.methods):
+            return self
+        order = [
+            [name for name in _flatten(group) if name not in methods] or group for group in self.statistic["order"]
+        ]
+        return replace(self, statistic={**self.statistic, "order": order})
 
     def _statistic_names(self, *keys: str) -> list[str]:
         return [name for key in keys for name in _flatten(self.statistic.get(key, []))]

@@ -8,7 +8,9 @@ from pydantic import Field, model_validator
 from outagefl.study.formats.base import BadKeyError, Distinct, FileModel, MissingKeyError, Some, Text, Unset
 
 Gain = Literal["gain", "gain_p10", "gain_q1", "gain_q2", "gain_q3", "gain_q4"]
-Metric = Literal["train", "test", "loss", "AUC", "age", "rounds", Gain, "wins", "pairs", "cells", "steps"]
+Metric = Literal[
+    "train", "test", "loss", "AUC", "age", "closing_age", "rounds", Gain, "wins", "pairs", "cells", "steps"
+]
 QUARTILES = ("gain_q1", "gain_q2", "gain_q3", "gain_q4")
 BY_CLIENT = ("gain_p10", *QUARTILES)  # these need the scores of single clients
 GAINS = ("gain", *BY_CLIENT)

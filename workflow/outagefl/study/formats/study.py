@@ -283,6 +283,11 @@ class Experiment(FileModel):
     appendix: bool = Field(
         default=False, description="whether only the paper's appendix needs it, so that it is trained only on request"
     )
+    shows_collapse_in: Distinct[str] = Field(
+        default=[],
+        description="a list of experiments that may lack this one's methods, which collapse; selecting their claims "
+        "about these methods trains this one too",
+    )
     factors: dict[str, Levels] = Field(
         default={}, description="a mapping of dotted keys of the setting to lists of values"
     )

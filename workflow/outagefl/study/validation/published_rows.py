@@ -13,6 +13,8 @@ from outagefl.study.expand import ExperimentRun
 from outagefl.study.formats.claim import PROTOCOL
 from outagefl.study.lookup import get_dotted
 
+READ_FROM = "read_from"  # the optional column that names the figure from which a value was read
+REMARKS = (PROTOCOL, READ_FROM)  # the optional columns that are no keys of a spec
 NAMED_LINES = 5  # how many lines a warning lists; it only counts the others
 
 
@@ -50,7 +52,7 @@ class TextTable:
 
 def fits(fact: Mapping[Hashable, Any], keys: Sequence[str], spec: Mapping[str, Any]) -> bool:
     """Whether a spec has the values that a published fact has under some dotted keys; an empty one fits every spec."""
-    return all(fact[key] == "" or _is_same(fact[key], get_dotted(spec, key)) for key in keys if key != PROTOCOL)
+    return all(fact[key] == "" or _is_same(fact[key], get_dotted(spec, key)) for key in keys if key not in REMARKS)
 
 
 def _is_same(text: str, value: Any) -> bool:

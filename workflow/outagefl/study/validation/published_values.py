@@ -21,7 +21,7 @@ from outagefl.study.formats.claim import PROTOCOL
 from outagefl.study.resolve import dotted_keys
 from outagefl.study.settings import Settings
 from outagefl.study.styles import packaged_studies
-from outagefl.study.validation.published_rows import RunValues, TextTable, format_lines
+from outagefl.study.validation.published_rows import READ_FROM, REMARKS, RunValues, TextTable, format_lines
 
 # All other columns of these tables, except protocol, are keys of a spec.
 VALUE_COLUMNS = ("table", "method", "metric", "target", "mean", "sd")
@@ -73,7 +73,7 @@ def published_notes(
                 yield f"{path}: has no row below its header, so no run is compared with it"
             is_shipped = packaged.find(path).resolve().parent == (packaged.CONFIG / "published").resolve()
             if not is_shipped and (rows := _own_rows(table, os.path.basename(path))):
-                columns = [column for column in table.header if column not in (*own_columns, PROTOCOL)]
+                columns = [column for column in table.header if column not in (*own_columns, *REMARKS)]
                 sizes = (each for get in (lambda: [study], other_sizes) for each in get())
                 problems = (
                     *_layout_problems(table),
@@ -133,7 +133,9 @@ def _value_problems(table: TextTable, study: StudyContent) -> Iterator[str]:
         yield f"{format_lines(lines)}: target is read only for the metric rounds; a published score belongs under mean"
     by_method: dict[str, dict[int, set[tuple[str, str]]]] = {}
     for line, row in rows.items():
-        conditions = {(column, text) for column, text in row.items() if column not in ("table", "mean", "sd")}
+        conditions = {
+            (column, text) for column, text in row.items() if column not in ("table", "mean", "sd", READ_FROM)
+        }
         by_method.setdefault(row.get("method", ""), {})[line] = conditions
     for of_method in by_method.values():
         for general, special in permutations(of_method, 2):
