@@ -6,6 +6,7 @@ from functools import partial
 import numpy as np
 import pytest
 import torch
+from scipy import stats
 from sklearn import metrics as sk
 from torch import nn
 from torch.nn import functional
@@ -91,6 +92,10 @@ def f1(out, y):
         ("numbers", lambda out, y: np.abs(out.numpy().ravel() - y.numpy()).mean(), functional.l1_loss),
         ("numbers", lambda out, y: np.corrcoef(out, y)[0, 1], pearson),
         ("numbers", pearson, pearson),
+        ("numbers", stats.pearsonr, pearson),
+        ("numbers", lambda y_test, y_pred: float(sk.r2_score(y_test, y_pred)), r2),
+        ("numbers", lambda obs, sim: 1 - np.mean((obs - sim) ** 2) / np.var(obs), r2),
+        ("numbers", lambda out, y: r2(out, y)[None], r2),
         ("numbers", sk.r2_score, r2),
         (
             "flags",
@@ -124,6 +129,8 @@ def test_torchmetrics_work_as_they_are_and_keep_no_state():
         require_value(trainer_of(task, metric=metric), right)
         assert not metric.update_count
     require_value(trainer_of("numbers", tm.MeanSquaredError(), tm.functional.r2_score), r2)
+    by_client = trainer_of("two", metric=tm.AUROC("multiclass", num_classes=2))
+    assert by_client.measure_each([by_client.network.state] * 3, PARTS)[:, 0].isnan().tolist() == [True, False, True]
     assert "unlike its own object" in trainer_of("numbers", metric=tm.MeanSquaredError()).warnings[0]
 
 
@@ -158,6 +165,33 @@ def test_a_loss_that_always_broadcasts_is_refused_and_a_ranking_loss_is_not():
         trainer_of("numbers", lambda out, y: (out.view(-1) - y.view(-1, 1)).square().mean())
     ranking = trainer_of("numbers", lambda out, y: (-(out - out.view(-1)) * (y - y.view(-1)).sign()).relu().mean())
     assert not scoring.takes_all(ranking.objective.metric("loss"))  # all pairs of a test set would not fit in memory
+
+
+def test_a_loss_of_pytorch_cannot_broadcast_either():
+    with pytest.raises(ConfigError, match=r"every output with every target.* as floats"):
+        trainer_of("three", nn.PoissonNLLLoss(), width=1)
+    squeezed = trainer_of("numbers", lambda out, y: functional.poisson_nll_loss(out.squeeze(), y))
+    require_value(squeezed, functional.poisson_nll_loss)
+
+
+def test_steps_are_not_taken_for_a_vocabulary_of_the_same_size():
+    def trainer(loss):
+        tokens = np.random.default_rng(0).integers(5, size=(90, 5))
+        data = PreparedData(tokens, tokens, tokens, tokens, tuple("abcde"), (), (), "")
+        options = {"steps": 1, "batch_size": 9, "learning_rate": 0.1, "objective": Objective(loss)}
+        return local_trainer.LocalTrainer(
+            nn.Embedding(5, 5), data, Partition(PARTS, PARTS), 0, torch.device("cpu"), **options
+        )
+
+    with pytest.raises(ConfigError, match="need outputs"):
+        trainer(nn.CrossEntropyLoss())
+    flat = trainer(lambda out, y: functional.cross_entropy(out.flatten(0, 1), y.flatten(), reduction="none"))
+    assert flat.chance_values[0] == pytest.approx(math.log(5))
+
+
+def test_a_division_by_zero_leaves_a_metric_undefined():
+    trainer = trainer_of("two", metric=lambda out, y: out.argmax(dim=1)[y == 1].sum().item() / y.sum().item())
+    assert trainer.measure_each([trainer.network.state] * 3, PARTS)[:, 0].isnan().tolist() == [True, False, False]
 
 
 def likelihood(out, y):

@@ -16,7 +16,7 @@ from outagefl.study.typed_run import Spec, typed_run
 
 # A function that only computes a value for each sample, without reshaping, was always right.
 OBJECTIVES = re.compile(
-    r"sklearn|torchmetrics|torcheval|scipy|y_true|weight|ignore_index|\[(:|\.\.\.), -?\d+\]|'sum'"
+    r"sklearn|torchmetrics|torcheval|scipy|[pP]oisson|y_true|y_test|weight|ignore_index|\[(:|\.\.\.), -?\d+\]|'sum'"
     r"|\.(squeeze|flatten|view|reshape|ravel|mean|sum|var|std|norm|median|quantile|corrcoef)\(|(?<!math)\.sqrt\("
 )
 LOCAL_TRAINING = re.compile(r"vector_to_parameters\(\w+\.model,|client\.update\((?!module\))")

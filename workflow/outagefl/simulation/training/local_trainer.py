@@ -145,13 +145,15 @@ class LocalTrainer:
             if data.targets != "tokens":
                 batch = trial_batch(module, data, load, outputs.shape[1:])
                 self.trial_outputs = batch[0]
+            elif outputs.shape[1:] == (targets.shape[1],) * 2:  # a function could take the steps for the vocabulary
+                batch = outputs[:, :-1], targets[:, :-1]
             trial = Trial(module, data, *batch)
             with seeded(0, self.device):
                 trial.require_single_output(objective.loss, samples, targets)
                 self.objective = trial.fitted(objective)
                 objective_check.check_functions(self.objective, data, *batch)
                 self.warnings += trial.warnings_about(objective, self.objective)
-                chance = objective_check.chance_values(self.objective, data, outputs.shape[1:], batch[0])
+                chance = objective_check.chance_values(self.objective, data, outputs.shape[1:], outputs)
         self.warnings += warnings_about(module, self.objective, samples, targets, outputs, len(data.classes))
         return chance
 

@@ -16,7 +16,7 @@ from outagefl.errors import ConfigError, NetworkError, OutageflError
 from outagefl.simulation.objective import LOSS, Function, Objective
 from outagefl.simulation.training import scoring
 from outagefl.simulation.training.own_functions.conventions import OwnFunction
-from outagefl.simulation.training.own_functions.trial import random_outputs
+from outagefl.simulation.training.own_functions.trial import advice_on, random_outputs
 
 SUITED = {"classes": "classification", "numbers": "regression", "tokens": "next_token"}  # objectives by their targets
 
@@ -65,6 +65,9 @@ def checked_outputs(kind: Targets | None, classes: int, found: Any, targets: Ten
     else:
         fits = outputs.shape == shape if kind else outputs.shape[:1] == shape[:1]
     if not fits:
+        expected += (
+            ", or an Objective of your own without targets" if has_logits and outputs.numel() == len(targets) else ""
+        )
         raise NetworkError(f"returns shape {tuple(found.shape)} for {given}; expected {noun} of shape {expected}")
     return outputs
 
@@ -104,6 +107,10 @@ def _check_metric(objective: Objective, data: PreparedData, outputs: Tensor, tar
             if data.targets != "numbers":
                 raise
             every = torch.tensor(data.y_test, device=targets.device)
+            if (
+                (every == every[0]).all(dim=0).any()
+            ):  # a probe has too few samples, and ``check_score`` tries a real run
+                return
             if math.isnan(scoring.tried(metric, [(outputs[torch.arange(len(every)) % len(outputs)], every)])):
                 raise
 
@@ -154,8 +161,7 @@ def _blamed(name: str, outputs: Tensor, targets: Tensor) -> Iterator[None]:
     except (OutageflError, torch.OutOfMemoryError):
         raise
     except Exception as error:
-        are_labels = targets.ndim == 1 and not targets.is_floating_point()
-        advice = " (whole numbers are read as classes, so give other targets as floats)" if are_labels else ""
+        advice = advice_on(name, outputs, targets)
         raise ConfigError(
             f"objective: {name} cannot take outputs of shape {tuple(outputs.shape)} and "
             f"{str(targets.dtype).removeprefix('torch.')} targets of shape {tuple(targets.shape)}{advice}: "

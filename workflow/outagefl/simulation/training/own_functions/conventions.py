@@ -3,6 +3,7 @@
 import inspect
 import math
 import re
+import threading
 import warnings
 from copy import deepcopy
 from dataclasses import dataclass
@@ -15,8 +16,14 @@ from outagefl.data.targets import NO_TARGET
 from outagefl.simulation.objective import Function
 
 # The names of arguments that state what they take. `y` alone does not, since some write the outputs as y.
-TARGETS = re.compile(r"(.*_)?(true|truth|targets?|labels?|actuals?|observed|references?)(_.*)?|y")
-OUTPUTS = re.compile(r"(.*_)?(pred\w*|y?hat|scores?|prob\w*|logits?|out(puts?)?|forecasts?)(_.*)?")
+TARGETS = re.compile(
+    r"(.*_)?(true|truth|targets?|labels?|actuals?|obs\w*|references?|gt|gold|real)(_.*)?|y_?(test|val|true|t)|y|t"
+)
+OUTPUTS = re.compile(
+    r"(.*_)?(pred\w*|y?hat|scores?|prob\w*|logits?|out(puts?)?|forecasts?|sim\w*|est\w*)(_.*)?|y_?p(red)?|pr?"
+)
+
+_filtering = threading.RLock()  # the filters of warnings belong to the process, and clients are evaluated in threads
 
 
 @dataclass(frozen=True)
@@ -28,6 +35,7 @@ class OwnFunction:
         flat_outputs: Whether it takes outputs (n, 1) as (n,).
         flat_targets: The same for the targets.
         whole_targets: Whether it takes targets such as 1.0 as integers.
+        as_arrays: Whether it takes NumPy arrays.
         is_mean: Whether its value on a batch is the mean of its values on the parts.
         in_batches: Whether an evaluation averages it over batches, in place of passing all samples at once.
     """
@@ -36,6 +44,7 @@ class OwnFunction:
     flat_outputs: bool = False
     flat_targets: bool = False
     whole_targets: bool = False
+    as_arrays: bool = False
     is_mean: bool = False
     in_batches: bool = False
 
@@ -43,12 +52,22 @@ class OwnFunction:
         """Return the function's value."""
         outputs = outputs[:, 0] if self.flat_outputs else outputs
         targets = targets[:, 0] if self.flat_targets else targets
+        arguments: list[Any] = [outputs.clone(), targets.long() if self.whole_targets else targets.clone()]
         try:
-            return self.function(outputs.clone(), targets.long() if self.whole_targets else targets.clone())
+            value = self.function(*(each.numpy(force=True) if self.as_arrays else each for each in arguments))
+        except ZeroDivisionError as error:  # the metric is not defined for these samples
+            raise ValueError(str(error)) from error
         except (ValueError, RuntimeError):
             if outputs.isfinite().all():
                 raise
             return outputs.sum() * math.nan  # training has diverged, which is not the function's fault
+        value = getattr(value, "statistic", value)  # SciPy returns a correlation together with its p-value
+        shape = getattr(value, "shape", None)
+        if shape == (1,):
+            return value[0]
+        if shape == (targets.numel(),):  # a value for each token, in one long row
+            return value.reshape(targets.shape)
+        return value
 
 
 def conventional(function: Function, outputs: Tensor, *, are_probabilities: bool) -> Function:
@@ -80,7 +99,12 @@ def _accumulating(metric: Any, outputs: Tensor, targets: Tensor) -> Any:
     if outputs.requires_grad:  # only this way keeps the gradient
         return metric(outputs, targets)
     metric.update(outputs, targets)
-    return metric.compute()
+    with _filtering, warnings.catch_warnings():
+        warnings.filterwarnings("error", "No (positive|negative) samples in targets")  # it would count that AUC as 0
+        try:
+            return metric.compute()
+        except UserWarning as warning:
+            raise ValueError(str(warning)) from None
 
 
 def _prediction_form(function: Function) -> str:
@@ -104,7 +128,7 @@ def _scikit_learn(function: Any, form: str, are_probabilities: bool, outputs: Te
         predictions = (outputs > (0.5 if are_probabilities else 0)).long()
     else:
         predictions = outputs.double().sigmoid() if form == "probabilities" and not are_probabilities else outputs
-    with warnings.catch_warnings():  # they would recur for every client in every evaluation
+    with _filtering, warnings.catch_warnings():  # they would recur for every client in every evaluation
         warnings.simplefilter("ignore", UserWarning)
         return function(*(each.reshape(len(each), -1).squeeze(1).numpy() for each in (targets, predictions)))
 

@@ -12,7 +12,7 @@ class Operations(TorchFunctionMode):
 
     Attributes:
         is_pairwise: Whether a result had a value for every pair of samples, as in a ranking loss.
-        broadcasts: Whether such a result came from a vector and a column, one of outputs and one of targets.
+        broadcasts: Whether an operation has paired a vector and a column, one of outputs and one of targets.
         inputs: The first argument of each operation on the outputs, by the operation's name.
     """
 
@@ -34,8 +34,9 @@ class Operations(TorchFunctionMode):
         n = self._samples
         for each in _tensors([result] if origins else []):
             self._origins[each] = origins
-            if each.shape.count(n) > self._usual_axes:
-                self.is_pairwise = True
+            has_pairs = each.shape.count(n) > self._usual_axes
+            self.is_pairwise |= has_pairs
+            if has_pairs or not each.ndim:  # PyTorch's losses hide the pairs in their mean
                 self.broadcasts |= len(origins) > 1 and {(n,), (n, 1)} <= {tuple(one.shape) for one in given}
         return result
 

@@ -107,13 +107,16 @@ class Trial:
             return function
         function = conventional(function, self.outputs, are_probabilities=self._are_probabilities(self.outputs))
         working = [(form, seen) for form in self._forms(function, name) if (seen := self._watched(form))]
+        if not working and name != LOSS:
+            of_arrays = (replace(form, as_arrays=True) for form in self._forms(function, name))
+            working = [(form, seen) for form in of_arrays if (seen := self._watched(form))]
         if not working:
             return OwnFunction(function)  # ``check_functions`` reports its error
         if not (sound := [(form, seen) for form, seen in working if not seen.broadcasts]):
             raise ConfigError(
                 f"objective: {name} combines every output with every target, because it broadcasts a vector against a "
                 f"column; expected equal shapes, given outputs {tuple(self.outputs.shape)} and targets "
-                f"{tuple(self.targets.shape)}"
+                f"{tuple(self.targets.shape)}{advice_on(name, self.outputs, self.targets)}"
             )
         # NumPy's operations are not watched. If they broadcast, the value ignores which target belongs to which output.
         form, seen = next((each for each in sound if self._reads_pairs(each[0])), sound[0])
@@ -170,6 +173,17 @@ class Trial:
             for size in sizes
         ]
         return bool(agreements) and all(agreements)
+
+
+def advice_on(name: str, outputs: Tensor, targets: Tensor) -> str:
+    """Return the usual reason, in brackets, why a loss or metric cannot take these outputs and targets, or else ""."""
+    if targets.is_floating_point():
+        return ""
+    if targets.ndim > 1:
+        return " (functions that take the classes on axis 1 need outputs.transpose(1, 2))"
+    if name != LOSS and outputs.numel() > len(targets):
+        return " (the outputs are logits; argmax(dim=1) gives classes, and softmax(dim=1) probabilities)"
+    return " (whole numbers are read as classes, so give other targets as floats)"
 
 
 def random_outputs(shape: tuple[int, ...]) -> Tensor:
