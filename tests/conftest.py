@@ -109,3 +109,9 @@ def theme() -> Iterator[None]:
 
     with drawing.theme():
         yield
+
+
+@pytest.fixture(autouse=True)
+def _forget_plugins(monkeypatch):
+    """Loading a study activates its plug-ins for the whole process, where later tests would see them."""
+    monkeypatch.setenv("OUTAGEFL_PLUGINS", os.environ.get("OUTAGEFL_PLUGINS", ""))

@@ -102,12 +102,12 @@ def _packaged_meanings(name: str) -> set[Meaning]:
 
 
 def _meanings(study: Mapping[str, Any], name: str) -> set[Meaning]:
-    """Return the meanings of everything that a study declares under a name: a method, components or a protocol."""
+    """Return the meanings of everything that a study declares under a name: a method, components or a level."""
     declared = {**study.get("named", {}), **study.get("presets", {})}
     found = {_meaning(study, family, name) for family, names in declared.items() if name in names}
     if method := (study.get("methods") or {}).get(name):
         found.add(_method_meaning(study, method))
-    return found
+    return found or {(factor, name) for factor, level in _levels(study) if level == name}
 
 
 def _method_meaning(study: Mapping[str, Any], method: Mapping[str, Any]) -> Meaning:

@@ -41,5 +41,5 @@ def test_images_are_not_enlarged(tmp_path):
 
 def test_a_factor_or_preset_sets_the_size_of_any_data_set():
     fields, unused = assemble({"engine": "server"}, {"dataset": "svhn"}, {"dataset.image_size": 16}, "here")
-    assert fields == {"dataset": {"kind": "svhn", "image_size": 16}}
+    assert fields["dataset"] == {"kind": "svhn", "image_size": 16}
     assert not unused

@@ -103,9 +103,9 @@ def test_an_availability_cannot_be_made_from_itself():
         plan_with({"named": named})
 
 
-def test_clients_of_a_server_form_no_communities():
+def test_clients_of_a_server_form_no_communities_without_a_graph():
     regional = {"kind": "regional", "mean_on": 8, "mean_off": 16, "correlation": 0.5, "communities": FLUID}
-    with pytest.raises(ConfigError, match=r"availability\.communities: .*engine.*no graph"):
+    with pytest.raises(ConfigError, match=r"availability\.communities: .*a topology whose communities"):
         plan_with(studies=["fedswe"], overrides={"fedswe": setting(availability=regional)})
 
 

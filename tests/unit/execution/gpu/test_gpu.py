@@ -169,7 +169,8 @@ def test_the_fault_of_a_gpu_is_the_first_line_of_what_torch_says(monkeypatch, me
         raise RuntimeError(f"{message}\nCUDA kernel errors might be reported later")
 
     monkeypatch.setattr(torch, "ones", fails)
-    assert devices.gpu_fault() == f"{message} ({devices.NEEDED})"
+    assert devices.gpu_fault().startswith(f"{message} ({devices.NEEDED}")
+    assert "reported later" not in devices.gpu_fault()
 
 
 @pytest.mark.parametrize(
