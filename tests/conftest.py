@@ -112,6 +112,10 @@ def theme() -> Iterator[None]:
 
 
 @pytest.fixture(autouse=True)
-def _forget_plugins(monkeypatch):
+def _forget_plugins():
     """Loading a study activates its plug-ins for the whole process, where later tests would see them."""
-    monkeypatch.setenv("OUTAGEFL_PLUGINS", os.environ.get("OUTAGEFL_PLUGINS", ""))
+    before = os.environ.get("OUTAGEFL_PLUGINS")
+    yield
+    os.environ.pop("OUTAGEFL_PLUGINS", None)
+    if before is not None:
+        os.environ["OUTAGEFL_PLUGINS"] = before

@@ -1,5 +1,5 @@
 # The rules and their first options are those of the study sfg. Its oracle, Model age and most ablations are left out,
-# and so is catch-up, which trains longer than the others.
+# and so is catch-up, which trains longer than the others. The three baselines that do harm in its Table 4 are left out too.
 engine: gossip
 setting:
   partition: {kind: dirichlet, alpha: 0.3, test_images: 50}

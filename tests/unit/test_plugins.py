@@ -196,3 +196,11 @@ def test_a_folder_that_cannot_be_used_is_named(tmp_path, name):
         (tmp_path / name).mkdir()
     with pytest.raises(ConfigError, match=f"{tmp_path / name}: expected an existing folder, without ':'"):
         plugins.use([name], tmp_path)
+
+
+@pytest.mark.parametrize(
+    "name",
+    ["simulation/rules/gossip/metropolis", "simulation/objectives/regression", "analysis/theory/aggregation_bound"],
+)
+def test_components_that_a_release_let_users_replace_stay_replaceable(name):
+    assert plugins.is_replaceable(plugins.PACKAGE / f"{name}.py")

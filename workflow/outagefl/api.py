@@ -52,7 +52,6 @@ if TYPE_CHECKING:
     from outagefl.simulation.local.client_view import ClientView as ClientView
     from outagefl.simulation.objective import Metric as Metric
     from outagefl.simulation.objective import Objective as Objective
-    from outagefl.simulation.rules.gossip import metropolis as metropolis
     from outagefl.simulation.rules.gossip_view import Floats as Floats
     from outagefl.simulation.rules.gossip_view import GossipView as GossipView
     from outagefl.simulation.rules.inbox_view import InboxView as InboxView

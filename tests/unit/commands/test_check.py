@@ -118,7 +118,7 @@ def test_local_training_is_tried_on_the_runs_network_and_with_its_state(check, l
 
 @pytest.mark.parametrize(
     ("setting", "cause"),
-    [({}, "evaluated: 'global' (expected: personal"), ({"evaluated": "personal"}, "no client has test samples")],
+    [({}, "evaluated: 'global' (expected: personal"), ({"evaluated": "personal"}, "the option test_images")],
 )
 def test_personal_models_need_a_personal_evaluation(check, setting, cause):
     study({"one": {"rule": "own"}}, **setting)
@@ -136,13 +136,13 @@ def test_the_example_of_local_training_has_no_mistakes(check):
     assert "warning" not in said
 
 
-def test_a_gossip_rule_with_local_training_is_refused(check):
+def test_the_local_training_of_a_gossip_rule_is_tried(check):
     setting = SETTING | {"topology": "ring", "partition": {"kind": "iid", "test_images": 5}}
     content = {"title": "Mine", "engine": "gossip", "setting": setting, "methods": {"one": {"rule": "own"}}}
     write("study.yaml", yaml.safe_dump(content | {"experiments": {"main": {"title": "Main", "methods": ["one"]}}}))
-    write("simulation/rules/gossip/own.py", "def scores(view): ...\ndef local_training(module, client): ...\n")
+    write("simulation/rules/gossip/own.py", "def local_training(module, client): ...\n")
     status, said = check()
-    assert (status, "without local_training, which only the engine server calls" in said) == (1, True), said
+    assert (status, "local_training of client 0: expected a Tensor" in said) == (1, True), said
 
 
 def test_a_network_and_a_rule_that_both_fail_are_both_named(check):

@@ -49,6 +49,7 @@ def test_every_rule_is_ranked_or_left_out(flags, left_out):
     assert plan.experiments["fleet/rules"].analysis["left_out"].keys() == left_out
     kinds = components.signatures(f"{specs[0]['engine']} rule").keys()
     ablations = {"age_cut", "model_age", "oracle_gls", "placebo_cut", "random_mixing", "receiver_kept", "self_only"}
+    ablations |= {"amplify", "model_memory", "relative_variance"}  # the paper shows that these do harm
     assert {spec["rule"]["kind"] for spec in specs} == kinds - left_out - ablations
     assert {search.most_runs for search in plan.searches.values()} == {120}
 

@@ -12,27 +12,21 @@ import numpy as np
 import pandas as pd
 
 from outagefl.analysis import styles
-from outagefl.analysis.theory.aggregation import Rule, bound, error, floor, gossip_rules, receiver_weights
+from outagefl.analysis.theory.aggregation import (
+    Rule,
+    bound,
+    class_weights,
+    error,
+    floor,
+    gossip_rules,
+    random_lags,
+    receiver_weights,
+)
 from outagefl.analysis.theory.panels import curves
 from outagefl.analysis.theory.result import ROUNDING, Array, Checked, Finding, Several, TwoOrMore
 from outagefl.study.spec import Count, Index, Positive
 
 FAR = 1_000_000  # rounds
-
-
-def class_weights(rng: np.random.Generator, draws: int, neighbours: int) -> Array:
-    """Weights of random rules of the class, (draws, neighbours + 1), from nearly uniform to nearly one candidate's."""
-    parts = rng.gamma(10 ** rng.uniform(-1, 3, (draws, 1)), size=(draws, neighbours + 1))
-    rows, largest = np.arange(draws), parts.argmax(axis=1)
-    parts[rows, largest], parts[:, 0] = parts[:, 0], parts[rows, largest]
-    return np.asarray(parts / parts.sum(axis=1, keepdims=True))
-
-
-def random_lags(rng: np.random.Generator, draws: int, neighbours: int) -> Array:
-    """Lags (draws, neighbours + 1) from hundredths of a round to thousands; about half of the neighbours are fresh."""
-    lags = 10 ** rng.uniform(-2, 4, (draws, neighbours + 1))
-    lags[:, 1:] *= rng.random((draws, neighbours)) < 0.5
-    return lags
 
 
 def check(

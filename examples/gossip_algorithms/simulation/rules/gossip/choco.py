@@ -6,10 +6,11 @@ so here each link has its own pair of copies. Without outages they are all equal
 
 import math
 
+import numpy as np
 import torch
 from torch import Tensor
 
-from outagefl.api import PeerMessage, PeerView, metropolis
+from outagefl.api import Floats, GossipView, PeerMessage, PeerView
 
 OPTION_SCHEMA = {
     "share": {"type": "number", "exclusiveMinimum": 0, "maximum": 1, "description": "share of the numbers to send"},
@@ -17,7 +18,13 @@ OPTION_SCHEMA = {
 }
 NEEDS = {"exchanges corrections in both directions": {"offline": ["idle", "trains", "sends_and_mixes"]}}
 
-scores = metropolis.scores  # symmetric weights keep the mean of the models
+
+def scores(view: GossipView) -> Floats:
+    """Return the Metropolis weights, which are symmetric."""
+    degree = view.neighbours.sum(axis=1)
+    weights: Floats = view.neighbours / (1 + np.maximum.outer(degree, degree))
+    np.fill_diagonal(weights, 1 - weights.sum(axis=1))
+    return weights
 
 
 def send_message(peer: PeerView, *, share: float) -> list[dict[str, Tensor]]:

@@ -4,11 +4,12 @@ Each client adds the change of its own gradient to a tracker y, and gossips abou
 weights keep the sum of all trackers equal to the sum of all latest gradients. The paper has one local step a round.
 """
 
+import numpy as np
 import torch
 from torch import Tensor, nn
 from torch.nn.utils import parameters_to_vector, vector_to_parameters
 
-from outagefl.api import ClientView, PeerMessage, PeerView, metropolis
+from outagefl.api import ClientView, Floats, GossipView, PeerMessage, PeerView
 
 NEEDS = {
     "takes plain steps of its own": {
@@ -19,7 +20,13 @@ NEEDS = {
     }
 }
 
-scores = metropolis.scores
+
+def scores(view: GossipView) -> Floats:
+    """Return the Metropolis weights, which are symmetric."""
+    degree = view.neighbours.sum(axis=1)
+    weights: Floats = view.neighbours / (1 + np.maximum.outer(degree, degree))
+    np.fill_diagonal(weights, 1 - weights.sum(axis=1))
+    return weights
 
 
 def local_training(module: nn.Module, client: ClientView) -> Tensor:

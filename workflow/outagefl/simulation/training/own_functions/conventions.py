@@ -61,7 +61,8 @@ class OwnFunction:
             if outputs.isfinite().all():
                 raise
             return outputs.sum() * math.nan  # training has diverged, which is not the function's fault
-        value = getattr(value, "statistic", value)  # SciPy returns a correlation together with its p-value
+        if hasattr(value, "statistic"):  # SciPy returns a correlation together with its p-value
+            value = value.statistic
         shape = getattr(value, "shape", None)
         if shape == (1,):
             return value[0]

@@ -11,11 +11,11 @@ import numpy as np
 import torch
 from torch import Tensor, nn
 
+from outagefl import components
 from outagefl.data.global_random import seeded
 from outagefl.data.image_data import PreparedData
 from outagefl.errors import ConfigError, NetworkError
 from outagefl.simulation.objective import LOSS, Function, Metric, Objective
-from outagefl.simulation.objectives import classification, next_token, regression
 from outagefl.simulation.training import scoring
 from outagefl.simulation.training.batches import ImageLoader
 from outagefl.simulation.training.network import first_outputs
@@ -23,7 +23,7 @@ from outagefl.simulation.training.network_probe import RETURNS_PROBABILITIES, ar
 from outagefl.simulation.training.own_functions.conventions import OwnFunction, conventional
 from outagefl.simulation.training.own_functions.operations import Operations
 
-PACKAGED = {module.__name__ for module in (classification, regression, next_token)}
+PACKAGED = ("classification", "regression", "next_token")  # not imported, so that a plug-in may replace them
 SAMPLES = 17
 MOST_OUTPUTS = 1 << 26  # numbers; larger outputs of a data set are evaluated in batches, if a function allows that
 TAKE_LOGITS = ("cross_entropy", "log_softmax", "binary_cross_entropy_with_logits")
@@ -103,7 +103,7 @@ class Trial:
             )
 
     def _fitted(self, name: str, function: Function) -> Function:
-        if isinstance(function, OwnFunction) or getattr(function, "__module__", "") in PACKAGED:
+        if isinstance(function, OwnFunction) or _is_packaged(function):
             return function
         function = conventional(function, self.outputs, are_probabilities=self._are_probabilities(self.outputs))
         working = [(form, seen) for form in self._forms(function, name) if (seen := self._watched(form))]
@@ -173,6 +173,13 @@ class Trial:
             for size in sizes
         ]
         return bool(agreements) and all(agreements)
+
+
+def _is_packaged(function: Function) -> bool:
+    modules = [
+        components.module_name("objective", kind) for kind in PACKAGED if components.is_packaged("objective", kind)
+    ]
+    return getattr(function, "__module__", "") in modules
 
 
 def advice_on(name: str, outputs: Tensor, targets: Tensor) -> str:
