@@ -42,6 +42,7 @@ HELPERS = (
     "errors",
     "files",
     "hooks",
+    "module_names",
     "plugins",
     "spelling",
     "study",
