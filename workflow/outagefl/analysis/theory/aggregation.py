@@ -79,18 +79,3 @@ def receiver_weights(rule: Rule, lags: ArrayLike) -> Array:
     everyone = np.ones((n, n), dtype=bool)
     view = GossipView(everyone, lag=stale, age=stale, mean_gap=np.full(n, np.inf), number=math.ceil(stale.max()))
     return np.asarray(normalise(rule(view), everyone)[0])
-
-
-def class_weights(rng: np.random.Generator, draws: int, neighbours: int) -> Array:
-    """Weights of random rules of the class, (draws, neighbours + 1), from nearly uniform to nearly one candidate's."""
-    parts = rng.gamma(10 ** rng.uniform(-1, 3, (draws, 1)), size=(draws, neighbours + 1))
-    rows, largest = np.arange(draws), parts.argmax(axis=1)
-    parts[rows, largest], parts[:, 0] = parts[:, 0], parts[rows, largest]
-    return np.asarray(parts / parts.sum(axis=1, keepdims=True))
-
-
-def random_lags(rng: np.random.Generator, draws: int, neighbours: int) -> Array:
-    """Lags (draws, neighbours + 1) from hundredths of a round to thousands; about half of the neighbours are fresh."""
-    lags = 10 ** rng.uniform(-2, 4, (draws, neighbours + 1))
-    lags[:, 1:] *= rng.random((draws, neighbours)) < 0.5
-    return lags

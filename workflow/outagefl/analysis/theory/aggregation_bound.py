@@ -12,17 +12,9 @@ import numpy as np
 import pandas as pd
 
 from outagefl.analysis import styles
-from outagefl.analysis.theory.aggregation import (
-    Rule,
-    bound,
-    class_weights,
-    error,
-    floor,
-    gossip_rules,
-    random_lags,
-    receiver_weights,
-)
+from outagefl.analysis.theory.aggregation import Rule, bound, error, floor, gossip_rules, receiver_weights
 from outagefl.analysis.theory.panels import curves
+from outagefl.analysis.theory.random_aggregates import class_weights, random_lags
 from outagefl.analysis.theory.result import ROUNDING, Array, Checked, Finding, Several, TwoOrMore
 from outagefl.study.spec import Count, Index, Positive
 

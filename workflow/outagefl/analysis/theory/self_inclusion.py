@@ -12,16 +12,9 @@ import numpy as np
 import pandas as pd
 from pydantic import Field
 
-from outagefl.analysis.theory.aggregation import (
-    Rule,
-    class_weights,
-    error,
-    gossip_rules,
-    least_error,
-    random_lags,
-    receiver_weights,
-)
+from outagefl.analysis.theory.aggregation import Rule, error, gossip_rules, least_error, receiver_weights
 from outagefl.analysis.theory.panels import curves
+from outagefl.analysis.theory.random_aggregates import class_weights, random_lags
 from outagefl.analysis.theory.result import ROUNDING, Array, Checked, Finding, Several, TwoOrMore
 from outagefl.study.spec import Count, Index, Positive
 
