@@ -186,7 +186,7 @@ class TestTrainedRuns:
         assert summary.heading == f"T, 2 seeds; {SCORED}"
         assert summary.headings[2:4] == ("local steps", "traffic (kB)")
         assert {row.method: row.cells[2:4] for row in summary.overall}["FedAvg (active)"] == ("50", "52.0")
-        assert ONLY_GOSSIP in summary.notes
+        assert ONLY_GOSSIP in " ".join(summary.notes)
 
     def test_ranking_and_traffic(self, mixed):
         table = ranking.tabulate(mixed.index, mixed.root, tail=0.1, equivalence_margin=0.5)
