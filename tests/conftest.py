@@ -21,8 +21,6 @@ REPOSITORY = Path(__file__).parent.parent
 # Read by PyTorch when it is imported. More threads than cores (threads times workers) only wait for each other, and one
 # thread gives the same bits everywhere. Snakemake sets it for its jobs itself.
 os.environ["OMP_NUM_THREADS"] = "1"
-# The tests already occupy all cores, so `compare` and `outagefl run` are to find only one.
-os.environ["LOKY_MAX_CPU_COUNT"] = "1"
 
 # Snakemake asks Slurm for its configuration at every start. Where Slurm is installed and does not run, the answer would
 # take ten seconds.
@@ -66,6 +64,18 @@ def pytest_sessionstart() -> None:
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Add the marks before pytest selects tests by them."""
     slow.mark(items)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    """Let `compare` and `outagefl run` find only one core, since the tests already occupy all of them.
+
+    The workflow takes this limit for a CPU quota. Its tests are exempt, so that their jobs do run side by side.
+    """
+    if item.nodeid.startswith(("tests/workflow/", "tests/slurm/")):
+        os.environ.pop("LOKY_MAX_CPU_COUNT", None)
+    else:
+        os.environ["LOKY_MAX_CPU_COUNT"] = "1"
 
 
 def pytest_collection_finish() -> None:
