@@ -39,6 +39,9 @@ offline: false
 # On the command line: --local emnist=/data/gzip.zip
 local: {}
 
+# Folders of recorded runs, or archives, whose runs are taken instead of trained (docs/how_to/share.md).
+# reuse: [recorded]
+
 # More data sets and traces for `outagefl describe`, besides those in use, e.g. [cifar100, femnist, fedscale].
 describe: []
 

@@ -56,6 +56,13 @@ properties:
     default: {}
     description: a mapping of a source's name to the path of a file or folder
     type: object
+  reuse:
+    default: []
+    description: a list of folders or archives whose runs are taken instead of trained
+    items:
+      type: string
+    type: array
+    uniqueItems: true
   plugins:
     default: []
     description: a list of folders with components or a study of your own

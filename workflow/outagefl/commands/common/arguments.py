@@ -61,6 +61,13 @@ def add_config(parser: argparse.ArgumentParser) -> None:
         metavar="SOURCE=PATH",
         help="read a data set or trace from this path instead of downloading it; may be repeated",
     )
+    group.add_argument(
+        "--reuse",
+        action="append",
+        default=[],
+        metavar="FOLDER-OR-ZIP",
+        help="take fitting runs from recorded runs or an archive instead of training them; may be repeated",
+    )
     add_only(
         group,
         "NAME[:DATASET]",
@@ -133,6 +140,7 @@ def given_settings(arguments: argparse.Namespace) -> dict[str, Any]:
         "studies": list(dict.fromkeys(studies)) or None,
         "local": dict(arguments.local) or None,
         "only": list(dict.fromkeys(getattr(arguments, "only", []))) or None,  # programs may build their own arguments
+        "reuse": list(dict.fromkeys(getattr(arguments, "reuse", []))) or None,
         "budget": getattr(arguments, "budget", None),
         "rehearse": getattr(arguments, "rehearse", None),
         "device": arguments.device,

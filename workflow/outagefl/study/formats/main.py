@@ -39,6 +39,9 @@ class Config(FileModel):
     local: dict[str, LocalPath] = Field(
         default={}, description="a mapping of a source's name to the path of a file or folder"
     )
+    reuse: Distinct[str] = Field(
+        default=[], description="a list of folders or archives whose runs are taken instead of trained"
+    )
     plugins: Distinct[str] = Field(default=[], description="a list of folders with components or a study of your own")
     describe: Distinct[str] = Field(
         default=[], description="a list of further data sets and traces for `outagefl describe` to plot"
