@@ -19,7 +19,7 @@ from outagefl.analysis.claims.outcomes import FAILS, HOLDS, SMALLER, UNDECIDED, 
 from outagefl.analysis.claims.verdict_table import read_claims, sort_claims
 from outagefl.analysis.claims.verdicts import FINDING, ClaimResult, from_table
 from outagefl.analysis.named.contents import COMPLETE, CONTENTS, NOT_TRAINED, PARTIAL, Entry, read_contents
-from outagefl.analysis.recorded.files import CALIBRATION, CLAIMS, SHIPPED, shipped_folders
+from outagefl.analysis.stored.files import CALIBRATION, CLAIMS, SHIPPED, shipped_folders
 from outagefl.analysis.writers import DASH
 from outagefl.study.config import read_study, read_yaml
 from outagefl.study.formats.result import NamedResult

@@ -10,7 +10,7 @@ from tempfile import TemporaryDirectory
 
 from outagefl import packaged
 from outagefl.analysis.named.contents import CONTENTS, Entry, read_contents
-from outagefl.analysis.recorded.files import shipped_folders
+from outagefl.analysis.stored.files import shipped_folders
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.costs import rough_seconds
 from outagefl.execution.project import Project

@@ -10,9 +10,9 @@ from outagefl.analysis import measures, runs
 from outagefl.analysis.claims.calibration import matches_published_round
 from outagefl.analysis.claims.evaluation import Experiment, evaluate
 from outagefl.analysis.figures import accuracy_over_time, paired_differences, sensitivity
-from outagefl.analysis.recorded.agreement import Agreement
 from outagefl.analysis.score import Score
 from outagefl.analysis.stats import advice, judge, ranking
+from outagefl.analysis.stored.agreement import Agreement
 from outagefl.analysis.summary.methods import read_methods
 from outagefl.analysis.tables import accuracy_table, outage_cost, tuned_values
 from outagefl.analysis.tables import ranking as ranking_table

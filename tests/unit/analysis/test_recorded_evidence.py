@@ -13,9 +13,9 @@ import pytest
 from outagefl.analysis.claims.outcomes import FAILS, HOLDS, NOT_TESTED, UNDECIDED, outcome
 from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, from_table
-from outagefl.analysis.recorded import files
-from outagefl.analysis.recorded.files import SHIPPED
-from outagefl.analysis.recorded.quote import recorded_findings
+from outagefl.analysis.stored import files
+from outagefl.analysis.stored.files import SHIPPED
+from outagefl.analysis.stored.quote import recorded_findings
 from outagefl.commands.verify import check
 from outagefl.compat.answers import recorded_beside
 from outagefl.study.config import load, read_yaml

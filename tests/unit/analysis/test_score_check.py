@@ -10,8 +10,8 @@ import yaml
 import outagefl
 from outagefl import plugins
 from outagefl.analysis.outputs import result_steps
-from outagefl.analysis.recorded.runs import record_scale
 from outagefl.analysis.stats import judge, ranking
+from outagefl.analysis.stored.record import record_scale
 from outagefl.analysis.stored.remake import remake
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import RESULTS

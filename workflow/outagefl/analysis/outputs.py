@@ -26,10 +26,10 @@ from outagefl.analysis.named.declared import check_names, check_result
 from outagefl.analysis.named.steps import PlannedResult, WantedResults, planned_results
 from outagefl.analysis.paper.citations import citations_of
 from outagefl.analysis.preflight import require_recorded_metrics
-from outagefl.analysis.recorded.files import shipped_checksums
 from outagefl.analysis.report import template_files
 from outagefl.analysis.score_check import require_suitable_scores
 from outagefl.analysis.scoring import describe_scoring, with_true_score_name
+from outagefl.analysis.stored.files import shipped_checksums
 from outagefl.analysis.styles import counted, describe_runs
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.data.catalog import without_paths

@@ -32,7 +32,7 @@ def execute(arguments: argparse.Namespace) -> int:
     project = Project.resolve(given_settings(arguments))
     for folder in (RESULTS, output):
         require_readable(folder)
-    from outagefl.analysis.recorded.runs import record_scale  # noqa: PLC0415 (Matplotlib takes a second)
+    from outagefl.analysis.stored.record import record_scale  # noqa: PLC0415 (Matplotlib takes a second)
 
     logging.getLogger("outagefl.execution.provenance.steps").setLevel(logging.WARNING)
     coverage = record_scale(project, output)

@@ -10,8 +10,8 @@ from outagefl.analysis.claims.outcomes import describe_outcome
 from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import from_table
 from outagefl.analysis.named.contents import COMPUTED, CONTENTS, read_contents
-from outagefl.analysis.recorded.files import CLAIMS
 from outagefl.analysis.report.sources import what_was_read
+from outagefl.analysis.stored.files import CLAIMS
 from outagefl.analysis.summary.studies import StudySummary, read_summaries
 from outagefl.analysis.summary.terminal import REHEARSED, WIDTH, format_summaries
 from outagefl.analysis.text.missing_fonts import note_on_figures

@@ -21,8 +21,8 @@ from outagefl.analysis.claims.answers import (
 )
 from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import ClaimResult
-from outagefl.analysis.recorded.files import CLAIMS, shipped_folders
-from outagefl.analysis.recorded.quote import read_origins
+from outagefl.analysis.stored.files import CLAIMS, shipped_folders
+from outagefl.analysis.stored.quote import read_origins
 from outagefl.analysis.styles import counted
 from outagefl.study.formats.claim import EFFECT
 

@@ -15,7 +15,7 @@ from outagefl.analysis.claims.fidelity import FullExperiment
 from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import from_table, to_table
 from outagefl.analysis.figures import accuracy_over_time
-from outagefl.analysis.recorded.files import SHIPPED
+from outagefl.analysis.stored.files import SHIPPED
 from outagefl.analysis.writers import write_csv
 from outagefl.commands import claims as claims_command
 from outagefl.compat import answers

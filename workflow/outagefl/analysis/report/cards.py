@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from outagefl.analysis.recorded.files import CURVES
 from outagefl.analysis.report.sections import Group, Item, Section, read_image
+from outagefl.analysis.stored.files import CURVES
 from outagefl.analysis.summary.studies import StudySummary
 
 

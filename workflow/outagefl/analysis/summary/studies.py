@@ -10,7 +10,7 @@ import pandas as pd
 
 from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, to_table
-from outagefl.analysis.recorded.quote import RecordedFinding, recorded_findings
+from outagefl.analysis.stored.quote import RecordedFinding, recorded_findings
 from outagefl.analysis.summary.finding import Finding, Statement, findings
 from outagefl.analysis.summary.methods import RankedMethods, has_comparisons, read_methods
 from outagefl.study.config import read_yaml

@@ -6,8 +6,8 @@ from pathlib import Path
 import pandas as pd
 
 from outagefl.analysis.claims.verdict_table import read_claims
-from outagefl.analysis.recorded.files import CLAIMS, CURVES, ORIGIN, shipped_folders
 from outagefl.analysis.runs import read_table
+from outagefl.analysis.stored.files import CLAIMS, CURVES, ORIGIN, shipped_folders
 from outagefl.analysis.summary.finding import Finding, findings
 
 

@@ -17,9 +17,9 @@ from outagefl.analysis.claims import stability_figure
 from outagefl.analysis.claims.stability import read_stability
 from outagefl.analysis.named.contents import CONTENTS, read_contents
 from outagefl.analysis.published import published_beside
-from outagefl.analysis.recorded.files import CALIBRATION, CLAIMS, ORIGIN
 from outagefl.analysis.report.page import trained_by
 from outagefl.analysis.report.sections import require_record
+from outagefl.analysis.stored.files import CALIBRATION, CLAIMS, ORIGIN
 from outagefl.analysis.writers import write_csv
 from outagefl.errors import DataError, require_known
 from outagefl.execution.cache.jobs import metrics_file
