@@ -23,7 +23,7 @@ from outagefl.analysis.styles import SEPARATOR, label, labels, symbol
 from outagefl.analysis.text.cells import unescape_formulas
 from outagefl.data.notes import JoinedNotes, Note, notes_from_record
 from outagefl.errors import DataError
-from outagefl.execution.provenance.records import WHOLE_METRICS, check_format
+from outagefl.execution.provenance.records import REUSED_FROM, WHOLE_METRICS, check_format
 from outagefl.files import checksum
 from outagefl.simulation.metric_info import SCORE, MetricInfo, read_objective
 from outagefl.simulation.scores import diverged as diverged  # noqa: PLC0414 (figures and tables take it from here)
@@ -90,7 +90,7 @@ def read_table(
 
 def factors(index: pd.DataFrame) -> list[str]:
     """Return the names of the factor columns of an index, or of a frame that ``scores`` made from one."""
-    return [str(column) for column in index if column not in (*INDEX_COLUMNS, "setting", "value")]
+    return [str(column) for column in index if column not in (*INDEX_COLUMNS, REUSED_FROM, "setting", "value")]
 
 
 def level_names(index: pd.DataFrame, columns: Sequence[str]) -> pd.Series:

@@ -21,6 +21,7 @@ from outagefl.commands.verify import SHOWN, check, format_faults, unfinished
 from outagefl.errors import ConfigError, DataError
 from outagefl.execution.orchestration.results_lock import lock_results
 from outagefl.execution.project import LOCAL, main_settings, merge_layers
+from outagefl.execution.provenance.lineage import Lineage
 from outagefl.execution.provenance.records import KEPT, Records
 from outagefl.files import replacing
 from outagefl.study.catalog_layers import SOURCES, changed_entries, read_entries
@@ -75,12 +76,7 @@ def pack(results: Path, scale: str, target: Path, *, with_inputs: bool, given: M
     """
     records = Records(results)
     names = records.files(f"results/{scale}")
-    for path, record in sorted(records.behind(records.made(scale)).items()):
-        if record:
-            names.append(str(records.record_file(path)))
-            is_drawn = all(source.startswith("results/") for source in record.inputs)  # others hold somebody's data
-            if not path.startswith("results/inputs/") or (with_inputs and is_drawn):
-                names += records.files(path) or [path]
+    names += Lineage.of(records, records.made(scale)).files(with_inputs=with_inputs)
     files = {**_project_files(results.parent, given or {}), **{path: records.at(path) for path in names}}
     _require_studies(results / scale / "config.yaml", files)
     sums = ""
@@ -145,7 +141,7 @@ def _project_files(project: Path, given: Mapping[str, Any]) -> dict[str, Path | 
     changed = {
         path: each
         for path, each in configurations.items()
-        if each.get("local") or replace_paths_by_names(each).get("plugins")
+        if each.get("local") or each.get("reuse") or replace_paths_by_names(each).get("plugins")
     }
     if given or places:
         changed[f"config/{LOCAL}"] = merge_layers(configurations.get(f"config/{LOCAL}", {}), given)
@@ -153,6 +149,7 @@ def _project_files(project: Path, given: Mapping[str, Any]) -> dict[str, Path | 
         changed[MAIN] = merge_layers(read_yaml(packaged.ROOT / MAIN), configurations[MAIN])
     for path, content in changed.items():
         portable = {**replace_paths_by_names(content), "local": {}, "plugins": list(places.values())}
+        portable.pop("reuse", None)
         files[path] = dump(portable).encode()
     return files
 

@@ -28,7 +28,7 @@ from outagefl.conversion import accepts_mappings
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.jobs import can_use_threads, input_jobs, runs_by_job, size_of_jobs
 from outagefl.execution.cache.keys import Run
-from outagefl.execution.cache.plan import Plan, is_finished
+from outagefl.execution.cache.plan import Plan
 from outagefl.execution.cache.unfinished import share_left
 from outagefl.execution.costs import (
     CostModel,
@@ -134,7 +134,7 @@ class _Work:
         self._costs = {path: self.model.of(run) for path, run in self._runs.items()}
         self.origins = list(dict.fromkeys(cost.origin for cost in self._costs.values() if cost.origin))
         self.modelled = sum(not cost.origin for cost in self._costs.values())
-        unfinished = [path for path in plan.runs if not is_finished(RESULTS / path)]
+        unfinished = [path for path in plan.runs if not plan.has(path, RESULTS)]
         self._left = {path: share_left(RESULTS, path, plan.runs[path]) for path in unfinished}
         size = size_of_jobs(settings)
         seconds = {path: cost.seconds(1) for path, cost in self._costs.items()}  # the ``unshared_seconds``
@@ -145,10 +145,11 @@ class _Work:
         for path, search in plan.searches.items():
             from outagefl.execution.training.search_job import progress  # noqa: PLC0415 (pandas takes a second)
 
-            state = progress(path, search, RESULTS)
+            root = plan.reuse.taken[path].root if path in plan.reuse.taken else RESULTS
+            state = progress(path, search, root)
             self.uncertain.update(dict.fromkeys((search.first[0].spec["study"], "in all"), state.further))
             self._all_jobs.append([path] * (len(state.runs) + state.further))
-            if left := state.left(RESULTS):
+            if left := state.left(root):
                 self._missing_jobs.append([path] * left)
 
     @property

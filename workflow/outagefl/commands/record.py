@@ -1,8 +1,9 @@
-"""Keep the finished runs of a scale in a folder that is small enough to commit.
+"""Add the finished runs of a scale to a folder that is small enough to commit.
 
 Each run keeps its settings, its provenance and its curves as means over the clients. `outagefl report FOLDER` makes the
 tables and figures from them without data or training, and `outagefl repeat` checks a single run. Give the flags that
-you trained with. You can call the command while training goes on, and again later: it never removes a run.
+you trained with. You can call the command while training goes on, and again later: it never removes a run. To merge two
+such folders, copy one into the other.
 """
 
 import argparse
@@ -39,6 +40,7 @@ def execute(arguments: argparse.Namespace) -> int:
     lines = [f"  {name}: {present} of {planned} runs" for name, (present, planned) in coverage.experiments.items()]
     lines = lines or ["  no finished comparison yet"]
     lines += [f"Wrote {file}" for file in coverage.rewritten]
+    lines += coverage.notes
     show("\n".join([f"Added {counted(str(coverage.added), 'runs')} to {output}, which now has:", *lines]))
     return 0
 

@@ -17,7 +17,7 @@ from outagefl.commands.common.signals import sigterm_as_interrupt
 from outagefl.commands.results import selection_lines
 from outagefl.errors import ConfigError
 from outagefl.execution.provenance.records import require_readable
-from outagefl.execution.provenance.stored import open_results, scale_folders
+from outagefl.execution.provenance.stored import LISTINGS, open_results, scale_folders
 from outagefl.files import replacing
 
 OUTPUT = "outagefl-report"
@@ -42,7 +42,7 @@ def execute(arguments: argparse.Namespace) -> int:
     with open_results(arguments.stored) as source:
         folders = scale_folders(source, arguments.scale)
         # A scale may hold nothing but descriptions of data.
-        folders = [folder for folder in folders if any(folder.glob("*/*/**/runs.csv"))] or folders
+        folders = [folder for folder in folders if _has_experiments(folder)] or folders
         results = folders[0].parent
         require_output_outside(output, results)
         require_readable(results)
@@ -57,3 +57,8 @@ def execute(arguments: argparse.Namespace) -> int:
         files = [*(selection_lines(made, only) if only else ()), f"Report: {made / 'report.html'}"]
         show("\n".join([*lines, "", format_summaries(read_summaries(made)), "", *files]))
     return 0
+
+
+def _has_experiments(folder: Path) -> bool:
+    """Return whether a scale has an index, or several listings that may complete each other."""
+    return any(folder.glob("*/*/**/runs.csv")) or len(list(folder.glob(f"{LISTINGS}/*/*.json"))) > 1

@@ -86,7 +86,7 @@ def _train_and_report(launch: Launch, plan: Plan, arguments: argparse.Namespace)
     if hours is None:
         hours = math.inf if settings.budget else project.hours  # a budget limits the further seeds too
     ordinary = [run for experiment in plan.experiments.values() for run, _ in experiment.members]
-    if more_seeds_file(scale).exists() and not all(is_finished(RESULTS / run) for run in ordinary):
+    if more_seeds_file(scale).exists() and not all(plan.has(run, RESULTS) for run in ordinary):
         write_wanted({}, scale)  # runs have changed, and perhaps fewer seeds will do now
         plan = project.plan({})
     if not settings.is_rehearsal and (planned := list(describe_planned_claims(settings, plan, registry))):

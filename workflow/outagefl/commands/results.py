@@ -41,7 +41,7 @@ def execute(arguments: argparse.Namespace) -> int:
     folder = stored_folder(arguments)
     show_results(folder)
     stored = read_yaml(folder / "config.yaml") if (folder / "config.yaml").is_file() else {}
-    if stored.get("local") or stored.get("warnings"):
+    if stored.get("local") or stored.get("reuse") or stored.get("warnings"):
         tree = Records(folder.absolute().parent)
         _, warnings = what_was_read(
             tree, tree.behind(tree.made(folder.absolute().name), strict=False), as_model(RecordedSettings, stored)

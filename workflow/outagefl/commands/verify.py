@@ -11,10 +11,11 @@ from pathlib import Path
 
 from outagefl.analysis.styles import counted
 from outagefl.commands.common.arguments import add_folder, results_folder, show
-from outagefl.errors import ConfigError
+from outagefl.errors import ConfigError, DataError
 from outagefl.execution.cache.jobs import metrics_file
-from outagefl.execution.provenance.records import SHARED, InvalidRecordError, Record, Records, checksum
-from outagefl.execution.provenance.stored import is_recorded, manifest_faults, open_results, scale_folders
+from outagefl.execution.provenance.records import SHARED, InvalidRecordError, Record, Records, checksum, read_sealed
+from outagefl.execution.provenance.run_copies import conflict_among
+from outagefl.execution.provenance.stored import LISTINGS, is_recorded, manifest_faults, open_results, scale_folders
 
 MISSING = "missing: a record lists it as an output or an input"
 REMEDY = (
@@ -46,9 +47,23 @@ def execute(arguments: argparse.Namespace) -> int:
         remedy = "Get a new copy of the archive from its source." if is_archive else REMEDY
         if not is_archive and is_recorded(root := folders[0].parent):
             faults = {str(root / path.removeprefix("results/")): fault for path, fault in faults.items()}
-            notes, remedy = [], "Restore them from version control, or call `outagefl record` where they were trained."
+            notes = _compare_results(root, faults)
+            remedy = "Restore them from version control, or call `outagefl record` where they were trained."
     show("\n".join([format_faults(checked, faults, None if arguments.all else SHOWN, remedy), *notes]))
     return 1 if faults else 0
+
+
+def _compare_results(recorded: Path, faults: dict[str, str]) -> list[str]:
+    """Return a warning for each recorded run that has different results, and add damaged ones to the ``faults``."""
+    warnings = []
+    named = {Path(path).parent for path in faults}
+    for run in sorted(set(recorded.glob("runs/[!.]*/[!.]*/")) - named):
+        try:
+            if conflict := conflict_among([run]):
+                warnings.append(f"warning: {conflict}")
+        except DataError as error:
+            faults[str(run)] = str(error).removeprefix(f"{run}/")
+    return warnings
 
 
 def check(folder: Path) -> tuple[set[str], dict[str, str]]:
@@ -69,6 +84,16 @@ def check(folder: Path) -> tuple[set[str], dict[str, str]]:
     }
     checked = set(faults)
     waiting = {*records.files(f"results/{scale}"), *records.made(scale)}
+    for path in records.files(f"results/{scale}/{LISTINGS}"):
+        if path.endswith(".json") and not records.record_file(path):  # a listing holds its own checksum
+            checked.add(path)
+            waiting.remove(path)
+            try:
+                rows = read_sealed(records.at(path)).get("rows", ())
+            except InvalidRecordError as error:
+                faults[path] = str(error)
+            else:
+                waiting |= {metrics_file(row["run"]) for row in rows if is_recorded(results)}
     if is_recorded(results):  # no index lists the runs of an experiment until all of them are there
         waiting |= {metrics_file(run.relative_to(results).as_posix()) for run in results.glob("runs/[!.]*/[!.]*/")}
     while waiting:

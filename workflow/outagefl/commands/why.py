@@ -15,9 +15,12 @@ from outagefl.execution.cache.jobs import metrics_file
 from outagefl.execution.cache.keys import Run
 from outagefl.execution.cache.plan import Plan, is_finished
 from outagefl.execution.cache.retrain_reasons import code_changes, misreading
+from outagefl.execution.cache.reuse import reuse_notes
+from outagefl.execution.cache.reuse_offer import recorded_at_hand
 from outagefl.execution.orchestration.events import Event
 from outagefl.execution.project import Project
-from outagefl.execution.provenance.records import InvalidRecordError, RunRecord, read
+from outagefl.execution.provenance.records import REUSED_FROM, InvalidRecordError, RunRecord, read
+from outagefl.execution.provenance.run_copies import is_reused
 from outagefl.execution.provenance.steps import Step, describe_changes, differing_keys, listed
 from outagefl.execution.training.search_job import progress
 
@@ -38,11 +41,12 @@ def execute(arguments: argparse.Namespace) -> int:
     steps = result_steps(project.resolved, plan, project.folder, targets)
     files = [path for step in steps.values() for path in step.output.values()]
     reasons: dict[str, list[str]] = {}
+    compared = plan if plan.stores else Plan(plan.catalog, stores=recorded_at_hand())
     jobs = pending(project, *_files_of(arguments.target, plan, project.scale, files))
     order = {name: place for place, name in enumerate(steps)}
     for job in sorted(jobs, key=lambda job: (order.get(job.name, -1), job.name)):
         for path in job.missing:
-            why = why_run(path, plan.runs[path], RESULTS, plan) if path in plan.runs else _why_input(path, plan)
+            why = why_run(path, plan.runs[path], RESULTS, compared) if path in plan.runs else _why_input(path, plan)
             if path in plan.searches:
                 why = _why_search(path, plan)
             reasons.setdefault(f"{job.name.partition('/')[0]}: {why}", []).append(path)
@@ -50,6 +54,8 @@ def execute(arguments: argparse.Namespace) -> int:
             reasons.setdefault(f"{RULES.get(step.script, step.script)}: {_why_step(step, job)}", []).append(
                 next(iter(step.output.values()))
             )
+    for note in reuse_notes(plan):
+        show(note)
     if reasons:
         show("\n".join(f"{len(paths)} × {reason}\n    {listed(paths)}" for reason, paths in reasons.items()))
         missing = [path for job in jobs for path in job.missing]
@@ -127,6 +133,8 @@ def differences(record: RunRecord, run: Run) -> list[str]:
     lines = [*describe_changes(record["spec"], run.spec), *code_changes(record, run)]
     if inputs := differing_keys(run.inputs, record["inputs"]):
         lines.append(f"other inputs: {', '.join(inputs)}")
+    if "dataset" in inputs and (note := record.get("data_note")):
+        lines.append(f"its data: {note}")
     return lines
 
 
@@ -141,18 +149,35 @@ def why_run(path: str, run: Run, root: Path, plan: Plan | None = None) -> str:
     """Why a missing run has to be trained: how it differs from the nearest finished run of its setting and seed.
 
     The folders of such runs differ from its own only in the cache key. With the run's ``plan``, the same data under
-    another key count as no difference.
+    another key count as no difference, and the runs of its stores are compared too.
     """
     folder = root / path
+    if plan and path in plan.reuse.refused:
+        return plan.reuse.refused[path]
+    if is_reused(folder):
+        return f"it was reused from {_record(folder / 'run.json')[REUSED_FROM]}, which --reuse does not offer now"
     if folder.exists():
         lost = [name for name in ("metrics.parquet", "run.json") if not (folder / name).is_file()]
         return f"its folder lacks {' and '.join(lost)}"
-    setting = folder.name.rpartition("-")[0]
-    if finished := [_record(file) for file in folder.parent.glob(f"{setting}-????????/run.json")]:
-        comparable = [plan.with_data_at(run, record["inputs"].get("dataset")) if plan else run for record in finished]
-        nearest: list[str] = min(map(differences, finished, comparable), key=len)
-        return f"new; the nearest finished run has {'; '.join(nearest)}"
-    others = folder.parent.glob(f"{setting.rpartition('-s')[0]}-s*-????????/run.json")
+    return _why_new(path, run, root, plan)
+
+
+def _why_new(path: str, run: Run, root: Path, plan: Plan | None) -> str:
+    setting = Path(path).name.rpartition("-")[0]
+    stores = plan.stores if plan else ()
+    candidates = []
+    for place, results in (("finished run", root), *((f"run in {each.given}", each.root) for each in stores)):
+        for record in map(_record, (results / path).parent.glob(f"{setting}-????????/run.json")):
+            comparable = plan.with_data_at(run, record["inputs"].get("dataset")) if plan else run
+            if (found := differences(record, comparable)) or REUSED_FROM not in record:
+                candidates.append((found, place))
+    if candidates:
+        nearest, place = min(candidates, key=lambda each: len(each[0]))
+        if not nearest and place != "finished run":
+            return f"new; the {place} fits, and --reuse takes it if it has the values that the results need"
+        return f"new; the nearest {place} has {'; '.join(nearest)}"
+    pattern = f"{setting.rpartition('-s')[0]}-s*-????????/run.json"
+    others = [file for each in (root, *(store.root for store in stores)) for file in (each / path).parent.glob(pattern)]
     if seeds := sorted({int(file.parent.name.split("-")[-2][1:]) for file in others}):
         return f"new; this setting has not been run with this seed (finished seeds: {listed(list(map(str, seeds)), 8)})"
     return "new; no run with this setting has finished"

@@ -164,14 +164,14 @@ def _implied_entry(kind: str, *, has_path: bool) -> dict[str, Any]:
 def without_paths(settings: Mapping[str, Any], planned: Mapping[str, Source]) -> dict[str, Any]:
     """Return a copy of a configuration without this machine's paths, for provenance records.
 
-    Each local path is replaced by its checksum, and each plug-in folder by its name.
+    Each local path is replaced by its checksum, and each folder of plug-ins or reused runs by its name.
 
     Args:
         settings: The configuration.
         planned: The sources that the plan uses, by name. Other local sources are recorded as ``not used``.
     """
     local = {name: planned[name].identity if name in planned else "not used" for name in settings.get("local", {})}
-    folders = {"plugins": [Path(folder).name for folder in settings["plugins"]]} if "plugins" in settings else {}
+    folders = {key: [Path(folder).name for folder in settings[key]] for key in ("plugins", "reuse") if key in settings}
     return {**settings, "local": local, **folders}
 
 

@@ -23,7 +23,11 @@ from outagefl.errors import ConfigError
 from outagefl.execution.cache.keys import short_hash
 from outagefl.execution.cache.plan import RESULTS as RESULTS  # noqa: PLC0414 (commands take it from here)
 from outagefl.execution.cache.plan import Plan, finished_runs, make_plan, with_described_inputs
+from outagefl.execution.cache.reuse import find_reusable, reuse_notes
+from outagefl.execution.cache.reuse_needs import needs_of_results
+from outagefl.execution.cache.reuse_offer import offers
 from outagefl.execution.cache.source_needs import SourceNeeds, absence_notes, is_absent
+from outagefl.execution.cache.stores import Reuse, Store
 from outagefl.execution.check_traces import add_traces, readable_traces
 from outagefl.execution.selection.narrow import selected_plan
 from outagefl.execution.selection.pieces import Claims
@@ -225,6 +229,11 @@ class Project:
         return sources(self.file("sources.yaml"), self.config.local)
 
     @cached_property
+    def stores(self) -> tuple[Store, ...]:
+        """The folders and archives under ``reuse``. Raises ConfigError for one that holds no runs."""
+        return tuple(map(Store.open, self.config.reuse))
+
+    @cached_property
     def shelf(self) -> StudyLocator:
         """The locator that finds the files of studies and scales."""
         return StudyLocator.of(self.main, self.folder)
@@ -244,16 +253,21 @@ class Project:
         Args:
             wanted: The further seeds that interim analyses request. By default they are read from the results.
         """
-        return make_plan(self.resolved, self.catalog, wanted_seeds(self.scale) if wanted is None else wanted)
+        wanted = wanted_seeds(self.scale) if wanted is None else wanted
+        return make_plan(self.resolved, self.catalog, wanted, stores=self.stores)
 
     def plan(self, wanted: WantedSeeds | None = None) -> Plan:
         """Plan the selected runs and their inputs. ``wanted`` is that of ``whole_plan``."""
         is_rehearsal = self.resolved.is_rehearsal
         if is_rehearsal or wanted is None:
             wanted = {} if is_rehearsal else wanted_seeds(self.scale)
-        claims = claims_by_study(self.resolved, self.shelf) if self.has_selection else {}
+        claims = claims_by_study(self.resolved, self.shelf) if self.has_selection or self.stores else {}
         replaying = {name.partition("/")[0] for name in self._checks_with_traces}
-        whole = make_plan(self.resolved, self.catalog, wanted, self._unconcerned_studies(claims) - replaying)
+        whole = make_plan(
+            self.resolved, self.catalog, wanted, self._unconcerned_studies(claims) - replaying, self.stores
+        )
+        if self.stores and not is_rehearsal:
+            whole.reuse = self._reusable(whole, claims)
         plan, notes = self._selected(whole, claims)
         plan = with_described_inputs(rehearsal_of(plan) if is_rehearsal else plan, self.resolved)
         for check in self._checks_with_traces.values():
@@ -263,13 +277,19 @@ class Project:
             raise ConfigError(f"config: describe: {source.name} has no download; expected --local {source.name}=PATH")
         return plan
 
+    def _reusable(self, whole: Plan, claims: Claims) -> Reuse:
+        """Take from the stores what is selected, whatever the budget, and what earlier selections have taken."""
+        settings = self.resolved.model_copy(update={"budget": None, "unavailable": []})
+        asked = selected_plan(whole, settings, claims, finished_runs(whole.runs, RESULTS)) if settings.only else whole
+        return find_reusable(asked, RESULTS, needs_of_results(asked, settings, claims))
+
     def _selected(self, whole: Plan, claims: Claims) -> tuple[Plan, dict[str, str]]:
         """Narrow a plan to the selection, and leave out the runs of absent sources with a note on each of them."""
         absent = [name for name, source in whole.sources.items() if is_absent(source)]
         if not self.has_selection and not absent:
             return whole, {}
         settings = self.resolved
-        finished = set() if settings.is_rehearsal else finished_runs(whole.runs, RESULTS)
+        finished = set() if settings.is_rehearsal else whole.finished(RESULTS)
         without = settings.model_copy(update={"unavailable": [*settings.unavailable, *absent]})
         plan = selected_plan(whole, without, claims, finished)
         if not absent:
@@ -326,6 +346,7 @@ class Project:
     def notes(self, plan: Plan) -> Iterator[str]:
         """Yield a note for each setting that has less effect than its author may expect, or a different effect."""
         yield from plan.notes
+        yield from self._reuse_notes(plan)
         if copies := packaged.superseded_files(self.folder):
             yield (
                 f"{self.folder}: the packaged files are used instead of these unedited copies from an earlier release: "
@@ -350,6 +371,13 @@ class Project:
         yield from plugin_notes()
         if not plan.runs and not self.resolved.only:  # a selection may be of theory alone
             yield f"no experiment runs at scale {self.scale}"
+
+    def _reuse_notes(self, plan: Plan) -> Iterable[str]:
+        if self.resolved.is_rehearsal:
+            return ["reuse: a rehearsal trains all of its short runs itself"] if self.stores else []
+        if self.stores:
+            return reuse_notes(plan)
+        return offers(plan, self.resolved, lambda: claims_by_study(self.resolved, self.shelf))
 
     def _seed_override_notes(self) -> Iterator[str]:
         """Yield a note for each study whose override of ``seeds`` does not apply to all of its experiments."""

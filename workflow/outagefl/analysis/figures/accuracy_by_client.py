@@ -13,6 +13,7 @@ from outagefl.analysis.runs import client_metrics, collect, require_metric, scor
 from outagefl.analysis.stats.effects import over_seeds
 from outagefl.analysis.styles import line_style
 
+READS_CLIENTS = True
 METRICS = ["online_share", "client_score"]
 FEWEST_GROUPS, MOST_GROUPS = 4, 10
 GROUP_SIZE = 10  # clients, where that gives a number of groups between these limits

@@ -9,6 +9,7 @@ from matplotlib.figure import Figure
 from outagefl.analysis.curves import draw_panels
 from outagefl.analysis.runs import client_metrics, collect, has_metric, setting, with_metric
 
+READS_CLIENTS = True
 OF_ONLINE = ("self_weight", "neighbours")
 FEWEST = 10  # our choice: fewer returns than this, over all seeds, make no point
 

@@ -23,6 +23,7 @@ from outagefl.analysis.stored.files import CALIBRATION, CLAIMS, ORIGIN
 from outagefl.analysis.writers import write_csv
 from outagefl.errors import DataError, require_known
 from outagefl.execution.cache.jobs import metrics_file
+from outagefl.execution.provenance.lineage import Lineage
 from outagefl.execution.provenance.records import Records
 from outagefl.execution.selection.names import GROUPS
 from outagefl.simulation.scores import Choice, read_choice
@@ -117,7 +118,7 @@ def _origins(scores: pd.DataFrame, folder: Path, settings: Mapping[str, Any]) ->
     more = folder / "more_seeds" / "runs.csv"
     continued = set(runs.read_index(more)["study"]) if more.is_file() else set()
     for study, rows in scores.drop_duplicates("run").groupby("study", sort=False):
-        of_runs = {path: records.record(path) for path in map(metrics_file, rows["run"])}
+        of_runs = Lineage.of(records, map(metrics_file, rows["run"])).runs
         yield {
             "study": study,
             "scale": settings["scale"],

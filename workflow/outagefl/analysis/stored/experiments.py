@@ -11,10 +11,16 @@ import pandas as pd
 from outagefl import components, hooks
 from outagefl.analysis.outputs import PARTIAL
 from outagefl.analysis.runs import factors, read_index
+from outagefl.analysis.stored.merge import listings_of, merge
+from outagefl.analysis.stored.merge import without_outputs as without_outputs  # noqa: PLC0414 (released here)
 from outagefl.conversion import as_model
 from outagefl.errors import ConfigError, DataError
 from outagefl.execution.cache.plan import Experiment, Plan
+from outagefl.execution.cache.reuse import first_conflicts
+from outagefl.execution.provenance.lineage import Lineage
 from outagefl.execution.provenance.records import RUNS, Record, Records
+from outagefl.execution.provenance.run_copies import conflict_among
+from outagefl.execution.provenance.stored import LISTINGS, is_recorded
 from outagefl.packaged import ROOT
 from outagefl.study import expand
 from outagefl.study.config import read_yaml
@@ -34,6 +40,7 @@ class Stored:
         project: The folder that contains the results folder.
         used: The record of each file that has been read, by path. Each file was verified against its record.
         notes: Messages about what has been left out so far.
+        merged: For recorded runs, their listings combined. Copying may have overwritten the indexes.
         settings: The stored resolved configuration.
     """
 
@@ -44,7 +51,14 @@ class Stored:
         self.used: dict[str, Record] = {}
         self.notes: list[str] = []
         self._later: set[tuple[str, str]] = set()  # study and name of the theory checks that were added since
-        self.settings = read_yaml(self._verified_file(f"results/{self.scale}/config.yaml")) | {"scale": self.scale}
+        has_listings = is_recorded(folder.parent) and any(folder.glob(f"{LISTINGS}/*/*.json"))
+        self.merged = merge(listings_of(self.records, self.scale)) if has_listings else None
+        if self.merged:
+            self.notes += self.merged.notes
+            settings = self.merged.settings
+        else:
+            settings = read_yaml(self._verified_file(f"results/{self.scale}/config.yaml"))
+        self.settings = settings | {"scale": self.scale}
         for name, study in self.settings["study_settings"].items():
             file = ROOT / "config" / "studies" / f"{name}.yaml"
             if file.is_file() and (caveats := read_yaml(file).get("caveats")):
@@ -121,6 +135,9 @@ class Stored:
         return plan
 
     def _read_index(self, name: str) -> pd.DataFrame | None:
+        if self.merged:
+            rows = self.merged.indexes.get(name)
+            return pd.DataFrame(rows).astype({"seed": int}) if rows else None
         path = f"results/{self.scale}/{name}/runs.csv"
         if name == "more_seeds" or name.endswith(f"/{PARTIAL}"):  # these may remain from an earlier configuration
             merged = self.records.record(f"results/{self.scale}/runs.csv")
@@ -213,12 +230,12 @@ class Stored:
         Returns:
             The records of these runs and of everything that they were made from, by path.
         """
-        behind = self.records.behind([path for path in self.used if path.startswith(RUNS)])
-        files = [path for path in behind if not path.startswith("results/inputs/")]
-        for path in files:
-            self._verified_file(path)
-        self.records.copy([*files, *filter(None, map(self.records.record_file, behind))], results)
-        return behind
+        lineage = Lineage.of(self.records, [path for path in self.used if path.startswith(RUNS)])
+        lineage.copy_runs(results)
+        conflicts = filter(None, (conflict_among([self.records.at(path).parent]) for path in lineage.runs))
+        for warning in first_conflicts(list(conflicts)):
+            self.notes.append(f"Warning: {warning.replace(f'{self.project}/', '')}.")
+        return dict(lineage.records)
 
 
 def _packaged_results(name: str, stored: StudyContent, scale: str) -> dict[str, Any]:
@@ -239,12 +256,3 @@ def _later_checks(name: str, stored: Collection[str], results: StudyContent) -> 
     study = read_yaml(ROOT / "config" / "studies" / f"{name}.yaml")
     needed = {result.get("theory") for key, result in results.items() if key not in stored}
     return {check: options for check, options in study.get("theory", {}).items() if check in needed}
-
-
-def without_outputs(study: StudyContent) -> StudyContent:
-    """Return the study without its experiments' tables and figures, so that it resolves even if some are unknown."""
-    experiments = {
-        name: {**declared, "analysis": {**declared.get("analysis", {}), "figures": [], "tables": []}}
-        for name, declared in study["experiments"].items()
-    }
-    return {**study, "experiments": experiments}

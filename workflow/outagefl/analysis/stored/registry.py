@@ -41,6 +41,8 @@ def _recorded_parameter(stored: Stored, key: str) -> Mapping[str, Any]:
 
     Recorded runs have no table of claims, so the record of their configuration holds these parameters.
     """
+    if stored.merged:
+        return dict(getattr(stored.merged, key))
     folder = f"results/{stored.scale}"
     record = stored.records.record(f"{folder}/claims.csv") or stored.records.record(f"{folder}/config.yaml")
     return dict(record.content["settings"].get(key, {})) if record else {}

@@ -8,7 +8,7 @@ from outagefl.commands.common.arguments import RESULTS, format_bytes
 from outagefl.commands.costs import runs_and_trials
 from outagefl.commands.doctor_checks.protocol import Finding, Report
 from outagefl.commands.estimate import missing_downloads
-from outagefl.execution.cache.plan import Plan, is_finished
+from outagefl.execution.cache.plan import Plan
 from outagefl.execution.costs import CostModel, data_bytes, input_bytes
 from outagefl.execution.training.search_job import progress
 
@@ -40,7 +40,7 @@ def capacity(plan: Plan, report: Report, costs: CostModel, at_once: int) -> Iter
         at_once: The number of runs that train at the same time, and so have checkpoints.
     """
     runs = runs_and_trials(plan)
-    missing = {path: int(not is_finished(RESULTS / path)) for path in plan.runs}
+    missing = {path: int(not plan.has(path, RESULTS)) for path in plan.runs}
     missing |= {path: progress(path, search, RESULTS).left(RESULTS) for path, search in plan.searches.items()}
     lasting = sum(input_bytes(plan, path) for path in plan.inputs if not (RESULTS / path).exists())
     if (RESOURCES if RESOURCES.exists() else Path()).stat().st_dev == RESULTS.stat().st_dev:

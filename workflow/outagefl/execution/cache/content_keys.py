@@ -3,6 +3,7 @@
 import hashlib
 import json
 import sys
+from collections.abc import Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 
@@ -13,6 +14,42 @@ from outagefl.data.notes import marks_stand_in
 from outagefl.errors import DataError, OutageflError
 from outagefl.execution.cache.keys import Input, input_path
 from outagefl.execution.cache.legacy_keys import stored_file_identity
+from outagefl.execution.provenance.lineage import CONTENTS
+from outagefl.execution.provenance.records import InvalidRecordError, read, with_checksum
+from outagefl.files import write_json
+
+
+@dataclass(frozen=True)
+class KnownFile:
+    """The content of a file whose checksum earlier releases put into keys, so that any equal data find these runs.
+
+    Attributes:
+        source: The name of the data set.
+        content: What identifies the decoded content.
+        file: What identified the file.
+        path: The path of the data set that was prepared from the file.
+        same_as: The path that the same data set has by its content.
+    """
+
+    source: str
+    content: str
+    file: str
+    path: str
+    same_as: str
+
+    def write(self, results: Path) -> None:
+        """Store it among the provenance records of a results folder."""
+        record = {"settings": asdict(self), "made": {}, "from": {}, "code": {}}
+        write_json(results / CONTENTS / f"{Path(self.path).name}.json", with_checksum(record))
+
+
+def known_files(results: Path) -> Iterator[KnownFile]:
+    """Yield what a results folder knows about the content of files. Raises DataError for a damaged record."""
+    for file in sorted((results / CONTENTS).glob("[!.]*.json")):
+        try:
+            yield KnownFile(**read(file).content["settings"])
+        except InvalidRecordError as error:
+            raise DataError(f"{file}: {error}") from None
 
 
 @dataclass(frozen=True)
@@ -24,11 +61,13 @@ class DataKeys:
         paths: Its path, followed by the paths that stored runs may have for the same content. Earlier releases made
             those from the checksum of a file.
         note: What the user should know before anything trains, or an empty string.
+        files: The files behind the further ``paths``.
     """
 
     planned: Input
     paths: tuple[str, ...]
     note: str = ""
+    files: tuple[KnownFile, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -40,11 +79,14 @@ class _Decoded:
     error: str = ""
 
 
-def data_keys(planned: Input, source: Source, results: Path) -> DataKeys:
-    """Identify a data set that has a download. The official content gets the download's key from any file."""
+def data_keys(planned: Input, source: Source, results: Path, stores: Sequence[Path] = ()) -> DataKeys:
+    """Identify a data set that has a download. The official content gets the download's key from any file.
+
+    Runs with earlier keys are looked for in the project's folder ``results``, and in the results folders ``stores``.
+    """
     of_file = stored_file_identity(planned, source, results) if source.local else ""
     if not source.local or source.is_official_copy:
-        return DataKeys(planned, _paths(planned, source.official_identity, of_file))
+        return _keys(planned, source, source.official_identity, of_file, results, stores)
     whole = _before_resizing(planned)
     decoded = _decode_once(whole, source)
     has_options = whole.spec["dataset"].keys() != {"kind"}  # they may change what the official files decode to
@@ -53,20 +95,32 @@ def data_keys(planned: Input, source: Source, results: Path) -> DataKeys:
     if decoded.error:  # its job fails with the same error, which costs only the runs that need this source
         path = input_path(planned, of_file or source.identity)
         return DataKeys(checked, (path,), f"local: {source.name}: cannot be decoded: {decoded.error}")
-    paths = _paths(planned, source.official_identity if copy.is_official else f"content {copy.digest}", of_file)
-    if len(paths) > 1 and copy.official and not copy.is_official and not decoded.is_marked:
+    identity = source.official_identity if copy.is_official else f"content {copy.digest}"
+    keys = replace(_keys(planned, source, identity, of_file, results, stores), planned=checked)
+    if keys.files and copy.official and not copy.is_official and not decoded.is_marked:
         note = f"local: {source.name}: not the official content, but stored runs of earlier releases do not say so"
-        return DataKeys(checked, paths, note)
-    return DataKeys(checked, paths)
+        return replace(keys, note=note)
+    return keys
 
 
-def _paths(planned: Input, identity: str, of_file: str) -> tuple[str, ...]:
-    """Return ``DataKeys.paths``. The file's identity is remembered, so that other files find its runs too."""
-    folder = _cache_file("files with the content", str(planned.source), identity)
+def _keys(
+    planned: Input, source: Source, identity: str, of_file: str, results: Path, stores: Sequence[Path]
+) -> DataKeys:
+    """Return the keys of some content. The file's identity is remembered, so that other files find its runs too."""
+    folder = _cache_file("files with the content", source.name, identity)
     if of_file:
         remembered(folder / f"{_cache_file(of_file).name}.txt", lambda: of_file)
-    of_others = [file.read_text(encoding="utf-8") for file in sorted(folder.glob("*.txt"))]
-    return tuple(input_path(planned, each) for each in dict.fromkeys([identity, of_file, *of_others]) if each)
+    earlier = [of_file, *(file.read_text(encoding="utf-8") for file in sorted(folder.glob("*.txt")))]
+    for root in (results, *stores):
+        earlier += [each.file for each in known_files(root) if (each.source, each.content) == (source.name, identity)]
+    earlier += [stored_file_identity(planned, source, root) for root in stores if source.local]
+    path = input_path(planned, identity)
+    files = [
+        KnownFile(source.name, identity, each, input_path(planned, each), path)
+        for each in dict.fromkeys(earlier)
+        if each not in ("", identity)
+    ]
+    return DataKeys(planned, (path, *(each.path for each in files)), files=tuple(files))
 
 
 def _before_resizing(planned: Input) -> Input:

@@ -15,7 +15,7 @@ from outagefl.errors import DataError
 from outagefl.execution.cache.fingerprint import step_code
 from outagefl.execution.cache.job_names import named_batches
 from outagefl.execution.cache.keys import CHOICE_MODULES, SEARCH_MODULES, Run, input_modules, short_hash
-from outagefl.execution.cache.plan import Plan, RangeSearch, finished_runs, is_finished, with_needs
+from outagefl.execution.cache.plan import Plan, RangeSearch, is_trained_here, with_needs
 from outagefl.execution.cache.unfinished import saved_round
 from outagefl.execution.costs import rough_seconds
 from outagefl.execution.gpu import devices
@@ -178,12 +178,13 @@ def plan_jobs(
     entries |= {f"train/search-{Path(path).stem}": [path] for path in plan.searches}
     owner = {path: name for name, paths in entries.items() for path in paths}
 
-    steps = {path: input_step(plan, path) for path in plan.inputs} | choices
+    steps = {path: input_step(plan, path) for path in plan.inputs}
+    steps |= {path: step for path, step in choices.items() if path not in plan.reuse.taken}
     lacking = {path: vars(step) for path, step in steps.items() if not is_cached(step, root)}
-    finished = finished_runs(plan.runs, root)
+    finished = plan.finished(root)
     runs = {path: vars(run) for path, run in plan.runs.items() if path not in finished}
     wanted = _inputs_of(plan, runs) | plan.choices.keys()
-    searches = {path: search_step(plan, path) for path in plan.searches}
+    searches = {path: search_step(plan, path) for path in plan.searches.keys() - plan.reuse.taken.keys()}
     unfinished = {path: vars(step) for path, step in searches.items() if not _is_search_finished(step, path, root)}
     wanted |= _inputs_of_searches(plan, unfinished)
     missing = runs | unfinished | {path: step for path, step in lacking.items() if path in wanted}
@@ -243,7 +244,7 @@ def _is_search_finished(step: Step, path: str, root: Path) -> bool:
         runs = json.loads((root / path).read_bytes())["runs"]
     except (ValueError, KeyError, TypeError):
         return False
-    return all(is_finished(root / run) for run in runs)
+    return all(is_trained_here(root / run) for run in runs)
 
 
 def _inputs_of_searches(plan: Plan, searches: Iterable[str]) -> set[str]:
@@ -428,8 +429,9 @@ def require_sources(plan: Plan, root: Path) -> None:
     Raises:
         DataError: Source files are missing. The message names all of them.
     """
-    finished = finished_runs(plan.runs, root)
-    to_train = _inputs_of(plan, plan.runs.keys() - finished) | _inputs_of_searches(plan, plan.searches)
+    finished = plan.finished(root)
+    searches = plan.searches.keys() - plan.reuse.taken.keys()
+    to_train = _inputs_of(plan, plan.runs.keys() - finished) | _inputs_of_searches(plan, searches)
     wanted = (plan.inputs.keys() - _inputs_of(plan, finished)) | to_train
     needed = {source for path in wanted if (source := plan.inputs[path].source) and not (root / path).exists()}
     missing = {name: [str(path) for path in plan.sources[name].paths if not path.exists()] for name in sorted(needed)}

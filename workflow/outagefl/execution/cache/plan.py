@@ -11,7 +11,7 @@ from outagefl.conversion import accepts_mappings, as_model
 from outagefl.data.catalog import Source
 from outagefl.errors import ConfigError, unknown
 from outagefl.execution.cache.collisions import require_same
-from outagefl.execution.cache.content_keys import DataKeys, data_keys
+from outagefl.execution.cache.content_keys import DataKeys, KnownFile, data_keys
 from outagefl.execution.cache.keys import (
     HOLDOUT_MODULE,
     INPUTS,
@@ -23,6 +23,8 @@ from outagefl.execution.cache.keys import (
     run_path,
 )
 from outagefl.execution.cache.legacy_keys import probability_mark, source_path
+from outagefl.execution.cache.stores import Reuse, Store
+from outagefl.execution.provenance.run_copies import is_reused
 from outagefl.files import RESULTS as RESULTS  # noqa: PLC0414 (released under this module)
 from outagefl.study import expand, sequential
 from outagefl.study.resolve import HOLDOUT, choice_of, nested_components, tuned_in, validation_specs, with_value
@@ -134,6 +136,8 @@ class Plan:
         sources: The sources that the plan uses.
         searches: The hyperparameters that are tuned by a range search. Its trials are not among the ``runs``.
         notes: What the user should know about the local data, and about the selection that led to this plan.
+        stores: The further, read-only parts of the cache.
+        reuse: What is taken from them.
     """
 
     catalog: Mapping[str, Source] = field(default_factory=dict)
@@ -151,6 +155,22 @@ class Plan:
     # A data set may have several paths. Variant n is a scratch plan that uses the n-th, to look for stored runs.
     _variants: list["Plan"] = field(default_factory=list)
     _variant: int | None = None
+    stores: tuple[Store, ...] = ()
+    reuse: Reuse = field(default_factory=Reuse)
+
+    def has(self, run: str, root: Path) -> bool:
+        """Return whether a run needs no training: it was trained in the results folder ``root``, or it is reused."""
+        return run in self.reuse.taken or is_trained_here(root / run)
+
+    def finished(self, root: Path) -> set[str]:
+        """Return all its runs that need no training, see ``has``."""
+        own = {path for path in finished_runs(self.runs, root) if not is_reused(root / path)}
+        return own | (self.runs.keys() & self.reuse.taken.keys())
+
+    @property
+    def known_files(self) -> list[KnownFile]:
+        """The files after which earlier releases have named its data sets."""
+        return [file for keys in self._data_keys.values() for file in keys.files if file.path in self.inputs]
 
     @property
     def whole_experiments(self) -> dict[str, Experiment]:
@@ -178,6 +198,8 @@ class Plan:
             searches=searches,
             notes=list(self.notes),
             _data_keys=self._data_keys,
+            stores=self.stores,
+            reuse=self.reuse,
         )
 
     def add_run(self, spec: Spec, method: str = "") -> str:
@@ -213,7 +235,8 @@ class Plan:
         if source is None or "files" not in source.entry:
             return None
         if (settings := repr(dataset)) not in self._data_keys:
-            keys = data_keys(Input("dataset", {"dataset": dataset}, {}, source.name), source, RESULTS)
+            planned = Input("dataset", {"dataset": dataset}, {}, source.name)
+            keys = data_keys(planned, source, RESULTS, [store.root for store in self.stores])
             self._data_keys[settings] = keys
             if keys.note and keys.note not in self.notes:
                 self.notes.append(keys.note)
@@ -226,7 +249,7 @@ class Plan:
         specs = [spec, tuned_in(spec)] if choice_of(spec) else [spec]
         count = max(len(keys.paths) if (keys := self._keys_of(each["dataset"])) else 1 for each in specs)
         for variant in range(len(self._variants), count):
-            self._variants.append(Plan(self.catalog, _data_keys=self._data_keys, _variant=variant))
+            self._variants.append(Plan(self.catalog, _data_keys=self._data_keys, _variant=variant, stores=self.stores))
         return self._variants[:count] if count > 1 else []
 
     def _adopt(self, other: "Plan", path: str) -> str:
@@ -345,8 +368,8 @@ class Plan:
         return path
 
 
-def _progress(candidate: tuple[Plan, str]) -> tuple[bool, bool, bool, int]:
-    """Rank a plan's run by what is stored: the run, its checkpoint, its tuned values, and the trials that have begun.
+def _progress(candidate: tuple[Plan, str]) -> tuple[bool, bool, bool, bool, int]:
+    """Rank a plan's run by what exists: the run here, in a store, its checkpoint, its tuned values, and begun trials.
 
     Training only raises the rank of the run that was chosen, so a job that plans again chooses the same.
     """
@@ -355,10 +378,11 @@ def _progress(candidate: tuple[Plan, str]) -> tuple[bool, bool, bool, int]:
     trials = plan.choices[tuning].runs if tuning in plan.choices else ()
     if tuning in plan.searches:
         trials = tuple(map(run_path, plan.searches[tuning].first))
-    begun = sum(checkpoint_file(RESULTS, trial).exists() or is_finished(RESULTS / trial) for trial in trials)
+    begun = sum(checkpoint_file(RESULTS, trial).exists() or plan.has(trial, RESULTS) for trial in trials)
     is_tuned = bool(tuning) and (RESULTS / tuning).exists()
     has_checkpoint = checkpoint_file(RESULTS, path).exists()  # it is deleted after the run is stored, so ask first
-    return is_finished(RESULTS / path), has_checkpoint, is_tuned, begun
+    is_stored = any(path in store.runs for store in plan.stores)
+    return plan.has(path, RESULTS), is_stored, has_checkpoint, is_tuned, begun
 
 
 @accepts_mappings(config=Settings)
@@ -367,6 +391,7 @@ def make_plan(
     catalog: Mapping[str, Source],
     wanted: sequential.WantedSeeds | None = None,
     left_out: Container[str] = (),
+    stores: Sequence[Store] = (),
 ) -> Plan:
     """Plan all experiments of a configuration. Skipped experiments are only checked.
 
@@ -375,8 +400,9 @@ def make_plan(
         catalog: The sources of data.
         wanted: The further seeds that interim analyses have asked for.
         left_out: The studies that are neither planned nor checked.
+        stores: Where else to look for runs that have an earlier key of their data.
     """
-    plan = Plan(catalog)
+    plan = Plan(catalog, stores=tuple(stores))
     for study, settings in config.study_settings.items():
         if study in left_out:
             continue
@@ -418,6 +444,11 @@ def _needs(what: str, spec: Spec) -> Iterator[tuple[str, str, Spec]]:
 def is_finished(folder: Path) -> bool:
     """Return whether a run's folder holds all its files. They appear together, but a user may have removed some."""
     return (folder / "metrics.parquet").is_file() and (folder / "run.json").is_file()
+
+
+def is_trained_here(folder: Path) -> bool:
+    """Return whether a run is finished, and is not merely the copy of a reused one."""
+    return is_finished(folder) and not is_reused(folder)
 
 
 def finished_runs(paths: Iterable[str], root: Path) -> set[str]:

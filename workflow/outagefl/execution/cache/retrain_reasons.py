@@ -9,7 +9,7 @@ from pathlib import Path
 from outagefl.execution.cache.keys import Input, Run, input_modules, run_revision
 from outagefl.execution.cache.legacy_keys import was_misread
 from outagefl.execution.cache.named_files import FILE
-from outagefl.execution.cache.plan import Plan, is_finished, with_needs
+from outagefl.execution.cache.plan import Plan, is_trained_here, with_needs
 from outagefl.execution.cache.revisions import CORRECTION, corrections, own_code, revision
 from outagefl.execution.provenance.records import RunRecord
 from outagefl.execution.provenance.steps import differing_keys, listed
@@ -19,11 +19,11 @@ from outagefl.study.resolve import KEEP, without_keep
 
 def notes(plan: Plan, root: Path) -> list[str]:
     """Return a line for each reason, with the number of runs below ``root`` that it affects."""
-    missing = {path: run for path, run in plan.runs.items() if not is_finished(root / path)}
+    missing = {path: run for path, run in plan.runs.items() if not plan.has(path, root)}
     slugs = {Path(path).name.rpartition("-")[0] for path in missing}
     stored = defaultdict(list)
     for folder in root.glob("runs/*/*"):
-        if folder.name.rpartition("-")[0] in slugs and is_finished(folder):
+        if folder.name.rpartition("-")[0] in slugs and is_trained_here(folder):
             with suppress(OSError, ValueError, KeyError, TypeError):  # `verify` names damaged records
                 record = json.loads((folder / "run.json").read_text(encoding="utf-8"))
                 stored[canonical_json(without_keep(record["spec"]))].append(record)

@@ -9,7 +9,7 @@ from typing import Self
 from outagefl.data.catalog import Source
 from outagefl.data.notes import format_count
 from outagefl.execution.cache.jobs import input_jobs, input_step, is_cached, plan_jobs
-from outagefl.execution.cache.plan import Plan, is_finished, with_needs
+from outagefl.execution.cache.plan import Plan, with_needs
 
 
 def is_absent(source: Source) -> bool:
@@ -59,7 +59,7 @@ class SourceNeeds:
         read = {
             path: {each for direct in run.inputs.values() if direct in plan.inputs for each in behind(direct)}
             for path, run in plan.runs.items()
-            if not is_finished(root / path)
+            if not plan.has(path, root)
         }
         lacking = {
             path

@@ -11,7 +11,7 @@ from pathlib import Path
 from outagefl.data import image_data
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.keys import Run
-from outagefl.execution.cache.plan import Plan, is_finished
+from outagefl.execution.cache.plan import Plan
 from outagefl.execution.costs import online_share, published_images
 from outagefl.execution.gpu.devices import visible_devices
 from outagefl.execution.gpu.sharing import MIB, JobsPerGpu, bytes_of_share, cards_of
@@ -37,7 +37,7 @@ def require_room(plan: Plan, root: Path, jobs: JobsPerGpu) -> None:
         return
     card = max(cards, key=lambda card: bytes_of_share(card.memory_mb * MIB, card.places(jobs)))
     total, places = card.memory_mb * MIB, card.places(jobs)
-    missing = [run for path, run in plan.runs.items() if not is_finished(root / path)]
+    missing = [run for path, run in plan.runs.items() if not plan.has(path, root)]
     distinct = {repr([run.spec.get(field) for field in SIZE_FIELDS]): run for run in missing}.values()
     sizes: dict[str, tuple[int, int]] = {}
     needs = [(_least_bytes(plan, run, root, sizes), run) for run in distinct]

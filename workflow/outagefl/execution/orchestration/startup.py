@@ -14,7 +14,7 @@ from snakemake.settings.enums import RerunTrigger
 from snakemake.utils import available_cpu_count
 
 from outagefl.errors import ConfigError, OutageflError, unknown
-from outagefl.execution.cache import retrain_reasons
+from outagefl.execution.cache import retrain_reasons, reuse
 from outagefl.execution.cache.collisions import require_stored_as
 from outagefl.execution.cache.fingerprint import SCRIPTS
 from outagefl.execution.cache.jobs import manifest, require_sources
@@ -100,6 +100,7 @@ def _before_dag(workflow: Any, project: Project, pipeline: Pipeline) -> None:
         _refuse_arrays(workflow)
         for path in sorted(finished_runs(pipeline.plan.runs, RESULTS)):
             require_stored_as(path, pipeline.plan.runs[path].spec, RESULTS)
+        copied = reuse.outdated_entries(pipeline.plan, RESULTS)
     if RerunTrigger.PARAMS not in workflow.rerun_triggers:
         _note("rerun-triggers lacks params, so edits of settings and library code make no table or figure again")
     if workflow.executor_plugin and not workflow.dryrun:
@@ -107,7 +108,8 @@ def _before_dag(workflow: Any, project: Project, pipeline: Pipeline) -> None:
             lock_results(RESULTS)
             if not workflow.touch:
                 _prepare_jobs(workflow, project, pipeline)
-    patches.force(workflow, [manifest(name) for name, job in pipeline.jobs.by_name.items() if job.missing])
+    jobs = pipeline.jobs.by_name.values()
+    patches.force(workflow, [manifest(job.name) for job in jobs if job.missing or copied.intersection(job.entries)])
     patches.force_outputs_without_metadata(workflow, [str(step.record_file) for step in pipeline.steps.values()])
 
 
@@ -148,6 +150,7 @@ def _prepare_jobs(workflow: Any, project: Project, pipeline: Pipeline) -> None:
     os.environ.update(OUTAGEFL_LATENCY_WAIT=str(workflow.execution_settings.latency_wait))
     if snapshot_note := snapshot_replaced_report(RESULTS, project.scale, pipeline.plan, list(pipeline.steps.values())):
         _note(snapshot_note)
+    reuse.update_copies(pipeline.plan, RESULTS)
     summary_logger = InputSummaryLogger(pipeline, RESULTS)
     summary_logger.start()
     logger.addHandler(summary_logger)

@@ -33,6 +33,7 @@ PACKAGES = (
 SLURM = ("SLURM_JOB_ID", "SLURM_JOB_PARTITION", "SLURMD_NODENAME", "SLURM_STEP_GPUS", "CUDA_VISIBLE_DEVICES")
 CHECKSUM_KEY = "seal"  # the key that holds the checksum of the rest of the record
 WHOLE_METRICS = "whole_metrics"  # in a recorded run: the checksum of its metrics with the rows of single clients
+REUSED_FROM = "reused_from"  # in the record of a reused run: the name of the folder or archive that it was taken from
 RUNS = "results/runs/"
 # The folder in results/ with report snapshots. Each is a results folder that shares STORES with the enclosing one.
 KEPT = "kept"
@@ -55,6 +56,7 @@ class RunRecord(TypedDict):
         code: The real digest of each module that it used.
         revision: The digests and corrections in its cache key. Where a record lacks them, they equal ``code``.
         commit: The commit of the code, if it was in a repository.
+        data_note: How its data differ from the official ones.
     """
 
     spec: dict[str, Any]
@@ -62,6 +64,7 @@ class RunRecord(TypedDict):
     code: dict[str, str]
     revision: NotRequired[dict[str, str]]
     commit: NotRequired[str | None]
+    data_note: NotRequired[str]
 
 
 @dataclass(frozen=True)
@@ -164,6 +167,14 @@ class Records:
             raise DataError(f"{file}: edited, damaged or without a record; see `outagefl verify`")
         return record
 
+    def is_intact(self, path: str) -> bool:
+        """Return whether a file exists and matches its record."""
+        try:
+            self.verified_record(path)
+        except DataError:
+            return False
+        return True
+
     def behind(self, paths: Iterable[str], *, strict: bool = True) -> dict[str, Record | None]:
         """Return the given results and everything they were made from, directly or indirectly, with their records.
 
@@ -220,8 +231,14 @@ def read(path: Path) -> Record:
         InvalidRecordError: The record is damaged, was edited or has no checksums.
         DataError: The record has a newer format than this release reads.
     """
+    content = read_sealed(path)
+    return Record(content["made"], content["from"], content["code"], content)
+
+
+def read_sealed(path: Path) -> dict[str, Any]:
+    """Read a JSON file whose content went through ``with_checksum``. Raises what ``read`` raises."""
     try:
-        content = json.loads(path.read_text(encoding="utf-8"))
+        content: dict[str, Any] = json.loads(path.read_text(encoding="utf-8"))
         seal = with_checksum({key: value for key, value in content.items() if key != CHECKSUM_KEY})[CHECKSUM_KEY]
     except (OSError, ValueError, AttributeError) as error:
         raise InvalidRecordError(f"damaged: not the record of a step or run ({error})") from None
@@ -230,7 +247,7 @@ def read(path: Path) -> Record:
         raise InvalidRecordError("unrecorded: it holds no checksums, such as the record of an earlier version")
     if content[CHECKSUM_KEY] != seal:
         raise InvalidRecordError("edited: its content differs from what was recorded")
-    return Record(content["made"], content["from"], content["code"], content)
+    return content
 
 
 def check_format(content: Any, path: Path) -> None:

@@ -1,17 +1,21 @@
 """Take a snapshot of a report before new training replaces it, and remove obsolete files of other releases.
 
 A snapshot is a results folder, ``results/kept/<date>-<checksum>/``, with the scale's files and their records. Its runs
-are not copied; they stay in the cache.
+stay in the cache. They are copied only if some are reused, since the cache does not keep those for good.
 """
 
 from collections.abc import Iterable
+from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
 from outagefl import __version__
 from outagefl.errors import DataError
-from outagefl.execution.cache.plan import Plan, is_finished
+from outagefl.execution.cache.plan import Plan
+from outagefl.execution.cache.reuse import outdated_entries
+from outagefl.execution.provenance.lineage import Lineage
 from outagefl.execution.provenance.records import KEPT, RUNS, Record, Records, cache_entry, checksum
+from outagefl.execution.provenance.run_copies import is_reused
 from outagefl.execution.provenance.steps import Step
 from outagefl.files import replacing
 from outagefl.study.expand import canonical_json
@@ -72,7 +76,7 @@ def snapshot_entries(results: Path) -> set[str]:
 def _will_replace_report(records: Records, scale: str, plan: Plan) -> bool:
     """Return whether a report exists and the plan would train anything other than further seeds of its runs."""
     report = f"results/{scale}/report.html"
-    missing = {run for run in plan.runs if not is_finished(records.results / run)}
+    missing = (plan.runs.keys() - plan.finished(records.results)) | outdated_entries(plan, records.results)
     if not missing or not records.at(report).is_file():
         return False
 
@@ -80,6 +84,8 @@ def _will_replace_report(records: Records, scale: str, plan: Plan) -> bool:
         return canonical_json({**plan.runs[run].spec, "seed": None})
 
     reported = {cache_entry(path) for path in records.behind([report], strict=False) if path.startswith(RUNS)}
+    if any(is_reused(records.results / run) for run in missing & reported):
+        return True
     more_seeds = records.record(f"results/{scale}/more_seeds/runs.csv")
     # The trials of a range search are not among the plan's runs, so find them through its choice file.
     trials = records.behind([f"results/{path}" for path in plan.searches], strict=False)
@@ -117,7 +123,11 @@ def _take_snapshot(records: Records, scale: str) -> Path:
     modified = datetime.fromtimestamp(named_after.stat().st_mtime, UTC)
     folder = records.results / KEPT / f"{modified:%Y-%m-%d-%H%M}-{checksum(named_after)[:8]}"
     if not folder.is_dir():
-        step_files = [path for path in records.behind(records.made(scale), strict=False) if not path.startswith(RUNS)]
+        lineage = Lineage.of(records, records.made(scale), strict=False)
+        has_reused = any(is_reused(records.at(path).parent) for path in lineage.runs)
         with replacing(folder) as new:
-            records.copy({*records.files(f"results/{scale}"), *filter(None, map(records.record_file, step_files))}, new)
+            records.copy({*records.files(f"results/{scale}"), *lineage.step_records}, new)
+            if has_reused:
+                with suppress(DataError):  # the report is worth keeping even if one of its runs is lost
+                    lineage.copy_runs(new)
     return folder

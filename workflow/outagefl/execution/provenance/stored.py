@@ -12,6 +12,7 @@ from outagefl.errors import ConfigError, DataError, OutageflError, faults_named,
 from outagefl.execution.provenance.records import SHARED
 from outagefl.files import checksum, replacing
 
+LISTINGS = "listings"  # in the folder of a recorded scale, see ``analysis.stored.listings``
 MANIFEST = "SHA256SUMS"
 UNLISTED = (MANIFEST, "ro-crate-metadata.json")
 RECORDED_MARK = "# Written by `outagefl record`. Git must not convert line ends, which would change the checksums."
@@ -99,7 +100,9 @@ def mark_as_recorded(folder: Path) -> None:
 def is_recorded(folder: Path) -> bool:
     """Return whether ``outagefl record`` wrote a folder. A copy in which the workflow has run does not count."""
     file = folder / ".gitattributes"
-    return file.is_file() and file.read_bytes().startswith(RECORDED_MARK.encode()) and not (folder / "logs").exists()
+    is_marked = file.is_file() and file.read_bytes().startswith(RECORDED_MARK.encode())
+    # `cp -R folder/* …` leaves out the hidden mark.
+    return (is_marked or any(folder.glob(f"*/{LISTINGS}/*/*.json"))) and not (folder / "logs").exists()
 
 
 def manifest_faults(folder: Path) -> dict[str, str]:

@@ -2,7 +2,7 @@
 
 import json
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -10,7 +10,9 @@ from typing import Any
 from outagefl.components import LOCAL_TRAINING
 from outagefl.data.notes import format_count
 from outagefl.execution.cache.plan import Plan
+from outagefl.execution.cache.reuse import first_conflicts
 from outagefl.execution.provenance import input_summaries
+from outagefl.execution.provenance.records import REUSED_FROM
 from outagefl.simulation.metric_info import joined_warnings
 
 
@@ -29,7 +31,20 @@ def closing_lines(plan: Plan, root: Path, of_studies: Iterable[str] = ()) -> lis
         root: The results folder.
         of_studies: The warnings about the studies' files, see ``Project.warnings``.
     """
-    return [*(f"warning: {warning}" for warning in of_studies), *warning_lines(plan, root, with_assumptions=True)]
+    reused = [record for _, record in _records(plan.runs, root)] if plan.reuse.taken else []
+    return [
+        *describe_reuse(reused),
+        *(f"warning: {warning}" for warning in (*of_studies, *first_conflicts(plan.reuse.conflicts))),
+        *warning_lines(plan, root, with_assumptions=True),
+    ]
+
+
+def describe_reuse(records: Sequence[Mapping[str, Any]]) -> list[str]:
+    """Return a sentence on the reused runs among these records, or nothing if all were trained in this project."""
+    counts = Counter(record[REUSED_FROM] for record in records if REUSED_FROM in record)
+    origins = " and ".join(f"{format_count(count, 'run')} from {name}" for name, count in sorted(counts.items()))
+    own = format_count(len(records) - counts.total(), "run")
+    return [f"Reused {origins}, and trained {own}. The column {REUSED_FROM} of runs.csv says which."] if counts else []
 
 
 def nobody_online(availability: Mapping[str, Any]) -> str:

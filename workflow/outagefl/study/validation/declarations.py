@@ -32,6 +32,7 @@ FORMS: dict[str, tuple[Any, str]] = {  # constant → its type and an example
     "NEEDS": (dict[str, dict[str, list[Any]]], '{"divides by probabilities": {"availability.kind": ["independent"]}}'),
     "DIRECTED": (bool, "True"),
     "HALVES_IMAGES": (bool, "True"),
+    "READS_CLIENTS": (bool, "True"),
     "REPLAYS_OUTAGES": (bool, "True"),
     "UNTRACKED": (tuple[str, ...], '("cache_dir",)'),
     "METRICS": (tuple[str, ...], '("accuracy", "loss")'),

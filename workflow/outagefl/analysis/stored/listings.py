@@ -1,0 +1,246 @@
+"""Listings, which say where recorded runs belong in their experiments.
+
+Each call of ``outagefl record`` adds a listing for each experiment to ``<scale>/listings/<study>/``, and the study's
+configuration beside that folder. The files are named after their content, so copying one folder of recorded runs over
+another keeps the listings of both.
+"""
+
+import json
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
+from typing import Any, Self
+
+from outagefl.errors import DataError
+from outagefl.execution.cache.content_keys import known_files
+from outagefl.execution.cache.jobs import metrics_file
+from outagefl.execution.cache.keys import short_hash
+from outagefl.execution.cache.plan import SOURCED
+from outagefl.execution.provenance.lineage import INPUTS, Lineage
+from outagefl.execution.provenance.records import (
+    CHECKSUM_KEY,
+    InvalidRecordError,
+    Records,
+    cache_entry,
+    read_sealed,
+    with_checksum,
+)
+from outagefl.execution.provenance.stored import LISTINGS
+from outagefl.files import write_json
+from outagefl.study.expand import ExperimentRun
+from outagefl.study.resolve import seeds_of
+from outagefl.study.typed_run import Spec
+
+OF_SELECTION = ("only", "budget", "unavailable", "left_out", "reuse")  # keys that only say which runs were trained
+# The keys of an experiment that change no run.
+NOT_TRAINING = ("factors", "methods", "seeds", "title", "analysis", "method_settings", "skip", "audit", "appendix")
+
+
+@dataclass(frozen=True)
+class Setup:
+    """The configuration with which runs of one study were recorded.
+
+    Attributes:
+        study: The study's name.
+        settings: The resolved configuration without other studies, as ``config.yaml`` has it.
+        claims: The study's claims by id.
+        full: The study as its file declares it.
+    """
+
+    study: str
+    settings: dict[str, Any]
+    claims: dict[str, Any]
+    full: dict[str, Any]
+
+    @classmethod
+    def of(cls, study: str, settings: Mapping[str, Any], claims: Mapping[str, Any], full: Mapping[str, Any]) -> Self:
+        """Take one study's part of a configuration, and of the claims and files of all studies."""
+        own = {key: value for key, value in settings.items() if key not in OF_SELECTION} | {"studies": [study]}
+        for key in ("study_settings", "overrides"):
+            own[key] = {name: value for name, value in (settings.get(key) or {}).items() if name == study}
+        return cls(study, *json.loads(json.dumps([own, claims.get(study, {}), full.get(study, {})])))
+
+    @property
+    def content(self) -> dict[str, Any]:
+        """The resolved study."""
+        return dict(self.settings["study_settings"][self.study])
+
+    @cached_property
+    def file(self) -> str:
+        """The name of its file."""
+        return f"{self.study}-{short_hash([self.settings, self.claims, self.full])}.json"
+
+
+@dataclass(frozen=True)
+class Row:
+    """A recorded run at its place in an experiment. ``cell`` comes from ``cell_of``."""
+
+    cell: str
+    seed: int
+    run: str
+
+
+@dataclass(frozen=True)
+class Listing:
+    """The runs of one experiment that were recorded together.
+
+    Attributes:
+        setup: The configuration of its study.
+        experiment: The experiment's name.
+        written: When it was made, in ISO format.
+        only: The selection that was given.
+        cells: The ``cell_digest`` of each cell, trained or not, in the experiment's order.
+        has_all_cells: Whether these are all cells of the experiment. Earlier releases recorded only trained ones.
+        rows: The runs, including those with the further seeds of interim analyses.
+        data: The data sets and traces behind the runs, from ``data_behind``.
+    """
+
+    setup: Setup
+    experiment: str
+    written: str
+    only: list[str]
+    cells: dict[str, str]
+    has_all_cells: bool
+    rows: list[Row]
+    data: dict[str, str]
+
+    @property
+    def name(self) -> str:
+        """``<study>/<experiment>``."""
+        return f"{self.setup.study}/{self.experiment}"
+
+    @property
+    def declared(self) -> dict[str, Any]:
+        """The experiment as its study declares it."""
+        return dict(self.setup.content["experiments"][self.experiment])
+
+    @cached_property
+    def seeds(self) -> list[int]:
+        """The experiment's ordinary seeds."""
+        return seeds_of(self.declared.get("seeds") or self.setup.content["seeds"])
+
+    @cached_property
+    def finished_cells(self) -> set[str]:
+        """The cells that have a run for each of the ``seeds``."""
+        counts = Counter(row.cell for row in self.rows if row.seed in self.seeds)
+        return {cell for cell, count in counts.items() if count == len(self.seeds)}
+
+    @property
+    def is_whole(self) -> bool:
+        """Whether it has all runs of the experiment."""
+        return self.has_all_cells and self.finished_cells == self.cells.keys()
+
+    def agrees_with(self, other: Self) -> bool:
+        """Return whether the runs of both may stand in one table: they have the same data, settings and code."""
+        if self.name != other.name or _differ(self.data, other.data):
+            return False
+        trained = {row.cell for row in (*self.rows, *other.rows)}
+        if shared := trained & self.cells.keys() & other.cells.keys():
+            return all(self.cells[cell] == other.cells[cell] for cell in shared)
+        return not _differ(self._definitions(), other._definitions())
+
+    def _definitions(self) -> dict[str, Any]:
+        """Return what defines its runs, for listings whose overrides have left them no cell in common."""
+        study, declared = self.setup.content, self.declared
+        presets = study.get("presets", {})
+        return {
+            "setting": study["setting"],
+            "experiment": {key: value for key, value in declared.items() if key not in NOT_TRAINING},
+            "factors": list(declared.get("factors", {})),
+            **{
+                f"method {name}": [study["methods"].get(name), declared.get("method_settings", {}).get(name)]
+                for name in declared["methods"]
+            },
+            **{f"{factor} {name}": preset for factor in presets for name, preset in presets[factor].items()},
+        }
+
+    def covers(self, other: Self) -> bool:
+        """Return whether the other listing adds no run to this one, and finishes no further cell or experiment."""
+        has_runs = set(other.rows) <= set(self.rows) and set(other.seeds) <= set(self.seeds)
+        finishes_as_much = other.finished_cells <= self.finished_cells and (self.is_whole or not other.is_whole)
+        return has_runs and finishes_as_much and self.agrees_with(other)
+
+    @cached_property
+    def file(self) -> Path:
+        """Its file, relative to the folder of the scale."""
+        return Path(LISTINGS, self.setup.study, f"{self.experiment}-{short_hash(self._content())}.json")
+
+    def _content(self) -> dict[str, Any]:
+        plain = {key: getattr(self, key) for key in ("experiment", "written", "only", "cells", "has_all_cells", "data")}
+        return {"setup": self.setup.file, **plain, "rows": [vars(row) for row in self.rows]}
+
+    def write(self, folder: Path) -> None:
+        """Write it into the folder of a scale, after its setup."""
+        setup = {key: getattr(self.setup, key) for key in ("study", "settings", "claims", "full")}
+        write_json(folder / LISTINGS / self.setup.file, with_checksum(setup))
+        write_json(folder / self.file, with_checksum(self._content()))
+
+
+def _differ(one: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
+    return any(one[key] != other[key] for key in one.keys() & other.keys())
+
+
+def cell_of(run: ExperimentRun) -> str:
+    """Return a run's factor levels and method as a JSON object, with the columns of an index as its keys."""
+    return json.dumps({**run.factors, "method": run.method})
+
+
+def cell_digest(spec: Spec, revision: Mapping[str, str]) -> str:
+    """Return a digest of the settings and the code that the runs of one cell share."""
+    return short_hash([{**spec, "seed": None}, revision])
+
+
+def data_behind(rows: Iterable[Row], records: Records) -> dict[str, str]:
+    """Return the cache key of each data set and trace that some runs have read, by its path without the key."""
+    by_content = {file.path: file.same_as for file in known_files(records.results)}
+    folders = tuple(f"{INPUTS}{what}/" for what in SOURCED)
+    keys = {}
+    for path, record in Lineage.of(records, (metrics_file(row.run) for row in rows)).records.items():
+        is_derived = record and any(each.startswith(INPUTS) for each in record.inputs)
+        if path.startswith(folders) and not is_derived:
+            name, _, key = by_content.get(cache_entry(path), cache_entry(path)).rpartition("-")
+            keys[name] = key
+    return keys
+
+
+def read_listings(folder: Path) -> Iterator[Listing]:
+    """Yield the listings in the folder of a scale. Raises DataError for a damaged or missing file."""
+    setups: dict[str, Setup] = {}
+    for file in sorted((folder / LISTINGS).glob("[!.]*/[!.]*.json")):
+        content = _read(file)
+        if (name := Path(content["setup"]).name) not in setups:
+            setups[name] = Setup(**_read(folder / LISTINGS / name))
+        listing = Listing(**content | {"setup": setups[name], "rows": [Row(**row) for row in content["rows"]]})
+        if folder / listing.file != file:
+            raise DataError(f"{file}: renamed; expected it as {folder / listing.file}")
+        yield listing
+
+
+def _read(file: Path) -> dict[str, Any]:
+    try:
+        return {key: value for key, value in read_sealed(file).items() if key != CHECKSUM_KEY}
+    except InvalidRecordError as error:
+        raise DataError(f"{file}: {error}; restore it, or delete the listing and record again") from None
+
+
+def add_listings(folder: Path, existing: Sequence[Listing], new: Iterable[Listing]) -> list[Listing]:
+    """Store the listings that add something to a scale's folder, remove those that they cover, and return all."""
+    kept = list(existing)
+    for listing in new:
+        if not any(each.covers(listing) and not _is_analysed_otherwise(each, listing) for each in kept):
+            kept = [*(each for each in kept if not listing.covers(each)), listing]
+    for listing in kept:
+        if not (folder / listing.file).exists():
+            listing.write(folder)
+    for file in {each.file for each in existing} - {each.file for each in kept}:
+        (folder / file).unlink(missing_ok=True)
+    for setup in set((folder / LISTINGS).glob("*.json")) - {folder / LISTINGS / each.setup.file for each in kept}:
+        setup.unlink()
+    return kept
+
+
+def _is_analysed_otherwise(old: Listing, new: Listing) -> bool:
+    """Return whether the same runs are recorded again because their study or its claims have changed."""
+    return new.covers(old) and (old.setup.content, old.setup.claims) != (new.setup.content, new.setup.claims)

@@ -1,0 +1,48 @@
+"""Tell a user who reuses nothing how much training the recorded runs at hand would save."""
+
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from pathlib import Path
+
+from outagefl import packaged
+from outagefl.data.notes import format_count
+from outagefl.errors import DataError
+from outagefl.execution.cache.jobs import seconds_of_runs
+from outagefl.execution.cache.plan import Plan
+from outagefl.execution.cache.reuse import what_is_lacking
+from outagefl.execution.cache.reuse_needs import needs_of_results
+from outagefl.execution.cache.stores import Store
+from outagefl.execution.provenance.stored import is_recorded
+from outagefl.execution.selection.budget import hours_unit
+from outagefl.execution.selection.pieces import Claims
+from outagefl.files import RESULTS
+from outagefl.study.settings import Settings
+
+RECORDED = Path("recorded")
+
+
+def recorded_at_hand() -> tuple[Store, ...]:
+    """Return the recorded runs of the current folder, or else those of the checkout, if there are any."""
+    found = [folder for folder in (RECORDED, packaged.ROOT / RECORDED) if is_recorded(folder)]
+    return tuple(Store(folder, folder) for folder in found[:1])
+
+
+def offers(plan: Plan, settings: Settings, read_claims: Callable[[], Claims]) -> Iterator[str]:
+    """Yield a note if recorded runs could stand for runs that a plan is about to train."""
+    for store in recorded_at_hand():
+        slugs = {path.rpartition("-")[0] for path in store.runs}
+        alike = [path for path in plan.runs if path.rpartition("-")[0] in slugs and not plan.has(path, RESULTS)]
+        with suppress(DataError):  # damage matters only to those who ask for these runs
+            with_store = Plan(plan.catalog, stores=(store,))
+            keys = {path: with_store.add_run(plan.runs[path].spec) for path in alike}
+            stored = {path: store.root / key for path, key in keys.items() if key in store.runs}
+            needs = needs_of_results(plan, settings, read_claims()) if stored else {}
+            saved = [path for path in stored if not what_is_lacking(stored[path], plan.runs[path], needs.get(path, ()))]
+            if saved:
+                seconds = seconds_of_runs(settings, plan)
+                hours = sum(seconds[path] for path in saved) / 3600
+                amount = f"about {hours:.1f}" if hours >= 0.1 else "less than 0.1"
+                yield (
+                    f"--reuse {store.given} would save {amount} {hours_unit(settings.device)}, by taking "
+                    f"{format_count(len(saved), 'recorded run')} instead of training"
+                )
