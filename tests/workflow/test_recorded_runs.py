@@ -11,7 +11,7 @@ import yaml
 from matplotlib.image import imread
 
 from outagefl.execution.provenance.records import CHECKSUM_KEY, checksum, with_checksum
-from tests.workflow.conftest import Project, outagefl, two_runs, wait_for
+from tests.workflow.conftest import Project, one_figure, outagefl, two_runs, wait_for
 
 
 def call(project, *arguments, status=0):
@@ -72,7 +72,7 @@ def test_runs_are_added_as_they_finish_and_survive_the_loss_of_the_results(finis
     late = finished.root / "results" / runs[0]
     late.rename(finished.root / "late")
     assert "sfg/outages: 7 of 8 runs" in call(finished, "record")
-    assert not (finished.root / "recorded/tiny/sfg").exists()
+    assert len(pd.read_csv(finished.root / "recorded/tiny/sfg/outages/partial/runs.csv")) == 6
     (finished.root / "recorded" / runs[1] / "metrics.parquet").write_bytes(b"cut off")
     assert f"recorded/{runs[1]}/metrics.parquet" in call(finished, "verify", "recorded", status=1)
     assert "Added 1 run" in call(finished, "record")
@@ -91,11 +91,37 @@ def test_runs_are_added_as_they_finish_and_survive_the_loss_of_the_results(finis
     assert contents(finished.root / "recorded") == before
 
 
+def test_runs_are_reused_only_while_that_is_asked_for(finished):
+    first, *others = finished.metrics()
+    table = "tiny/sfg/outages/comparisons.csv"
+    shutil.rmtree(finished.root / "results" / first)
+    call(finished, "record")
+    before = contents(finished.root / "recorded")
+    original = (finished.root / "results").rename(finished.root / "original")
+    finished.change(one_figure)
+
+    printed = call(finished, "reproduce", "--reuse", "recorded")
+    results = finished.root / "results"
+    for text in (printed, (results / "tiny/report.html").read_text()):
+        assert "Reused 7 runs from recorded, and trained 1 run." in text
+    origins = pd.read_csv(results / "tiny/runs.csv", index_col="run")["reused_from"].dropna()
+    assert origins.to_dict() == dict.fromkeys(others, "recorded")
+    assert (results / table).read_text() == (original / table).read_text()
+    assert "Nothing would be run" in call(finished, "why", "--reuse", "recorded")
+    assert contents(finished.root / "recorded") == before
+
+    printed = finished.finish("--cores", "2", "results/tiny/runs.csv")
+    assert "--reuse recorded would save less than 0.1 CPU-hours, by taking 7 recorded runs" in printed
+    assert (results / "tiny/runs.csv").read_text() == (original / "tiny/runs.csv").read_text()
+    (earlier,) = results.glob("kept/*")
+    assert len(list(earlier.glob("runs/sfg/*"))) == 8
+
+
 def test_other_flags_do_not_shrink_what_is_recorded(finished):
     call(finished, "record")
     before = contents(finished.root / "recorded")
     finished.change(two_runs)
-    assert "recorded/tiny/sfg/outages/runs.csv: lists 6 runs" in call(finished, "record", status=1)
+    assert "Added 0 runs" in call(finished, "record")
     assert contents(finished.root / "recorded") == before
 
     shutil.rmtree(finished.root / "recorded" / "tiny")
@@ -201,7 +227,8 @@ def test_a_selection_without_a_finished_comparison_says_so(finished):
     for run in sorted(finished.root.glob("results/runs/sfg/*"))[1:]:
         shutil.rmtree(run)
     output = call(finished, "record", "--only", "sfg/outages")
-    assert "Added 1 run to recorded, which now has:\n  no finished comparison yet\n" in output
+    assert "Added 1 run to recorded, which now has:\n  sfg/outages: 1 of 8 runs\n" in output
+    assert "Left out of sfg/outages, until all cells have the same seeds: 1 run." in output
 
 
 def test_a_tuned_run_is_recorded_with_its_trials_and_repeated_without_them(project):

@@ -44,7 +44,7 @@ class Setup:
 
     Attributes:
         study: The study's name.
-        settings: The resolved configuration without other studies, as ``config.yaml`` has it.
+        settings: The resolved configuration without the settings of other studies, as ``config.yaml`` has it.
         claims: The study's claims by id.
         full: The study as its file declares it.
     """
@@ -57,7 +57,7 @@ class Setup:
     @classmethod
     def of(cls, study: str, settings: Mapping[str, Any], claims: Mapping[str, Any], full: Mapping[str, Any]) -> Self:
         """Take one study's part of a configuration, and of the claims and files of all studies."""
-        own = {key: value for key, value in settings.items() if key not in OF_SELECTION} | {"studies": [study]}
+        own = {key: value for key, value in settings.items() if key not in OF_SELECTION}
         for key in ("study_settings", "overrides"):
             own[key] = {name: value for name, value in (settings.get(key) or {}).items() if name == study}
         return cls(study, *json.loads(json.dumps([own, claims.get(study, {}), full.get(study, {})])))

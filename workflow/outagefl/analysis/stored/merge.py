@@ -158,7 +158,8 @@ def _configuration(setups: Sequence[Setup]) -> dict[str, Any]:
     for key in ("studies", "plugins", "warnings"):
         if entries := _joined(each.settings.get(key, ()) for each in reversed(setups)):
             settings[key] = entries
-    return settings | {"study_settings": {}}
+    studies = [study for study in settings["studies"] if any(each.study == study for each in setups)]
+    return settings | {"studies": studies, "study_settings": {}}
 
 
 def _full_study(setups: Sequence[Setup]) -> dict[str, Any] | None:
