@@ -11,24 +11,6 @@ local:
   cifar100: sha256:c84114a97b57dbfd5bf91f8a0127c3fecf09d2cd7378f21d1d6ab1fa6b382d39
   flash_matrix: sha256:0e1fd495d897be617a5b0bb280dd6c43b16774b4b22a7c5ae67b88d7d4285c84
 offline: true
-only:
-- dflaa/table_6
-- dflaa/table_3:emnist
-- dflaa/soft_dsgd
-- dflaa/table_4:emnist
-- dflaa/table_5
-- dflaa/ablation:emnist
-- dflaa/ablation_unequal:emnist
-- dflaa/figure_6:emnist
-- sfg/S3:cifar10
-- sfg/S3-self:cifar10
-- sfg/S4:cifar10
-- sfg/S3:cifar100
-- sfg/S3-self:cifar100
-- sfg/S4:cifar100
-- sfg/S5-coupling
-- fedswe/cyclic_start_seeds
-- fedswe/cyclic_start
 overrides:
   sfg:
     seeds: 5
@@ -3081,6 +3063,24 @@ local_names:
   cifar10: cifar10_jpeg.tar.xz
   flash_matrix: flash_availability_matrix.npy
   cifar100: cifar100_subset.npz
+only:
+- dflaa/table_6
+- dflaa/table_3:emnist
+- dflaa/soft_dsgd
+- dflaa/table_4:emnist
+- dflaa/table_5
+- dflaa/ablation:emnist
+- dflaa/ablation_unequal:emnist
+- dflaa/figure_6:emnist
+- sfg/S3:cifar10
+- sfg/S3-self:cifar10
+- sfg/S4:cifar10
+- sfg/S3:cifar100
+- sfg/S3-self:cifar100
+- sfg/S4:cifar100
+- sfg/S5-coupling
+- fedswe/cyclic_start_seeds
+- fedswe/cyclic_start
 left_out:
 - dflaa/loss
 - dflaa/protocols

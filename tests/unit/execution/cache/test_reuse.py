@@ -129,9 +129,9 @@ def test_a_path_without_other_runs_is_refused(name, reason):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("space", [[0.1, 0.3], {"from": 0.1, "to": 0.3}], ids=["grid", "range"])
+@pytest.mark.parametrize("space", [[0.1, 0.3], {"low": 0.1, "high": 0.3}], ids=["grid", "range"])
 def test_tuned_runs_come_with_their_values_and_trials(tmp_path, space):
-    tune = {"space": {"training.learning_rate": space}} | ({} if isinstance(space, list) else {"budget": 3})
+    tune = {"space": {"training.learning_rate": space}} | ({} if isinstance(space, list) else {"trials": 3})
     tuned = {"factors": {"training.steps": [1]}, "seeds": 1, "tune": tune}
     theirs = contribute(tmp_path / "colleague", experiment=tuned)
     plan = project(theirs, experiment=tuned).plan()

@@ -11,7 +11,6 @@ from outagefl.analysis.stored.earlier_indexes import earlier_listings
 from outagefl.analysis.stored.listings import Listing, Row, Setup, read_listings
 from outagefl.data.notes import format_count
 from outagefl.execution.provenance.records import Records
-from outagefl.study.added_methods import differences_name
 from outagefl.study.expand import SHOWN, StudyContent, analysis_of
 
 
@@ -172,8 +171,10 @@ def _study(setups: Sequence[Setup], experiments: Iterable[_Experiment]) -> dict[
     study = _gathered(contents, ("methods", "styles", "results", "add_to"))
     for result in study.get("add_to", ()):
         study["add_to"][result] = _joined(each.get("add_to", {}).get(result, ()) for each in reversed(contents))
-        name = differences_name(result)
-        study["results"][name] = study["results"][name] | {"differences": study["add_to"][result]}
+    for name, result in study.get("results", {}).items():
+        versions = (each.get("results", {}).get(name, {}) for each in reversed(contents))
+        if compared := _joined(each.get("differences", ()) for each in versions):
+            study["results"][name] = result | {"differences": compared}
     declared = {each.listings[0].experiment: _declaration(each, study) for each in experiments}
     return study | {"experiments": study["experiments"] | declared}
 
