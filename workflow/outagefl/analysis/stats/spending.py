@@ -8,8 +8,9 @@ from outagefl.analysis import runs
 from outagefl.analysis.measures import MEGABYTE
 from outagefl.analysis.text.units import BYTE_UNITS, readable_unit
 from outagefl.analysis.writers import DASH
+from outagefl.simulation.engines.common import COSTS
 
-STEPS, BYTES = METRICS = ("local_steps", "bytes_sent")
+STEPS, BYTES = METRICS = COSTS
 NOTE = "Local steps and traffic are totals over all clients of a run."
 
 

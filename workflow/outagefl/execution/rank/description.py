@@ -6,7 +6,7 @@ from typing import Any
 from outagefl.execution.rank.replayed_trace import ReplayedTrace
 from outagefl.study.lookup import get_dotted
 
-UNLIKE = 2  # a run whose online share differs from the trace's by this factor has another fleet
+ONLINE_FACTOR = 2  # a run whose online share differs from the trace's by a larger factor gets a warning
 
 
 def describe_trace(fleet: ReplayedTrace) -> str:
@@ -23,7 +23,7 @@ def describe_setting(fleet: ReplayedTrace, setting: Mapping[str, Any]) -> str:
 def short_run_warning(fleet: ReplayedTrace, rounds: int) -> str:
     """Return a warning if a run is too short to meet the outages of the trace, or else ""."""
     share = fleet.online_in(rounds)
-    if fleet.online / UNLIKE <= share <= fleet.online * UNLIKE and (share < 1 or fleet.online == 1):
+    if fleet.online / ONLINE_FACTOR <= share <= fleet.online * ONLINE_FACTOR and (share < 1 or fleet.online == 1):
         return ""
     return (
         f"the runs see only the first {rounds:,} of the trace's {fleet.slots:,} slots, and the devices that are online "

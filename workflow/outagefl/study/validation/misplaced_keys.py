@@ -5,7 +5,7 @@ from functools import cache
 from typing import Any
 
 from outagefl.errors import KeyPath
-from outagefl.study.engines import EVALUATION, engines_of, evaluation_model
+from outagefl.study.engines import EVALUATION, engines_of, engines_with, evaluation_model
 from outagefl.study.formats.annotations import is_component
 from outagefl.study.formats.study import NO_SETTING
 from outagefl.study.formats.value_types import ValueType, value_type
@@ -47,15 +47,9 @@ def explain_key(content: Any, name: str, path: KeyPath, declared: Mapping[str, V
     return valid, _other_engines(engines, (key,)) or _other_place(name, key, engines)
 
 
-def _engines_with(path: KeyPath) -> list[str]:
-    """Return the engines whose runs have the key at this path."""
-    *parents, key = map(str, path)
-    return [engine for run, engine in _ENGINES.items() if key in value_type(run).at(*parents).variant(dict).fields]
-
-
 def _other_engines(engines: list[str], path: KeyPath) -> str:
     """Name the engines that have this key, unless one of the given engines is among them."""
-    owners = _engines_with(path)
+    owners = engines_with(".".join(map(str, path)))
     if not owners or not engines or set(owners).intersection(engines):
         return ""
     used = f"engine is {engines[0]}" if len(engines) == 1 else f"engines are {' and '.join(engines)}"
