@@ -13,9 +13,10 @@ value    float64
 ======== ======== ==========================================================================
 """
 
+import logging
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
-from functools import partial
+from functools import cache, partial
 from importlib import import_module
 from pathlib import Path
 from typing import Any
@@ -39,6 +40,8 @@ from outagefl.simulation.training.precision import set_tf32
 from outagefl.simulation.training.stacked import make_trainer
 from outagefl.simulation.training.undefined_scores import check_score
 from outagefl.study.typed_run import AnyRun, typed_run
+
+log = logging.getLogger(__name__)
 
 
 def read_input(what: str, path: Path) -> Any:
@@ -108,12 +111,19 @@ def _execute(
         checkpoint.trained_by(trainer.backend.name)
         if has_real_samples:
             trainer.warnings += check_score(spec, trainer, trainer.data.y_test, trainer.partition.test)
+            trainer.on_warning = partial(_log_once, spec.rule["kind"])
         checkpoint.warn(before_training := [*trainer.warnings])
         with _named(SelectionError, "cohort", (getattr(spec, "cohort", None) or {}).get("kind", "")):
             metrics: pd.DataFrame = run(spec, trainer, **loaded, report=report, checkpoint=checkpoint)
     if trainer.warnings != before_training:  # a rule's local training is checked in its first call
         checkpoint.warn(trainer.warnings)
     return metrics
+
+
+@cache
+def _log_once(rule: str, warning: str) -> None:
+    """Show a warning while the user can still stop the training. All runs of a rule would repeat it."""
+    log.warning("rule %r: %s", rule, warning)
 
 
 @contextmanager

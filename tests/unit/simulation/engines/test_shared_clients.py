@@ -167,6 +167,36 @@ def test_overflow_is_divergence_and_still_has_costs(engine):
     assert len(values(table, "local_steps")) == len(values(table, "bytes_sent")) == 2
 
 
+@pytest.mark.parametrize("engine", PEERS)
+def test_costs_end_with_the_training_that_diverges(engine):
+    def overflows(module, client):
+        if client.index == CLIENTS - 1:
+            next(module.parameters()).data.fill_(math.inf)
+        return fit(module, client)
+
+    table = play(engine, ALWAYS, {"local_training": overflows})
+    senders = CLIENTS if engine == "gossip" else CLIENTS - 1  # a node sends after its training
+    assert [*values(table, "local_steps")] == [2 * CLIENTS] * 2
+    assert [*values(table, "bytes_sent")] == [senders * 2 * 4 * PARAMETERS] * 2
+
+
+def test_a_peers_state_is_copied_only_where_it_is_new():
+    seen = []
+
+    def keeps(peer, messages):
+        peer.memory["calls"] += 1
+        kept = peer.state.setdefault("first", peer.memory["calls"])
+        if peer.index == 0 and peer.round:
+            assert peer.state["twin"] is not kept
+            seen.append(kept)
+        peer.state["twin"] = kept
+        return peer.model
+
+    play("gossip", ALWAYS, {"merge_messages": keeps, "memory": lambda clients: {"calls": torch.zeros(1)}})
+    assert seen[0] is seen[-1]
+    assert seen == [1] * (ROUNDS - 1)
+
+
 @pytest.mark.parametrize("engine", ENGINES)
 def test_state_memory_and_costs_survive_interruptions(engine, tmp_path):
     def noisy(peer, messages):

@@ -30,6 +30,7 @@ TASKS = {
     "flags": ((SORTED >= 50).astype(np.float32)[:, None], 1, nn.BCEWithLogitsLoss()),
     "two": (SORTED // 50, 2, nn.CrossEntropyLoss()),
     "three": (SORTED // 35, 3, nn.CrossEntropyLoss()),
+    "many": (SORTED, 90, nn.CrossEntropyLoss()),
 }
 PARTS = tuple(np.split(SORTED, 3))
 
@@ -41,7 +42,7 @@ def small_batches(monkeypatch):
 
 def trainer_of(task, loss=None, metric=None, *, last=(), width=None, objective=None, rate=0.05):
     y, outputs, usual = TASKS[task]
-    data = PreparedData(X, y, X, y, tuple("abc"[:outputs]), (), (), "")
+    data = PreparedData(X, y, X, y, tuple(map(str, range(outputs))), (), (), "")
     torch.manual_seed(0)
     module = nn.Sequential(nn.Linear(4, width or outputs), *last)
     metrics = {"own": Metric(metric, higher_is_better=True)} if metric is not None else {}
@@ -205,6 +206,25 @@ def test_a_loss_need_not_take_outputs_that_the_network_never_returns():
 def test_a_loss_that_refuses_overflowed_outputs_has_diverged():
     with pytest.raises(TrainingError):
         trained(trainer_of("numbers", lambda out, y: -torch.distributions.Normal(out, 1).log_prob(y), rate=1e30))
+
+
+def test_a_score_that_no_diverged_run_could_have_is_refused():
+    with pytest.raises(ConfigError, match=r"own has no finite value .* a run that diverges"):
+        trainer_of("two", metric=lambda out, y: out[y == 1, 1].std())
+
+
+@pytest.mark.parametrize("metric", [lambda out, y: out.argmax(dim=1) == y, partial(sk.top_k_accuracy_score, k=1)])
+def test_many_classes_are_tried_in_small_batches(metric, monkeypatch):
+    monkeypatch.setattr(trial, "MOST_TRIAL_OUTPUTS", 20 * 90)
+    monkeypatch.setattr(trial, "MOST_OUTPUTS", 20 * 90)
+    sizes = []
+
+    def loss(out, y):
+        sizes.append(len(y))
+        return functional.cross_entropy(out, y)
+
+    assert trainer_of("many", loss, metric).chance_values == pytest.approx([1 / 90, math.log(90)])
+    assert max(sizes) == 20
 
 
 class Halves(nn.Module):

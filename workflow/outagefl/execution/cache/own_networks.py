@@ -10,6 +10,7 @@
 import ast
 import re
 import sys
+from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
 
@@ -41,16 +42,23 @@ def key_of_network(spec: Spec) -> dict[str, str]:
     return entries
 
 
+def may_have_buffers(kind: str) -> bool:
+    """Return whether a network may have buffers, such as those of BatchNorm."""
+    is_known = kind in ("residual_cnn", "resnet18", "torchvision")
+    return is_known or _may_have_been_wrong(components.module_name("model", kind), tuple(folders()))
+
+
 @cache
 def _may_have_been_wrong(module: str, _plugins: tuple[Path, ...]) -> bool:
     """Return whether a plug-in's network, or a plug-in module that it imports, uses anything that was mishandled."""
-    files = [source_of(name) for name in own_code([module])]
-    return any(
-        _is_affected(node)
-        for file in files
-        if file and PACKAGE not in file.parents
-        for node in ast.walk(parse_module(file))
-    )
+    return any(map(_is_affected, plugin_nodes(module)))
+
+
+def plugin_nodes(module: str) -> Iterator[ast.AST]:
+    """Yield the syntax nodes of a plug-in's module, and of the plug-in modules that it imports."""
+    for file in map(source_of, own_code([module])):
+        if file and PACKAGE not in file.parents:
+            yield from ast.walk(parse_module(file))
 
 
 def _is_affected(node: ast.AST) -> bool:

@@ -11,6 +11,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from outagefl.errors import ConfigError, InputError, TrainingError
+from outagefl.randomness import generator
 from outagefl.simulation.metric_info import recorded_names
 from outagefl.simulation.objective import Objective, objective_of
 from outagefl.study.spec import Evaluation, EventsEvaluation
@@ -103,6 +104,11 @@ def some_images(total: int, wanted: int | None, rng: np.random.Generator) -> NDA
     if wanted is None or wanted >= total:
         return np.arange(total)
     return np.sort(rng.choice(total, wanted, replace=False))
+
+
+def common_test_samples(total: int, wanted: int | None, seed: int) -> NDArray[np.int64]:
+    """Return the indices of the test samples on which all methods of a seed are scored."""
+    return some_images(total, wanted, generator(seed, "evaluation"))
 
 
 def tidy(metrics: Mapping[str, NDArray[np.float64]], times: NDArray[np.float64]) -> pd.DataFrame:

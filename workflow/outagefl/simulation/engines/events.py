@@ -194,7 +194,8 @@ class EventState:
         times: The time of each evaluation so far.
         metrics: The metrics of each evaluation by name, with one value per node or one for the whole system.
         client_states: What each node keeps for the rule.
-        bytes_sent: The size of all messages so far, including their lost chunks.
+        bytes_sent: The size of all messages so far, including their lost chunks. It stops at divergence.
+        activations_at_divergence: How often each node had trained when training diverged, (n,), or else None.
     """
 
     models: Tensor
@@ -210,6 +211,7 @@ class EventState:
     metrics: list[dict[str, Floats]] = field(default_factory=list)
     client_states: dict[int, dict[str, Any]] = field(default_factory=dict)
     bytes_sent: int = 0
+    activations_at_divergence: NDArray[np.int64] | None = None
 
     def __setstate__(self, saved: dict[str, Any]) -> None:
         """Restore a checkpoint's state. Those of earlier releases have no client states."""
@@ -299,6 +301,8 @@ def activate(
     exchange: Exchange | None = None,
 ) -> None:
     """Process one event: the node trains, sends its model to its online neighbours and aggregates its inbox."""
+    if state.diverged and state.activations_at_divergence is None:
+        state.activations_at_divergence = state.activations.copy()
     row = train(state, trainer, node, pending)
     # Each activation has its own generator. The rule draws last, so that all methods of a seed lose the same chunks.
     rng = generator(network.seed, "activation", node, int(state.activations[node]))
@@ -343,7 +347,7 @@ def send(
     sent = row[: network.length]
     for target in network.targets[node] if receivers is None else receivers:
         _deliver(state, node, target, sent, network.channel(network.chunks, network.targets[node][target], rng), time)
-        state.bytes_sent += sent.nbytes
+        state.bytes_sent += 0 if state.diverged else sent.nbytes
 
 
 def _deliver(
@@ -522,7 +526,8 @@ class Evaluator:
             "diverged": np.array(1.0 if state.diverged else np.nan),
         }
         if self._costs:
-            steps = sum(self._trainer.steps(node) * count for node, count in enumerate(state.activations.tolist()))
+            trained = state.activations if state.activations_at_divergence is None else state.activations_at_divergence
+            steps = sum(self._trainer.steps(node) * count for node, count in enumerate(trained.tolist()))
             measured |= {
                 "local_steps": np.array(float(steps)),
                 "bytes_sent": np.array(float(state.bytes_sent)),

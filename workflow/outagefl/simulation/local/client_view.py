@@ -8,8 +8,10 @@ from typing import Any
 
 import torch
 from torch import Tensor, nn
+from torch.nn.parameter import is_lazy
 from torch.nn.utils import clip_grad_norm_
 
+from outagefl.errors import RuleError
 from outagefl.simulation.local.modules import row_of
 from outagefl.simulation.training import scoring
 from outagefl.simulation.training.backends.autograd import running_statistics_where_needed
@@ -18,6 +20,11 @@ from outagefl.simulation.training.batches import Portion
 from outagefl.simulation.training.network import logits_of, parts
 from outagefl.simulation.training.optimisers import step_size
 from outagefl.simulation.training.precision import forward, recurrent_in_float32
+
+OVERWRITTEN = (
+    "uses client.model after training has overwritten it, since vector_to_parameters makes a module and a vector share "
+    "their memory; load client.model.clone() to keep the received parameters"
+)
 
 
 class ClientView:
@@ -45,7 +52,9 @@ class ClientView:
     ) -> None:
         self.index = index
         self.round = round_number
-        self._received = self._model = model
+        self._received = model
+        self._model = self._first_model = model.clone()
+        self._was_read_overwritten = False
         self._last_updated: Tensor | None = None  # the row of the module that ``update`` was last called with
         self.state = state
         self.memory = MappingProxyType(memory)
@@ -58,12 +67,24 @@ class ClientView:
 
     @property
     def model(self) -> Tensor:
-        """The parameters that the client starts from, (d,). Each access gives a new copy, which a module may share."""
-        return self._model.clone()
+        """The parameters that the client starts from, (d,). It is the client's own tensor, to edit or replace."""
+        if not self._is_edited and not self._model.equal(self._received):
+            self._was_read_overwritten = True
+        return self._model
 
     @model.setter
     def model(self, parameters: Tensor) -> None:
         self._model = parameters
+
+    @property
+    def _is_edited(self) -> bool:
+        """Whether the rule itself has changed ``model``. Its version ignores the steps of a module that shares it."""
+        return self._model is not self._first_model or self._model._version > 0
+
+    def _shares_model(self, module: nn.Module) -> bool:
+        address = self._model.untyped_storage().data_ptr()
+        trainable = (each for each in module.parameters() if each.requires_grad and not is_lazy(each))
+        return any(each.untyped_storage().data_ptr() == address for each in trainable)
 
     @cached_property
     def batches(self) -> list[tuple[Tensor, Tensor]]:
@@ -91,7 +112,7 @@ class ClientView:
     def fit(self, module: nn.Module, loss: Callable[[nn.Module, Tensor, Tensor], Tensor] | None = None) -> None:
         """Train a module in place on the batches, with the run's clipping and optimiser.
 
-        The optimiser starts afresh, unless the engine keeps its state and the module is the one that was lent.
+        The optimiser starts afresh, unless the engine keeps its state and the module is the given one.
 
         Args:
             module: Any module. Only its parameters that require a gradient change.
@@ -119,9 +140,31 @@ class ClientView:
                 optimiser.step_network([*reached], [*reached.values()], state, self.learning_rate, done)
 
     def update(self, module: nn.Module) -> Tensor:
-        """Return the received parameters minus those of a module, (d,). This is what a client of FedAvg sends."""
+        """Return ``model`` minus the parameters of a module, (d,). This is what a client of FedAvg sends.
+
+        If the module shares the memory of ``model``, the received parameters take the place of the overwritten ones.
+
+        Raises:
+            RuleError: They cannot, because the rule has also edited ``model``, or has read the overwritten values.
+        """
         self._last_updated = row_of(module, self._setup.network)
-        return self._received - self._last_updated[: len(self._received)]
+        is_shared = not self._model.equal(self._received) and self._shares_model(module)
+        if is_shared and (self._is_edited or self._was_read_overwritten):
+            raise RuleError(OVERWRITTEN)
+        return (self._received if is_shared else self._model) - self._last_updated[: len(self._received)]
+
+
+def overwritten_model_warning(client: ClientView, module: nn.Module, update: Tensor | None) -> str:
+    """Return a warning if a rule has read ``client.model`` after its module had overwritten it, or else "".
+
+    Raises:
+        RuleError: The update is zero for that reason.
+    """
+    if not (client._was_read_overwritten and client._shares_model(module)):
+        return ""
+    if update is not None and not update.any():
+        raise RuleError(OVERWRITTEN)
+    return OVERWRITTEN
 
 
 def trained_row(client: ClientView, module: nn.Module, before: Tensor) -> Tensor:

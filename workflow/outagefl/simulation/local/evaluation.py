@@ -11,8 +11,7 @@ from numpy.typing import NDArray
 from torch import Tensor
 
 from outagefl.errors import TrainingError
-from outagefl.randomness import generator
-from outagefl.simulation.engines.common import some_images
+from outagefl.simulation.engines.common import common_test_samples
 from outagefl.simulation.local.clients import Clients, Counts
 from outagefl.simulation.local.personal import PERSONAL, ClientModels
 
@@ -42,7 +41,7 @@ class Scorer:
     def test_samples(self) -> Counts:
         """The common test samples, which are the same for all methods of a seed."""
         trainer = self.clients.trainer
-        return some_images(len(trainer.data.y_test), self.images, generator(trainer.seed, "evaluation"))
+        return common_test_samples(len(trainer.data.y_test), self.images, trainer.seed)
 
     def models(self, rows: Tensor, rounds: int | Counts) -> Sequence[Tensor]:
         """Return the models to score when the clients hold these ``rows`` (N, d) after so many rounds."""

@@ -17,7 +17,7 @@ from torch import Tensor
 
 from outagefl.data.global_random import seeded
 from outagefl.errors import RuleError, TrainingError, unknown
-from outagefl.simulation.local.returned import copied_state, named_tensors, not_finite
+from outagefl.simulation.local.returned import copied_state, named_tensors, not_finite, tensors_in
 from outagefl.simulation.rules.checks import require_array
 from outagefl.simulation.rules.peer_view import PeerMessage, PeerView
 from outagefl.simulation.rules.rule_hooks import PeerHooks, declared_bytes
@@ -184,10 +184,11 @@ class Exchange:
             receivers=turn.receivers,
             generator=torch.Generator().manual_seed(own_seed),
         )
+        owned = tensors_in(peer.state)
         try:
             with seeded(global_seed, turn.row.device):
                 yield peer
-            self._states[client] = copied_state(peer.state)
+            self._states[client] = copied_state(peer.state, owned=owned)
         except RuleError as error:
             raise RuleError(f"{function} of client {client}: {error}") from None
 

@@ -9,7 +9,7 @@ from torch import Tensor, nn
 from torch.nn.modules.batchnorm import _BatchNorm
 
 from outagefl.errors import NetworkError, RuleError
-from outagefl.simulation.local.lent import Lent
+from outagefl.simulation.local.guarded_tensors import GuardedTensors
 from outagefl.simulation.training.network import FlatNetwork, flattened
 
 
@@ -22,13 +22,10 @@ def module_with(row: Tensor, network: FlatNetwork) -> Iterator[nn.Module]:
 
     Raises:
         NetworkError: The network cannot be copied.
-        RuleError: The block has changed or unfrozen a shared parameter.
+        RuleError: The block has unfrozen a shared parameter.
     """
     network.load(row)
-    frozen = Lent(
-        {name: each for name, each in network.module.named_parameters() if not each.requires_grad},
-        "the frozen parameter {} was changed, but all clients share it; expected changes only to trainable ones",
-    )
+    frozen = _frozen_parameters(network)
     shared = {name: nn.Parameter(each.data, False) for name, each in frozen.items() if type(each) is nn.Parameter}
     try:
         module = deepcopy(network.module, {id(frozen[name]): each for name, each in shared.items()})
@@ -53,7 +50,22 @@ def module_with(row: Tensor, network: FlatNetwork) -> Iterator[nn.Module]:
                 f"the parameter {name} was unfrozen, but all clients share the parameters that the network freezes; "
                 "expected it to stay frozen, or a network that is built with it trainable"
             )
-    frozen.require_unchanged()
+
+
+def guard_frozen_parameters(network: FlatNetwork) -> GuardedTensors:
+    """Take the checksums of the parameters that all copies share, except for embeddings that renormalise themselves."""
+    embeddings = [layer for layer in network.module.modules() if isinstance(layer, nn.Embedding | nn.EmbeddingBag)]
+    renormalised = {layer.weight for layer in embeddings if layer.max_norm is not None}
+    guarded = GuardedTensors(
+        {name: each for name, each in _frozen_parameters(network).items() if each not in renormalised},
+        "the frozen parameter {} was changed, but all clients share it; expected changes only to trainable ones",
+    )
+    guarded.remember_all()
+    return guarded
+
+
+def _frozen_parameters(network: FlatNetwork) -> dict[str, nn.Parameter]:
+    return {name: each for name, each in network.module.named_parameters() if not each.requires_grad}
 
 
 def _default_count(_layer: nn.Module, state: dict[str, Tensor], prefix: str, *_: object) -> None:

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Any
 
 import numpy as np
@@ -13,11 +14,17 @@ from torch import Tensor, nn
 from outagefl.data.global_random import seeded
 from outagefl.errors import RuleError, TrainingError
 from outagefl.simulation.fleet.updates import Updates
-from outagefl.simulation.local.client_view import ClientView, continue_optimiser, has_diverged, trained_row
-from outagefl.simulation.local.lent import Lent
-from outagefl.simulation.local.modules import module_with, row_of
+from outagefl.simulation.local.client_view import (
+    ClientView,
+    continue_optimiser,
+    has_diverged,
+    overwritten_model_warning,
+    trained_row,
+)
+from outagefl.simulation.local.guarded_tensors import GuardedTensors
+from outagefl.simulation.local.modules import guard_frozen_parameters, module_with, row_of
 from outagefl.simulation.local.returned import UPDATE, checked_message, copied_state, not_finite
-from outagefl.simulation.local.update_check import doubt_about
+from outagefl.simulation.local.update_check import update_warning
 from outagefl.simulation.rules.rule_hooks import PeerHooks
 from outagefl.simulation.rules.server_round import Memory
 from outagefl.simulation.rules.server_rule import ServerRule
@@ -126,12 +133,18 @@ class OwnTraining:
                 )
             if fault:
                 raise RuleError(f"{fault}, though the module's parameters, gradients and losses are finite")
+            warning = overwritten_model_warning(view, module, message.get(UPDATE))
             if UPDATE in message and not self._checked and view.batches:
                 self._checked.append(client)
                 is_subtracted = not (isinstance(self.rule, ServerRule) and self.rule.has_own_step)
-                if doubt := doubt_about(message[UPDATE], before, row, is_subtracted=is_subtracted):
-                    self.trainer.warnings.append(f"local_training {doubt}")
+                warning = update_warning(message[UPDATE], before, row, is_subtracted=is_subtracted) or warning
+            if warning:
+                self.trainer.warn(f"local_training {warning}")
             return message, copied_state(view.state)
+
+    @cached_property
+    def _frozen(self) -> GuardedTensors:
+        return guard_frozen_parameters(self.trainer.network)
 
     @contextmanager
     def _client(
@@ -146,8 +159,11 @@ class OwnTraining:
         model = row[: len(setup.network.trained)].clone()
         state = copied_state(self.states.get(client, {}))  # the stored one changes only when an update arrives
         own_seed, global_seed = (torch_seed(trainer.seed, function, client, number, which) for which in (0, 1))
-        memory = Lent(self.memory, "client.memory[{!r}] was changed; expected it to be only read, so work on a clone()")
+        memory = GuardedTensors(
+            self.memory, "client.memory[{!r}] was changed; expected it to be only read, so work on a clone()"
+        )
         view = ClientView(setup, portion, client, number, model, state, memory, own_seed)
+        frozen = self._frozen
         try:
             with (
                 module_with(row, setup.network) as module,
@@ -155,6 +171,7 @@ class OwnTraining:
                 products(setup.options.precision),
             ):
                 yield module, view
+            frozen.require_unchanged()
             memory.require_unchanged()
         except RuleError as error:
             raise RuleError(f"{function} of client {client}: {error}") from None

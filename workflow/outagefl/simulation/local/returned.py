@@ -65,10 +65,16 @@ def not_finite(message: Mapping[str, Tensor]) -> str:
     return ""
 
 
-def copied_state(value: object, place: str = "state") -> Any:
-    """Return a copy of a client's state that a checkpoint can hold. Raise RuleError for any other content."""
+def copied_state(value: object, place: str = "state", owned: set[Tensor] | None = None) -> Any:
+    """Return a copy of a client's state that a checkpoint can hold. Raise RuleError for any other content.
+
+    Args:
+        value: The state, or a part of it.
+        place: Its name in errors.
+        owned: Tensors that are the client's own copies already. Each is used once as it is, and leaves the set.
+    """
     if isinstance(value, Tensor):
-        return value.detach().clone()
+        return _own_tensor(value, owned or set())
     if isinstance(value, np.generic):
         return copied_state(value.item(), place)
     if isinstance(value, np.ndarray) and value.dtype.kind in "biuf":
@@ -76,9 +82,11 @@ def copied_state(value: object, place: str = "state") -> Any:
     if value is None or type(value) in (bool, int, float, str):
         return value
     if isinstance(value, list | tuple) and type(value) in (list, tuple):
-        return type(value)(copied_state(each, f"{place}[{index}]") for index, each in enumerate(value))
+        return type(value)(copied_state(each, f"{place}[{index}]", owned) for index, each in enumerate(value))
     if isinstance(value, dict) and type(value) in (dict, OrderedDict, Counter):
-        entries = ((copied_state(key, place), copied_state(each, f"{place}[{key!r}]")) for key, each in value.items())
+        entries = (
+            (copied_state(key, place), copied_state(each, f"{place}[{key!r}]", owned)) for key, each in value.items()
+        )
         copy = type(value)(dict(entries))
         if hasattr(value, "_metadata"):  # a state_dict keeps its layers' versions here, which loading needs
             vars(copy)["_metadata"] = copied_state(value._metadata, place)
@@ -87,6 +95,20 @@ def copied_state(value: object, place: str = "state") -> Any:
         f"{place}: expected tensors, arrays, numbers and strings, or plain lists and dictionaries of them such as "
         f"a state_dict(), found {type(value).__name__}"
     )
+
+
+def _own_tensor(tensor: Tensor, owned: set[Tensor]) -> Tensor:
+    if tensor.requires_grad or tensor not in owned:
+        return tensor.detach().clone()
+    owned.remove(tensor)
+    return tensor
+
+
+def tensors_in(value: object) -> set[Tensor]:
+    """Return the tensors of a client's state."""
+    if isinstance(value, dict | list | tuple):
+        return set().union(*map(tensors_in, value.values() if isinstance(value, dict) else value))
+    return {value} if isinstance(value, Tensor) else set()
 
 
 def numbers_in(value: object) -> int:

@@ -8,7 +8,7 @@ from outagefl.errors import RuleError
 EXPECTED = "the received parameters minus the trained ones, as client.update(module) returns them"
 
 
-def doubt_about(update: Tensor, before: Tensor, after: Tensor, *, is_subtracted: bool) -> str:
+def update_warning(update: Tensor, before: Tensor, after: Tensor, *, is_subtracted: bool) -> str:
     """Return a warning if an update does not fit the module's rows before and after training, or else "".
 
     Args:

@@ -51,7 +51,7 @@ def hooks_of(family: str, settings: Mapping[str, Any] | None) -> dict[str, Calla
     """Return the hooks of a rule or backbone by name. A run without a backbone has None as its ``settings``."""
     if settings is None:
         return {}
-    kind, main = settings["kind"], str(components.FAMILIES[family][1])
+    kind = settings["kind"]
     left_out = {"kind", *components.common_settings(family, settings)}
     options = {name: value for name, value in settings.items() if name not in left_out}
     module = import_module(components.module_name(family, kind))
@@ -59,7 +59,7 @@ def hooks_of(family: str, settings: Mapping[str, Any] | None) -> dict[str, Calla
     return {
         name: _with_options(function, options)
         for name, function in found.items()
-        if callable(function) and (name == main or not components.is_helper(family, kind, name))
+        if callable(function) and not components.is_helper(family, kind, name)
     }
 
 

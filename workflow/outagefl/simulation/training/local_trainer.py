@@ -2,7 +2,7 @@
 
 import logging
 import math
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import cached_property, partial
 from typing import Any
@@ -68,6 +68,7 @@ class LocalTrainer:
         objective: The loss and the metrics. An evaluation returns the v values in ``objective.names``.
         chance_values: These values for a model that has learned nothing.
         warnings: Descriptions of suspicious properties of the network, the objective and a rule's local training.
+        on_warning: Is called with each warning that arises during training.
         trial_outputs: Some outputs of the untrained network, unless the run classifies by accuracy or predicts tokens.
         setup: The network, data and options that all clients of the run share.
     """
@@ -91,6 +92,7 @@ class LocalTrainer:
         self.data, self.partition, self.seed, self.device = data, partition, seed, device
         self.objective = objective
         self.warnings: list[str] = []
+        self.on_warning: Callable[[str], None] = lambda _: None
         self.trial_outputs: Tensor | None = None
         self.options = Training(**training)
         self._optimiser = make_optimiser(self.options)
@@ -177,6 +179,12 @@ class LocalTrainer:
         if not compiled.is_available(self.chain):
             raise UnsupportedError("the kernels do not compile on this machine")
         return compiled.Compiled(setup)
+
+    def warn(self, warning: str) -> None:
+        """Add a warning that arises during training, unless the run has it already."""
+        if warning not in self.warnings:
+            self.warnings.append(warning)
+            self.on_warning(warning)
 
     def optimiser_states(self, clients: int) -> Tensor:
         """Return the clients' initial optimiser states, (clients, s, p), with s values for each of p parameters."""

@@ -16,7 +16,7 @@ from outagefl.errors import ConfigError, NetworkError, OutageflError
 from outagefl.simulation.objective import LOSS, Function, Objective
 from outagefl.simulation.training import scoring
 from outagefl.simulation.training.own_functions.conventions import OwnFunction
-from outagefl.simulation.training.own_functions.trial import advice_on, random_outputs
+from outagefl.simulation.training.own_functions.trial import advice_on, largest_trial_batch, random_outputs
 
 SUITED = {"classes": "classification", "numbers": "regression", "tokens": "next_token"}  # objectives by their targets
 
@@ -96,7 +96,7 @@ def check_functions(objective: Objective, data: PreparedData, outputs: Tensor, t
 
 
 def _check_metric(objective: Objective, data: PreparedData, outputs: Tensor, targets: Tensor) -> None:
-    """Try an objective's score. If it is not defined on a few samples, it must be on the whole test set."""
+    """Try an objective's score. If it is not defined on a few samples, it must be on all classes or test samples."""
     name, metric = objective.score, objective.metric(objective.score)
     with _blamed(name, outputs, targets):
         try:
@@ -104,15 +104,27 @@ def _check_metric(objective: Objective, data: PreparedData, outputs: Tensor, tar
                 _check_values(name, metric.function, outputs, targets)
             scoring.measured(objective, [(outputs, targets)], strict=True)
         except ValueError:
-            if data.targets != "numbers":
+            if data.targets == "classes" and len(targets) < len(data.classes):
+                every = torch.arange(len(data.classes), device=targets.device)
+            elif data.targets != "numbers":
                 raise
-            every = torch.tensor(data.y_test, device=targets.device)
-            if (
-                (every == every[0]).all(dim=0).any()
-            ):  # a probe has too few samples, and ``check_score`` tries a real run
+            elif _has_constant_target(data):
                 return
-            if math.isnan(scoring.tried(metric, [(outputs[torch.arange(len(every)) % len(outputs)], every)])):
+            else:
+                every = torch.tensor(data.y_test, device=targets.device)
+            if math.isnan(scoring.value_or_nan(metric, _repeated_in_batches(outputs, every))):
                 raise
+
+
+def _has_constant_target(data: PreparedData) -> bool:
+    """Return whether a target never varies, as in a probe's few samples. ``check_score`` judges this for a real run."""
+    return data.targets == "numbers" and bool((data.y_test == data.y_test[0]).all(axis=0).any())
+
+
+def _repeated_in_batches(outputs: Tensor, targets: Tensor) -> Iterator[tuple[Tensor, Tensor]]:
+    """Yield batches of outputs and targets, in which the outputs are repeated as often as the targets need."""
+    for places in torch.arange(len(targets)).split(largest_trial_batch(outputs.shape[1:])):
+        yield outputs[places % len(outputs)].to(targets.device), targets[places]
 
 
 def chance_values(
@@ -122,16 +134,26 @@ def chance_values(
 
     That model has constant outputs. Where a function has no finite value for these, as a correlation has none, it gets
     some outputs of the ``untrained`` network, and else random ones.
+
+    Raises:
+        ConfigError: The score or the loss is finite for none of these, so a diverged run could not be ranked.
     """
     constant, targets = scoring.chance_outputs(data, shape)
-    choices = [constant, random_outputs(constant.shape)]
+    choices = [constant, random_outputs(constant[: largest_trial_batch(shape)].shape)]
     if untrained is not None:
-        choices.insert(1, untrained[torch.arange(len(targets)) % len(untrained)])
+        choices.insert(1, untrained)
         targets = targets.to(untrained.device)
 
     def first_finite(name: str) -> float:
-        values = (scoring.tried(objective.metric(name), [(each.to(targets.device), targets)]) for each in choices)
-        return next(filter(math.isfinite, values), math.nan)
+        values = (scoring.value_or_nan(objective.metric(name), _repeated_in_batches(each, targets)) for each in choices)
+        value = next(filter(math.isfinite, values), math.nan)
+        if math.isnan(value) and name in (objective.score, LOSS) and not _has_constant_target(data):
+            samples = "one sample of each class" if data.targets == "classes" else "test samples"
+            raise ConfigError(
+                f"objective: {name} has no finite value for constant, untrained or random outputs on {samples}; "
+                "expected a finite number, because a run that diverges is scored like a model with these outputs"
+            )
+        return value
 
     return [first_finite(name) for name in objective.names]
 

@@ -60,7 +60,7 @@ def measured(objective: Objective, batches: Iterable[tuple[Tensor, Tensor]], *, 
     return [values[name] for name in objective.names]
 
 
-def tried(metric: Metric, batches: Iterable[tuple[Tensor, Tensor]]) -> float:
+def value_or_nan(metric: Metric, batches: Iterable[tuple[Tensor, Tensor]]) -> float:
     """Return a metric's value in a trial, without its warnings. It is NaN if the metric fails in any way."""
     with suppress(Exception), warnings.catch_warnings(action="ignore"), torch.no_grad():
         return _values({"": metric}, batches, strict=True)[""]
@@ -134,10 +134,10 @@ def chance_outputs(data: PreparedData, shape: torch.Size) -> tuple[Tensor, Tenso
         targets = torch.tensor(data.y_test[[np.argmax((data.y_test != NO_TARGET).sum(axis=1))]])
     else:
         targets = torch.tensor(data.y_test)
-    outputs = torch.zeros(len(targets), *shape)
-    if data.targets == "numbers" and outputs.shape == targets.shape:
+    outputs = torch.zeros(shape)
+    if data.targets == "numbers" and shape == targets.shape[1:]:
         outputs += torch.from_numpy(np.asarray(data.y_train).mean(axis=0, dtype=np.float64)).float()
-    return outputs, targets
+    return outputs.expand(len(targets), *shape), targets
 
 
 def _as_tensor(values: Any, targets: Tensor) -> Tensor:

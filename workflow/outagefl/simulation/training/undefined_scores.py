@@ -8,8 +8,7 @@ import torch
 from numpy.typing import NDArray
 
 from outagefl.errors import ConfigError
-from outagefl.randomness import generator
-from outagefl.simulation.engines.common import some_images
+from outagefl.simulation.engines.common import common_test_samples
 from outagefl.simulation.training import scoring
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.own_functions.trial import random_outputs
@@ -34,7 +33,7 @@ def check_score(
     """
     name, has_own = trainer.objective.score, any(map(len, own_tests))
     if spec.evaluated != "personal":
-        common = targets[some_images(len(targets), spec.evaluation.images, generator(spec.seed, "evaluation"))]
+        common = targets[common_test_samples(len(targets), spec.evaluation.images, spec.seed)]
         if math.isnan(_score(trainer, common)):
             raise ConfigError(
                 f"objective: {name} is not defined on the test set, which has {_describe(common)}; expected another "
@@ -74,7 +73,7 @@ def _score(trainer: LocalTrainer, targets: NDArray[np.generic]) -> float:
     repeated, truth = real[torch.arange(len(targets)) % len(real)], torch.tensor(targets, device=real.device)
     # An untrained network may never predict a class, which leaves its precision undefined only for now.
     for outputs in (repeated, random_outputs(repeated.shape).to(real), -repeated):
-        if not math.isnan(value := scoring.tried(metric, [(outputs, truth)])):
+        if not math.isnan(value := scoring.value_or_nan(metric, [(outputs, truth)])):
             return value
     return math.nan
 

@@ -12,11 +12,11 @@ corrections:
   own-objectives:
     reason: your metrics are now computed on the whole test set, and your loss can no longer broadcast its targets
     modules: []
-  scores-by-client:
-    reason: a client's macro-F1 now counts only its own classes, and R² leaves out constant targets
+  macro-f1-and-r2:
+    reason: macro-F1 now counts only the classes of the scored samples, and R² leaves out constant targets
     modules: []
   own-local-training:
-    reason: training can no longer change client.model, and a trained copy of the module now brings its buffers
+    reason: a module that shares client.model no longer gives an update of zeros, a trained copy brings its buffers, and BatchNorm counts its batches
     modules: []
   last-evaluation:
     reason: an asynchronous run that ends between two evaluations is now evaluated at its end too

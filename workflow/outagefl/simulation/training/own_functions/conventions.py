@@ -71,7 +71,7 @@ class OwnFunction:
         return value
 
 
-def conventional(function: Function, outputs: Tensor, *, are_probabilities: bool) -> Function:
+def with_standard_arguments(function: Function, outputs: Tensor, *, are_probabilities: bool) -> Function:
     """Return a loss or metric as a function of outputs and targets, on the device of these ``outputs``."""
     inner = function.func if isinstance(function, partial) else function
     if str(getattr(inner, "__module__", "")).startswith("sklearn."):

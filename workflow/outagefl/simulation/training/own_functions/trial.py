@@ -20,23 +20,30 @@ from outagefl.simulation.training import scoring
 from outagefl.simulation.training.batches import ImageLoader
 from outagefl.simulation.training.network import first_outputs
 from outagefl.simulation.training.network_probe import RETURNS_PROBABILITIES, are_probabilities
-from outagefl.simulation.training.own_functions.conventions import OwnFunction, conventional
+from outagefl.simulation.training.own_functions.conventions import OwnFunction, with_standard_arguments
 from outagefl.simulation.training.own_functions.operations import Operations
 
 PACKAGED = ("classification", "regression", "next_token")  # not imported, so that a plug-in may replace them
 SAMPLES = 17
 MOST_OUTPUTS = 1 << 26  # numbers; larger outputs of a data set are evaluated in batches, if a function allows that
+MOST_TRIAL_OUTPUTS = 1 << 22  # numbers in a batch of a trial; every class twice would take 2 × classes² of them
 TAKE_LOGITS = ("cross_entropy", "log_softmax", "binary_cross_entropy_with_logits")
+
+
+def largest_trial_batch(shape: torch.Size) -> int:
+    """Return how many samples with outputs of this shape a trial takes at once."""
+    return max(SAMPLES, MOST_TRIAL_OUTPUTS // shape.numel())
 
 
 def trial_batch(module: nn.Module, data: PreparedData, load: ImageLoader, shape: torch.Size) -> tuple[Tensor, Tensor]:
     """Return real outputs, of this ``shape`` for each sample, and targets with every class or a wide range of numbers.
 
-    No other axis is as long as the batch, so that a result's shape shows where it has the samples.
+    No other axis is as long as the batch, so that a result's shape shows where it has the samples. Of thousands
+    of classes, it has only the first.
     """
     labels = np.asarray(data.y_train)
     least = max(SAMPLES, 2 * len(data.classes) if data.targets == "classes" else 0)
-    size = next(n for n in count(least) if n not in (*shape, *labels.shape[1:]))
+    size = next(n for n in count(min(least, largest_trial_batch(shape))) if n not in (*shape, *labels.shape[1:]))
     by_target = labels.reshape(len(labels), -1)[:, 0].argsort(kind="stable")
     chosen = by_target[np.linspace(0, len(labels) - 1, SAMPLES).astype(np.int64)]
     targets = load.labels(data.y_train, chosen)
@@ -105,7 +112,9 @@ class Trial:
     def _fitted(self, name: str, function: Function) -> Function:
         if isinstance(function, OwnFunction) or _is_packaged(function):
             return function
-        function = conventional(function, self.outputs, are_probabilities=self._are_probabilities(self.outputs))
+        function = with_standard_arguments(
+            function, self.outputs, are_probabilities=self._are_probabilities(self.outputs)
+        )
         working = [(form, seen) for form in self._forms(function, name) if (seen := self._watched(form))]
         if not working and name != LOSS:
             of_arrays = (replace(form, as_arrays=True) for form in self._forms(function, name))
@@ -202,7 +211,7 @@ def _value(function: Function, outputs: Tensor, targets: Tensor, part_size: int 
     """Return a function's mean over the parts of a batch, or NaN if it fails."""
     size = part_size or len(targets)
     averaged = Metric(OwnFunction(function, in_batches=True), higher_is_better=True)
-    return scoring.tried(averaged, zip(outputs.split(size), targets.split(size), strict=True))
+    return scoring.value_or_nan(averaged, zip(outputs.split(size), targets.split(size), strict=True))
 
 
 def _are_close(first: float, second: float) -> bool:

@@ -10,7 +10,7 @@ from torch import Tensor
 from outagefl.errors import RuleError
 
 
-class Lent(Mapping[str, Any]):
+class GuardedTensors(Mapping[str, Any]):
     """A read-only mapping that remembers the content of each tensor or array when it is first read.
 
     Checksums also see the writes through ``.data`` and NumPy, which PyTorch's version counters miss.
@@ -34,6 +34,10 @@ class Lent(Mapping[str, Any]):
 
     def __len__(self) -> int:
         return len(self._tensors)
+
+    def remember_all(self) -> None:
+        """Count all tensors as read, because a function can reach them without this mapping."""
+        self._checksums = {name: _checksum(each) for name, each in self._tensors.items()}
 
     def require_unchanged(self) -> None:
         """Raise RuleError if anything that was read has changed since."""
