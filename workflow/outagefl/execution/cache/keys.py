@@ -27,6 +27,7 @@ CHOICE_MODULES = ["outagefl.simulation.scores"]  # the modules that choose the b
 SEARCH_MODULES = [*CHOICE_MODULES, "outagefl.simulation.range_search"]  # those that carry out a range search
 OPTIONAL_CODE = ("channel", "cohort", "clock", "objective", "backbone")  # they run during training, if a run has them
 ONCE_IGNORED = ("gradient_term", "personal_model")  # up to 0.3.0, gossip runs were cached without calling these hooks
+HOOK = "hook:"  # precedes such a name in the key of a run that calls it
 HOLDOUT_MODULE = "outagefl.data.holdout"  # makes the data set of tuning trials from a prepared one
 
 
@@ -187,7 +188,7 @@ def run_revision(spec: Spec) -> dict[str, str]:
     entries |= named_files("rule", f"{spec['engine']} rule", spec["rule"])
     if spec["engine"] != "server":
         defined = components.module_names(f"{spec['engine']} rule", spec["rule"]["kind"]).defined
-        entries |= {f"hook:{name}": "called" for name in ONCE_IGNORED if name in defined}
+        entries |= {f"{HOOK}{name}": "called" for name in ONCE_IGNORED if name in defined}
     if _lacked_last_evaluation(spec):
         entries[f"{CORRECTION}last-evaluation"] = ""
     for family in OPTIONAL_CODE:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from outagefl.execution.cache.keys import Input, Run, input_modules, run_revision
+from outagefl.execution.cache.keys import HOOK, Input, Run, input_modules, run_revision
 from outagefl.execution.cache.legacy_keys import was_misread
 from outagefl.execution.cache.named_files import FILE
 from outagefl.execution.cache.plan import Plan, is_trained_here, with_needs
@@ -49,7 +49,9 @@ def code_changes(record: RunRecord, run: Run) -> Iterator[str]:
     changed = differing_keys(now, then)
     yield from (_correction(name) for name in changed if name.startswith(CORRECTION))
     yield from (f"another file under {name.removeprefix(FILE)}" for name in changed if name.startswith(FILE))
-    if edited := [name for name in changed if not name.startswith((CORRECTION, FILE))]:
+    hooks = [name.removeprefix(HOOK) for name in changed if name.startswith(HOOK) and name in now]
+    yield from (f"the rule's {name} was not called in the stored run" for name in hooks)
+    if edited := [name for name in changed if not name.startswith((CORRECTION, FILE, HOOK))]:
         since = f" since commit {commit[:8]}" if (commit := record.get("commit")) else ""
         yield f"other code{since}: {listed(edited, 8)}"
 
