@@ -18,6 +18,7 @@ nav:
   - Compare your own method:
       - docs/how_to/python.md
       - docs/tutorials/own_rule.md
+      - docs/how_to/add_a_row.md
       - docs/how_to/add_a_study.md
       - docs/how_to/tuning.md
       - docs/how_to/paper.md

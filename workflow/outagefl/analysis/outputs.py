@@ -5,6 +5,7 @@
     indexes → the methods paragraph and references of each study
 
 An experiment of which a selection has only some runs gets an index, for the claims, and nothing else.
+So does one that trains the methods of ``add_to``, but the claims do not read its index.
 Theory checks need no runs. Descriptions of data and scenarios are made only on request.
 
 ``workflow/rules`` has one rule for each kind of step, and spells out the same output paths so that it can be read on
@@ -21,8 +22,9 @@ from typing import Any
 from outagefl import hooks, packaged
 from outagefl.analysis.claims import registry
 from outagefl.analysis.claims.registry import ClaimEntries
+from outagefl.analysis.named.added import extended_result
 from outagefl.analysis.named.contents import CONTENTS
-from outagefl.analysis.named.declared import check_names, check_result
+from outagefl.analysis.named.declared import check_listed, check_result
 from outagefl.analysis.named.steps import PlannedResult, WantedResults, planned_results
 from outagefl.analysis.paper.citations import citations_of
 from outagefl.analysis.preflight import require_recorded_metrics
@@ -134,8 +136,8 @@ def result_steps(
     require_suitable_scores(settings, plan, claims)
     require_recorded_metrics(plan, claims, settings.scale)
     for study, declared in settings.study_settings.items():
-        for name, result in declared.results.items():
-            check_names(result, full[study], f"studies.{study}.results.{name}")
+        for name in declared.results:
+            check_listed(study, name, declared, full[study])
     with_unselected = with_unselected or bool(targets)
     layers = {study: _layers_of(study, settings, folder) for study in settings.studies}
     warnings = published_warnings(settings, folder)
@@ -149,7 +151,9 @@ def result_steps(
     for step in steps.values():
         if step.script in NAMED:
             study, name = step.wildcards["study"], step.wildcards["result"]
-            check_result(settings.study_settings[study].results[name], full[study], f"studies.{study}.results.{name}")
+            result = settings.study_settings[study].results[name]
+            if not result.differences:  # these have no layout
+                check_result(result, full[study], f"studies.{study}.results.{name}")
     return steps
 
 
@@ -245,8 +249,11 @@ class Results:
 
     @property
     def _compared(self) -> dict[str, Experiment]:
-        whole = self.plan.whole_experiments
+        whole = {name: each for name, each in self.plan.whole_experiments.items() if not self._is_copy(each)}
         return {name: each for name, each in whole.items() if self.compared is None or name in self.compared}
+
+    def _is_copy(self, experiment: Experiment) -> bool:
+        return bool(self.settings.study_settings[experiment.study].methods_added_in(experiment.name))
 
     def steps(self) -> dict[str, Step]:
         """Return all steps by name. Each step comes after those that make its inputs."""
@@ -361,9 +368,10 @@ class Results:
         output = {"index": f"{self.folder}/{name}/runs.csv"}
         return self._step(f"index/{name}", output, {"runs": runs}, rows=rows, rows_hash=short_hash(rows))
 
-    def _index_files(self) -> list[str]:
+    def _index_files(self, *, with_copies: bool = True) -> list[str]:
         more = ["more_seeds"] if any(experiment.more for experiment in self.plan.experiments.values()) else []
-        return [f"{self.folder}/{name}/runs.csv" for name in (*map(_index_name, self.plan.experiments.values()), *more)]
+        names = [_index_name(each) for each in self.plan.experiments.values() if with_copies or not self._is_copy(each)]
+        return [f"{self.folder}/{name}/runs.csv" for name in (*names, *more)]
 
     def _left_out(self) -> list[str]:
         """Return the experiments of the scale that the plan lacks, or has only in part."""
@@ -401,7 +409,7 @@ class Results:
             f"named_{family}/{study}/{name}",
             {suffix: f"{self.folder}/{study}/{name}.{suffix}" for suffix in FORMATS[family]},
             inputs,
-            result=self.settings.study_settings[study].content["results"][name],
+            result=extended_result(study, name, self.settings.study_settings[study], self.full[study]),
             analysis=planned.analysis,
             full=self.full[study],
             is_rehearsal=self.settings.is_rehearsal,
@@ -427,6 +435,7 @@ class Results:
                     "name": each.name,
                     "title": each.title,
                     "is_partial": each.is_partial,
+                    "added": self.settings.study_settings[study].methods_added_in(each.name),
                     "analysis": {key: _analysis(each)[key] for key in stated if key in each.analysis}
                     | {"tables": [kind for kind in each.analysis.get("tables", ()) if kind == "ranking"]},
                 }
@@ -467,6 +476,7 @@ class Results:
         experiments = {
             name: registry.experiment_settings(self.settings, name, experiment.analysis_settings)
             for name, experiment in self.plan.experiments.items()
+            if not self._is_copy(experiment)
         }
         output = {suffix: f"{self.folder}/claims.{suffix}" for suffix in ("csv", "html", "tex")}
         details = {key: f"{self.folder}/{name}" for key, name in CLAIM_DETAILS.items()}
@@ -479,7 +489,7 @@ class Results:
         return self._step(
             "claims",
             output,
-            {"indexes": self._index_files(), "findings": findings, "published": sorted(published)},
+            {"indexes": self._index_files(with_copies=False), "findings": findings, "published": sorted(published)},
             {"outagefl.analysis.contrasts", "outagefl.analysis.measures", *registry.claim_modules(self.registry)},
             claims=self.registry,
             full=rehearsed if self.settings.is_rehearsal else self.full,

@@ -25,6 +25,7 @@ from typing import Any
 
 from outagefl import components, hooks, packaged
 from outagefl.errors import ConfigError, Mistake, MistakeKind, require_known, unknown
+from outagefl.study.added_methods import with_added_methods
 from outagefl.study.catalog_layers import SOURCES, read_catalog
 from outagefl.study.defaults import move_styles_out_of_methods, with_defaults
 from outagefl.study.folders import StudyLocator, is_study, replace_paths_by_names
@@ -227,7 +228,7 @@ def load(
     resolved = {**defaults, **config, "without": missing, "study_settings": {}}
     for name in main.studies:
         study_file = locator.study(name)
-        study = complete(read_yaml(study_file), str(study_file))
+        study = full = complete(read_yaml(study_file), str(study_file))
         calibration = study.get("calibration")
         if own := locator.own_scale(name, main.scale):
             study = complete(_with_layer(study, read_yaml(own, may_be_empty=True), str(own)), str(own))
@@ -244,6 +245,8 @@ def load(
                 f"{name}.calibration: a scale or an override changes it to {study.get('calibration')}; "
                 f"expected it only in the study's own file, {study_file}"
             )
+        if study.get("add_to"):
+            study = with_added_methods(study, full, main.scale, f"studies.{name}.add_to")
         _locate_published(study, name, locator)
         resolved["study_settings"][name] = study
     if scale.only and not main.only:

@@ -9,6 +9,7 @@ from typing import Any, Literal
 
 from pydantic import Field
 
+from outagefl.study.added_methods import copy_name, differences_name
 from outagefl.study.folders import REHEARSAL
 from outagefl.study.formats.main import ByDevice, Config
 from outagefl.study.formats.study import Analysis, Study
@@ -27,6 +28,23 @@ class ResolvedStudy(Study):
             for other in each.shows_collapse_in
             if not each.skip and other in experiments and set(each.methods) - set(self.experiments[other].methods)
         }
+
+    def methods_added_to(self, result: str) -> list[str]:
+        """Return the methods that ``add_to`` adds to a result."""
+        return self.add_to.get(self.extended_by(result) or result, [])
+
+    def copies_for(self, result: str) -> dict[str, str]:
+        """Return the experiments in which a result's added methods train, each with the one that it is a copy of."""
+        key = self.extended_by(result) or result
+        return {copy_name(key, name): name for name in self.results[key].experiments} if key in self.add_to else {}
+
+    def methods_added_in(self, experiment: str) -> list[str]:
+        """Return the added methods that a copy of an experiment trains. Empty for any other experiment."""
+        return next((added for result, added in self.add_to.items() if experiment in self.copies_for(result)), [])
+
+    def extended_by(self, result: str) -> str:
+        """Return the result whose added methods this table of differences compares. Empty for any other result."""
+        return next((key for key in self.add_to if result == differences_name(key)), "")
 
     def seeds_of_experiment(self, name: str) -> int | list[int]:
         """Return an experiment's seeds as they are declared: its own, or else the study's."""

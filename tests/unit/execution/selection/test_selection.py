@@ -57,6 +57,9 @@ AUDIT = {("longer", "dfedavg"), ("longer", "sfg")}
         (["small/P1"], P1),
         (["small/table_2:digits"], TABLE_2),
         (["small/table_2", "small/headline"], TABLE_2 | P1),
+        (["small/table_2:digits:availability.probability=0.90"], {("main", "local", "0.9")}),
+        (["small/table_1:availability.probability=0.5:method=sfg+dfedavg"], P1),
+        (["small/table_2:availability.probability=0.5", "small/table_2:availability.probability=0.9"], TABLE_2),
         (["audits"], AUDIT),
         (["small/longer"], AUDIT),
         (["papers", "audits"], MAIN | AUDIT),
@@ -69,6 +72,38 @@ def test_names_select_their_runs_under_the_same_cache_keys(only, expected):
     assert len(plan.runs) == 2 * len(expected)
     assert all(whole.runs[path] == run for path, run in plan.runs.items())
     assert plan.inputs.keys() <= whole.inputs.keys()
+
+
+@pytest.mark.parametrize(
+    ("conditions", "message"),
+    [
+        ("availability.probabilty=0.5", "unknown factor 'availability.probabilty'.*availability.probability"),
+        ("availability.probability=0.5+0.7", "availability.probability: unknown level '0.7'.*0.9"),
+        ("method=sfg", "method: unknown level 'sfg'.*local"),
+        ("0.5", "'0.5' is not a data set; did you mean availability.probability=0.5"),
+        ("method=", "expected: a data set, FACTOR=LEVEL or"),
+        ("method=local:method=sfg", "names the method again"),
+    ],
+)
+def test_a_wrong_condition_is_refused(conditions, message):
+    with pytest.raises(ConfigError, match=message):
+        project(only=[f"small/table_2:{conditions}"]).plan()
+
+
+def test_a_table_keeps_a_finished_level_when_another_is_selected():
+    three = {"small": {"experiments": {"main": {"factors": {"availability.probability": [0.5, 0.7, 0.9]}}}}}
+    first = project(only=["small/table_2:availability.probability=0.5"], overrides=three)
+    finish(runs := first.plan().runs)
+    assert finished_plan(first.whole_plan(), first.resolved, {}, runs).runs == runs
+    assert cells(project(only=["small/table_2:availability.probability=0.9"], overrides=three).plan()) == TABLE_2
+
+
+@pytest.mark.slow
+def test_one_cell_of_sfgs_table_needs_only_its_data_set():
+    plan = project(studies=["sfg"], only=["sfg/table_3:cifar10:availability=bursty_0.8"]).plan()
+    assert {cell[2:] for cell in cells(plan)} == {("cifar10", "bursty_0.8")}
+    assert len(cells(plan)) == 12
+    assert list(plan.sources) == ["cifar10"]
 
 
 def test_other_scales_train_audits_too():
@@ -88,8 +123,10 @@ def test_only_a_whole_experiment_gets_outputs_of_its_own():
 
 def test_the_plan_keeps_what_an_earlier_selection_has_finished():
     earlier = list(project(only=["small/table_2"]).plan().runs)
-    finish(earlier[:-1])
+    finish(earlier[:1])
     assert cells(project(only=["headline"]).plan()) == P1
+    finish(earlier[:-1])
+    assert cells(project(only=["headline"]).plan()) == P1 | {("main", "local", "0.5")}
     finish(earlier)
     assert cells(project(only=["headline"]).plan()) == P1 | TABLE_2
 

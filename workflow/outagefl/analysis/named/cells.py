@@ -35,6 +35,7 @@ class Cell:
         method: The method.
         spec: The spec of the paper's run. Published values are matched with it, so an untrained cell has them too.
         runs: The seed and the path of each run that fills the cell. Empty if the cell is not trained.
+        is_added: Whether ``add_to`` has added its method, so that the paper lacks this cell.
     """
 
     experiment: str
@@ -42,6 +43,12 @@ class Cell:
     method: str
     spec: Spec
     runs: Sequence[tuple[int, str]] = ()
+    is_added: bool = False
+
+    @property
+    def setting(self) -> tuple[str, ...]:
+        """Its experiment and levels, which it shares with the cells that it can be paired with."""
+        return (self.experiment, *self.levels.values())
 
 
 @dataclass(frozen=True)

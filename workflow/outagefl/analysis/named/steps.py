@@ -1,13 +1,14 @@
 """Plan the named results of a scale: their cells, the runs in them, and the published values that they read."""
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
 from outagefl import packaged
+from outagefl.analysis.named.added import extended_result, extended_study
 from outagefl.analysis.named.cells import Cell, CellFinder
 from outagefl.analysis.named.contents import Entry
-from outagefl.execution.cache.plan import Plan
+from outagefl.execution.cache.plan import Experiment, Plan
 from outagefl.study.expand import StudyContent, analysis_of, shown_methods
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.settings import ResolvedStudy, Settings
@@ -71,7 +72,8 @@ def planned_results(
         if not declared.results:
             continue
         experiments = [each for each in plan.experiments.values() if each.study == study]
-        finder = CellFinder(study, full[study], experiments)
+        of_paper = [each for each in experiments if not declared.methods_added_in(each.name)]
+        finder = CellFinder(study, full[study], of_paper)
         for name, result in declared.results.items():
             is_named = wanted is None or f"{study}/{name}" in wanted.names
             is_computed = f"{study}/{result.theory}" in checks
@@ -82,7 +84,7 @@ def planned_results(
                     yield PlannedResult(entry, result, [], {}, [])
                 continue  # otherwise a scale has removed its check
             if is_named or experiments:
-                cells = finder.cells(result)
+                cells = _with_added_cells(study, name, declared, full[study], experiments) or finder.cells(result)
                 entry = Entry.of(study, name, result, cells)
             else:  # counting the cells is much faster than resolving their settings
                 cells = []
@@ -97,6 +99,19 @@ def planned_results(
             paths = [each.get(key) for each in (analysis, declared.content["analysis"]) for key in PUBLISHED]
             files = [str(file) for file in map(packaged.find, dict.fromkeys(filter(None, paths))) if file.is_file()]
             yield PlannedResult(entry, result, cells, analysis, files)
+
+
+def _with_added_cells(
+    study: str, name: str, declared: ResolvedStudy, full: StudyContent, experiments: Sequence[Experiment]
+) -> list[Cell]:
+    """Return all cells of a result with added methods. Empty if it has none, or if stored results lack their rules."""
+    added, originals = declared.methods_added_to(name), declared.copies_for(name)
+    if not added:
+        return []
+    in_place = [replace(each, name=originals.get(each.name, each.name)) for each in experiments]
+    finder = CellFinder(study, extended_study(name, declared, full), in_place)
+    cells = finder.cells(NamedResult.model_validate(extended_result(study, name, declared, full)))
+    return [replace(cell, is_added=cell.method in added) for cell in cells]
 
 
 def _analysis(

@@ -2,8 +2,8 @@
 
 import math
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 import pandas as pd
@@ -71,10 +71,17 @@ def tabulate(result: NamedResult, cells: Cells) -> Table:
     sheets = [
         _Sheet(each.layout, entries(each, cells), each.columns, cells.analysis.aided, cells.score) for each in grids
     ]
+    size = sum(len(sheet.entries) for sheet in sheets)
+    if any(entry.is_added and entry.trained for entry in sheets[0].entries):  # the user's table, to print as it is
+        rows = {entry.row for sheet in sheets for entry in sheet.entries if entry.trained}
+        sheets = [sheet.trained_part(rows) for sheet in sheets]
     shown, marks = _shown_and_marks(sheets)
     is_marked = bool((marks != "").to_numpy().any())
     every = [entry for sheet in sheets for entry in sheet.entries]
-    return Table(_tidy(sheets), shown, caption(layout, every, cells, is_marked=is_marked), marks)
+    text = caption(layout, every, cells, is_marked=is_marked)
+    if len(every) < size:
+        text += " Rows and columns without any run are left out."
+    return Table(_tidy(sheets), shown, text, marks)
 
 
 @dataclass(frozen=True)
@@ -141,6 +148,11 @@ class _Sheet:
     columns: Sequence[Levels]
     aided: Sequence[str]
     score: Score
+
+    def trained_part(self, rows: Collection[Levels]) -> "_Sheet":
+        """Return the sheet with only these rows, and with only the columns that have runs."""
+        columns = {entry.column for entry in self.entries if entry.trained}
+        return replace(self, entries=[each for each in self.entries if each.row in rows and each.column in columns])
 
     def row_names(self) -> dict[Levels, Levels]:
         """Return the printed names of each row."""
@@ -242,6 +254,8 @@ class _Sheet:
             factors = [*self.layout.rows, *self.layout.columns]
             levels = dict(zip(factors, (*item.entry.row, *item.entry.column), strict=True))
             method = levels.pop(METHOD, None)
+            if item.entry.is_added and item.content is None:
+                continue
             if method and method not in self.aided and item.value.name in FINALS:
                 is_final = not item.is_partial
                 mean = item.rounded(item.content.mean) if isinstance(item.content, Number) and is_final else math.nan

@@ -18,7 +18,7 @@ class Place:
         row: The level of each factor of the rows.
         column: The level of each factor of the columns.
         cells: Its cells. There are several if the layout pools them or takes their best.
-        position: Its number in the table, counted row by row from 0.
+        position: Its number in the table, counted row by row from 0. The places of added methods do not count.
         position_in_row: Its number in its row.
     """
 
@@ -27,6 +27,11 @@ class Place:
     cells: Sequence[Cell]
     position: int
     position_in_row: int
+
+    @property
+    def is_added(self) -> bool:
+        """Whether it belongs to an added method, so that the layout's published values are not about it."""
+        return any(cell.is_added for cell in self.cells)
 
 
 def levels_of(cell: Cell, names: Iterable[str]) -> Levels:
@@ -69,10 +74,15 @@ class TableGrid:
         shown = [each for cell in self._cells.values() for each in self._in_groups(cell) if self._is_shown(each)]
         self.columns = list(self.split(shown, layout.columns))
         self.places: list[Place] = []
+        position = 0
         for row, of_row in self.split(shown, layout.rows).items():
             by_column = self.split(of_row, layout.columns)
-            for number, column in enumerate(filter(by_column.__contains__, self.columns)):
-                self.places.append(Place(row, column, by_column[column], len(self.places), number))
+            first = position
+            for column in filter(by_column.__contains__, self.columns):
+                place = Place(row, column, by_column[column], position, position - first)
+                self.places.append(place)
+                if not place.is_added:
+                    position += 1
 
     def split(self, cells: Sequence[Cell], names: Sequence[str]) -> dict[Levels, list[Cell]]:
         """Split cells by their levels of some factors. The first factor varies slowest, and levels keep their order."""

@@ -67,6 +67,7 @@ class Entry:
         trained: The number of its cells that are trained.
         cells: The number of all its cells.
         diverged: Whether training diverged in a run behind our values.
+        is_added: Whether it belongs to a method that the paper's table lacks.
     """
 
     row: Levels
@@ -76,6 +77,7 @@ class Entry:
     trained: int
     cells: int
     diverged: bool
+    is_added: bool = False
 
     @property
     def is_partial(self) -> bool:
@@ -142,6 +144,7 @@ class _Values:
             trained=sum(map(len, trained)),
             cells=len(cells),
             diverged=self._has_diverged(used),
+            is_added=place.is_added,
         )
 
     def _value(self, metric: str, place: Place, used: Sequence[Cell], *, is_partial: bool) -> Value:
@@ -235,7 +238,7 @@ class _Values:
 
     def _best_levels(self, cells: Sequence[Cell], used: Sequence[Cell]) -> Iterator[Value]:
         """Yield the level of each factor of ``best_of`` that is best in our runs, beside the paper's choice."""
-        paper = next((cell for cell in cells if self._is_papers_choice(cell)), None)
+        paper = next((cell for cell in cells if not cell.is_added and self._is_papers_choice(cell)), None)
         for name in self._layout.best_of:
             ours = levels_of(used[0], [name])[0] if used else None
             yield Value(name, ours, levels_of(paper, [name])[0] if paper else None)
@@ -244,6 +247,8 @@ class _Values:
 
     def _stated(self, metric: str, place: Place) -> Number | None:
         """Return the value that the layout states for all cells of a place together."""
+        if place.is_added:
+            return None
         row = self._layout.published_rows.get(row_name(place.row), {})
         stated = {str(key): values for key, values in row.items()}
         if metric in stated:

@@ -7,7 +7,9 @@ from pathlib import Path
 from outagefl.analysis.claims.fidelity import AS_PUBLISHED, Fidelity, run_differences
 from outagefl.analysis.distinct_styles import distinct_looks
 from outagefl.analysis.drawing import add_to_caption, save, theme
+from outagefl.analysis.named.added_notes import added_notes
 from outagefl.analysis.named.cells import Cell, Cells
+from outagefl.analysis.named.differences import tabulate_differences
 from outagefl.analysis.named.figure import draw
 from outagefl.analysis.named.table import tabulate
 from outagefl.analysis.named.theory_table import tabulate_check
@@ -46,7 +48,10 @@ def write_named_result(step: Step, root: Path) -> None:
     data = data_note(cells.index(), root)
     deviations = REHEARSAL if step.params["is_rehearsal"] else _deviations(cells)
     notes = [f"Data: {data}." if data else "", f"The runs are {deviations}." if deviations else ""]
-    if result.table:
+    notes += added_notes(cells)
+    if result.differences:
+        _write_table(tabulate_differences(result.differences, cells), result, step, notes)
+    elif result.table:
         _write_table(tabulate(result, cells), result, step, notes)
     else:
         with theme(), distinct_looks(list(dict.fromkeys(cell.method for cell in cells.cells))):
@@ -58,7 +63,8 @@ def write_named_result(step: Step, root: Path) -> None:
 def _write_table(table: Table, result: NamedResult, step: Step, notes: list[str]) -> None:
     study, name = step.wildcards["study"], step.wildcards["result"]
     heading, explanation = result.heading(name), " ".join(filter(None, [table.caption, result.note, *notes]))
-    caption = f"{result.title} ({heading} in the source). {explanation}"  # LaTeX gives the table its own number
+    source = "" if result.differences else f" ({heading} in the source)"
+    caption = f"{result.title}{source}. {explanation}"  # LaTeX gives the table its own number
     write_csv(table.tidy, step.output["csv"])
     write_latex(table.shown, step.output["tex"], caption, f"{study}-{name}".replace("_", "-"), table.marks)
     write_html(table.shown, step.output["html"], f"{heading}: {result.title}. {explanation}", table.marks)

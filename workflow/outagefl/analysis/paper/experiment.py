@@ -65,6 +65,7 @@ class ExperimentText:
         analysis: How its runs are scored and compared.
         is_partial: Whether a selection has left out some of its runs. Its methods are then not compared.
         phrases: Words the settings.
+        added: The methods that it adds to a paper's result. They are compared with all others, also in a part.
     """
 
     index: pd.DataFrame
@@ -73,6 +74,7 @@ class ExperimentText:
     analysis: ExperimentAnalysis
     is_partial: bool
     phrases: Phrases
+    added: Sequence[str] = ()
 
     def design(self) -> dict[str, str]:
         """Return the sentences on settings, methods, tuning and tests by topic, so that experiments can be compared."""
@@ -104,14 +106,14 @@ class ExperimentText:
         }
         if conditions := unequal_conditions(self._specs):
             sentences["conditions"] = conditions
-        return sentences if self.is_partial else sentences | {"tests": self._tests()}
+        return sentences if self.is_partial and not self.added else sentences | {"tests": self._tests()}
 
     def extent(self) -> Iterator[str]:
         """Yield the sentences on how many runs there were, and on those that went wrong."""
         cell = [*runs.factors(self.index), "method"]
         seeds = counted(span(self.index.groupby(cell)["seed"].nunique()), "seeds")
         count = counted(f"{self.index['run'].nunique():,}", "runs")
-        if self.is_partial:
+        if self.is_partial and not self.added:
             yield f"Only a part of this experiment was trained: {count}, with {seeds} per trained method and setting."
         else:
             yield f"The experiment had {count}, with {seeds} per method and setting."
@@ -301,6 +303,11 @@ class ExperimentText:
     def _tests(self) -> str:
         if self.index["method"].nunique() == 1 or self.index["seed"].nunique() == 1:
             return "We made no tests between methods in this experiment."
+        if self.added:
+            return (
+                f"We compared {listing(map(label, self.added))} with each other method in two-sided t-tests, paired by "
+                "seed and Holm-corrected."
+            )
         margin = runs.score_of(self.index, self.root).gain_amount(self.analysis.equivalence_margin)
         ranking = " The intervals of the ranking are Bonferroni-corrected for all pairs of methods."
         return (

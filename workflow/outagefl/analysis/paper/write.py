@@ -32,7 +32,8 @@ def write_methods(step: Step, root: Path) -> None:
         further = pd.concat([index[:0], *more])[index.columns]
         further = further[(further["study"] == step.wildcards["study"]) & (further["experiment"] == planned["name"])]
         analysis = as_model(ExperimentAnalysis, planned["analysis"])
-        texts.append(ExperimentText(index, further, root, analysis, planned["is_partial"], phrases))
+        added = planned.get("added", [])
+        texts.append(ExperimentText(index, further, root, analysis, planned["is_partial"], phrases, added))
     titles = [planned["title"].rstrip(".") for planned in step.params["experiments"]]
     if step.params["is_rehearsal"]:
         titles = [f"{title} (only a rehearsal)" for title in titles]
@@ -48,12 +49,16 @@ def write_methods(step: Step, root: Path) -> None:
 
 
 def _paragraphs(texts: Iterable[ExperimentText]) -> Iterator[str]:
-    """Yield a paragraph for each experiment. Later ones state only how they differ from the first."""
+    """Yield a paragraph for each experiment. Later ones state only how they differ from the first.
+
+    One with added methods states everything, because its author will quote it alone.
+    """
     first: dict[str, str] = {}
     for text in texts:
         design = text.design() | {"versions": _versions(text)}
         sentences = dict(design)
-        if first and first.keys() <= design.keys():  # otherwise it would seem to share a topic that it lacks
+        has_all_topics = first.keys() <= design.keys()  # otherwise it would seem to share a topic that it lacks
+        if first and has_all_topics and not text.added:
             changed = {topic: sentence for topic, sentence in design.items() if sentence != first.get(topic)}
             sentences = {"": "The setup was that of the first experiment, except as follows.", **changed}
         first = first or design

@@ -70,9 +70,9 @@ def add_config(parser: argparse.ArgumentParser) -> None:
     )
     add_only(
         group,
-        "NAME[:DATASET]",
+        "NAME[:PART]",
         "train only a part: a result, claim or experiment such as fedswe/table_2, a study, headline, papers, "
-        "appendix or audits",
+        "appendix or audits. Add :DATASET or :FACTOR=LEVEL to narrow it, as in dflaa/table_3:emnist:links.loss=0.5",
     )
     group.add_argument(
         "--budget",

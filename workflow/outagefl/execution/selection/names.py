@@ -1,10 +1,12 @@
 """Find the pieces that the entries of ``--only`` name."""
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from difflib import get_close_matches
 
 from outagefl import packaged
-from outagefl.errors import ConfigError, require_known
+from outagefl.errors import ConfigError
+from outagefl.execution.selection.levels import conditions_of, require_runs
 from outagefl.execution.selection.pieces import Claims, Piece
 from outagefl.study.config import read_yaml
 from outagefl.study.folders import FULL_SCALE
@@ -16,10 +18,10 @@ FORMS = f"{', '.join(GROUPS)}, a study, or STUDY/NAME with the name of a result,
 
 
 def named_pieces(entries: Iterable[str], pieces: Sequence[Piece], settings: Settings, claims: Claims) -> list[Piece]:
-    """Return the pieces that any of the entries names, in their given order.
+    """Return the pieces that any of the entries names, in their given order and with only the selected runs.
 
     Args:
-        entries: Names such as ``headline`` or ``fedswe/table_2``. ``:cifar10`` after a name narrows it to a data set.
+        entries: Names such as ``headline`` or ``fedswe/table_2``, each with any conditions of ``levels``.
         pieces: All pieces of the plan.
         settings: The resolved configuration.
         claims: The claims of its studies.
@@ -27,20 +29,27 @@ def named_pieces(entries: Iterable[str], pieces: Sequence[Piece], settings: Sett
     Raises:
         ConfigError: An entry names nothing that this configuration can make.
     """
-    chosen: set[int] = set()
+    chosen: dict[int, set[int]] = {}  # the position of a piece → those of its selected members
     for entry in entries:
-        name, _, dataset = entry.partition(":")
-        named = {position for position, piece in enumerate(pieces) if name in _names_of(piece)}
+        name, conditions = entry.partition(":")[0], conditions_of(entry)
+        named = {position: piece for position, piece in enumerate(pieces) if name in _names_of(piece)}
         if not named:
             _require_computed(name, pieces, settings, claims)
-        if dataset:
-            require_known("data set", [dataset], (pieces[position].dataset for position in named), f"only: {entry}")
-        chosen |= {position for position in named if dataset in ("", pieces[position].dataset)}
-    return [pieces[position] for position in sorted(chosen)]
+        require_runs(entry, [run for piece in named.values() for _, _, run in piece.members])
+        for position, piece in named.items():
+            for number, (_, _, run) in enumerate(piece.members):
+                if all(condition.holds_for(run) for condition in conditions):
+                    chosen.setdefault(position, set()).add(number)
+    return [
+        replace(piece, members=tuple(piece.members[number] for number in sorted(chosen[position])))
+        for position, piece in enumerate(pieces)
+        if position in chosen
+    ]
 
 
 def _names_of(piece: Piece) -> list[str]:
-    return selecting_names(
+    extended = [f"{piece.study}/{piece.extends}"] if piece.extends else []
+    return extended + selecting_names(
         piece.study, piece.name, is_audit=piece.is_audit, is_appendix=piece.is_appendix, is_headline=piece.is_headline
     )
 

@@ -1,6 +1,6 @@
 """Narrow a plan to the user's selection, and to what is already trained."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from outagefl.execution.cache.jobs import seconds_of_runs
@@ -9,7 +9,7 @@ from outagefl.execution.cache.source_needs import is_absent
 from outagefl.execution.selection.budget import Budget, hours_unit
 from outagefl.execution.selection.chances import chance_notes
 from outagefl.execution.selection.names import named_pieces
-from outagefl.execution.selection.pieces import Claims, Member, Piece, pieces_of
+from outagefl.execution.selection.pieces import Claims, Member, Piece, Worth, pieces_of
 from outagefl.study.folders import FULL_SCALE
 from outagefl.study.settings import Settings
 
@@ -43,14 +43,37 @@ def selected_plan(whole: Plan, settings: Settings, claims: Claims, finished: Col
     if settings.scale == FULL_SCALE:
         notes += chance_notes(piece for piece in taken if any(path not in finished for path in piece.runs))
     available |= _further_seeds(whole, [piece for piece in taken if piece.is_headline], budget, finished)
-    plan = _narrowed(whole, [*taken, *_complete(pieces, whole, settings, available)], available)
+    kept = [*taken, *_complete(pieces, whole, settings, available)]
+    plan = _narrowed(whole, [*kept, *_finished_settings(pieces, kept, available)], available)
     plan.notes += notes
     return plan
 
 
 def finished_plan(whole: Plan, settings: Settings, claims: Claims, finished: Collection[str]) -> Plan:
     """Return the plan of the pieces whose runs are all finished. The arguments are those of ``selected_plan``."""
-    return _narrowed(whole, _complete(pieces_of(whole, settings, claims), whole, settings, finished), finished)
+    pieces = pieces_of(whole, settings, claims)
+    parts = named_pieces([entry for entry in settings.only if "=" in entry], pieces, settings, claims)
+    kept = _complete([*pieces, *parts], whole, settings, finished)
+    return _narrowed(whole, [*kept, *_finished_settings(pieces, kept, finished)], finished)
+
+
+def _finished_settings(pieces: Sequence[Piece], kept: Sequence[Piece], runs: Collection[str]) -> Iterator[Piece]:
+    """Yield each setting of a table or figure that needs only these runs, and has one that nothing else shows.
+
+    A table thus grows if its levels are selected one after another.
+    """
+    unshown = set(runs).difference(*(piece.runs for piece in kept))
+    for piece in pieces:
+        if not unshown or piece.worth != Worth.RESULT or unshown.isdisjoint(piece.runs):
+            continue
+        by_setting: dict[tuple[str, ...], list[Member]] = {}
+        for experiment, path, run in piece.members:
+            by_setting.setdefault((experiment.name, *run.factors.values()), []).append((experiment, path, run))
+        for members in by_setting.values():
+            part = replace(piece, members=tuple(members))
+            if all(path in runs for path in part.runs) and not unshown.isdisjoint(part.runs):
+                unshown -= part.runs
+                yield part
 
 
 def _complete(pieces: Sequence[Piece], plan: Plan, settings: Settings, runs: Collection[str]) -> list[Piece]:

@@ -35,6 +35,7 @@ class Piece:
         is_audit: Whether it needs an experiment that is not in the paper.
         members: Its runs.
         is_appendix: Whether it needs an experiment that only the paper's appendix has.
+        extends: The result to which it adds methods, and whose name therefore selects it too.
     """
 
     study: str
@@ -44,6 +45,7 @@ class Piece:
     is_audit: bool
     members: tuple[Member, ...]
     is_appendix: bool = False
+    extends: str = ""
 
     @property
     def runs(self) -> set[str]:
@@ -71,7 +73,7 @@ def pieces_of(plan: Plan, settings: Settings, claims: Claims) -> list[Piece]:
             needed = [declared.experiments[each] for each in {experiment.name for experiment, _, _ in members}]
             is_audit, is_appendix = any(each.audit for each in needed), any(each.appendix for each in needed)
             pieces += [
-                Piece(study, name, worth, dataset, is_audit, tuple(own), is_appendix)
+                Piece(study, name, worth, dataset, is_audit, tuple(own), is_appendix, declared.extended_by(name))
                 for dataset, own in by_dataset.items()
             ]
     return sorted(pieces, key=lambda piece: piece.worth)
@@ -96,7 +98,10 @@ def _parts(
             collapses = members(study.collapses_in([claim.experiment]), lambda levels, method: True)
             yield name, worth_of(claim), compared + [each for each in collapses if each[2].method in claim.methods]
     for name, result in study.results.items():
-        yield name, Worth.RESULT, members([*result.experiments, *study.collapses_in(result.experiments)], result.shows)
+        shown = members([*result.experiments, *study.collapses_in(result.experiments)], result.shows)
+        # Added methods belong to the table of their differences, so that the paper's piece is complete without them.
+        added = members(study.copies_for(name), lambda levels, method: True) if name not in study.add_to else []
+        yield name, Worth.RESULT, shown + added
     for name in experiments:
         yield name, Worth.EXPERIMENT, members([name], lambda levels, method: True)
 

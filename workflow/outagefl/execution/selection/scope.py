@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from outagefl.execution.selection.names import THEORY, selecting_names
 from outagefl.execution.selection.pieces import Claims
+from outagefl.study.added_methods import differences_name
 from outagefl.study.formats.claim import Claim
 from outagefl.study.settings import ResolvedStudy, Settings
 
@@ -40,7 +41,7 @@ class _Part:
 
 
 def scope_of(entries: Iterable[str], settings: Settings, claims: Claims) -> Scope:
-    """Return what some entries of ``--only`` ask for. An entry that names a data set selects no theory."""
+    """Return what some entries of ``--only`` ask for. An entry that names a data set or level selects no theory."""
     parts = [
         part
         for study, declared in settings.study_settings.items()
@@ -49,8 +50,8 @@ def scope_of(entries: Iterable[str], settings: Settings, claims: Claims) -> Scop
     chosen: list[_Part] = []
     unknown = []
     for entry in entries:
-        name, _, dataset = entry.partition(":")
-        named = [part for part in parts if name in part.names and not (dataset and part.check)]
+        name, _, conditions = entry.partition(":")
+        named = [part for part in parts if name in part.names and not (conditions and part.check)]
         chosen += named
         if not named:
             unknown.append(entry)
@@ -73,6 +74,8 @@ def _parts(study: str, declared: ResolvedStudy, claims: Mapping[str, Claim]) -> 
         yield _Part(study, names_of(name, [name]), experiment=name)
     for name, result in declared.results.items():
         yield _Part(study, names_of(name, result.experiments), result=name, check=result.theory)
+        if name in declared.add_to:
+            yield _Part(study, names_of(name, result.experiments), result=differences_name(name))
     for name, claim in claims.items():
         names = names_of(name, [claim.experiment], is_headline=bool(claim.headline))
         yield _Part(study, names, check=claim.finding["check"] if claim.finding else None)

@@ -27,6 +27,9 @@ class NamedResult(FileModel):
     methods: Some[str] | Unset = Field(default=None, description="the methods that it shows, in the paper's order")
     table: TableLayout | Unset = Field(default=None, description="the rows and columns of a table")
     figure: FigureLayout | Unset = Field(default=None, description="the panels and axes of a figure")
+    differences: Some[str] | Unset = Field(
+        default=None, description="a list of methods, for a table of their paired differences to each other method"
+    )
     theory: Text | Unset = Field(default=None, description="the theory check that draws it")
     quantities: dict[str, Text] = Field(
         default={}, description="for a table from a theory check, a mapping of the check's quantities to headings"
@@ -36,8 +39,8 @@ class NamedResult(FileModel):
 
     @model_validator(mode="after")
     def _is_made_one_way(self) -> Self:
-        self.require_one("table", "figure", "theory", "omitted")
-        if self.table and not self.experiment:
+        self.require_one("table", "figure", "differences", "theory", "omitted")
+        if (self.table or self.differences) and not self.experiment:
             raise MissingKeyError("experiment", "the experiment whose runs the table shows")
         if self.quantities and not self.theory:
             raise MissingKeyError("theory", "the theory check that computes the quantities")
@@ -51,7 +54,7 @@ class NamedResult(FileModel):
     @property
     def is_table(self) -> bool:
         """Whether it is a table, of runs or of a theory check."""
-        return bool(self.table or self.quantities)
+        return bool(self.table or self.differences or self.quantities)
 
     @property
     def experiments(self) -> list[str]:

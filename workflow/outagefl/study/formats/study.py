@@ -359,3 +359,7 @@ class Study(FileModel):
     results: Annotated[dict[str, NamedResult], keys_matching("^[a-z][a-z0-9_]{0,59}$", NAME)] = Field(
         default={}, description="a mapping of names such as table_2 to the paper's tables and figures, in its order"
     )
+    add_to: dict[str, Some[str]] = Field(
+        default={},
+        description="a mapping of results such as table_2 to lists of further methods to show and compare in them",
+    )
