@@ -9,7 +9,9 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 import pytest
+import yaml
 
+from outagefl.study.styles import packaged_studies
 from tests.paths import REPOSITORY
 from tests.platforms import time_limit
 from tests.support.torchvision_files import idx, pixels
@@ -17,17 +19,6 @@ from tests.workflow import warm
 
 PAGE = (REPOSITORY / "docs/tutorials/own_rule.md").read_text(encoding="utf-8")
 BLOCK = re.compile(r"(?:ave this as `(\S+)`:\n\n)?```(\w+)\n(.*?)```", re.DOTALL)
-# This layer lies below the page's configuration. No recorded run fits it, so the baselines train too.
-TINY = """\
-offline: true
-runs_per_job: 12
-overrides:
-  dflaa:
-    seeds: 2
-    setting: {clients: 6, horizon: 3}
-    named: {model: {mlp: {hidden: [8]}}}
-    results: [table_3]
-"""
 
 
 def shell_script() -> str:
@@ -61,11 +52,25 @@ def write_download(folder: Path) -> None:
         (folder / f"emnist-bymerge-test-{name}-ubyte").write_bytes(gzip.decompress(idx(values)))
 
 
+def write_tiny_scale(config: Path) -> None:
+    """Replace scale paper by tiny runs of one table, without claims. No recorded run fits, so baselines train too."""
+    study = {
+        "seeds": 2,
+        "setting": {"clients": 6, "horizon": 3},
+        "named": {"model": {"mlp": {"hidden": [8]}}},
+        "experiments": {name: None for name in packaged_studies()["dflaa"]["experiments"] if name != "loss"},
+        "results": ["table_3"],
+    }
+    (config / "scales").mkdir(parents=True)
+    (config / "scales/paper.yaml").write_text(yaml.safe_dump({"runs_per_job": 12, "studies": {"dflaa": study}}))
+    (config / "claims.yaml").write_text("dflaa: {}\n")
+    (config / "config.yaml").write_text("offline: true\n")
+
+
 def test_the_tutorial_leads_from_a_rule_to_its_row_in_the_papers_table(tmp_path: Path) -> None:
     project = tmp_path / "my_project"
     write_download(project / "downloads/EMNIST/raw")
-    (project / "config").mkdir()
-    (project / "config/config.yaml").write_text(TINY)
+    write_tiny_scale(project / "config")
     command = [*time_limit(900), "bash", "-e", "-c", shell_script()]
     done = subprocess.run(command, cwd=make_clone(tmp_path / "clone"), capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout[-2000:] + done.stderr[-4000:]
