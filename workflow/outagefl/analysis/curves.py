@@ -1,6 +1,6 @@
 """Curves of several methods, one panel per setting: means over seeds with 95 % intervals.
 
-They run over rounds or time (``draw_over_time``), or over a factor whose levels are numbers (``draw_by_level``).
+Recorded metrics are drawn through a layout, see ``named.of_experiment``. ``draw_panels`` is for derived values.
 """
 
 from collections.abc import Callable, Collection, Mapping, Sequence
@@ -16,9 +16,9 @@ from matplotlib.lines import Line2D
 from matplotlib.ticker import MaxNLocator
 
 from outagefl.analysis import drawing
-from outagefl.analysis.runs import DEVICE_TIME, level_names
+from outagefl.analysis.runs import DEVICE_TIME
 from outagefl.analysis.stats.effects import over_seeds
-from outagefl.analysis.styles import SEPARATOR, line_style, symbol
+from outagefl.analysis.styles import SEPARATOR, line_style
 from outagefl.analysis.text.units import TIME_UNITS, readable_unit
 
 GRID = 200  # points at which seeds with different times are averaged
@@ -204,33 +204,6 @@ def on_common_times(values: pd.DataFrame) -> pd.DataFrame:
 def levels_of(index: pd.DataFrame, level: str) -> list[str]:
     """The levels of a factor as they stand in the index, ascending."""
     return sorted(index[level].unique(), key=float)
-
-
-def by_level(index: pd.DataFrame, level: str, values_of: Callable[[pd.DataFrame], pd.DataFrame]) -> pd.DataFrame:
-    """``values_of(runs)`` for the runs of each level, with a column ``level``: its number, ascending from 0.
-
-    ``runs`` is an index without this factor, so that settings are named by the others.
-    """
-    runs = {place: index[index[level] == name] for place, name in enumerate(levels_of(index, level))}
-    return pd.concat([values_of(each.drop(columns=level)).assign(level=place) for place, each in runs.items()])
-
-
-def draw_by_level(
-    values: pd.DataFrame, index: pd.DataFrame, level: str, ylabel: str, **more: Any
-) -> tuple[Figure, dict[str, Axes]]:
-    """``draw_panels`` of values ``by_level``, over evenly spaced levels."""
-    figure, panels = draw_panels(values, "level", symbol(level), ylabel, classes=True, **more)
-    names = levels_of(index, level)
-    for axes in panels.values():
-        axes.set_xticks(range(len(names)), names)
-    return figure, panels
-
-
-def levels_as_methods(index: pd.DataFrame, level: str) -> pd.DataFrame:
-    """Replace the method of an index by the levels of a factor (``k = 10``), ascending, so that each gets a line."""
-    order = levels_of(index, level)
-    lines = index.sort_values(level, key=lambda names: names.map(order.index), kind="stable")
-    return lines.assign(method=level_names(lines, [level])).drop(columns=level)
 
 
 def split_settings(values: pd.DataFrame, column: str) -> pd.DataFrame:

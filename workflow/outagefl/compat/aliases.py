@@ -443,6 +443,8 @@ MOVED = {
     "study.tuning.in_order": "study.tuning.sorted_values",
     "study.tuning.spread": "study.tuning.subsample_grid",
     # 3a0e9c69
+    **_moved("analysis.curves", "compat.levels", "by_level draw_by_level levels_as_methods"),
+    "analysis.figures.accuracy_by_level.MARK": "analysis.curves.PUBLISHED_VALUE",
     "analysis.figures.accuracy_over_time.THIN": "analysis.curves.PUBLISHED_CURVE",
     "analysis.figures.accuracy_over_time.MARK": "analysis.curves.PUBLISHED_VALUE",
     "analysis.claims.verdict_figure.SENTENCE": "compat.constants.SENTENCE",

@@ -67,10 +67,10 @@ def test_nothing_is_cut_off_or_overlaps(name, tmp_path):
 
 def test_accuracy_against_evenly_spaced_ascending_levels(runs):
     figure = DRAW["accuracy_by_level"](*runs)
-    assert [axes.get_title() for axes in figure.axes] == ["train images", "test images"]
+    assert [axes.get_ylabel() for axes in figure.axes] == ["train accuracy (%)", "test accuracy (%)"]
     train, test = figure.axes
     assert [tick.get_text() for tick in test.get_xticklabels()] == ["0", "10", "100"]
-    assert (test.get_xlabel(), train.get_ylabel()) == ("k", "accuracy (%)")
+    assert (test.get_xlabel(), test.get_ylim()) == ("k", train.get_ylim())
     swe, fedavg = test.lines[:2]
     assert list(swe.get_ydata()) == pytest.approx([40.5, 60.5, 80.5])
     assert list(fedavg.get_ydata()) == pytest.approx([50.5] * 3)
@@ -89,7 +89,7 @@ def test_published_values_are_marks_on_their_method_and_level(runs):
         assert list(mark.get_ydata()) == [value]
         assert mark.get_xdata()[0] == pytest.approx(axes.lines[0].get_xdata()[place])
         assert axes.get_ylim()[0] < value < axes.get_ylim()[1]
-    assert figure.legends[0].get_texts()[-1].get_text() == "published"
+    assert figure.legends[0].get_texts()[-1].get_text() == "published value"
 
 
 def test_rounds_until_a_target_and_never(runs):
@@ -98,11 +98,11 @@ def test_rounds_until_a_target_and_never(runs):
     [swe] = (line for line in axes.lines if line.get_marker() != "x")  # FedAvg never reaches the target
     assert np.rint(swe.get_xydata()).tolist() == [[1, 200], [2, 100]]
     crosses = [line.get_xdata() for line in axes.lines if line.get_marker() == "x"]
-    assert np.rint(np.concatenate(crosses)).tolist() == [0, 0, 1, 2]
-    assert [text.get_text() for text in axes.texts] == ["never"]
+    assert sorted(np.rint(np.concatenate(crosses))) == [0, 0, 1, 2]
+    assert axes.figure.legends[0].get_texts()[-1].get_text() == "never reached"
     reached = rounds_by_level.draw(index, root, level="rule.k", target=40).axes[0]
     assert list(reached.lines[1].get_ydata()) == [100] * 3
-    assert not reached.texts
+    assert not [line for line in reached.lines if line.get_marker() == "x"]
 
 
 def test_consensus_error_has_a_line_per_level_on_a_logarithmic_axis(runs):

@@ -234,7 +234,7 @@ def test_runs_with_devices_are_averaged_over_the_seconds_that_all_seeds_have(tmp
     with drawing.theme():
         (trained,) = figure.draw(result, cells).axes
         untrained = figure.draw(result, replace(cells, cells=with_devices)).axes[0]
-    assert trained.get_xlabel() == "simulated seconds"
+    assert trained.get_xlabel() == "simulated time (min)"
     assert list(our_lines(trained)[0].get_xdata()[[0, -1]]) == [400, 4000]
     assert not len(untrained.get_xticks())
 

@@ -3,4 +3,7 @@
 ``draw(index, root, *, option, …)`` draws the runs of an index (``runs.read_index``) that lie below the results root;
 its options are taken from the experiment's ``analysis`` by their names. Whoever calls it sets ``drawing.theme``. Its
 caption is in ``report/captions/figure.html.jinja``.
+
+A figure of recorded metrics over time or over a factor is a layout for ``named.of_experiment``. Only other kinds of
+pictures draw themselves.
 """

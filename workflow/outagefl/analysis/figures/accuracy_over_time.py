@@ -2,17 +2,11 @@
 
 from pathlib import Path
 
-import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
-from matplotlib.lines import Line2D
 
-from outagefl.analysis import styles
-from outagefl.analysis.curves import PUBLISHED_CURVE, PUBLISHED_VALUE, draw_over_time
-from outagefl.analysis.drawing import log_if_wide
-from outagefl.analysis.published import curves_beside, published_beside
-from outagefl.analysis.runs import DEVICE_TIME, over_time, score_of
-from outagefl.simulation.metric_info import SCORE
+from outagefl.analysis.named.of_experiment import draw_experiment
+from outagefl.study.formats.result_figure import FigureLayout
 
 
 def draw(
@@ -29,32 +23,4 @@ def draw(
         curves: The path of a table of published curves. They are thin lines with hollow dots.
         published: The path of a table of published values. Its first rounds at a target are hollow diamonds.
     """
-    accuracy = over_time(index, root, SCORE)
-    metric = score_of(index, root)
-    paper = curves_beside(index, root, curves)
-    paper = paper[paper["time"] <= accuracy["time"].max()]
-    marks = published_beside(index, root, published, ["rounds"])
-    marks = marks[marks["published_mean"].between(1, accuracy["round"].max())]
-    more = [Line2D([], [], label="published", color="#777777", **PUBLISHED_CURVE)] if len(paper) else []
-    if len(marks):
-        more.append(Line2D([], [], label="published first round", color="#777777", **PUBLISHED_VALUE))
-    figure, panels = draw_over_time(
-        accuracy, metric.with_unit(metric.worded(score)), possible=metric.possible, more=more
-    )
-    for where, axes in panels.items():
-        for method, curve in paper[paper["setting"] == where].groupby("method", sort=False):
-            axes.plot(curve["time"], curve["accuracy"], **styles.line_style(str(method)), **PUBLISHED_CURVE)
-        for method, own in marks[marks["setting"] == where].groupby("method", sort=False):
-            times = _times_of_rounds(accuracy, where, str(method))
-            places = np.interp(own["published_mean"].to_numpy(float), [0, *times.index], [0, *times])
-            axes.plot(places, own["target"], color=styles.line_style(str(method))["color"], **PUBLISHED_VALUE)
-    if not metric.is_share:
-        log_if_wide(panels.values())
-    return figure
-
-
-def _times_of_rounds(accuracy: pd.DataFrame, setting: str, method: str) -> pd.Series:
-    """Return the mean time of each evaluated round. With simulated devices it depends on the setting and method."""
-    if DEVICE_TIME in accuracy:
-        accuracy = accuracy[(accuracy["setting"] == setting) & (accuracy["method"] == method)]
-    return accuracy.groupby("round")["time"].mean()
+    return draw_experiment(index, root, FigureLayout(), score=score, curves=curves, published=published)

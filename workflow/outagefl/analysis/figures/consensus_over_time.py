@@ -1,19 +1,17 @@
 """Figure: how far apart the clients' models are (Figures 5 and 6 of the DFL-AA paper, 6 of the FedSWE paper)."""
 
-from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
-import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from outagefl.analysis import drawing, styles
-from outagefl.analysis.curves import draw_over_time, levels_as_methods
+from outagefl.analysis.named.figure_values import CONSENSUS
+from outagefl.analysis.named.of_experiment import draw_experiment
 from outagefl.analysis.runs import has_metric, over_time
 from outagefl.errors import DataError
+from outagefl.study.formats.result_figure import METHOD, FigureLayout
 
-METRICS = ("consensus_error", "consensus_distance")  # the names that FedSWE and DFL-AA give the same quantity
+METRICS = CONSENSUS
 
 
 def draw(index: pd.DataFrame, root: Path, *, level: str | None = None) -> Figure:
@@ -28,16 +26,13 @@ def draw(index: pd.DataFrame, root: Path, *, level: str | None = None) -> Figure
         raise DataError(f"no run of the experiment has the metric {METRICS[0]!r}: {keeps_none}")
     metric = str(recorded.sum().idxmax())
     index = index[recorded.any(axis=1).to_numpy()]
-    look: Callable[[str], dict[str, Any]] = styles.line_style
+    lines = METHOD
     if level is not None and index["method"].nunique() == 1:
-        index = levels_as_methods(index, level)
-        look = drawing.level_styles(list(dict.fromkeys(index["method"]))).__getitem__
-    distance = over_time(index, root, metric, *METRICS)
+        lines = level
+        index = index.sort_values(level, key=lambda levels: levels.astype(float), kind="stable")
     # Clients that share a server's model have the distance 0, which a logarithmic axis cannot show.
-    is_apart = distance.groupby("method")["value"].transform("max") > 0
-    distance = distance[is_apart] if is_apart.any() else distance
-    figure, panels = draw_over_time(distance, metric.replace("_", " "), possible=(0, np.inf), styles=look)
-    for axes in panels.values() if is_apart.any() else ():
-        axes.set_yscale("log")
-        drawing.plain_numbers(axes.yaxis)
-    return figure
+    largest = over_time(index, root, metric, *METRICS).groupby("method")["value"].max()
+    apart = index[index["method"].map(largest) > 0]
+    return draw_experiment(
+        apart if len(apart) else index, root, FigureLayout(metrics=[metric], log=[metric], lines=lines)
+    )

@@ -2,12 +2,12 @@
 
 from pathlib import Path
 
-import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from outagefl.analysis.curves import draw_over_time
-from outagefl.analysis.runs import over_time, read_record, with_metric
+from outagefl.analysis.named.of_experiment import draw_experiment
+from outagefl.analysis.runs import read_record, with_metric
+from outagefl.study.formats.result_figure import FigureLayout
 
 
 def draw(index: pd.DataFrame, root: Path) -> Figure:
@@ -18,9 +18,8 @@ def draw(index: pd.DataFrame, root: Path) -> Figure:
     index = with_metric(index, root, "lag")
     rules = [_rule(Path(root) / run, method) for run, method in zip(index["run"], index["method"], strict=True)]
     mixing = index[[rule != "local" for rule in rules]]
-    lag = over_time(mixing if len(mixing) else index, root, "lag")
-    figure, _ = draw_over_time(lag, "mean effective lag (rounds)", possible=(0, np.inf))
-    return figure
+    layout = FigureLayout(metrics=["lag"], labels={"lag": "mean effective lag (rounds)"})
+    return draw_experiment(mixing if len(mixing) else index, root, layout)
 
 
 def _rule(folder: Path, method: str) -> str:

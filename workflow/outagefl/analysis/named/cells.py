@@ -62,6 +62,8 @@ class Cells:
             and the paths of the published values.
         cells: All cells, trained or not, in the order of the study's factors and of the result's methods.
         root: The folder that the runs' paths are relative to.
+        is_of_paper: False for the cells of an experiment's own figure. Its runs may be shorter than the paper's, so
+            published values are shown only as far as they go.
     """
 
     study: str
@@ -69,6 +71,7 @@ class Cells:
     analysis: ExperimentAnalysis
     cells: Sequence[Cell]
     root: Path
+    is_of_paper: bool = True
 
     @cached_property
     def factors(self) -> list[str]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
+from functools import cached_property
 from typing import Any
 
 import numpy as np
@@ -21,6 +22,7 @@ from outagefl.analysis.named.figure_values import PanelValues
 from outagefl.analysis.score import Score
 from outagefl.analysis.stats.effects import over_seeds
 from outagefl.analysis.text.figure_text import literal
+from outagefl.analysis.text.units import TIME_UNITS, readable_unit
 from outagefl.analysis.writers import NO_BREAK
 from outagefl.simulation.metric_info import MetricInfo
 from outagefl.study.formats.result import NamedResult
@@ -49,7 +51,12 @@ def draw(result: NamedResult, cells: Cells) -> Figure:
     with distinct_looks(list(dict.fromkeys(cell.method for cell in cells.cells))):
         if layout.bars:
             return figure_bars.draw(layout.bars, cells, result.methods)
-        return _Drawing(layout, cells).figure()
+        return draw_lines(layout, cells)
+
+
+def draw_lines(layout: FigureLayout, cells: Cells) -> Figure:
+    """Draw a layout that has neither bars nor inputs."""
+    return _Drawing(layout, cells).figure()
 
 
 class _Drawing:
@@ -96,7 +103,11 @@ class _Drawing:
                 groups[-1].append((axes, panel))
             else:
                 axes.set_ylabel(drawing.along(self._y_label(panel.metric), self._height))
-                groups.append([(axes, panel)])
+                if groups and not self._cells.is_of_paper:  # all settings of an experiment are compared
+                    axes.sharey(groups[0][0][0])
+                    groups[0].append((axes, panel))
+                else:
+                    groups.append([(axes, panel)])
         for group in groups:
             self._draw_group(group)
         entries = [
@@ -149,19 +160,24 @@ class _Drawing:
         elif panel.metric in self._layout.log and (heights > 0).any():
             axes.set_yscale("log")
             drawing.plain_numbers(axes.yaxis)
-            for each, _ in group[1:]:
-                each.tick_params(which="minor", labelleft=False)
+            for each, _ in group:
+                each.tick_params(which="minor", labelleft=bool(each.get_ylabel()))
         elif self._layout.target is not None:
             axes.set_ylim(0, 1.2 * max(heights.max(), 1))
+        elif self._layout.x == TIME and not self._cells.is_of_paper and not self._cells.score.is_share:
+            drawing.log_if_wide(each for each, _ in group)
 
     def _draw_panel(self, axes: Axes, panel: Panel) -> None:
         """Draw a panel's lines, marks and x axis, and note for the caption what it lacks."""
         values = self._values.ours(panel)
-        published_until = self._draw_published(axes, panel)
-        last = max(values["x"].max() if len(values) else 0, published_until)
+        last = values["x"].max() if len(values) else 0
+        if self._cells.is_of_paper:
+            last = max(last, self._draw_published(axes, panel))
         place = self._place(panel)
         if len(values):
             self._draw_ours(axes, panel, values, last)
+            if not self._cells.is_of_paper:
+                self._draw_published(axes, panel, until=last)
             for what, lines in {"Not trained": self._gaps(panel), "Diverged": self._diverged(panel)}.items():
                 for name in lines:
                     self._remark(f"{what} ({place})" if place else what, name)
@@ -172,7 +188,7 @@ class _Drawing:
         if self._values.has_device_time and not last:  # how long the runs take is known only afterwards
             axes.set_xticks([])
         elif self._layout.x == TIME:
-            _time_axis(axes, last or max(map(_length, panel.cells)), 3 if self._columns > 3 else 4)
+            _time_axis(axes, last or max(map(_length, panel.cells)), 3 if self._columns > 3 else 4, self._unit[1])
         else:
             levels = self._values.levels
             names = self._names(self._layout.x, levels, with_symbol=False)
@@ -215,13 +231,20 @@ class _Drawing:
             self._marks["never"] = Line2D([], [], linestyle="", marker="x", color="#777777", label="never reached")
         return values.assign(value=values["value"].mask(is_never))
 
-    def _draw_published(self, axes: Axes, panel: Panel) -> float:
-        """Draw each cell's published curve, or else its published value. Return the latest time of these, or 0."""
+    def _draw_published(self, axes: Axes, panel: Panel, until: float | None = None) -> float:
+        """Draw each cell's published curve, or else its published value. Return the latest time of these, or 0.
+
+        Curves that go only ``until`` some time get the published first rounds at targets, in place of a final value.
+        """
         last = 0.0
         for cell in self._values.drawn(panel):
             line = level_of(cell, self._layout.lines)
             colour = self._style(line)["color"]
             curve = self._values.published_curve(cell, panel.metric)
+            is_cut = until is not None and self._layout.x == TIME
+            if is_cut:
+                curve = curve[curve["time"] <= until]
+                self._draw_first_rounds(axes, self._values.published_first_rounds(cell, panel.metric), colour)
             if len(curve):
                 last = max(last, curve["time"].max())
                 # Dots at a fixed distance on the page, or those of a narrow panel would merge into a thick line.
@@ -229,7 +252,7 @@ class _Drawing:
                     curve["time"], curve["accuracy"], markevery=0.07, **self._style(line), **curves.PUBLISHED_CURVE
                 )
                 self._marks["curve"] = Line2D([], [], label="published", color="#777777", **curves.PUBLISHED_CURVE)
-            elif np.isfinite(value := self._values.published_value(cell, panel.metric)):
+            elif not is_cut and np.isfinite(value := self._values.published_value(cell, panel.metric)):
                 if self._layout.x != TIME:
                     place = self._values.levels.index(level_of(cell, self._layout.x))
                     x = place + curves.side_by_side(self._lines)[line]
@@ -243,6 +266,22 @@ class _Drawing:
                     [], [], label="published value", color="#777777", **curves.PUBLISHED_VALUE
                 )
         return last
+
+    def _draw_first_rounds(self, axes: Axes, marks: pd.DataFrame, colour: str) -> None:
+        if len(marks):
+            axes.plot(marks["time"], marks["target"], color=colour, **curves.PUBLISHED_VALUE)
+            self._marks["round"] = Line2D(
+                [], [], label="published first round", color="#777777", **curves.PUBLISHED_VALUE
+            )
+
+    @cached_property
+    def _unit(self) -> tuple[str, float]:
+        """The name and the seconds of the unit in which the times of simulated devices are labelled."""
+        if not self._values.has_device_time:
+            return "", 1
+        folders = (self._cells.root / run for cell in self._cells.cells for _, run in cell.runs)
+        ends = (runs.curve(folder, self._cells.score.name)["time"].max() for folder in folders)
+        return readable_unit(max(ends, default=1), TIME_UNITS)
 
     def _gaps(self, panel: Panel) -> list[str]:
         """Name the lines and points that a panel lacks, except the lines that the legend marks as not trained."""
@@ -301,9 +340,9 @@ class _Drawing:
     def _x_label(self) -> str:
         if self._layout.x != TIME:
             return styles.symbol(self._layout.x)
-        if all(cell.spec.get("horizon") for cell in self._cells.cells):
-            return "virtual seconds"
-        return "simulated seconds" if self._values.has_device_time else "round"
+        if self._values.has_device_time:
+            return f"simulated time ({self._unit[0]})"
+        return "virtual seconds" if self._values.has_seconds else "round"
 
     def _y_label(self, metric: str) -> str:
         layout, shown = self._layout, self._metric(metric)
@@ -339,11 +378,12 @@ def _length(cell: Cell) -> float:
     return float(cell.spec.get("horizon") or cell.spec["rounds"])
 
 
-def _time_axis(axes: Axes, last: float, steps: int) -> None:
+def _time_axis(axes: Axes, last: float, steps: int, unit: float) -> None:
     """Span the times up to ``last`` in at most so many steps, with room beyond it for the intervals."""
     end = 1.03 * last  # a run that ends just before a round number still gets that tick
-    ticks = MaxNLocator(steps, steps=[1, 2, 5, 10]).tick_values(0, last / 1.03)
-    axes.set_xticks([tick for tick in ticks if 0 <= tick <= end])
+    ticks = MaxNLocator(steps, steps=[1, 2, 5, 10]).tick_values(0, last / unit / 1.03)
+    shown = [tick for tick in ticks if 0 <= tick * unit <= end]
+    axes.set_xticks([tick * unit for tick in shown], None if unit == 1 else [f"{tick:g}" for tick in shown])
     axes.set_xlim(-0.03 * last, 1.21 * last)
 
 

@@ -1,6 +1,7 @@
 """Read what a panel of a paper's figure shows: our values for each seed, and the published ones."""
 
 from collections.abc import Sequence
+from functools import cached_property
 
 import numpy as np
 import pandas as pd
@@ -12,6 +13,7 @@ from outagefl.study.formats.result_figure import TIME, FigureLayout
 
 # In the form of ``curves.draw_curves``, to which a panel is one setting and each line a method.
 COLUMNS = ["setting", "method", "seed", "x", "value"]
+CONSENSUS = ("consensus_error", "consensus_distance")  # the names that FedSWE and DFL-AA give the same quantity
 PUBLISHED_AS = {"": "test", "train_": "train"}  # the prefix of the score → its name in tables of published values
 
 
@@ -80,6 +82,28 @@ class PanelValues:
             facts = facts[(facts["metric"] == "rounds") & (facts["target"] == self._layout.target)]
         return float(facts["mean"].iloc[0]) if len(facts) else np.nan
 
+    def published_first_rounds(self, cell: Cell, metric: str) -> pd.DataFrame:
+        """Return each published target that a trained cell's rounds include, with the ``time`` of its first round."""
+        if self._values is None or self._published_as(metric) != "test":
+            return pd.DataFrame(columns=["time", "target"])
+        facts = published.published_for(self._values, cell.spec, cell.method)
+        curve = runs.over_time(self._cells.index([cell]), self._cells.root, self.recorded(metric))
+        times = curve.groupby("round")["time"].mean()
+        facts = facts[(facts["metric"] == "rounds") & facts["mean"].between(1, times.index.max())]
+        rounds = facts["mean"].to_numpy(float)
+        return facts.assign(time=np.interp(rounds, [0, *times.index], [0, *times]) if self.has_seconds else rounds)
+
+    @cached_property
+    def has_seconds(self) -> bool:
+        """Whether curves run over seconds, and not over rounds."""
+        return self.has_device_time or all(map(self._is_asynchronous, self._cells.cells))
+
+    def _is_asynchronous(self, cell: Cell) -> bool:
+        if not cell.runs or requirements.has_devices(cell.spec):
+            return bool(cell.spec.get("horizon"))
+        curve = runs.curve(self._cells.root / cell.runs[0][1], self._cells.score.name)
+        return bool((curve["time"] != curve["round"]).any())
+
     def _of_cell(self, cell: Cell, panel: Panel) -> pd.DataFrame:
         """Return the columns seed, x and value of one cell."""
         metric, score = self.recorded(panel.metric), self._cells.score
@@ -99,7 +123,8 @@ class PanelValues:
         return pd.DataFrame({"seed": list(values), "x": place, "value": list(values.values())})
 
     def _curve(self, cell: Cell, metric: str) -> pd.DataFrame:
-        values = runs.over_time(self._cells.index([cell]), self._cells.root, metric)
+        synonyms = CONSENSUS if metric in CONSENSUS else ()
+        values = runs.over_time(self._cells.index([cell]), self._cells.root, metric, *synonyms)
         sampled = runs.every_nth_round(values, self._layout.every or 1)
         if sampled["round"].nunique() > 1:  # the runs of a small scale may end too early
             values = sampled

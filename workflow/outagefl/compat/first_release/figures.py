@@ -13,6 +13,7 @@ from matplotlib.figure import Figure
 from outagefl.analysis import curves, drawing, styles
 from outagefl.analysis.runs import setting
 from outagefl.analysis.styles import line_style
+from outagefl.compat import levels
 
 Styles = Callable[[str], Mapping[str, Any]]
 UNBOUNDED = (-inf, inf)
@@ -83,7 +84,7 @@ def levels_as_lines(index: pd.DataFrame, level: str) -> pd.DataFrame:
     if index["method"].nunique() > 1:
         index = index.copy()
         index.insert(2, "rule", index["method"].map(label))
-    return curves.levels_as_methods(index, level)
+    return levels.levels_as_methods(index, level)
 
 
 def divided(values: pd.DataFrame, part: str) -> pd.DataFrame:
@@ -100,6 +101,6 @@ def draw_by_level(
     index: pd.DataFrame, level: str, values_of: Callable[[pd.DataFrame], pd.DataFrame], ylabel: str
 ) -> tuple[Figure, list[Axes]]:
     """Draw the values that ``values_of`` returns for the runs of each level of a factor."""
-    values = curves.by_level(index, level, values_of)
-    figure, axes = curves.draw_by_level(values, index, level, ylabel, possible=UNBOUNDED)
+    values = levels.by_level(index, level, values_of)
+    figure, axes = levels.draw_by_level(values, index, level, ylabel, possible=UNBOUNDED)
     return figure, list(axes.values())
