@@ -67,11 +67,15 @@ def test_a_paper_is_reproduced_piece_by_piece(project):
     assert {file.name for file in one.glob("small/**/*.csv")} == {"table_2.csv", "runs.csv"}
     for name in ("small/table_2.csv", "claims.csv"):
         assert (one / name).read_text() == (results / name).read_text()
+    cell = "small/table_2:digits:availability.probability=0.9"
+    call(project, "report", "recorded", "--only", cell, "--output", "cell")
+    table = pd.read_csv(project.root / "cell/results/paper/small/table_2.csv")
+    assert list(table["state"]) == ["not trained", "trained"]
     refusals = {
         "small/tabel_2": "did you mean 'small/table_2'",
         "small/longer": "has no runs at scale paper",
         "dflaa/table_6": "has no stored results of dflaa",
-        "small/table_2:digits": "expected small/table_2",
+        "small/P2:digits": "expected small/P2",
     }
     for name, reason in refusals.items():
         assert reason in outagefl(project, "report", "recorded", "--only", name, "--output", "none").stderr

@@ -29,7 +29,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("stored", type=Path, nargs="?", default=Path(), metavar="FOLDER-OR-ZIP", help=what)
     parser.add_argument("--output", type=Path, help=f"a new folder; default: {OUTPUT}, then {OUTPUT}-2 and so on")
     parser.add_argument("--scale", help="rebuild only this scale; default: all stored scales")
-    add_only(parser, "NAME", "rebuild only a part, named as for `reproduce`, such as dflaa/table_6")
+    add_only(parser, "NAME[:PART]", "rebuild only a part, named as for `reproduce`, such as dflaa/table_6")
 
 
 @sigterm_as_interrupt()

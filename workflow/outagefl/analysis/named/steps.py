@@ -1,7 +1,7 @@
 """Plan the named results of a scale: their cells, the runs in them, and the published values that they read."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from outagefl import packaged
@@ -9,7 +9,8 @@ from outagefl.analysis.named.added import extended_result, extended_study
 from outagefl.analysis.named.cells import Cell, CellFinder
 from outagefl.analysis.named.contents import Entry
 from outagefl.execution.cache.plan import Experiment, Plan
-from outagefl.study.expand import StudyContent, analysis_of, shown_methods
+from outagefl.execution.selection.levels import conditions_of
+from outagefl.study.expand import ExperimentRun, StudyContent, analysis_of, shown_methods
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.settings import ResolvedStudy, Settings
 from outagefl.study.theory_checks import replays_outages
@@ -44,10 +45,12 @@ class WantedResults:
     Attributes:
         names: Those that are written even without runs, as ``<study>/<name>``.
         with_filled: Whether to also write all that the planned runs or theory checks fill, even in part.
+        narrowed: For the results that show only some of their runs, the entries of ``--only`` that select these.
     """
 
     names: Collection[str]
     with_filled: bool = True
+    narrowed: Mapping[str, list[str]] = field(default_factory=dict)
 
 
 def planned_results(
@@ -85,6 +88,8 @@ def planned_results(
                 continue  # otherwise a scale has removed its check
             if is_named or experiments:
                 cells = _with_added_cells(study, name, declared, full[study], experiments) or finder.cells(result)
+                if wanted and (entries := wanted.narrowed.get(f"{study}/{name}")):
+                    cells = [cell if _is_selected(cell, entries) else replace(cell, runs=()) for cell in cells]
                 entry = Entry.of(study, name, result, cells)
             else:  # counting the cells is much faster than resolving their settings
                 cells = []
@@ -99,6 +104,11 @@ def planned_results(
             paths = [each.get(key) for each in (analysis, declared.content["analysis"]) for key in PUBLISHED]
             files = [str(file) for file in map(packaged.find, dict.fromkeys(filter(None, paths))) if file.is_file()]
             yield PlannedResult(entry, result, cells, analysis, files)
+
+
+def _is_selected(cell: Cell, entries: Sequence[str]) -> bool:
+    run = ExperimentRun(cell.levels, cell.method, cell.spec["seed"], cell.spec)
+    return any(all(condition.holds_for(run) for condition in conditions_of(entry)) for entry in entries)
 
 
 def _with_added_cells(

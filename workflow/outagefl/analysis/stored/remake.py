@@ -69,6 +69,8 @@ def remake(folder: Path, project: Path, scope: Scope | None = None) -> list[str]
         notes = [f"Analysed by outagefl {__version__} from stored runs, trained by {trainers}."]
         if scope:
             notes.append("This report shows a selection. Without --only, `outagefl report` shows all stored results.")
+            if scope.narrowed:
+                notes.append("Cells outside the selection are shown as not trained.")
         notes += dict.fromkeys(stored.notes)
         (step,) = _steps(results, "report")
         with recording(step):
@@ -110,7 +112,7 @@ def _planned(stored: Stored, project: Path, scope: Scope | None) -> Results:
         full_studies(stored),
         layers,
         claims.made if claims else (),
-        wanted=WantedResults(named, with_filled=not scope),
+        wanted=WantedResults(named, with_filled=not scope, narrowed=scope.narrowed if scope else {}),
         compared=scope.experiments if scope else None,
     )
 

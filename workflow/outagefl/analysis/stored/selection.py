@@ -18,12 +18,8 @@ def scopes_by_folder(folders: Sequence[Path], only: Sequence[str]) -> dict[Path,
     """Return what the entries of ``--only`` select at each stored scale that has any of them.
 
     Raises:
-        ConfigError: An entry names a data set, or something that no scale has the runs for.
+        ConfigError: An entry names something that no scale has the runs for, or narrows what is always shown whole.
     """
-    for entry in only:
-        if ":" in entry:
-            name = entry.partition(":")[0]
-            raise ConfigError(f"only: {entry}: a report shows all stored data sets of a result; expected {name}")
     scopes = {}
     refusals: dict[str, list[str]] = {entry: [] for entry in only}
     for folder in folders:
@@ -39,6 +35,12 @@ def scopes_by_folder(folders: Sequence[Path], only: Sequence[str]) -> dict[Path,
                 if (study := entry.partition("/")[0]) in packaged_studies().keys() - settings.study_settings.keys():
                     raise ConfigError(f"only: {entry}: scale {stored.scale} has no stored results of {study}")
                 named_pieces([entry], pieces, settings, claims)
+                scope = scope_of([entry], settings, claims)
+                if ":" in entry and (scope.experiments or not scope.results):
+                    raise ConfigError(
+                        f"only: {entry}: a report narrows only single tables and figures, and uses all stored runs of "
+                        f"a claim or experiment; expected {entry.partition(':')[0]}"
+                    )
             except ConfigError as error:
                 reasons.append(str(error))
             else:

@@ -1,8 +1,9 @@
 """Find out what a selection asks for from the studies' declarations alone, before any run is planned."""
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
+from outagefl.execution.selection.levels import conditions_of
 from outagefl.execution.selection.names import THEORY, selecting_names
 from outagefl.execution.selection.pieces import Claims
 from outagefl.study.added_methods import differences_name
@@ -20,6 +21,7 @@ class Scope:
         results: The papers' tables and figures.
         checks: The theory checks, including those behind the selected results and claims.
         unknown: The entries that name nothing.
+        narrowed: The entries that select each result, if all of them name a data set or level.
     """
 
     studies: frozenset[str]
@@ -27,6 +29,7 @@ class Scope:
     results: frozenset[str]
     checks: frozenset[str]
     unknown: tuple[str, ...]
+    narrowed: Mapping[str, list[str]] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -49,18 +52,22 @@ def scope_of(entries: Iterable[str], settings: Settings, claims: Claims) -> Scop
     ]
     chosen: list[_Part] = []
     unknown = []
+    by_result: dict[str, list[str]] = {}
     for entry in entries:
         name, _, conditions = entry.partition(":")
         named = [part for part in parts if name in part.names and not (conditions and part.check)]
         chosen += named
+        for result in {f"{part.study}/{part.result}" for part in named if part.result}:
+            by_result.setdefault(result, []).append(entry)
         if not named:
             unknown.append(entry)
     return Scope(
         studies=frozenset(part.study for part in chosen),
         experiments=frozenset(f"{part.study}/{part.experiment}" for part in chosen if part.experiment),
-        results=frozenset(f"{part.study}/{part.result}" for part in chosen if part.result),
+        results=frozenset(by_result),
         checks=frozenset(f"{part.study}/{part.check}" for part in chosen if part.check),
         unknown=tuple(unknown),
+        narrowed={result: own for result, own in by_result.items() if all(map(conditions_of, own))},
     )
 
 
