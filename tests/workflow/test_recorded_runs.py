@@ -44,7 +44,7 @@ def test_recorded_runs_give_the_same_tables_without_the_results(finished):
     assert "Added 8 runs to recorded, which now has:\n  sfg/outages: 8 of 8 runs" in call(finished, "record")
     kept = pd.read_parquet(a_run(finished) / "metrics.parquet")
     whole = pd.read_parquet(a_run(finished, "results") / "metrics.parquet")
-    assert kept["value"].tolist() == whole.query("client == -1")["value"].tolist()
+    assert kept["value"].tolist() == whole.query("client == -1 or metric in ('accuracy', 'online')")["value"].tolist()
     assert call(finished, "verify", "recorded").endswith("all files match their records\n")
     for command in ("results", "claims", "archive", "evidence"):
         assert "`outagefl report recorded` makes" in call(finished, command, "recorded/tiny", status=1)

@@ -82,6 +82,17 @@ def test_different_results_under_one_key_are_reported_and_both_are_kept(full, tm
     assert any("different results" in note for note in remake(added / "own", tmp_path / "report"))
 
 
+def test_the_rows_of_two_contributors_join_one_table(full, tmp_path):
+    folders = []
+    for name, gamma in (("steep", 0.1), ("flat", 0.9)):
+        row = {"methods": {name: {"rule": {"kind": "sfg", "gamma": gamma}}}, "add_to": {"table_1": [name]}}
+        folders.append(contribute(tmp_path / name, overrides={"mine": row}, reuse=[str(full)]))
+    assert tables(copied_together(tmp_path / "merged", *folders))[1] == tables(full)[1]
+    table = pd.read_csv(tmp_path / "report/results/own/mine/table_1.csv")
+    assert list(table["method"][2:]) == ["steep", "flat"]
+    assert set(table.filter(like="state").stack()) == {"trained"}
+
+
 def test_a_damaged_listing_is_named(full, tmp_path):
     (listing,) = copied_together(tmp_path / "copy", full).glob("own/listings/mine/*.json")
     listing.write_text(listing.read_text().replace("100", "102"))

@@ -53,7 +53,7 @@ SHOWN = {"figures": "figure", "tables": "table"}  # key of an analysis → famil
 LAST_ROUND = 1e-9
 INDEX_COLUMNS = ("study", "experiment", "method", "seed", "run", "checksum")  # of runs.csv; all others are factors
 # Columns that tables have beside the factors. The levels of a factor with such a name would be pooled.
-COLUMNS = (*INDEX_COLUMNS, "setting", "value")
+COLUMNS = (*INDEX_COLUMNS, "setting", "value", "reused_from")
 
 
 @dataclass(frozen=True)

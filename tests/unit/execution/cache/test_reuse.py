@@ -5,6 +5,7 @@ import shutil
 from pathlib import Path
 
 import numpy as np
+import pandas as pd
 import pytest
 
 from outagefl.commands.why import why_run
@@ -92,6 +93,19 @@ def test_a_run_that_lacks_a_needed_value_is_trained(theirs):
     path, run = next(iter(plan.runs.items()))
     needs = [Need("the claim A", "score"), Need("the claim B", "closing_age")]
     assert what_is_lacking(theirs / path, run, needs) == "lacks the metric closing_age, which the claim B needs"
+
+
+def test_recorded_runs_have_what_a_table_reads_of_single_clients(theirs):
+    layout = {"metrics": ["gain_p10"], "baseline": "dfedavg"}
+    overrides = {"mine": {"results": {"table_1": {"table": layout}}}}
+    assert not missing(project(theirs, overrides=overrides).plan())
+
+    run = first_run(copied_together(Path("earlier"), theirs))
+    pd.read_parquet(run / "metrics.parquet").query("client == -1").to_parquet(run / "metrics.parquet")
+    as_from_another_processor(run)
+    assert reasons(project("earlier", overrides=overrides).plan()) == {
+        "the run in earlier lacks the metric accuracy of single clients, which mine/table_1 needs"
+    }
 
 
 @pytest.mark.parametrize("name", ["metrics.parquet", "run.json"])

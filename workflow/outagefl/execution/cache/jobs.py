@@ -174,7 +174,12 @@ def plan_jobs(
     entries = input_jobs(plan)
     choices = {path: choice_step(plan, path) for path in plan.choices}
     entries |= {step.name: [path] for path, step in choices.items()}
-    entries |= named_batches(plan, runs_by_job(plan, plan.runs, runs_per_job, seconds, first))
+    own = [path for path in plan.runs if path not in plan.reuse.taken]
+    entries |= named_batches(plan, runs_by_job(plan, own, runs_per_job, seconds, first))
+    # The jobs of reused runs only write their manifests, so few are enough.
+    reused = [path for path in plan.runs if path in plan.reuse.taken]
+    for paths in runs_by_job(plan, reused, len(reused)) if reused else ():
+        entries[f"train/reused-{short_hash(sorted(paths))}"] = paths
     entries |= {f"train/search-{Path(path).stem}": [path] for path in plan.searches}
     owner = {path: name for name, paths in entries.items() for path in paths}
 

@@ -39,11 +39,13 @@ class Need:
 
     Attributes:
         result: The result, in words.
-        metric: The name of a metric, or None for the values of single clients.
+        metric: The name of a metric, or None for all values of single clients.
+        of_clients: Whether it needs the metric of single clients, and not its mean.
     """
 
     result: str
     metric: str | None = None
+    of_clients: bool = False
 
 
 def find_reusable(plan: Plan, root: Path, needs: Mapping[str, Sequence[Need]]) -> Reuse:
@@ -110,8 +112,10 @@ def what_is_lacking(stored: Path, run: Run, needs: Sequence[Need], tuned: Path |
     for need in needs:
         if need.metric is None and WHOLE_METRICS in record:
             return f"lacks the values of single clients, which {need.result} needs"
-        if need.metric and read_objective(stored).recorded_name(need.metric) not in recorded_metrics(stored):
-            return f"lacks the metric {need.metric}, which {need.result} needs"
+        name = need.metric and read_objective(stored).recorded_name(need.metric)
+        if name and name not in recorded_metrics(stored, of_clients=need.of_clients):
+            whose = " of single clients" if need.of_clients else ""
+            return f"lacks the metric {name}{whose}, which {need.result} needs"
     return ""
 
 

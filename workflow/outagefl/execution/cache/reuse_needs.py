@@ -1,9 +1,11 @@
 """Find the values that the selected results need from their runs, beyond the curves that every stored run has."""
 
 from collections.abc import Iterator
+from itertools import product
 
 from outagefl.execution.cache.plan import Experiment, Plan
 from outagefl.execution.cache.reuse import Need
+from outagefl.execution.provenance.run_copies import KEPT_OF_CLIENTS
 from outagefl.execution.selection.pieces import Claims
 from outagefl.execution.selection.scope import Scope, scope_of
 from outagefl.study.expand import SHOWN
@@ -32,9 +34,10 @@ def _of_outputs(experiment: Experiment, settings: Settings, scope: Scope | None)
                     yield from ((path, need) for path, _ in experiment.members)
     for name, result in settings.study_settings[study].results.items():
         is_asked = experiment.name in result.experiments and (not scope or f"{study}/{name}" in scope.results)
-        if is_asked and result.table and set(result.table.metrics).intersection(BY_CLIENT):
-            need = Need(f"{study}/{name}")
-            yield from ((path, need) for path, run in experiment.members if result.shows(run.factors, run.method))
+        blocks = [*(result.table.blocks if result.table else ()), *(result.figure.bars if result.figure else ())]
+        if is_asked and any(metric in BY_CLIENT for block in blocks for metric in block.metrics):
+            shown = [path for path, run in experiment.members if result.shows(run.factors, run.method)]
+            yield from product(shown, [Need(f"{study}/{name}", metric, of_clients=True) for metric in KEPT_OF_CLIENTS])
 
 
 def _of_claims(experiment: Experiment, claims: Claims) -> Iterator[tuple[str, Need]]:

@@ -23,8 +23,10 @@ from outagefl.execution.provenance.records import (
     with_checksum,
 )
 from outagefl.files import replacing, write_json
+from outagefl.simulation.metric_info import SCORE, read_objective
 
 METRICS, RECORD = RUN_FILES
+KEPT_OF_CLIENTS = (SCORE, "online")  # what the papers' tables read of single clients
 RESULT = "result-"
 
 
@@ -63,21 +65,21 @@ def write_recorded(source: Path, target: Path) -> bool:
     if is_sound and any(_is_sound(each) and have_same_curves(source, each) for each in results_in(target)):
         return False
     with TemporaryDirectory() as scratch:
-        means = Path(scratch)
-        _write_means(source, means)
-        _keep_result(means, means)
+        compact = Path(scratch)
+        _write_compact(source, compact)
+        _keep_result(compact, compact)
         if not target.exists():
             with replacing(target) as new:
-                shutil.copytree(means, new)
+                shutil.copytree(compact, new)
                 new.chmod(target.parent.stat().st_mode)  # a temporary folder is private
             return True
-        _keep_result(means, target)
+        _keep_result(compact, target)
         if is_sound:
             _keep_result(target, target)  # earlier releases recorded a result only once
         else:
             for name in RUN_FILES:
                 with replacing(target / name) as new:
-                    shutil.copyfile(means / name, new)
+                    shutil.copyfile(compact / name, new)
     return True
 
 
@@ -100,7 +102,8 @@ def have_same_curves(first: Path, second: Path) -> bool:
     """Return whether two runs agree in the means of all metrics that both have. Raises DataError for a damaged one."""
     if _result_checksum(verified_run(first)) == _result_checksum(verified_run(second)):
         return True
-    one, other = (_means(folder).to_pandas().astype({"metric": str}) for folder in (first, second))
+    tables = map(_read_metrics, (first, second))
+    one, other = (table.filter(_is_mean(table)).to_pandas().astype({"metric": str}) for table in tables)
     common = set(one["metric"]) & set(other["metric"])
     one, other = (
         each[each["metric"].isin(common)].set_index(["metric", "round"])["value"].sort_index() for each in (one, other)
@@ -108,9 +111,10 @@ def have_same_curves(first: Path, second: Path) -> bool:
     return bool(one.equals(other))
 
 
-def recorded_metrics(run: Path) -> set[str]:
-    """Return the names of the metrics whose means a run holds."""
-    return set(_means(run)["metric"].to_pylist())
+def recorded_metrics(run: Path, *, of_clients: bool = False) -> set[str]:
+    """Return the names of the metrics whose means a run holds, or whose values of single clients."""
+    table = _read_metrics(run)
+    return set(table.filter(_is_mean(table) != of_clients)["metric"].unique().to_pylist())
 
 
 def _trainer(run: Path) -> str:
@@ -142,19 +146,23 @@ def _unmarked(record: Record) -> dict[str, Any]:
     return {key: value for key, value in record.content.items() if key not in (CHECKSUM_KEY, REUSED_FROM)}
 
 
-def _means(run: Path) -> Any:
-    """Read a run's metrics without the rows of single clients, which take up nearly all of a gossip run's file."""
+def _read_metrics(run: Path) -> Any:
     import pyarrow.parquet as pq  # noqa: PLC0415 (slow, and planning seldom needs it)
 
-    table = pq.read_table(run / METRICS)
-    is_mean = table["client"].to_numpy() < 0
-    return table.filter(is_mean).replace_schema_metadata()
+    return pq.read_table(run / METRICS).replace_schema_metadata()
 
 
-def _write_means(source: Path, target: Path) -> None:
+def _is_mean(table: Any) -> Any:
+    return table["client"].to_numpy() < 0
+
+
+def _write_compact(source: Path, target: Path) -> None:
+    """Write a run without most values of single clients, which take up nearly all of a gossip run's file."""
     import pyarrow.parquet as pq  # noqa: PLC0415 (as above)
 
-    record = verified_run(source)
-    pq.write_table(_means(source), target / METRICS, compression="zstd")
+    record, table = verified_run(source), _read_metrics(source)
+    of_clients = list(map(read_objective(source).recorded_name, KEPT_OF_CLIENTS))
+    is_kept = _is_mean(table) | table["metric"].to_pandas().isin(of_clients).to_numpy()
+    pq.write_table(table.filter(is_kept), target / METRICS, compression="zstd")
     changed = {"made": dict.fromkeys(record.made, checksum(target / METRICS)), WHOLE_METRICS: _result_checksum(record)}
     write_json(target / RECORD, with_checksum(_unmarked(record) | changed))
