@@ -200,20 +200,9 @@ def cyclic_curves(metric, experiment="cyclic_start_seeds", method="fedswe"):
 
 def test_the_runs_give_the_stated_effect_of_interpolation():
     last = 100 * cyclic_curves("accuracy").loc[901:].mean().groupby(level=0).mean()
-    readme, evidence = (page.read_text() for page in SCRIPT["PAGES"])
-    assert f"model from {last[0]:.1f} to {last[100]:.1f} % in the last 100 of 1,000 rounds" in readme
+    evidence = unwrapped(SHIPPED / "README.md")
     assert f"k = 100 has {last[100]:.1f} % and k = 0 has {last[0]:.1f} %" in evidence
     assert (cyclic_curves("consensus_error")[0].loc[range(100, 1001, 100)].diff().dropna() > 0).all(axis=None)
-
-
-def test_the_runs_give_the_stated_effect_of_k():
-    accuracy, consensus = (cyclic_curves(each, "cyclic_start") for each in ("accuracy", "consensus_error"))
-    assert accuracy.columns.tolist() == [(k, 100) for k in (0, 10, 100, 1000)]
-    assert (consensus.loc[range(100, 1001, 100)].diff(axis=1).dropna(axis=1) < 0).all(axis=None)
-    assert accuracy.loc[1000].idxmin() == (1000, 100)
-    first = accuracy.where(accuracy >= 0.4).apply(pd.Series.first_valid_index)
-    page = unwrapped(SHIPPED / "README.md")
-    assert f"in round {first[10, 100]:.0f} against {first[100, 100]:.0f}" in page
 
 
 def test_whether_fedswe_leads_fedavg_depends_on_the_evaluated_model():

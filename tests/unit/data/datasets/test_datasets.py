@@ -321,8 +321,8 @@ def test_the_manuals_script_turns_the_official_bymerge_into_the_stand_in(tmp_pat
     (raw := tmp_path / "downloads/EMNIST/raw").mkdir(parents=True)
     for name, array in (("images-idx3", content["x"].transpose(0, 2, 1)), ("labels-idx1", content["y"])):
         (raw / f"emnist-bymerge-test-{name}-ubyte").write_bytes(gzip.decompress(idx_gz(array)))
-    page = (REPOSITORY / "docs/evidence/design.md").read_text()
-    [script] = re.findall(r"```python\n(.*?)```", page, re.DOTALL)
+    page = (REPOSITORY / "docs/tutorials/own_rule.md").read_text()
+    script, _ = re.findall(r"```python\n(.*?)```", page, re.DOTALL)
     monkeypatch.chdir(tmp_path)
     exec(script, {})
 
