@@ -40,7 +40,7 @@ def draw_experiment(index: pd.DataFrame, root: Path, layout: FigureLayout, **ana
     else:
         panels = {"columns": [SETTING], "wrap": 2 if len(levels) == 4 else 3}
     labels = layout.labels | {level: name for name, level in levels.items()}
-    shown = Cells(index["study"].iloc[0], {}, as_model(ExperimentAnalysis, analysis), cells, root, is_of_paper=False)
+    shown = Cells("", {}, as_model(ExperimentAnalysis, analysis), cells, root, is_of_paper=False)
     return draw_lines(layout.model_copy(update={**panels, "labels": labels}), shown)
 
 
@@ -52,4 +52,4 @@ def _cell(seeds: pd.DataFrame, factors: list[str], root: Path) -> Cell:
     folder = root / first["run"]
     spec = runs.read_record(folder, "spec") if (folder / "run.json").is_file() else {}
     levels = {name: first[name] for name in factors}
-    return Cell(first["experiment"], levels, first["method"], spec, list(zip(seeds["seed"], seeds["run"], strict=True)))
+    return Cell("", levels, first["method"], spec, list(zip(seeds["seed"], seeds["run"], strict=True)))
