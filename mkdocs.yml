@@ -54,6 +54,7 @@ nav:
   - Maintenance:
       - docs/how_to/upgrading.md
       - CHANGELOG.md
+      - CONTRIBUTING.md
       - docs/contributing/architecture.md
       - docs/contributing/training.md
       - benchmarks/README.md

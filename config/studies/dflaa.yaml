@@ -281,8 +281,7 @@ results:
     experiment: loss
     table: {rows: [task, method], columns: [links.loss], metrics: [test, loss, AUC], digits: 2}
     note: &only_captions >-
-      Our copy of the paper has this table's caption but not its cells. So the arrangement is ours, and the published values
-      come from its text and from the curves of Figure 4.
+      The arrangement is ours. The published values come from the paper's text and its Figure 4, not from this table's cells.
   figure_4:
     title: Accuracy of 20 nodes over virtual time, by packet loss
     experiment: loss
@@ -332,7 +331,7 @@ results:
     methods: [dflaa]
     table: {rows: [rule.tau], metrics: [test, loss, AUC, closing_age], digits: 2, published: {closing_age: *lowest_mean_age}}
     note: &ages >-
-      Our copy of the paper lacks this table's cells, so the published values are those that its text states or implies. As in
+      The published values are those that the paper's text states or implies. As in
       the authors' code, ages are taken after the first event at the horizon, when nearly all messages are at their oldest.
   table_6:
     label: Table VI

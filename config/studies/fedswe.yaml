@@ -340,7 +340,7 @@ results:
   figure_2:
     title: The expected output of FedAvg for two clients that are not equally available
     theory: fedavg_bias
-    note: Our copy of the paper has Example 2 but not this figure's caption, so the arrangement is ours.
+    note: This follows the paper's Example 2, and the arrangement is ours.
   figure_3:
     title: Final accuracy of FedAvg on SVHN by the degree of non-stationarity γ
     experiment: bias

@@ -680,8 +680,8 @@ results:
             sfg_cut_10: {gain: 1.97, low: 1.86, high: 2.09}
             placebo_cut: {gain: 0.00, low: -0.13, high: 0.13}
     note: >-
-      The dashed line is DFedAvg without outages. The unit of the paper's intervals is the pair of data set and seed. Our copy
-      of the paper has this figure's caption but not its image, so the choice of rules in (b) is ours.
+      The dashed line is DFedAvg without outages. The unit of the paper's intervals is the pair of data set and seed.
+      The choice of rules in (b) is ours.
   figure_3a:
     label: Figure 3a
     title: Aggregation error of a client that returns to six fresh neighbours, relative to a fresh client's
@@ -719,7 +719,7 @@ results:
             sfg: {gain_q1: 1.35, gain_q2: 1.30, gain_q3: 1.61, gain_q4: 1.99}
             sfg_ipw: {gain_q1: 3.19, gain_q2: 2.78, gain_q3: 2.99, gain_q4: 3.15}
             sfg_cut: {gain_q1: 1.21, gain_q2: 1.34, gain_q3: 1.71, gain_q4: 2.08}
-    note: Our copy of the paper has this figure's caption but not its image, so the choice of rules is ours.
+    note: This follows the paper's caption, and the choice of rules is ours.
   figure_4:
     title: Gains under other protocols, backbones and networks
     experiment: [main, learning_rates, six_days, link_failures, full_model, momentum, ditto, personal_head]
@@ -753,7 +753,7 @@ results:
             sfg_cut: {gain: [5.77, 3.07, 5.29, 2.70]}
     note: >-
       We leave out the paper's tenth setting, a pretrained ResNet-18, and its labels with the ratios of the gains. As in the
-      paper, the learning rate of SFG-Cut is not tuned. Our copy lacks this figure's image, so the values are those of the
+      paper, the learning rate of SFG-Cut is not tuned. The published values are those of the
       tables that its caption names.
 
   # The appendix
@@ -901,7 +901,7 @@ results:
           published_rows:
             dfedavg: {gain: [-8.37, -4.50, -11.59]}
             aoi_inclusive: {gain: [-4.61, -4.50, -1.71]}
-    note: The paper also marks each data set. Our copy lacks this figure's image, so we show the means of Table 5.
+    note: The paper also marks each data set. We show the means of Table 5.
   table_11:
     title: Loss and accuracy of returning clients
     omitted: *returns
@@ -911,7 +911,7 @@ results:
     methods: [dfedavg, aoi_ipw, limited_2, aoi_inclusive, sfg, sfg_ipw, sfg_cut, sfg_cut_2]
     figure: {bars: [{<<: *pooled, columns: [availability], mean_over: [task], interval: true}]}
     note: >-
-      Our copy of the paper lacks this figure's image, so the rules are those of its caption and AoI+IPW, and the published
+      The rules are those of the paper's caption and AoI+IPW, and the published
       values follow from Table 12. The paper draws standard errors.
   table_12:
     title: Mean personalized accuracy by data set and outage process

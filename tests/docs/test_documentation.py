@@ -10,6 +10,7 @@ import pytest
 import yaml
 
 import write_results
+from outagefl import __version__
 from outagefl.commands.common.arguments import load_config_and_plan
 from outagefl.study.formats.files import Config
 from tests.platforms import time_limit
@@ -156,3 +157,8 @@ def test_the_page_about_the_configuration_leads_to_every_key():
     options = (REPOSITORY / "docs/reference/options.md").read_text()
     page = options.partition("## The configuration\n")[2].partition("\n## ")[0]
     assert sorted(re.findall(r"^\| `(\w+)` \|", page, re.MULTILINE)) == sorted(Config.model_fields)
+
+
+def test_the_citation_and_the_changelog_have_this_version():
+    assert yaml.safe_load((REPOSITORY / "CITATION.cff").read_text())["version"] == __version__
+    assert f"\n## {__version__}\n" in (REPOSITORY / "CHANGELOG.md").read_text()

@@ -16,7 +16,7 @@ from outagefl import hooks
 from outagefl.compat.imports import OldModules
 from outagefl.compat.support import EarlierReleases
 
-__version__ = "0.3.0"
+__version__ = "0.4.0"
 
 # On a GPU torch would compile a kernel for batches of one image, which needs a C compiler. It reads this when imported.
 os.environ.setdefault("TORCH_DISABLE_NATIVE_JIT", "1")

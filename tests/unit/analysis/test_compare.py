@@ -30,8 +30,17 @@ def half_life(view, *, rounds=2):
     return 0.5 ** (view.gap(view.lag) / rounds)
 
 
-def test_the_readme_shows_the_table_of_the_page():
-    assert rows((REPOSITORY / "README.md").read_text()) == rows((REPOSITORY / "docs/how_to/python.md").read_text())
+@pytest.mark.slow
+def test_the_example_of_the_readme_ends_in_its_answer(capsys):
+    readme = (REPOSITORY / "README.md").read_text()
+    [example] = re.findall(r"```python\n(.*?)```", readme, re.DOTALL)
+    exec(example, {})
+    printed = capsys.readouterr().out
+    assert list(rows(readme)) == ["DFedAvg", "half life"]
+    for method, numbers in rows(readme).items():
+        assert rows(printed)[method] == pytest.approx(numbers, abs=0.5)  # processors round differently
+    for text in (readme, printed):
+        assert re.search(r"half life .* better", text)
 
 
 @pytest.mark.slow
