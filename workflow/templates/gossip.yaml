@@ -19,10 +19,13 @@ methods:                      # every method is compared with the first one
   $rule: {rule: {kind: $rule, power: 1}, label: "$name", colour: "#d55e00"}
 
 seeds: 5
-looks: [5, 10, 20]            # numbers of seeds at which an undecided headline claim is tested again
 
 experiments:
   main:
     title: The new rule against the baseline
-    factors: {availability.mean_off: [2, 8]}
     methods: [baseline, $rule]
+    tune:                     # without equal tuning, a lead may come from the learning rates alone
+      space:
+        training.learning_rate: {low: 0.1, high: 1.6}
+      seeds: [1000]           # more seeds make the choice less noisy
+      keep_untuned: false
