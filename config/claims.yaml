@@ -74,7 +74,7 @@ sfg:
     source: Table 3
     text: SFG-Cut is ahead of decentralized federated averaging in nearly all paired runs
     quote: "It wins 119 of 120 paired runs"
-    headline: Paired runs in which SFG-Cut beats DFedAvg
+    headline: SFG-Cut's share of wins over DFedAvg
     says: wins
     experiment: main
     statistic: {kind: gain, method: sfg_cut, baseline: dfedavg}
@@ -638,7 +638,7 @@ fedswe:
     unit: ×
     note: the ratio from one k to the next; a larger k also slows learning, which makes the error smaller, too
   FP-order:
-    headline: Lead over the best baseline, cyclic participation
+    headline: Lead over the best baseline (cyclic participation)
     source: Figures 7 and 10, text of 7.1
     quote: generates relatively smooth trajectories and outperforms all the baseline algorithms on both SVHN … and CIFAR-10 data sets
     text: FedSWE with k = 100 outperforms all the baselines, with memory or known probabilities, too
@@ -648,7 +648,7 @@ fedswe:
     published: null
     unit: points
   FP-strongest:
-    headline: Lead over FedVARP and known p, cyclic participation
+    headline: Lead over FedVARP and known p (cyclic participation)
     source: Figures 7 and 10, text of 7.1
     quote: obtains even better accuracy than FedKnown … FedSWE surpasses MIFA and FedVARP
     text: FedSWE with k = 100 outperforms FedAvg with known probabilities and FedVARP
@@ -1110,7 +1110,7 @@ dflaa:
     unit: points
     note: the paper infers it from the lead over SWIFT, which also weighs a node's own model differently; these runs isolate the factor
   D3-weights:
-    headline: Smallest gain from its weights over equal weights
+    headline: Smallest gain from its weights over plain averaging
     role: reason
     source: VI-A, Table III
     quote: DFL-AA achieves the highest accuracy in every configuration across both datasets.

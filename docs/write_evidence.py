@@ -33,15 +33,27 @@ Rows = Iterator[list[str]]
 
 def coverage(*studies: str) -> Rows:
     """How many of each study's results and claims the recorded runs have tested. Checks of theory do not count."""
-    yield ["source", "results trained whole", "in part", "claims tested", "hold", "do not hold", "undecided"]
+    yield ["source", "complete tables and figures", "in part", "claims tested", "hold", "do not hold", "undecided"]
     for name in studies:
         folder, study = _locate(name)
         states = Counter(each.state for each in _papers_results(folder, study) if each.cells)
         own = [each for each in from_table(read_claims(folder / CLAIMS)) if each.study == study]
-        found = Counter(outcome(each) for each in own if each.says != FINDING)
-        tested = [found[HOLDS] + found[SMALLER], found[FAILS], found[UNDECIDED]]
+        by_runs = [each for each in own if each.says != FINDING]
+        groups = ((HOLDS, SMALLER), (FAILS,), (UNDECIDED,))
+        tested = [[each for each in by_runs if outcome(each) in group] for group in groups]
         results = [f"{states[COMPLETE]} of {states.total()}", str(states[PARTIAL])]
-        yield [own[0].paper.partition(":")[0], *results, f"{sum(tested)} of {found.total()}", *map(str, tested)]
+        share = f"{sum(map(len, tested))} of {len(by_runs)}"
+        yield [own[0].paper.partition(":")[0], *results, share, *map(_count, tested)]
+
+
+def _count(results: list[ClaimResult]) -> str:
+    """Count claims, and say how many of them have a limit that the heading of their column hides."""
+    limits = {
+        "run in only some settings": sum(each.is_partial for each in results),
+        "with a smaller effect": sum(outcome(each) == SMALLER for each in results),
+    }
+    remarks = ", ".join(f"{count} {limit}" for limit, count in limits.items() if count)
+    return f"{len(results)} ({remarks})" if remarks else str(len(results))
 
 
 def result(study: str, name: str, *headings: str) -> Rows:

@@ -44,7 +44,7 @@ def test_evidence_is_recorded_and_then_quoted_apart_from_what_was_measured(finis
     recorded, here = outagefl(finished, "reproduce", "--hours", "0").split("  Recorded ")[1].split("  This run ")
     page = (finished.root / "results" / "tiny" / "report.html").read_text()
     for text in (recorded, page.split('class="finding recorded"')[1].split("</div>")[0]):
-        assert "Does not hold." in text
+        assert "Does not hold" in text
         assert "−7.5" in text
     origin = page.split('class="facts recorded"')[1].split("</dl>")[0]
     assert "(8 runs)" in origin

@@ -13,7 +13,8 @@ from tests.workflow.test_storage_faults import disk, full
 
 def test_a_folder_with_capitals_and_a_space_reaches_its_report(project):
     assert outagefl(project, "new", "My Study").returncode == 0
-    (project.root / "My Study" / "scales" / "quick.yaml").write_text("seeds: 2\nlooks: []\nsetting: {rounds: 5}\n")
+    scale = "seeds: 2\nsetting: {rounds: 5}\nexperiments: {main: {tune: null}}\n"
+    (project.root / "My Study" / "scales" / "quick.yaml").write_text(scale)
     done = outagefl(project, "reproduce", "My Study", "--scale", "quick", "--cores", "2")
     assert done.returncode == 0, done.stdout + done.stderr
     assert (project.root / "results" / "quick" / "my_study" / "main" / "runs.csv").is_file()

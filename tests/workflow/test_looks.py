@@ -6,7 +6,7 @@ import pytest
 from tests.workflow.conftest import Project, outagefl
 
 # Two or three seeds cannot decide it.
-WINS = "sfg: Paired runs in which SFG-Cut beats DFedAvg"
+WINS = "sfg: SFG-Cut's share of wins over DFedAvg"
 
 
 def reproduce(project: Project, hours: str) -> str:

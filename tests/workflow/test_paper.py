@@ -71,7 +71,7 @@ def test_the_paragraph_and_the_captions_state_the_tuning_and_the_notes_on_the_da
     results = root / "results/quick"
     text = (results / "mine/methods.md").read_text()
     assert "2 trials on a grid, run with 1 separate seed and scored on a held-out 20 % of the training samples" in text
-    assert "a best value was not enclosed by worse trials" in text
+    assert "a best value lay at the edge of the search" in text
     assert "12 runs, with 3 seeds per method and setting" in text
     note = text.partition("Note on these data: ")[2].partition(".")[0]
     assert "averaged down" in note

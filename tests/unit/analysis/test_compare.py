@@ -166,9 +166,9 @@ def test_an_untuned_lead_gets_no_stars_and_every_rendering_says_why():
     trial = outagefl.compare(threefold, **PLACEBO)
     lead, verdict = last_cells(trial.table)
     assert lead > 10
-    assert verdict == "none: nothing was tuned"
+    assert verdict == "not tested: no equal tuning"
     for text in (str(trial.table), trial.table._repr_html_(), trial.table.to_csv(), trial.table.to_json()):
-        assert "nothing was tuned" in text
+        assert "no equal tuning" in text
         assert f"{lead:.2f}" in text
         assert "*" not in text
     assert set(trial.metrics["hyperparameters"]) == {"untuned"}
@@ -186,8 +186,11 @@ def test_a_placebo_does_not_win_after_tuning():
 @pytest.mark.parametrize(
     ("space", "verdict"),
     [
-        ({"training.learning_rate": [0.005, 0.01]}, "none: not enclosed (highest learning rate)"),
-        ({"training.learning_rate": {"low": 0.01, "high": 1}}, "none: server learning rate not tuned"),
+        (
+            {"training.learning_rate": [0.005, 0.01]},
+            "not tested: best value at the edge of the search (highest learning rate)",
+        ),
+        ({"training.learning_rate": {"low": 0.01, "high": 1}}, "not tested: server learning rate not tuned"),
     ],
 )
 def test_incomplete_tuning_gives_no_verdict(space, verdict):

@@ -9,6 +9,7 @@ import pandas as pd
 import pytest
 import yaml
 
+from outagefl.analysis import runs
 from outagefl.analysis.claims import outcomes, verdict_table
 from outagefl.analysis.claims.answers import capitalised, format_number
 from outagefl.analysis.claims.verdicts import VERDICTS, ClaimResult, to_table
@@ -99,19 +100,24 @@ def test_every_verdict_has_one_of_five_outcomes_as_the_manual_says():
     ("changes", "label"),
     [
         ({}, "Holds."),
+        ({"settings_run": 4, "settings_claimed": 8}, "Holds (run in 4 of 8 settings)."),
+        (
+            {"verdict": "unresolved", "seeds_needed": 6},
+            f"Undecided ({EXCLUDES.format(0)}; one more seed might decide).",
+        ),
         ({"verdict": "direction holds, size open"}, "Holds (size uncertain)."),
         ({"verdict": "direction only"}, "Holds but smaller."),
         ({"verdict": "negligible"}, "Holds but smaller (too small to matter)."),
         ({"verdict": "not reproduced"}, "Does not hold."),
         (
             {"verdict": "too close to call here", "seeds_needed": 61},
-            f"Undecided ({EXCLUDES.format(0)}; about 61 seeds in all might decide).",
+            f"Undecided ({EXCLUDES.format(0)}; about 56 more seeds might decide).",
         ),
     ],
 )
 def test_a_judged_claim_has_its_outcome_and_both_values(changes, label):
     [statement] = finding(replace(LEAD, **changes)).statements
-    assert plain(statement) == f"{label} Gain: 2.0 points [1.0, 3.0], published 2.5."
+    assert plain(statement) == f"{label} The gain is 2.0 points [1.0, 3.0]; the paper has 2.5."
 
 
 @pytest.mark.parametrize(
@@ -124,7 +130,7 @@ def test_a_judged_claim_has_its_outcome_and_both_values(changes, label):
 )
 def test_a_claim_that_is_only_measured_is_not_compared_with_the_paper(changes, label):
     found = finding(replace(LEAD, **changes))
-    assert [plain(each) for each in found.statements] == [f"{label}Gain: 2.0 points [1.0, 3.0]."]
+    assert [plain(each) for each in found.statements] == [f"{label}The gain is 2.0 points [1.0, 3.0]."]
     assert not found.counts
 
 
@@ -172,10 +178,10 @@ def test_the_main_result_hides_no_other():
     ablation = replace(LEAD, id="A", role="reason", headline="ablation", verdict="not reproduced")
     other = ClaimResult(id="O", study="mine", family="other", verdict="not reproduced", n=5)
     found = finding(replace(LEAD, hyperparameters="untuned"), tuned, ablation, other)
-    assert [plain(each).partition(":")[0] for each in found.statements] == [
+    assert [plain(each).partition(" is ")[0] for each in found.statements] == [
         "With equal tuning, the runs no longer show the lead. The estimate goes from 2.0 to 2.0 points.",
-        "Undecided. Gain, with equal tuning",
-        "Holds. Gain, untuned",
+        "Undecided. With equal tuning, the gain",
+        "Holds. Without equal tuning, the gain",
         "Does not hold. Ablation",
     ]
     assert found.tally == "Of 4 claims tested by training, 1 holds, 2 do not hold, 1 is undecided."
@@ -189,8 +195,8 @@ def test_an_ablation_that_holds_does_not_hide_one_that_fails():
     holding = replace(LEAD, id="A", role="reason", headline="first ablation")
     failing = replace(holding, id="B", headline="second ablation", verdict="not reproduced")
     found = finding(LEAD, holding, failing)
-    shown = [plain(each).partition(":")[0] for each in found.statements]
-    assert shown == ["Holds. Gain", "Does not hold. Second ablation"]
+    shown = [plain(each).partition(" is ")[0] for each in found.statements]
+    assert shown == ["Holds. The gain", "Does not hold. Second ablation"]
     assert re.findall(r"(\w+) ablation", found.details["Ablation"]) == ["First", "Second"]
 
 
@@ -247,7 +253,7 @@ def test_an_undecided_claim_whose_interval_excludes_the_bound_has_its_reason(cha
 def test_incomplete_tuning_has_its_remedy_even_if_the_note_names_no_method():
     [statement] = finding(replace(LEAD, verdict="tuning incomplete")).statements
     assert re.match(
-        r"Not tested \(tuning incomplete\)\. Gain: .*3\.0\]\. The best trial .*more trials", plain(statement)
+        r"Not tested \(tuning incomplete\)\. The gain is .*3\.0\]\. The best trial .*more trials", plain(statement)
     )
 
 
@@ -256,6 +262,52 @@ def test_a_failed_claim_of_the_theory_is_marked_since_the_tally_leaves_it_out():
     found = finding(LEAD, replace(LEAD, id="O", role=""), theory)
     assert found.tally == "Of 2 claims tested by training, 2 hold."
     assert found.details["Claims that do not hold"] == "T (theory): It converges."
+
+
+def test_the_tally_says_how_many_claims_ran_in_some_of_their_settings():
+    found = finding(LEAD, replace(LEAD, id="O", role="", settings_run=1, settings_claimed=2))
+    assert found.tally == "Of 2 claims tested by training, 2 hold (1 run in only some settings)."
+
+
+@pytest.mark.parametrize(
+    ("changes", "start"),
+    [
+        ({}, "There is no gain: −0.20 points"),
+        ({"high": -0.1}, "The gain is reversed: −0.20 points"),
+        ({"high": 3}, "The gain is −0.20 points"),  # another of its comparisons fails
+        ({"comparison": "A against B (packet loss = 0.1)"}, "At packet loss 0.1, there is no gain"),
+        ({"comparison": "A against B (k = 0)"}, "For A against B (k = 0), there is no gain"),
+        ({"headline": "What FedAvg loses"}, "What FedAvg loses is −0.20 points"),
+    ],
+)
+def test_a_failed_lead_is_a_sentence_that_says_no_more_than_its_interval(changes, start):
+    failed = replace(LEAD, verdict="not reproduced", ours=-0.2, low=-1, high=0.3, within=0.5)
+    assert plain(finding(replace(failed, **changes)).statements[0].measured).startswith(start)
+
+
+def test_no_second_outcome_or_interval_stands_beside_the_claim_of_a_paper(tmp_path):
+    text = format_summaries(read_summaries(store(tmp_path, mine(), to_table([LEAD]))))
+    assert text.count("[") == 1
+    assert "not tested" not in text
+    assert re.search(r"b +83\.0\n", text)
+
+
+@pytest.mark.parametrize("levels", [2, 5])
+def test_the_variants_of_a_method_are_not_averaged(tmp_path, levels):
+    index = pd.DataFrame(
+        {"rule.k": k, "method": method, "seed": seed, "run": f"runs/{method}-{gain}-{seed}", "value": 50 + gain + seed}
+        for k in range(levels)
+        for method, gain in (("a", 0), ("b", 1 + 5 * k))
+        for seed in range(3)
+    )
+    folder = store(tmp_path, mine()) / "mine/main"
+    write_csv(comparisons(index.assign(setting=runs.setting(index)), ["a"], 0.5), folder / "comparisons.csv")
+    write_csv(index.drop(columns="value").assign(study="mine", experiment="main", checksum=""), folder / "runs.csv")
+    [study] = read_summaries(tmp_path)
+    expected = [("b (k = 1)", "57.0"), ("b (k = 0)", "52.0"), ("a", "51.0")]
+    assert [row.cells for row in study.methods.overall[-3:]] == expected
+    assert study.methods.averaged == 1
+    assert "57.0" in format_summaries([study])
 
 
 def test_an_uncertain_size_says_what_would_confirm_it():
@@ -290,11 +342,11 @@ def test_a_study_without_claims_ends_with_its_ranked_methods(tmp_path, capsys):
         [""],
         ["Three rules, 3 seeds"],
         ["method", "accuracy (%)", "points over Base [95 % CI]"],
-        ["b", "83.0", "+2.00 [+1.95, +2.05] no verdict (1)"],
+        ["b", "83.0", "+2.00 [+1.95, +2.05] not tested (1)"],
         ["Base", "81.0", "baseline"],
-        ["c", "80.0", "−1.00 [−1.02, −0.98] no verdict (1)"],
+        ["c", "80.0", "−1.00 [−1.02, −0.98] not tested (1)"],
     ]
-    assert "(1) Nothing was tuned" in lines[7][0]
+    assert "(1) No equal tuning" in lines[7][0]
     assert lines[-1][0].startswith(f"{tmp_path / 'report.html'}: ")
 
 
@@ -375,7 +427,7 @@ def test_a_demonstration_of_the_papers_ends_on_one_screen(tmp_path, capsys, monk
 def test_each_recorded_outcome_begins_a_line(tmp_path):
     lines = plain(format_summaries(read_summaries(demonstration(tmp_path)), 400)).splitlines()
     (line,) = (line for line in lines if "Does not hold." in line)
-    assert line.lstrip().startswith("Does not hold. Smallest gain")
+    assert line.lstrip().startswith("Does not hold. At packet loss 0.1, there is no gain from its weights")
 
 
 def test_a_narrow_terminal_gets_narrow_lines(tmp_path):

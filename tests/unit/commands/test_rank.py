@@ -351,7 +351,7 @@ def test_no_winner_is_declared_while_a_best_value_is_not_enclosed(edges, name, a
     leader, caveat = ranking.describe_ranking(tidy)[:2]
     assert re.search(rf"^No winner.*may not have found.* {name}\. A .*highest.*equal tuning.*90\.0 %", leader)
     assert re.findall(r"significantly ahead of (.*)\.", leader) == ahead_of
-    assert re.search(rf"of {name} .*not enclosed.*lowest mu.*more trials", caveat)
+    assert re.search(rf"of {name} .*edge of the search.*lowest mu.*more trials", caveat)
 
 
 def outagefl(line):

@@ -176,4 +176,4 @@ def test_the_summary_of_compare_still_judges_plain_comparisons(tmp_path):
     found = old("analysis.stats.searches.searches")(index, tmp_path)
     summary = old("analysis.interactive.table.comparison_summary")
     assert summary(table, found, [RATE], 0.5).iloc[-1, -1] == "better"
-    assert summary(table, [], [RATE], margin=0.5).iloc[-1, -1] == "none: nothing was tuned"
+    assert summary(table, [], [RATE], margin=0.5).iloc[-1, -1] == "not tested: no equal tuning"

@@ -122,7 +122,7 @@ def test_a_claim_is_judged_untuned_and_tuned(trained):
     assert list(verdict_table.claims_table(table).index) == ["C1", "C1 (tuned)"]
     first, second, third = findings(table)["fedswe"].statements
     assert first.label == "Equal tuning removes the lead."
-    assert "with equal tuning" in second.measured
+    assert "With equal tuning" in second.measured
     assert third.label == "Holds."
 
 

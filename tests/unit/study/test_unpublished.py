@@ -142,8 +142,8 @@ def test_a_rehearsal_shortens_the_candidates_and_recommends_nothing():
     [
         ({}, "as published", ""),
         ({"use_choices": False}, "as published", ""),
-        (sfg(choose={"chosen": 0.1}), "as published", "learning rate 0.1 instead of 0.2"),
-        (with_rate(0.001), "as published", "learning rate 0.001 instead of 0.2"),
+        (sfg(choose={"chosen": 0.1}), "as published", "learning rate 0.1, which the paper leaves open"),
+        (with_rate(0.001), "as published", "learning rate 0.001, which the paper leaves open"),
         (with_rate(0.5), "demonstration", "learning rate 0.5 instead of 0.2"),
         (
             sfg(choose={"candidates": [0.1, 0.5]}),
@@ -161,7 +161,7 @@ def test_runs_are_compared_with_the_stored_outcome():
     store(0.1)
     assert fidelity({}).differences == ""
     guessed = fidelity({"use_choices": False})
-    assert (guessed.level, guessed.differences) == ("as published", "learning rate 0.2 instead of 0.1")
+    assert (guessed.level, guessed.differences) == ("as published", "learning rate 0.2, which the paper leaves open")
 
 
 @pytest.mark.parametrize(("stored", "use_choices"), [(False, True), (True, True), (True, False)])

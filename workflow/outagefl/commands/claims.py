@@ -1,7 +1,8 @@
 """Print the outcome of every claim that was measured, from stored results.
 
-Each line also shows the finer verdict, the published value (≥, ≤ and ≈ mean at least, at most and about), our value
+Each line also shows the published value (≥, ≤ and ≈ mean at least, at most and about), our value
 with its interval, the corrected p-values for the claim, against it and for its size, and the number of seeds.
+In a pipe or a file it also has the value of `verdict` in claims.csv, for scripts that search for it.
 """
 
 import argparse
@@ -13,8 +14,7 @@ from collections.abc import Iterator, Sequence
 import pandas as pd
 
 from outagefl.analysis.claims.answers import calibration, describe_basis, describe_fidelity, notices
-from outagefl.analysis.claims.outcomes import outcome
-from outagefl.analysis.claims.verdict_table import LEGEND, name, numbers, qualified_verdict, read_claims, sort_claims
+from outagefl.analysis.claims.verdict_table import LEGEND, name, numbers, read_claims, short_outcome, sort_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, TUNING_INCOMPLETE, ClaimResult, from_table
 from outagefl.analysis.summary.finding import findings
 from outagefl.analysis.writers import DASH
@@ -22,15 +22,16 @@ from outagefl.commands.common.arguments import add_folder, show
 from outagefl.commands.results import stored_folder
 from outagefl.study.formats.claim import ERRATA
 
-HEADINGS = ("claim", "outcome", "verdict", "published", "ours", "p", "p against", "p size", "n", "")
+HEADINGS = ("claim", "outcome", "published", "ours", "p", "p against", "p size", "n", "in claims.csv", "")
 NARROWEST = 140  # characters; the numbers need most of them
+_UNLIMITED = sys.maxsize  # the width of a pipe or a file
 
 add_arguments = add_folder
 
 
 def execute(arguments: argparse.Namespace) -> int:
     """Print the table, in lines that fit into the terminal; where there is none, they may have any length."""
-    width = max(NARROWEST, shutil.get_terminal_size().columns) if sys.stdout.isatty() else sys.maxsize
+    width = max(NARROWEST, shutil.get_terminal_size().columns) if sys.stdout.isatty() else _UNLIMITED
     show(format_claims(read_claims(stored_folder(arguments) / "claims.csv"), width))
     return 0
 
@@ -48,7 +49,8 @@ def format_claims(claims: pd.DataFrame, width: int) -> str:
         lines += textwrap.wrap(describe_basis(from_table(tested)), width, initial_indent="Runs: ")
         if (finding := found.get(str(study))) and finding.lead.fidelity:
             lines += textwrap.wrap(f"Fidelity of the main claim. {describe_fidelity(finding.lead)}", width)
-        lines += [*_aligned([HEADINGS, *map(_cells, from_table(sort_claims(tested)))], width)]
+        rows = [_cells(row, for_scripts=width == _UNLIMITED) for row in from_table(sort_claims(tested))]
+        lines += _aligned([HEADINGS, *rows], width)
         for row in from_table(tested):
             if row.verdict == TUNING_INCOMPLETE or row.left_out:
                 lines += textwrap.wrap(f"{name(row)}: {row.note}.", width, subsequent_indent="  ")
@@ -66,11 +68,10 @@ def _calibrations(results: Sequence[ClaimResult], width: int) -> Iterator[str]:
         yield from textwrap.wrap(f"Calibration of {', '.join(names)}. {text}", width, subsequent_indent="  ")
 
 
-def _cells(row: ClaimResult) -> tuple[str, ...]:
+def _cells(row: ClaimResult, *, for_scripts: bool) -> tuple[str, ...]:
     published, ours, interval, *others = numbers(row, row.unit).values()
     ours += f" {interval}" if interval != DASH else ""
-    # Scripts search this output for the finer verdicts, so these stand beside the outcome.
-    return name(row), outcome(row), qualified_verdict(row), published, ours, *others, row.text
+    return name(row), short_outcome(row), published, ours, *others, row.verdict if for_scripts else DASH, row.text
 
 
 def _aligned(rows: Sequence[Sequence[str]], width: int) -> Iterator[str]:

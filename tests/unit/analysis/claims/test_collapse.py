@@ -70,7 +70,7 @@ def test_fedswes_main_claim_is_judged_without_gfedavg_once_its_cell_shows_the_co
     claims = {"fedswe": {"F2-km": CLAIMS["fedswe"]["F2-km"]}}
     evaluated = evaluate(claims, both, None, "paper")
     (result,) = from_table(evaluated)
-    assert describe_outcome(result) == "holds (without gFedAvg)"
+    assert describe_outcome(result) == "holds (without gFedAvg, run in 2 of 9 settings)"
     for words in ("10.0 %, published 62.2 %", "in 1 of 2"):
         assert words in format_claims(evaluated, 999)
     assert stability.by_length(evaluated, claims, both)["ours"].item() == pytest.approx(3.6)

@@ -8,10 +8,14 @@ import numpy as np
 import pytest
 
 from outagefl.analysis.claims.fidelity import OWN_SETTINGS, FullExperiment, theory_check_fidelity
+from outagefl.analysis.claims.selection import Experiment
+from outagefl.analysis.runs import read_index, read_record
 from outagefl.data.notes import Note, NoteKind
 from outagefl.study.config import load, read_yaml
 from outagefl.study.expand import LAST_ROUND, analysis_of, experiment_runs
+from outagefl.study.formats.claim import Claim
 from outagefl.study.unpublished import without_mark
+from tests.paths import REPOSITORY
 from tests.unit.analysis.claims.test_evaluation import TIMES, experiment, gain, table
 from tests.unit.study.test_config import CONFIG, main_config
 
@@ -36,6 +40,16 @@ def test_the_scales(study):
     levels = [fidelity(study, scale).level for scale in ("quick", "laptop", "paper")]
     assert levels == ["demonstration", "reduced" if study == "fedswe" else "demonstration", "as published"]
     assert not fidelity(study).own_settings
+
+
+def test_a_precision_that_the_device_did_not_use_is_no_difference():
+    root = REPOSITORY / "recorded"
+    index = read_index(root / "paper/dflaa/soft_dsgd/runs.csv")
+    assert read_record(root / index["run"][0], "spec")["training"]["precision"] == "tf32"
+    recorded = Experiment(index, root, LAST_ROUND, 0.5, full=full("dflaa", "soft_dsgd"))
+    found = recorded.fidelity(Claim(None, "%", statistic={"kind": "value", "method": "dflaa"}), index, "paper")
+    assert found.stand_in
+    assert "precision" not in found.differences
 
 
 def test_own_settings_are_the_last_of_the_differences():

@@ -95,7 +95,7 @@ def test_lines_fit_a_terminal_and_show_every_claim_that_was_tested():
     assert [
         line
         for line in lines
-        if line.startswith("X1-claim ") and "≈" in line and re.search("holds +direction holds, size open", line)
+        if line.startswith("X1-claim ") and "≈" in line and "holds (size uncertain" in line and "size open" not in line
     ]
     assert [line for line in lines if line.startswith("sfg: 21 of 26 claims") and "report.html" in line]
 
@@ -126,6 +126,7 @@ def test_the_command_cuts_nothing_where_there_is_no_terminal(tmp_path):
     done = subprocess.run(command(tmp_path), cwd=WORKFLOW, capture_output=True, text=True, check=True)
     assert done.stdout == format_claims(evaluated(), sys.maxsize) + "\n"
     assert done.stdout.count(TEXT) == 32
+    assert "direction holds, size open" in done.stdout
 
 
 @pytest.mark.slow
@@ -158,7 +159,7 @@ def test_a_verdict_names_its_limits_and_the_runs():
     told = format_claims(
         evaluated(4).assign(fidelity="reduced", differences="any wording", settings_run=1, settings_claimed=12), 999
     )
-    assert re.search(r"holds +reproduced \(reduced, 1 of 12 settings\)", told)
+    assert re.search(r"holds \(run in 1 of 12 settings, reduced\)", told)
     assert "theory, reduced" in told
     assert "Runs: digits; JPEG" in told
 

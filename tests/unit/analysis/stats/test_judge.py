@@ -9,8 +9,10 @@ import yaml
 
 from outagefl.analysis import runs
 from outagefl.analysis.claims.evaluation import Claim, Experiment, evaluate
+from outagefl.analysis.claims.fidelity import AS_PUBLISHED, Fidelity
 from outagefl.analysis.interactive.compare import _results
 from outagefl.analysis.stats import advice, judge, ranking
+from outagefl.analysis.summary.finding import findings
 from outagefl.analysis.summary.methods import read_methods
 from outagefl.analysis.summary.studies import read_summaries
 from outagefl.analysis.summary.terminal import format_summaries
@@ -25,6 +27,17 @@ NOISE = np.array([-1.0, 1.0, -0.5, 0.5])
 BASE = 70 + np.arange(4.0)
 FINE = choice((79.7, 80, 10))
 COARSE = "none: tuning too coarse for equivalence"
+SHOWN = {  # what readers see of each stored verdict ``none``
+    f"{COARSE} (2.0)": "undecided: tuning too coarse for equivalence (2.0)",
+    f"{COARSE} (0.4)": "undecided: tuning too coarse for equivalence (0.4)",
+    "none: within tuning error (2.0)": "undecided: within tuning error (2.0)",
+    "none: baseline not fully tuned": "not tested: baseline not fully tuned",
+    "none: not enclosed (highest learning rate)": (
+        "not tested: best value at the edge of the search (highest learning rate)"
+    ),
+    "none: server learning rate not tuned": "not tested: server learning rate not tuned",
+    "none: nothing was tuned": "not tested: no equal tuning",
+}
 AT_EDGE = choice((70, 75, 80))
 
 
@@ -58,27 +71,51 @@ def reproduce(root, accuracies, choices=None, baseline="a"):
 def test_all_three_give_the_same_runs_the_same_verdict(tmp_path, level, behind, choices, expected, mark):
     index, analysis, folder = reproduce(tmp_path, {level: {"a": BASE, "b": BASE - behind}}, choices)
     verdict, _, reason = expected.partition(": ")
+    shown = SHOWN.get(expected, expected)
+    word, _, why = shown.partition(": ")
 
     stored = pd.read_csv(folder / "comparisons.csv", keep_default_na=False).iloc[-1]
     assert (stored["verdict"], stored["reason"]) == (verdict, reason)
     assert stored["decision"] == ("worse" if mark else "unresolved" if verdict == "undecided" else "equivalent")
     difference, compared = _results(index, tmp_path, analysis).table.iloc[-1, -2:]
-    assert (compared, difference.lstrip("−0123456789.")) == (expected, mark)
+    assert (compared, difference.lstrip("−0123456789.")) == (shown, mark)
     page = (folder / "comparison.html").read_text()
     assert f">{difference}<" in page
-    assert (f">{expected}<" if level == "tuned" else "Untuned methods get no verdict") in page
+    assert (f">{shown}<" if level == "tuned" else "A lead without equal tuning") in page
 
     summary = read_methods(folder, "Main")
-    assert summary.overall[-1].differences[0].endswith("no verdict (1)" if reason else verdict)
-    assert not reason or summary.notes[0].lower().startswith(f"(1) {reason}")
+    assert summary.overall[-1].differences[0].endswith(f"{word} (1)" if reason else verdict)
+    assert not reason or summary.notes[0].lower().startswith(f"(1) {why}")
 
     write_csv(ranking_table.tabulate(index, tmp_path, tail=0.1, equivalence_margin=0.5).tidy, tmp_path / "ranking.csv")
     ranked = ranking.read_ranking(tmp_path / "ranking.csv")
     assert tuple(ranked.iloc[-1][["verdict", "reason"]]) == (verdict, reason)
-    assert expected.startswith(ranking_table.for_readers(ranked)["verdict"].iloc[-1])
+    assert shown.startswith(ranking_table.for_readers(ranked)["verdict"].iloc[-1])
     assert ("is significantly ahead" in ranking.describe_ranking(ranked)[0]) == (verdict == "worse")
     assert ("Provisional" in advice.advise(ranked)[0]) == (level == "untuned" or reason.endswith(("tuned", "rate)")))
     assert ("too coarse" in ranking.describe_ranking(ranked)[0]) == expected.startswith(COARSE)
+
+
+@pytest.mark.parametrize(
+    ("level", "lead", "choices", "of_claim", "of_pair"),
+    [
+        ("untuned", 5, {}, r"Not tested \(no equal tuning\)\. Without equal tuning, the lead is 5\.0", "not tested"),
+        ("tuned", 5, {}, r"Holds\.", "better"),
+        ("tuned", -5, {}, r"Does not hold\.", "worse"),
+        ("tuned", 1, {}, r"Undecided \(within tuning error\)", "undecided"),
+        ("tuned", -1, {}, r"Undecided \(within tuning error\)", "undecided"),
+        ("tuned", 5, {"a": choice(keys=[RATE])}, "Not tested.*server learning rate not tuned.*add the", "not tested"),
+    ],
+)
+def test_a_claim_in_own_settings_agrees_with_the_table(tmp_path, monkeypatch, level, lead, choices, of_claim, of_pair):
+    monkeypatch.setattr(Experiment, "fidelity", lambda *_: Fidelity(AS_PUBLISHED, own_settings=True))
+    index, *_ = reproduce(tmp_path, {level: {"a": BASE, "b": BASE + lead + NOISE / 10}}, choices)
+    statistic = {"kind": "gain", "method": "b", "baseline": "a"}
+    claim = Claim(None, "points", headline="Lead", role="lead", experiment="main", statistic=statistic)
+    claims = evaluate({"mine": {"C": claim}}, {"mine/main": Experiment(index, tmp_path, 0.1, 0.5)}, None, "quick")
+    assert re.match(of_claim, str(findings(claims)["mine"].statements[0]))
+    pair = judge.judged_comparisons(index, tmp_path, 0.1, ["a"], 0.5).iloc[-1]
+    assert judge.Verdict(pair["verdict"], pair["reason"]).outcome == of_pair
 
 
 def test_a_pooled_comparison_needs_complete_tuning_in_every_setting(tmp_path):
@@ -105,13 +142,13 @@ def test_an_undecided_difference_whose_interval_excludes_zero_has_its_reason(tmp
     assert (ranked.loc[ranked["verdict"] == "undecided", "high"] > 0).all()  # its intervals are corrected too
 
 
-@pytest.mark.parametrize(("level", "reason"), [("tuned", "outagefl report"), ("untuned", "Nothing was tuned")])
+@pytest.mark.parametrize(("level", "reason"), [("tuned", "outagefl report"), ("untuned", "No equal tuning")])
 def test_stored_comparisons_without_verdicts_open_and_declare_no_winner(tmp_path, level, reason):
     *_, folder = reproduce(tmp_path, {level: {"a": BASE, "b": BASE + 5 + NOISE}})
     file = folder / "comparisons.csv"
     write_csv(pd.read_csv(file).drop(columns=["verdict", "reason", "tuning_flaw"]), file)
     summary = read_methods(folder, "Main")
-    assert summary.overall[0].differences[0].endswith("no verdict (1)")
+    assert summary.overall[0].differences[0].endswith("not tested (1)")
     assert reason in summary.notes[0]
 
 
@@ -142,9 +179,9 @@ def focus(root, *, has_claim):
 def test_the_summary_says_first_that_tuning_removes_the_lead_and_how_to_complete_the_tuning(tmp_path):
     assert re.search(
         r"This run Equal tuning removes the lead\. The estimate goes from 13\.9 to −0\.90 points\. "
-        r"Not tested \(tuning incomplete\)\. Lead, with equal tuning: −0\.90 points \[.*?\]\. "
+        r"Not tested \(tuning incomplete\)\. With equal tuning, the lead is −0\.90 points \[.*?\]\. "
         r"The best trial of FedAU \(highest learning rate.*?\) lies on the edge of the search, so allow more trials.*"
-        r"Holds\. Lead, untuned: 13\.9 points",
+        r"Holds\. Without equal tuning, the lead is 13\.9 points",
         focus(tmp_path, has_claim=True),
     )
 

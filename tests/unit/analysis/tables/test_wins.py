@@ -32,7 +32,7 @@ def test_known_gains_are_counted_tested_and_decided(tmp_path):
     shown = table.shown.loc[ALL, "SFG-Cut"]
     assert list(shown[["pairs", "better", "worse", "p (sign test)"]]) == ["16", "16", "0", "0.023"]
     assert shown["mean difference"].startswith("+")
-    assert shown["verdict"] == "none: nothing was tuned"
+    assert shown["verdict"] == "not tested: no equal tuning"
 
 
 @pytest.mark.slow

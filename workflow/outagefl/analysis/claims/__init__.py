@@ -24,7 +24,7 @@ function takes each claim through these steps, once per protocol and once each f
 6. ``evidence.assess_evidence`` tests the direction and the size of the effect, at each interim analysis.
 7. ``judgement.decide`` corrects the p-values for the interim analyses and over the claim's family, and
    ``judgement.judge`` maps them to one of ``verdicts.VERDICTS``. The outcome is a ``verdicts.ClaimResult``, which is
-   one row of ``claims.csv``.
+   one row of ``claims.csv``. In a study's own settings, ``equal_tuning.limit_verdict`` may take the verdict back.
 
 A claim with the key ``finding`` skips steps 4 to 7 and has no runs: ``evaluation.evaluate`` takes its verdict from the
 findings of a theory check.

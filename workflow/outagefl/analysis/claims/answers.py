@@ -8,7 +8,7 @@ import pandas as pd
 
 from outagefl.analysis.claims import fidelity, verdicts
 from outagefl.analysis.claims.verdicts import ClaimResult
-from outagefl.analysis.stats.judge import WIDEN_SEARCH
+from outagefl.analysis.stats.judge import COMPLETE_SPACE, WIDEN_SEARCH
 from outagefl.analysis.styles import counted, label
 from outagefl.analysis.writers import DASH, NO_BREAK
 from outagefl.study.formats.claim import HEADLINE, PROTOCOLS, WINS
@@ -46,15 +46,25 @@ def has_verdict(result: ClaimResult) -> bool:
     return has_verdict and result.fidelity not in NOTICES and result.calibration != fidelity.NOT_RECORDED
 
 
+def lacks_tuning(result: ClaimResult) -> bool:
+    """Return whether a claim is not tested because it compares untuned methods in the study's own settings."""
+    return result.verdict == verdicts.TUNING_INCOMPLETE and result.own_settings and not result.is_tuned
+
+
 def notices(evaluated: pd.DataFrame) -> list[str]:
     """Return the caveats that a reader must see before any of these results."""
     levels = set(evaluated["fidelity"])
     # Results without a fidelity have a notice that covers their calibration too.
-    outcomes = set() if fidelity.NOT_RECORDED in levels else set(evaluated.get("calibration", []))
+    of_papers = [each for each in verdicts.from_table(evaluated) if not _has_no_paper(each)]
+    outcomes = set() if fidelity.NOT_RECORDED in levels else {each.calibration for each in of_papers}
     return [
         *(notice for level, notice in NOTICES.items() if level in levels),
         *(notice for outcome, notice in CALIBRATION_NOTICES.items() if outcome in outcomes),
     ]
+
+
+def _has_no_paper(result: ClaimResult) -> bool:
+    return result.is_own_question and result.calibration == verdicts.NOTHING_PUBLISHED
 
 
 def describe_value(result: ClaimResult, *, interval: bool = True) -> str:
@@ -117,7 +127,7 @@ def _training_time(result: ClaimResult) -> str:
 
 def calibration(result: ClaimResult) -> str:
     """Describe the outcome of a claim's calibration with its values. Theory and demonstrations have none."""
-    if not result.calibration:
+    if not result.calibration or _has_no_paper(result):
         return ""
     values = f": {result.baselines}" if result.baselines else ""
     return f"{capitalised(verdicts.CALIBRATIONS[result.calibration])}{values}."
@@ -125,6 +135,11 @@ def calibration(result: ClaimResult) -> str:
 
 def describe_incomplete_tuning(result: ClaimResult) -> str:
     """Name the methods whose tuning is incomplete, and the remedy. Empty if there are none."""
+    if lacks_tuning(result):
+        remedy = "" if result.hyperparameters else ", so add `tune` to the experiment"
+        return f"The difference may come from the learning rates{remedy}."
+    if COMPLETE_SPACE in result.note:
+        return f"{capitalised(result.note.partition(COMPLETE_SPACE)[0])}{COMPLETE_SPACE}."
     methods = _OPEN_SEARCHES.search(result.note)
     if not methods and result.verdict != verdicts.TUNING_INCOMPLETE:
         return ""

@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 
 from outagefl import components
-from outagefl.analysis.claims import calibration, collapse, evidence, own_cells, selection, verdicts
+from outagefl.analysis.claims import calibration, collapse, equal_tuning, evidence, own_cells, selection, verdicts
 from outagefl.analysis.claims.fidelity import AS_PUBLISHED, DEMONSTRATION, REDUCED, Fidelity
 from outagefl.analysis.claims.judgement import Analysis, Judgement, decide
 from outagefl.analysis.claims.samples import Sample
@@ -316,7 +316,8 @@ def _with_verdict(analysed: _AnalysedClaim, judgement: Judgement) -> ClaimResult
         verdict = verdicts.TOO_CLOSE
     if size := evidence.bounds(claim, analysed.experiment.margin).size:
         result = replace(result, size_low=evidence.in_unit(claim, size[0]), size_high=evidence.in_unit(claim, size[1]))
-    return replace(result, verdict=verdict, seeds_needed=judgement.seeds_needed(), **judgement.corrected._asdict())
+    result = replace(result, verdict=verdict, seeds_needed=judgement.seeds_needed(), **judgement.corrected._asdict())
+    return _with_notes(*equal_tuning.limit_verdict(claim, result, analysed.experiment, analysed.runs[0]))
 
 
 def _with_measurements(analysed: _AnalysedClaim, judgement: Judgement) -> ClaimResult:

@@ -38,6 +38,7 @@ LEVELS = tuple(MEANINGS)
 NOT_RECORDED = "not recorded"  # in tables of releases that did not compute it
 COVERAGE = "of the claim's"  # part of the text that says how many of a claim's settings were run
 OWN_SETTINGS = "the source gives no settings, so the full ones are our own"
+LEFT_OPEN = "which the paper leaves open"
 
 ROUNDING = ("training.precision",)  # keys that only affect floating-point rounding
 # Keys that only add recorded metrics.
@@ -185,6 +186,15 @@ class FullExperiment:
         names = [name for name, each in experiments.items() if each.get("analysis", {}).get("published", True)]
         return [member for name in names for member in FullExperiment(self.study, name, self.settings).members]
 
+    @cached_property
+    def _own_tuning(self) -> list[Difference]:
+        """The tuning that is no difference, because a study with settings of its own declares it in its file."""
+        tune = self.settings["experiments"].get(self.name, {}).get("tune")
+        if not tune or not self.settings.get("own_settings"):
+            return []
+        spaces = (tune.get("space", {}), *tune.get("method_spaces", {}).values())
+        return [_tuned(key) for space in spaces for key in space]
+
     def fidelity(
         self, runs: Iterable[ExperimentRun], about: Mapping[str, Sequence[str]], tail: float, data_note: str
     ) -> Fidelity:
@@ -209,6 +219,7 @@ class FullExperiment:
                 return Fidelity(DEMONSTRATION, f"the study's file has no full setting for {label(run.method)}")
             differences += run_differences(run, counterpart)
             covered.add(tuple(counterpart.factors.values()))
+        differences = [each for each in differences if each not in self._own_tuning]
         settings = {tuple(member.factors.values()) for member in claimed}
         if len(covered) < len(settings):
             words = f"{len(covered)} {COVERAGE} {len(settings)} settings"
@@ -284,11 +295,15 @@ def _tuning_difference(key: str, ours: Mapping[str, Any], unpublished: Unpublish
     """Return the difference that it makes to tune a key, or None if the study's file chooses its value in this way."""
     name = _display_name(key)
     if not shared_setting(ours):
-        return Difference(REDUCED if key.startswith(TUNABLE + REDUCTIONS) else DEMONSTRATION, f"{name} tuned")
+        return _tuned(key)
     tried = [trial[key] for trial in choice_of(ours)["trials"]]
     if unpublished and unpublished.key == key and set(tried).issubset(unpublished.candidates):
         return None
     return Difference(DEMONSTRATION, f"{name} chosen from candidates that the study's file does not have")
+
+
+def _tuned(key: str) -> Difference:
+    return Difference(REDUCED if key.startswith(TUNABLE + REDUCTIONS) else DEMONSTRATION, f"{_display_name(key)} tuned")
 
 
 def _unpublished_differences(
@@ -298,7 +313,10 @@ def _unpublished_differences(
     value, guess = (get_dotted(spec, unpublished.key) for spec in (ours, papers))
     expected = guess if unpublished.chosen is None else unpublished.chosen
     for difference in _differences(value, expected, unpublished.key):
-        yield replace(difference, level=AS_PUBLISHED) if value in (guess, *unpublished.candidates) else difference
+        if value in (guess, *unpublished.candidates):
+            yield Difference(AS_PUBLISHED, f"{_display_name(unpublished.key)} {value}, {LEFT_OPEN}")
+        else:
+            yield difference
 
 
 def _display_name(key: str) -> str:

@@ -3,21 +3,22 @@
 import math
 
 from outagefl.analysis.claims import fidelity, verdicts
-from outagefl.analysis.claims.answers import has_verdict
+from outagefl.analysis.claims.answers import has_verdict, lacks_tuning
 from outagefl.analysis.claims.claimed_range import ClaimedRange
 from outagefl.analysis.claims.verdicts import ClaimResult
+from outagefl.analysis.stats import judge
 
 HOLDS = "holds"
 SMALLER = "holds but smaller"
 FAILS = "does not hold"
-UNDECIDED = "undecided"
-NOT_TESTED = "not tested"
+UNDECIDED = judge.UNDECIDED
+NOT_TESTED = judge.NOT_TESTED
 MEANINGS = {
     HOLDS: "the effect is significant, and not shown to be smaller than the paper says",
     SMALLER: "the effect is significant, but smaller than published, or too small to matter",
     FAILS: "the effect is significantly absent or reversed, or a stated value or bound is wrong",
-    UNDECIDED: "the corrected tests allow both answers, so more seeds are needed",
-    NOT_TESTED: "the claim was not run, or its runs are too far from the paper's to judge it",
+    UNDECIDED: "the runs allow both answers, so more seeds or finer tuning are needed",
+    NOT_TESTED: "the runs are missing, are too far from the paper's, or lack the equal tuning that the question needs",
 }
 OUTCOMES = tuple(MEANINGS)
 OF_VERDICTS = {
@@ -49,7 +50,10 @@ def outcome(result: ClaimResult) -> str:
 
 def qualifier(result: ClaimResult) -> str:
     """Return the few words that complete an outcome, such as why a claim was not tested. They may be empty."""
-    return ", ".join(filter(None, [_verdict_qualifier(result), result.left_out and f"without {result.left_out}"]))
+    remarks = [_verdict_qualifier(result), result.left_out and f"without {result.left_out}"]
+    if result.is_partial and has_verdict(result):
+        remarks.append(f"run in {result.settings_run:.0f} of {result.settings_claimed:.0f} settings")
+    return ", ".join(filter(None, remarks))
 
 
 def _verdict_qualifier(result: ClaimResult) -> str:
@@ -57,14 +61,24 @@ def _verdict_qualifier(result: ClaimResult) -> str:
         return "stored by an earlier release"
     if result.fidelity == fidelity.DEMONSTRATION:
         return _QUALIFIERS[verdicts.DEMONSTRATION]
+    if lacks_tuning(result):
+        return judge.describe_reason(judge.NOT_TUNED)
     if outcome(result) == UNDECIDED:
-        seeds = "" if math.isnan(result.seeds_needed) else f"about {result.seeds_needed:,.0f} seeds in all might decide"
-        return "; ".join(filter(None, [undecided_reason(result), seeds]))
+        return "; ".join(filter(None, [undecided_reason(result), _more_seeds(result)]))
     return _QUALIFIERS.get(result.verdict, "")
+
+
+def _more_seeds(result: ClaimResult) -> str:
+    more = result.seeds_needed - result.n
+    if math.isnan(more):
+        return ""
+    return "one more seed might decide" if more <= 1 else f"about {more:,.0f} more seeds might decide"
 
 
 def undecided_reason(result: ClaimResult) -> str:
     """Say why a claim is undecided although its interval seems to decide it. Empty for any other result."""
+    if outcome(result) == UNDECIDED and result.note.startswith(judge.TUNING_ERROR):
+        return judge.TUNING_ERROR
     bounds = ClaimedRange.of(result).excluded_bounds(result.low, result.high)
     if outcome(result) != UNDECIDED or not bounds:
         return ""

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cache, cached_property
 from pathlib import Path
@@ -34,6 +35,7 @@ from outagefl.study.formats.claim import POINTS, PROTOCOL, PROTOCOLS, WINS, Clai
 from outagefl.study.formats.study import Calibration
 from outagefl.study.margins import DEFAULT_MARGIN
 from outagefl.study.styles import Styles
+from outagefl.study.typed_run import Spec
 
 
 @dataclass(frozen=True)
@@ -121,13 +123,22 @@ class Experiment:
         if self.full is None:
             return Fidelity()
         names = factors(runs)
-        one_seed = []
-        for row in runs.drop_duplicates([*names, "method"]).to_dict("records"):
+        distinct: dict[tuple[str, ...], ExperimentRun] = {}
+        for row in runs.to_dict("records"):
             levels = {name: row[name] for name in names}
-            one_seed.append(
-                ExperimentRun(levels, row["method"], row["seed"], read_record(self.root / row["run"], "spec"))
-            )
-        return self.full.fidelity(one_seed, claim.under(protocol), self.tail, data_notes(runs, self.root))
+            spec = _as_trained(self.root / row["run"])
+            key = (*levels.values(), row["method"], spec.get("training", {}).get("precision", ""))
+            distinct.setdefault(key, ExperimentRun(levels, row["method"], row["seed"], spec))
+        return self.full.fidelity(distinct.values(), claim.under(protocol), self.tail, data_notes(runs, self.root))
+
+
+def _as_trained(folder: Path) -> Spec:
+    """Return a run's spec with the precision that its device used, which may be higher than the requested one."""
+    spec: Spec = read_record(folder, "spec")
+    with suppress(DataError):  # early releases did not record it
+        precision = read_record(folder, "precision")
+        spec = {**spec, "training": {**spec["training"], "precision": precision}}
+    return spec
 
 
 def measures_score(measure: Mapping[str, Any]) -> bool:

@@ -13,7 +13,7 @@ from outagefl.analysis.claims.answers import calibration, describe_basis, notice
 from outagefl.analysis.claims.fidelity import AS_PUBLISHED, NOT_RECORDED, REDUCED
 from outagefl.analysis.claims.verdicts import COLUMNS, THEORY, ClaimResult
 from outagefl.analysis.runs import read_table
-from outagefl.analysis.stats.judge import CORRECTED
+from outagefl.analysis.stats.judge import CORRECTED, TUNING_ERROR
 from outagefl.analysis.writers import DASH, NO_BREAK, p_value
 from outagefl.data.notes import marks_stand_in, phrases
 from outagefl.errors import ConfigError
@@ -106,18 +106,30 @@ def _variants(row: ClaimResult) -> list[str]:
 
 
 def qualified_verdict(row: ClaimResult) -> str:
-    """Return the verdict with its limits, such as reduced runs, and with its reason if it is surprising."""
-    limits = ", ".join(filter(None, [CORRECTED if outcomes.undecided_reason(row) else "", _verdict_limits(row)]))
-    return f"{row.verdict} ({limits})" if limits else row.verdict
+    """Return the stored verdict with its limits, such as reduced runs, and with its reason if it is surprising."""
+    return _with_short_limits(row.verdict, row)
+
+
+def short_outcome(row: ClaimResult) -> str:
+    """Return the outcome with its limits, in few enough words for a column of a terminal."""
+    if outcomes.outcome(row) == outcomes.UNDECIDED:
+        return _with_short_limits(outcomes.UNDECIDED, row)
+    return outcomes.describe_outcome(row, _verdict_limits(row))
+
+
+def _with_short_limits(word: str, row: ClaimResult) -> str:
+    reason = outcomes.undecided_reason(row)
+    limits = [reason if reason in ("", TUNING_ERROR) else CORRECTED, _verdict_limits(row)]
+    if row.is_partial and row.fidelity == REDUCED:
+        limits.append(f"{row.settings_run:.0f} of {row.settings_claimed:.0f} settings")
+    return f"{word} ({', '.join(filter(None, limits))})" if any(limits) else word
 
 
 def _verdict_limits(row: ClaimResult) -> str:
-    """List the limits of a verdict, such as ``reduced, 4 of 8 settings``. The text is empty if there are none."""
+    """Say whether a verdict rests on a computation, and whether on reduced runs. The text may be empty."""
     limits = ["theory"] if row.is_theory else []
     if row.fidelity == REDUCED:
         limits.append(REDUCED)
-        if not math.isnan(row.settings_run):
-            limits.append(f"{row.settings_run:.0f} of {row.settings_claimed:.0f} settings")
     return ", ".join(limits)
 
 

@@ -5,7 +5,7 @@
 
 from collections.abc import Iterable
 from dataclasses import asdict, dataclass, fields
-from math import nan
+from math import isnan, nan
 
 import pandas as pd
 
@@ -35,11 +35,12 @@ MEANINGS = {  # in the order in which they are shown
     NOT_REPRODUCED: "the effect is significantly below the smallest effect of interest, or reversed. Or a bound, a "
     "value or a statement of the theory fails",
     UNRESOLVED: "with so many seeds the data do not decide",
-    TOO_CLOSE: "inconclusive at the largest sample size that the study allows, with 10 seeds or more",
+    TOO_CLOSE: "inconclusive at the largest sample size that the study allows, with 10 seeds or more. Or the effect "
+    "is within the tuning error",
     UNCALIBRATED: "the baselines miss their published values, so the runs are another experiment. The effect is a "
     "finding about our setting, and neither supports nor refutes the claim",
-    TUNING_INCOMPLETE: "a method's best trial lies on the edge of its search, so a better value may lie beyond. The "
-    "effect neither supports nor refutes the claim",
+    TUNING_INCOMPLETE: "a method's best trial lies on the edge of its search, so a better value may lie beyond. Or "
+    "the study has its own settings, and a step size was not tuned. The claim is not tested",
     DEMONSTRATION: "measured under another schedule or scenario than the paper's. It neither supports nor refutes "
     "the claim",
     NOT_RUN: "its experiment, methods, levels or full setting are not part of the scale",
@@ -118,6 +119,16 @@ class ClaimResult:
     def is_theory(self) -> bool:
         """Whether a theory check decides the claim, without any training."""
         return self.says == FINDING
+
+    @property
+    def is_own_question(self) -> bool:
+        """Whether neither the settings nor a value come from a paper."""
+        return self.own_settings and isnan(self.published)
+
+    @property
+    def is_partial(self) -> bool:
+        """Whether only some of the claim's settings were run."""
+        return not isnan(self.settings_run)
 
     @property
     def is_tuned(self) -> bool:

@@ -36,7 +36,7 @@ def draw(index: pd.DataFrame, root: Path) -> Figure:
     marks = [chosen]
     if any(search.edges for search in found):
         marks.append(
-            Line2D([], [], linestyle="", marker="o", color="#777777", mfc="white", label="chosen, not enclosed")
+            Line2D([], [], linestyle="", marker="o", color="#777777", mfc="white", label="chosen, at the edge")
         )
     legend(figure, [*lines(list(dict.fromkeys(search.method for search in found))), *marks])
     return figure

@@ -285,7 +285,7 @@ class ExperimentText:
             yield f"We tuned {what}. Each search made {spent}{procedure}."
         is_tuned = tuning.FACTOR in self.index and (self.index[tuning.FACTOR] == tuning.TUNED).any()
         if is_tuned and (names := [label(each.method) for each in searches(self.index, self.root) if each.edges]):
-            yield f"For {listing(names)}, a best value was not enclosed by worse trials, so a better one may exist."
+            yield f"For {listing(names)}, a best value lay at the edge of the search, so a better one may exist."
 
     def _evaluation(self, unit: str) -> str:
         schedules = listing((_schedule(spec["evaluation"], unit) for spec in self._specs), "or")

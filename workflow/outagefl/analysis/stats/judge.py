@@ -30,6 +30,10 @@ TUNING_ERROR = "within tuning error"
 TOO_COARSE = "tuning too coarse for equivalence"
 CORRECTED = "not significant after correction"
 
+# What readers see in place of ``NONE``. Claims have the same two outcomes.
+UNDECIDED = decision_label(UNRESOLVED)
+NOT_TESTED = "not tested"
+
 WIDEN_SEARCH = "allow more trials, or give ranges, which the search may leave"
 COMPLETE_SPACE = "add the missing step size to the search space"
 
@@ -45,8 +49,20 @@ class Verdict(NamedTuple):
     verdict: str
     reason: str = ""
 
+    @property
+    def outcome(self) -> str:
+        """The word for readers. A difference that finer tuning could overturn is undecided."""
+        if self.verdict != NONE:
+            return self.verdict
+        return UNDECIDED if self.reason.startswith((TUNING_ERROR, TOO_COARSE)) else NOT_TESTED
+
     def __str__(self) -> str:
-        return f"{self.verdict}: {self.reason}" if self.reason else self.verdict
+        return f"{self.outcome}: {describe_reason(self.reason)}" if self.reason else self.outcome
+
+
+def describe_reason(reason: str) -> str:
+    """Put a reason, as CSV files store it, into words for readers."""
+    return reason.replace(NOT_TUNED, "no equal tuning").replace(NOT_ENCLOSED, "best value at the edge of the search")
 
 
 @dataclass(frozen=True)

@@ -30,15 +30,17 @@ def legend(judged: pd.DataFrame) -> str:
     reasons = set(judged["reason"])
     sentences = [spending.NOTE] if spending.STEPS in judged else []
     if marks - {"", DAGGER}:
-        sentences.append("Stars mark the verdicts better and worse: * p < .05, ** p < .01, *** p < .001.")
+        sentences.append("Stars mark better and worse: * p < .05, ** p < .01, *** p < .001.")
     if DAGGER in marks:
-        sentences.append(f"{DAGGER} marks a difference that is significant (p < .05), but gets no verdict.")
+        sentences.append(
+            f"{DAGGER} marks a difference that is significant (p < .05), but may come from the step sizes."
+        )
     if judge.NOT_TUNED in reasons:
-        sentences.append("Untuned methods get no verdict, because a difference may come from their step sizes.")
+        sentences.append("A lead without equal tuning does not show that a method is better.")
     if reasons != {judge.NOT_TUNED}:
         sentences.append(
-            "A verdict needs worse trials on both sides of both methods' best step sizes. Better and worse also need a "
-            "difference that exceeds the equivalence margin and the effect of one step of the search."
+            "Better and worse need a difference that exceeds the tuning error, which is the equivalence margin or the "
+            "effect of one step of the search."
         )
     if any(reason.startswith(judge.TOO_COARSE) for reason in reasons):
         sentences.append("Equivalent needs a difference that stays within the margin if that effect is added to it.")

@@ -338,7 +338,7 @@ def _warnings(rows: pd.DataFrame) -> Iterator[str]:
         yield f"{score.title} may still be {score.rising} for {join_labels(doubtful)}; the seeds are too few to tell."
     for edge, at_edge in rows[rows["edge"] != ""].groupby("edge", sort=False):
         advice = "more trials or a wider search may do better"
-        yield f"The best trial of {join_labels(at_edge)} is not enclosed by worse trials ({edge}), so {advice}."
+        yield f"The best trial of {join_labels(at_edge)} lies at the edge of the search ({edge}), so {advice}."
     incomplete = incompletely_tuned(rows)
     for flaw, fixed in incomplete[incomplete["edge"] == ""].groupby("tuning_flaw", sort=False):
         yield f"Tuning is incomplete for {join_labels(fixed)} ({flaw}), so {judge.COMPLETE_SPACE}."

@@ -5,8 +5,7 @@ A claim may have a ``role``: ``lead`` is the study's main result, and ``reason``
 
 import math
 from collections import Counter
-from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 import pandas as pd
 
@@ -20,11 +19,13 @@ from outagefl.analysis.claims.answers import (
     format_number,
     has_verdict,
     headline_claims,
+    lacks_tuning,
     unit,
 )
 from outagefl.analysis.claims.claimed_range import ClaimedRange
 from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.styles import counted
+from outagefl.analysis.summary.sentence import describe_measurement
 from outagefl.analysis.summary.tuning_effect import Lead, tuning_effect
 from outagefl.analysis.writers import DASH, NO_BREAK
 from outagefl.data.notes import phrases
@@ -51,7 +52,7 @@ class Statement:
     Attributes:
         outcome: One of ``outcomes.OUTCOMES``.
         label: The outcome with its qualifier. It is empty for a demonstration, whose caveat says that once.
-        measured: The comparison with our value, its confidence interval and the published value. If tuning is
+        measured: A sentence with our value, its confidence interval and the published value. If tuning is
             incomplete, a second sentence names the methods and the remedy.
     """
 
@@ -64,7 +65,7 @@ class Statement:
         """Put a result into words."""
         is_demonstration = result.fidelity == fidelity.DEMONSTRATION
         label = "" if is_demonstration else f"{capitalised(outcomes.describe_outcome(result))}."
-        measured = f"{_describe_measurement(result)} {describe_incomplete_tuning(result)}".strip()
+        measured = f"{describe_measurement(result)} {describe_incomplete_tuning(result)}".strip()
         return cls(outcomes.outcome(result), label, measured)
 
     def __str__(self) -> str:
@@ -80,12 +81,14 @@ class Finding:
         others: The same claim under equal tuning, and the claims with the role ``reason``, where these were run.
         counts: How many of all the study's claims have each outcome, among those that training runs have tested.
         failed: All its claims that do not hold, including those of the theory.
+        partial: How many of ``counts`` were run in only some of their settings.
     """
 
     lead: ClaimResult
     others: tuple[ClaimResult, ...]
     counts: Counter[str]
     failed: tuple[ClaimResult, ...]
+    partial: Counter[str] = field(default_factory=Counter)
 
     @property
     def has_verdict(self) -> bool:
@@ -109,9 +112,12 @@ class Finding:
         ablations = [each for each in self.others if each.role != "lead" and outcomes.outcome(each) != main]
         tuned = next((each for each in leads if each.is_tuned), None)
         untuned = next((each for each in leads if not each.is_tuned), None)
-        if tuned and untuned and (warning := _lost_by_tuning(untuned, tuned)):
-            return [warning, *map(Statement.of, (tuned, untuned, *ablations))]
-        return [Statement.of(each) for each in (*leads, *ablations)]
+        warning = _lost_by_tuning(untuned, tuned) if tuned and untuned else None
+        if tuned and untuned and warning:
+            leads = [tuned, untuned]
+        # In a study's own settings, the tuned result is the only answer.
+        shown = [each for each in (*leads, *ablations) if not (tuned and each.hyperparameters and lacks_tuning(each))]
+        return [*filter(None, [warning]), *map(Statement.of, shown)]
 
     @property
     def caveat(self) -> str:
@@ -124,10 +130,11 @@ class Finding:
         if lead.fidelity == fidelity.DEMONSTRATION:
             return f"A demonstration ({runs}), not a test."
         text = f"From {runs}"
-        if lead.own_settings and math.isnan(lead.published):  # a user's own question, with no paper to differ from
+        if lead.is_own_question:
             return f"{text}."
         beyond_data = set(phrases(lead.differences)) - set(phrases(lead.data))
-        if lead.fidelity == fidelity.REDUCED and not all(each.startswith(_PRECISION) for each in beyond_data):
+        harmless = {each for each in beyond_data if each.startswith(_PRECISION) or each.endswith(fidelity.LEFT_OPEN)}
+        if lead.fidelity == fidelity.REDUCED and beyond_data - harmless:
             text += ", in a reduced setting"
         if lead.own_settings:
             text += " of our own" if text.endswith("setting") else ", in a setting of our own"
@@ -138,7 +145,11 @@ class Finding:
         """The outcomes of all tested claims, so that the main one does not hide the others. Empty if it is alone."""
         if self.counts.total() < 2:
             return ""
-        parts = [f"{count} {verbs[count > 1]}" for name, verbs in _VERBS.items() if (count := self.counts[name])]
+        parts = []
+        for name, verbs in _VERBS.items():
+            if count := self.counts[name]:
+                remark = f" ({self.partial[name]} run in only some settings)" if self.partial[name] else ""
+                parts.append(f"{count} {verbs[count > 1]}{remark}")
         return f"Of {self.counts.total()} claims tested by training, {', '.join(parts)}."
 
     @property
@@ -154,7 +165,7 @@ class Finding:
             "Ablation": ablations,
             "Claims that do not hold": " ".join(map(_describe_claim, self.failed)),
             "Runs of this comparison": conditions(lead),
-            "Differences from the paper": describe_fidelity(lead),
+            f"Differences from the {'full study' if lead.is_own_question else 'paper'}": describe_fidelity(lead),
             "Calibration": calibration(lead),
             "Note": capitalised(lead.note),
         }
@@ -178,10 +189,12 @@ def findings(evaluated: pd.DataFrame) -> dict[str, Finding]:
         own = [each for each in claims if each.study == study]
         if leads := _first_lead(own):
             others = [*leads[1:], *(each for each in own if each.role == "reason")]
-            counts = Counter(outcomes.outcome(each) for each in judged if each.study == study and each.n)
+            trained = [each for each in judged if each.study == study and each.n]
+            counts = Counter(map(outcomes.outcome, trained))
+            partial = Counter(outcomes.outcome(each) for each in trained if each.is_partial)
             failed = tuple(each for each in judged if each.study == study and outcomes.outcome(each) == outcomes.FAILS)
             found[study] = Finding(
-                leads[0], tuple(each for each in others if each.verdict != verdicts.NOT_RUN), counts, failed
+                leads[0], tuple(each for each in others if each.verdict != verdicts.NOT_RUN), counts, failed, partial
             )
     return found
 
@@ -229,21 +242,3 @@ def _describe_size(result: ClaimResult) -> str:
     return (
         f"It is confirmed once the effect lies significantly {wanted}. These seeds neither show that nor rule it out."
     )
-
-
-def _describe_measurement(result: ClaimResult) -> str:
-    return "".join(_parts_of_measurement(result)) + "."
-
-
-def _parts_of_measurement(result: ClaimResult) -> Iterator[str]:
-    yield capitalised(result.headline)
-    if result.hyperparameters:
-        yield ", with equal tuning" if result.is_tuned else ", untuned"
-    if not math.isnan(result.ours):
-        yield f": {format_number(result.ours)}{NO_BREAK}{unit(result)}"
-        if not math.isnan(result.low):
-            yield f" [{format_number(result.low)},{NO_BREAK}{format_number(result.high)}]"
-        if has_verdict(result) and not math.isnan(result.published):
-            yield f", published{NO_BREAK}{format_number(result.published)}"
-    if result.diverged:
-        yield f", but {result.diverged}"

@@ -2,7 +2,7 @@
 
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +16,7 @@ from outagefl.analysis.stats.comparisons import ALL, BETTER, SIGNIFICANT, UNRESO
 from outagefl.analysis.stats.ranking import best_first
 from outagefl.analysis.styles import counted, labels
 from outagefl.analysis.summary.tuning_effect import Lead, tuning_effect
+from outagefl.analysis.summary.variants import variant_factors, variant_means
 from outagefl.analysis.writers import NO_BREAK
 from outagefl.errors import DataError
 from outagefl.study import tuning
@@ -59,7 +60,8 @@ class RankedMethods:
         title: The experiment's title with its number of seeds.
         headings: The headings of the columns of a ``Row``.
         settings: The rows of each setting that is shown.
-        overall: The rows of the means over all settings. If methods were tuned, they are the tuned ones.
+        overall: The rows of the means over all settings. If methods were tuned, they are the tuned ones. Each
+            variant of a method has a row of its own.
         averaged: The number of settings that ``overall`` is the mean of.
         notes: The caveats of the table, as sentences. The numbered ones give the reasons for its verdicts.
         warnings: The leads that equal tuning takes away, as sentences that precede the table.
@@ -93,8 +95,14 @@ def has_comparisons(folder: Path) -> bool:
     return (folder / "runs.csv").is_file() and (folder / "comparisons.csv").is_file()
 
 
-def read_methods(folder: Path, title: str) -> RankedMethods:
+def read_methods(folder: Path, title: str, *, has_paper_claim: bool = False) -> RankedMethods:
     """Rank the methods of the experiment in ``results/<scale>/<study>/<experiment>`` against its baselines.
+
+    Args:
+        folder: The experiment's folder.
+        title: Its title.
+        has_paper_claim: Whether the outcome of a paper's claim on these runs stands beside the table. Untuned runs
+            then show only their scores, so that one question does not get two answers.
 
     Raises:
         DataError: The comparisons or the index of runs are missing or damaged.
@@ -120,38 +128,58 @@ def read_methods(folder: Path, title: str) -> RankedMethods:
         str(setting): _ranked_rows(own, spent, names, reasons, score)
         for setting, own in table.groupby("setting", sort=False)
     }
-    decisions = set(pairs["decision"])
-    is_inconclusive = UNRESOLVED in decisions and decisions.isdisjoint(SIGNIFICANT)
-    notes = [f"({number}) {_explained(reason, score)}" for number, reason in enumerate(reasons, 1)]
-    notes += _incomplete_tuning(table[table["setting"].isin(shown)], names)
     specs = _readable_specs(index, folder.parents[2])
-    if conditions := unequal_conditions(specs):
-        notes.append(conditions)
-    if not spent.empty:
-        notes.append(spending.NOTE)
-    if score.gain_note:
-        notes.append(score.gain_note.strip())
-    if is_inconclusive:
-        notes.append("No difference is significant in this table, after correction for multiple comparisons.")
-    if len(all_baselines) > MOST_BASELINES:
-        notes.append(f"{len(baselines)} of {len(all_baselines)} baselines are shown; comparisons.csv has all.")
-    gain = "points" if score.is_percent and score.higher_is_better else score.with_gain_unit("gain")
-    return RankedMethods(
+    notes = [unequal_conditions(specs), "" if spent.empty else spending.NOTE]
+    notes = [*filter(None, notes), *_divergence(index, folder.parents[2], score)]
+    ranked = RankedMethods(
         f"{title}, {counted(str(index['seed'].nunique()), 'seeds')}",
-        (
-            "method",
-            score.heading,
-            *spent.columns,
-            *(f"{gain} over {names[name]} [95{NO_BREAK}%{NO_BREAK}CI]" for name in baselines),
-        ),
+        ("method", score.heading, *spent.columns),
         {setting: rows[setting] for setting in shown},
         rows[(tuned or pooled)[-1]],
         len(single) // len(pooled),
-        notes + _divergence(index, folder.parents[2], score),
-        _lost_leads(table, index, names, score),
-        score,
-        describe_scoring(specs),
+        notes,
+        score=score,
+        scoring=describe_scoring(specs),
     )
+    if variant_factors(index):
+        ranked = _by_variant(ranked, variant_means(index, table, names))
+        if shown != single:
+            heading = f"{ALL}, {tuning.TUNED}" if tuned else ALL
+            return replace(ranked, headings=ranked.headings[:2], settings={heading: ranked.overall})
+    if has_paper_claim and tuning.FACTOR not in index:
+        return replace(ranked, settings={name: [replace(row, differences=()) for row in rows[name]] for name in shown})
+    notes = [*_notes_on_differences(table[table["setting"].isin(shown)], names, reasons, score), *notes]
+    if len(all_baselines) > MOST_BASELINES:
+        notes.append(f"{len(baselines)} of {len(all_baselines)} baselines are shown; comparisons.csv has all.")
+    gain = "points" if score.is_percent and score.higher_is_better else score.with_gain_unit("gain")
+    gains = [f"{gain} over {names[name]} [95{NO_BREAK}%{NO_BREAK}CI]" for name in baselines]
+    warnings = _lost_leads(table, index, names, score)
+    return replace(ranked, headings=(*ranked.headings, *gains), notes=notes, warnings=warnings)
+
+
+def _by_variant(ranked: RankedMethods, means: pd.DataFrame) -> RankedMethods:
+    """Replace the overall ranking with that of ``variant_means``."""
+    if means.empty:  # the comparisons were stored with other labels, so only their first setting is ranked
+        setting, first = next(iter(ranked.settings.items()))
+        return replace(
+            ranked, overall=[Row(f"{row.method} ({setting})", row.accuracy, ()) for row in first], averaged=1
+        )
+    ordered = best_first(means["mean"], ranked.score)
+    overall = [Row(str(name), ranked.score.number(mean, 1), ()) for name, mean in ordered.items()]
+    return replace(ranked, overall=overall, averaged=int(means["count"].max()))
+
+
+def _notes_on_differences(
+    rows: pd.DataFrame, names: Mapping[str, str], reasons: Sequence[str], score: Score
+) -> Iterator[str]:
+    for number, reason in enumerate(reasons, 1):
+        yield f"({number}) {_explained(reason, score)}"
+    yield from _incomplete_tuning(rows, names)
+    if score.gain_note:
+        yield score.gain_note.strip()
+    decisions = set(rows["decision"])
+    if UNRESOLVED in decisions and decisions.isdisjoint(SIGNIFICANT):
+        yield "No difference is significant in this table, after correction for multiple comparisons."
 
 
 def _with_verdicts(table: pd.DataFrame, index: pd.DataFrame) -> pd.DataFrame:
@@ -184,7 +212,7 @@ def _difference(comparison: Mapping[Hashable, Any], reasons: Sequence[str], scor
     parts = [score.signed(comparison["difference"])]
     if score.possible_gain[0] < comparison["low"] <= comparison["high"] < score.possible_gain[1]:
         parts.append(f"[{score.signed(comparison['low'])},{NO_BREAK}{score.signed(comparison['high'])}]")
-    parts.append("no verdict" if comparison["verdict"] == judge.NONE else comparison["verdict"])
+    parts.append(judge.Verdict(comparison["verdict"], comparison["reason"]).outcome)
     if comparison["reason"] in reasons:
         parts.append(f"({reasons.index(comparison['reason']) + 1})")
     return " ".join(parts)
@@ -193,7 +221,8 @@ def _difference(comparison: Mapping[Hashable, Any], reasons: Sequence[str], scor
 def _explained(reason: str, score: Score) -> str:
     unit = f", in {score.gain_unit}" if score.gain_unit else ""
     explanations = [text.format(unit=unit) for start, text in _EXPLANATIONS.items() if reason.startswith(start)]
-    return ", ".join([reason[0].upper() + reason[1:], *explanations]) + "."
+    words = judge.describe_reason(reason)
+    return ", ".join([words[0].upper() + words[1:], *explanations]) + "."
 
 
 def _incomplete_tuning(rows: pd.DataFrame, names: Mapping[str, str]) -> Iterator[str]:

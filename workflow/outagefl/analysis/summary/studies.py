@@ -112,8 +112,11 @@ def _summarise(
     main = (
         finding.lead.experiment if finding and finding.lead.experiment in experiments else next(iter(experiments), "")
     )
+    is_judged = bool(
+        finding and finding.has_verdict and finding.lead.experiment == main and not finding.lead.own_settings
+    )
     with use_styles(styles_of([study])):
-        methods = read_methods(folder / name / main, experiments[main]) if main else None
+        methods = read_methods(folder / name / main, experiments[main], has_paper_claim=is_judged) if main else None
     original = _packaged_study(name, title)
     return StudySummary(
         name=name,

@@ -72,7 +72,8 @@ def _table(methods: RankedMethods, width: int) -> Iterator[str]:
     cells = {setting: [row.cells for row in rows] for setting, rows in methods.settings.items()}
     everything = [methods.headings, *(row for rows in cells.values() for row in rows)]
     widths = [max(map(len, column)) for column in zip(*everything, strict=True)]
-    numbers = slice(1, 2 + len(methods.overall[0].spent))  # the score, and what was spent on it
+    first = next(iter(methods.settings.values()))[0]
+    numbers = slice(1, 2 + len(first.spent))  # the score, and what was spent on it
 
     def line(row: Sequence[str]) -> str:
         padded = [cell.ljust(room) for cell, room in zip(row, widths, strict=True)]

@@ -56,7 +56,7 @@ def _cells(search: Search, keys: list[str]) -> dict[str, str]:
         "median trial": search.score.number(median(means), 2),
         "worst trial": search.score.number(means[-1], 2),
         "trials": search.used,
-        "enclosed": f"no: {search.edges}" if search.edges else "yes",
+        "at the edge": search.edges or "no",
     }
 
 
@@ -67,14 +67,14 @@ def _caption(found: list[Search]) -> str:
     at_edge = ", ".join(dict.fromkeys(label(search.method) for search in found if search.edges))
     if budget := found[0].budget:
         text += (
-            f" Each method had a budget of {budget} trials of {seeds}, and stopped early once its best trial was "
-            "enclosed by worse ones."
+            f" Each method had a budget of {budget} trials of {seeds}, and stopped early once its best trial had "
+            "worse ones on all sides."
         )
         if infeasible := sum(search.infeasible for search in found):
             text += f" In {counted(str(infeasible), 'trials')} no round could end, which counted as the worst result."
         if at_edge:
             text += (
-                f" Warning: the best values of {at_edge} are not enclosed by worse trials. Allow more trials, or "
+                f" Warning: the best values of {at_edge} lie at the edge of the search. Allow more trials, or "
                 "widen the ranges."
             )
         return text

@@ -1,0 +1,60 @@
+"""Hold a comparison in a study's own settings to the same standard of tuning as ``stats.judge``.
+
+A paper's claim is about the paper's hyperparameters, so it needs no tuning. Where the study has picked them itself, a
+method may lead only because it takes larger steps.
+"""
+
+import math
+from dataclasses import replace
+
+import pandas as pd
+
+from outagefl.analysis.claims import selection, verdicts
+from outagefl.analysis.claims.judgement import PValues
+from outagefl.analysis.claims.verdicts import ClaimResult
+from outagefl.analysis.stats import judge
+from outagefl.analysis.styles import label
+from outagefl.study.formats.claim import EFFECT, Claim
+
+_COSTS = ("total_time", "total_bytes", "wasted_share")  # measures that do not depend on the step sizes
+_OF_TESTS = (*PValues._fields, "size_low", "size_high", "seeds_needed")
+
+
+def limit_verdict(
+    claim: Claim, result: ClaimResult, experiment: selection.Experiment, runs: pd.DataFrame
+) -> tuple[ClaimResult, str]:
+    """Take back a verdict that the tuning of the claim's runs cannot support.
+
+    Returns:
+        The result, and a note with the reason if its verdict has changed.
+    """
+    compares_methods = "baseline" in claim.statistic or "order" in claim.statistic
+    if not result.own_settings or not compares_methods or claim.measure["kind"] in _COSTS:
+        return result, ""
+    if not result.is_tuned:
+        return _withheld(result), judge.describe_reason(judge.NOT_TUNED)
+    rows = selection.with_all_factors(runs, experiment, result.protocol, result.hyperparameters)
+    tunings = judge.tuning_by_method(rows, experiment.root)
+    if flaws := [f"{label(method)} ({each.flaw})" for method, each in tunings.items() if each.flaw]:
+        return _withheld(result), f"tuning is incomplete for {', '.join(flaws)}, so {judge.COMPLETE_SPACE}"
+    is_lead = claim.says == EFFECT and not claim.ratio
+    if is_lead and selection.has_score_unit(claim.measure, experiment.score.name):
+        error = max(each.error for each in tunings.values())
+        if _could_overturn(error, result):
+            note = f"{judge.TUNING_ERROR} ({experiment.score.number(max(error, result.within), 1)})"
+            return replace(result, verdict=verdicts.TOO_CLOSE, seeds_needed=math.nan), note
+    return result, ""
+
+
+def _withheld(result: ClaimResult) -> ClaimResult:
+    untested = {name: getattr(ClaimResult, name) for name in _OF_TESTS}
+    return replace(result, verdict=verdicts.TUNING_INCOMPLETE, **untested)
+
+
+def _could_overturn(error: float, result: ClaimResult) -> bool:
+    """Return whether the verdict on a lead could be wrong if a method falls short of its optimum by ``error``."""
+    if result.verdict in (verdicts.UNRESOLVED, verdicts.TOO_CLOSE):
+        return False
+    if result.verdict == verdicts.NOT_REPRODUCED:
+        return result.ours + error > result.within
+    return result.ours <= max(error, result.within)
