@@ -162,17 +162,18 @@ options: $(VENV)/.ready ## regenerate the reference of options and commands, and
 	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_options.py
 	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_commands.py
 
-# Writes the evidence of the recorded scale $(1) to the folder $(2), with the figures $(3).
-write_evidence = scratch=$$(mktemp -d) && trap 'rm -r "$$scratch"' EXIT && \
-	$(OUTAGEFL) report recorded --scale $(1) --output "$$scratch" >/dev/null && \
-	$(OUTAGEFL) evidence "$$scratch/results/$(1)" --output $(2) $(addprefix --figure ,$(3))
+# Writes the evidence of the rebuilt scale $(1) to the folder $(2), with the figures $(3).
+write_evidence = $(OUTAGEFL) evidence "$$scratch/results/$(1)" --output $(2) $(addprefix --figure ,$(3))
 
 PAPER_FIGURES = dflaa/figure_4 dflaa/figure_5 dflaa/figure_6 dflaa/soft_dsgd/accuracy_over_time \
 	fedswe/figure_6_start fedswe/figure_10_start fedswe/figure_10_windows fedswe/figure_10_fedavg fedswe/figure_12_start
 
 evidence: $(VENV)/.ready ## regenerate docs/evidence from the runs in recorded/, and the tables of results in the docs
-	@$(call write_evidence,paper,docs/evidence,$(PAPER_FIGURES))
-	@$(call write_evidence,full_cpu,docs/evidence/full_cpu,fedswe/dynamics/accuracy_over_time)
+	@scratch=$$(mktemp -d) && trap 'rm -r "$$scratch"' EXIT && \
+		$(OUTAGEFL) report recorded --output "$$scratch" >/dev/null && \
+		$(call write_evidence,paper,docs/evidence,$(PAPER_FIGURES)) && \
+		$(call write_evidence,full_cpu,docs/evidence/full_cpu,fedswe/dynamics/accuracy_over_time) && \
+		cp "$$scratch/report.html" docs/evidence/report.html
 	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_evidence.py
 	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_results.py
 

@@ -33,6 +33,7 @@ studies:
         skip: false
         factors: {task: null, availability: [bursty_0.8]}
         methods: [dfedavg, aoi_ipw, sfg_cut, receiver_kept]
+        analysis: {figures: [accuracy_over_time]}
       outages:
         factors: {task: null, availability: [markov], topology: [regular4]}
         methods: [local, dfedavg, aoi_received, aoi_inclusive, lag_received, sfg, sfg_cut]

@@ -72,7 +72,7 @@ def test_reproduce_ends_with_the_answers_and_the_report(tmp_path, monkeypatch, k
     commands = [each.command for (name, _), each in recorded_findings().items() if name == study]
     has_evidence = bool(commands)
     assert ("Recorded   Not tested" not in output) == has_evidence
-    assert ('<figcaption class="badge recorded">' in page) == has_evidence
+    assert ('<dl class="facts recorded">' in page) == has_evidence
     shown = re.findall("<dt>To repeat</dt><dd><code>(.*?)</code>", page)
     assert [html.unescape(command) for command in shown] == commands
     assert "sfg" not in output

@@ -80,7 +80,7 @@ def shown_claims(browser):
 
 def test_everything_is_there_and_nothing_else_is_needed(opened):
     images = script(opened, "[...document.querySelectorAll('main img')].map(i => [i.complete, i.naturalWidth])")
-    assert len(images) == 3 + len(FIGURES)  # with those of the summary, of the claims and of their stability
+    assert len(images) == 2 + len(FIGURES)  # with those of the claims and of their stability
     assert all(complete and width >= 780 for complete, width in images)
     links = script(opened, "[...document.links].map(link => link.getAttribute('href'))")
     ids = script(opened, "[...document.querySelectorAll('[id]')].map(each => each.id)")
@@ -108,7 +108,7 @@ def test_figures_can_be_read_on_a_phone(opened):
 
 
 def test_markup_in_titles_and_claims_is_shown_as_text(opened):
-    assert opened.title == "What the paper claims, and what we found"
+    assert opened.title == "What your run found"
     assert not opened.find_elements(By.ID, "hostile")
     for place in ("#sfg-S3 .text", "[id='sfg/outages'] h3", "nav"):
         assert HOSTILE in opened.find_element(By.CSS_SELECTOR, place).get_attribute("textContent")
@@ -173,18 +173,26 @@ def test_claims_that_were_computed_are_chosen_apart_from_those_that_runs_decide(
     assert sorted(parts) == sorted(everything)
 
 
-def test_the_first_screen_has_the_idea_the_curves_and_the_finding(opened):
-    card = opened.find_element(By.CLASS_NAME, "card")
-    parts = [card.find_element(By.CSS_SELECTOR, name) for name in ("h2", "img", ".idea", ".finding.fresh")]
-    assert parts[0].text.startswith("SFG: ")
+def test_the_first_screen_has_the_scores_and_the_curves_of_this_run(opened, page):
+    names = ("#answers dd", ".study h2", ".idea", ".card img")
+    parts = [opened.find_element(By.CSS_SELECTOR, name) for name in names]
+    means = pd.read_csv(page.parent / "sfg/outages/comparisons.csv").groupby("method")["mean"].mean()
+    assert f"SFG-Cut {means['sfg_cut']:.1f}" in parts[0].text
+    assert parts[1].text.startswith("SFG: ")
     assert "every stale model" in parts[2].text
-    assert parts[3].text == "This run A demonstration (2 seeds on digits), not a test."
     for part in parts:
         assert 0 < part.rect["y"] < part.rect["y"] + part.rect["height"] < script(opened, "innerHeight")
-    assert "clients 5 instead of 100" not in card.text
-    card.find_element(By.TAG_NAME, "summary").click()
-    assert "clients 5 instead of 100" in card.text
-    assert "digits; 5 clients; 5 rounds; 2 seeds; " in card.text
+    finding = opened.find_element(By.CLASS_NAME, "finding")
+    assert " ".join(finding.text.split()) == "This run A demonstration (2 seeds on digits), not a test."
+    assert not opened.find_elements(By.CSS_SELECTOR, ".card table")  # a second verdict beside the paper's claim
+
+
+def test_a_claim_unfolds_its_differences_from_the_paper(opened):
+    claim = opened.find_element(By.ID, "sfg-S3")
+    assert "clients 5 instead of 100" not in claim.text
+    claim.find_element(By.TAG_NAME, "summary").send_keys(Keys.ENTER)
+    assert "clients 5 instead of 100" in claim.text
+    assert "digits; 5 clients; 5 rounds" in claim.text
 
 
 def test_a_link_leads_to_a_claim_that_is_not_shown_yet(opened, page):
@@ -255,7 +263,7 @@ def test_the_keyboard_alone_searches_sorts_opens_and_looks_closer(opened):
     button.send_keys(Keys.ENTER)
     head = opened.find_element(By.CSS_SELECTOR, "th:nth-child(5)")
     assert head.get_attribute("aria-sort") == "ascending"
-    summary = press_until(opened, Keys.TAB, ".item summary")
+    summary = press_until(opened, Keys.TAB, "#headlines summary")
     summary.send_keys(Keys.ENTER)
     assert summary.find_element(By.XPATH, "..").get_attribute("open")
     press_until(opened, Keys.TAB, "figure button").send_keys(Keys.ENTER)
@@ -275,8 +283,8 @@ def test_without_scripts_everything_is_to_be_seen(page):
 
 
 def test_a_figure_tells_how_it_was_made(opened):
-    item = opened.find_element(By.ID, "sfg/outages/figures/self_weight")
-    assert "8, listed in" in item.find_element(By.CSS_SELECTOR, ".origin dd").get_attribute("textContent")
+    rows = script(opened, "[...document.querySelectorAll('.origin tr')].map(r => [...r.cells].map(c => c.textContent))")
+    assert [FIGURE, "8"] in rows
 
 
 def test_the_report_is_verified_with_all_else_and_written_again_after_a_change_of_its_style(finished):

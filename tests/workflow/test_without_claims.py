@@ -18,7 +18,7 @@ def test_a_study_without_claims_ends_with_a_report_of_its_experiments(finished):
     assert done.stdout == "These studies make no claims.\n"
     assert pd.read_csv(finished.root / "results/tiny/claims.csv").empty
     page = (finished.root / "results/tiny/report.html").read_text()
-    summary = page.split('id="answers"')[1].split("</section>")[0]
+    summary = page.split('id="summary-')[1].split("<section")[0]
     assert "<img" in summary
     assert 'class="methods"' in summary
     assert "Methods compared" in page

@@ -113,7 +113,7 @@ def test_the_first_release_gives_a_report_with_a_users_study_and_without_its_plu
     assert contents(RESULTS) == before
     assert_same_measurements(QUICK, 4)
     page = (NEW / "report.html").read_text()
-    assert f"trained by outagefl 0.1.0, commit {FIRST}" in page
+    assert f"<dt>Trained by</dt><dd>outagefl 0.1.0, commit {FIRST}" in page
     assert (NEW / "sfg/outages/figures/accuracy_over_time.png").is_file()
     assert "AUC" in (NEW / "dflaa/loss/tables/accuracy_table.csv").read_text()
     assert (NEW / "sfg/outages/figures/accuracy_over_rounds.png").is_file()

@@ -2,7 +2,8 @@
 
 The command applies this release's analysis to results of this or an earlier release. It needs no training, data or
 plug-ins, and never executes code from an archive. It writes to a new folder, with a copy of the runs, and leaves the
-stored results unchanged.
+stored results unchanged. Each scale gets its report. If several have runs of the packaged papers, report.html at the
+top of the new folder combines their evidence.
 """
 
 import argparse
@@ -14,7 +15,7 @@ from outagefl.analysis.summary.studies import read_summaries
 from outagefl.analysis.summary.terminal import format_summaries
 from outagefl.commands.common.arguments import add_only, require_output_outside, show
 from outagefl.commands.common.signals import sigterm_as_interrupt
-from outagefl.commands.results import selection_lines
+from outagefl.commands.results import REPORT, selection_lines
 from outagefl.errors import ConfigError
 from outagefl.execution.provenance.records import require_readable
 from outagefl.execution.provenance.stored import LISTINGS, open_results, scale_folders
@@ -48,14 +49,19 @@ def execute(arguments: argparse.Namespace) -> int:
         require_readable(results)
         only = getattr(arguments, "only", [])  # programs may build their own arguments
         scopes = scopes_by_folder(folders, only) if only else {}
+        from outagefl.analysis.report.combined import write_combined  # noqa: PLC0415 (Matplotlib takes a second)
         from outagefl.analysis.stored.remake import remake  # noqa: PLC0415 (imports torch, which takes seconds)
 
         with replacing(output.resolve()) as new:
             notes = {folder.name: remake(folder, new, scopes.get(folder)) for folder in scopes or folders}
+            papers = write_combined(new / REPORT, new / "results", notes) if len(notes) > 1 and not only else []
     for scale, lines in notes.items():
         made = output / "results" / scale
-        files = [*(selection_lines(made, only) if only else ()), f"Report: {made / 'report.html'}"]
-        show("\n".join([*lines, "", format_summaries(read_summaries(made)), "", *files]))
+        if others := [each for each in read_summaries(made) if not (papers and each.is_packaged)]:
+            lines.extend(["", format_summaries(others), ""])
+        show("\n".join([*lines, *(selection_lines(made, only) if only else ()), f"Report: {made / REPORT}"]))
+    if papers:
+        show(f"\n{format_summaries(papers)}\n\nReport of all scales: {output / REPORT}")
     return 0
 
 

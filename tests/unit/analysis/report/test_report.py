@@ -23,6 +23,7 @@ from outagefl.analysis.claims.outcomes import MEANINGS, OUTCOMES
 from outagefl.analysis.claims.verdict_table import page_rows
 from outagefl.analysis.claims.verdicts import NOT_RUN
 from outagefl.analysis.report import page, sections
+from outagefl.analysis.report.repetitions import Shortener
 from outagefl.analysis.report.sections import Item, commit_name, environment
 from outagefl.analysis.writers import html_table, write_csv, write_html
 from outagefl.errors import DataError
@@ -181,37 +182,10 @@ def test_outcomes_are_sorted_in_their_order():
     )
 
 
-def test_the_page_lists_errata_apart_from_the_claims():
-    table = with_errata().assign(experiment="theory: slips")
-    is_erratum = table["family"] == "errata"
-    names = (
-        "files",
-        "indexes",
-        "runs",
-        "inputs",
-        "options",
-        "code",
-        "modules",
-        "commit",
-        "began",
-        "seconds",
-        "machine",
-    )
-    origin = dict.fromkeys(names, ())
-    shown = (page_rows(table[rows], {"dflaa/theory/slips"}) for rows in (~is_erratum, is_erratum))
-    overview = dict(zip(("rows", "errata"), shown, strict=True))
-    overview |= {
-        "cards": [],
-        "warnings": [],
-        "has_headlines": False,
-        "studies": ["sfg", "dflaa"],
-        "meanings": MEANINGS,
-    }
-    overview |= {"figure": Item("picture", "All claims", Markup(), origin, table=Markup()), "origin": origin}
-    overview |= {"facts": {}, "notices": [], "fidelities": {}, "caption": "", "calibration": []}
-    overview |= {"stability": Item("stability", "By length", Markup(), origin, table=Markup()), "recorded": []}
-    page = environment().get_template("overview.html.jinja").render(overview=overview)
-    before, _, errata = page.partition('<section id="errata"')
+def test_the_page_lists_errata_apart_from_the_claims(tmp_path):
+    claims = with_errata().assign(experiment="theory: slips")
+    page.write_page(tmp_path / "a.html", page.Content(["quick"], [], [], claims, [], {}, [], []), is_stored=False)
+    before, _, errata = (tmp_path / "a.html").read_text().partition('<section id="errata"')
     errata = errata.partition("</section>")[0]
     assert before.count('<tr id="') == 39
     assert 'id="dflaa-X3-claim"' not in before
@@ -240,6 +214,28 @@ def test_every_figure_table_and_check_has_a_caption(family, rule):
         settings = {"options": OPTIONS, "settings": {"kind": kind}}
         own = template.render(settings=settings, wildcards={rule: kind}).strip().removesuffix(general)
         assert len(own) > 80, kind
+
+
+@pytest.mark.parametrize(
+    ("text", "shown"),
+    [
+        ("Data: shrunk; it's grey.", "Data: LINK."),
+        (Markup("<caption>5 seeds; it&#x27;s grey</caption>"), "<caption>5 seeds; LINK</caption>"),
+        ("<b>; shrunk; 3 rounds", "&lt;b&gt;; LINK; 3 rounds"),
+        ("Networks: shrunk to fit; not shrunk.", "Networks: shrunk to fit; not shrunk."),
+    ],
+)
+def test_only_whole_notes_on_the_data_give_way_to_a_link(text, shown):
+    link = '<a href="#data-notes">see the notes</a>'
+    assert Shortener(["shrunk; it's grey"]).text(text) == shown.replace("LINK", link)
+
+
+def test_a_repeated_explanation_is_linked_but_each_figure_keeps_its_own_notes():
+    shorten, explanation = Shortener([]), Markup("Lines are means. " * 5)
+    first = Item("a", "", explanation, {})
+    second = Item("b", "", explanation + "B's run diverged.", {}, notes="B's run diverged.")
+    assert shorten.caption(first) == explanation
+    assert shorten.caption(second) == '<a href="#a">Explained above</a>. B&#39;s run diverged.'
 
 
 def test_captions_are_escaped():

@@ -1,7 +1,7 @@
-"""The first screen of the report: a card for each study, with its summary and its learning curves."""
+"""The card with which each study's section begins: its summary and one picture."""
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from typing import Any
 
 from outagefl.analysis.report.sections import Group, Item, Section, read_image
@@ -15,10 +15,11 @@ class Card:
 
     Attributes:
         summary: What was found.
-        image: The attributes of the ``img`` element. None if the main experiment has no figure.
+        image: The attributes of the ``img`` element. None if the study has no figure.
         is_recorded: Whether the picture shows the recorded runs, and not those of this report.
         caveats: What the study itself says about its limits (HTML).
         notes: The notes on the data of the picture. For recorded runs, the finding has them.
+        picture: The figure of this report that is the picture, with a title that says what it shows.
     """
 
     summary: StudySummary
@@ -26,23 +27,44 @@ class Card:
     is_recorded: bool
     caveats: str
     notes: str = ""
+    picture: Item | None = None
 
 
 def cards(summaries: Sequence[StudySummary], sections: Sequence[Section]) -> list[Card]:
-    """Give each summary the curves behind its verdict: the recorded ones, or else those of this report."""
-    groups = {group.anchor: group for section in sections for group in section.groups}
-    intros = {section.anchor: section.intro for section in sections}
+    """Give each summary a picture from its section, or else the curves of the recorded runs."""
+    by_name = {section.anchor: section for section in sections}
     made = []
     for summary in summaries:
-        caveats = intros.get(summary.name, "")
-        if summary.recorded and summary.recorded.curves:
-            made.append(Card(summary, read_image(summary.recorded.curves), is_recorded=True, caveats=caveats))
-        else:
-            group = groups.get(f"{summary.name}/{summary.experiment}")
-            curves = curves_of(group) if group else None
-            image, notes = (curves.image, curves.notes) if curves else (None, "")
-            made.append(Card(summary, image, is_recorded=False, caveats=caveats, notes=notes))
+        section = by_name.get(summary.name, Section(summary.name, summary.title, []))
+        card = Card(summary, None, is_recorded=False, caveats=section.intro)
+        if picture := next(_pictures(summary, section), None):
+            card = replace(card, image=picture.image, notes=picture.notes, picture=picture)
+        elif summary.recorded and summary.recorded.curves:
+            card = replace(card, image=read_image(summary.recorded.curves), is_recorded=True)
+        made.append(card)
     return made
+
+
+def _pictures(summary: StudySummary, section: Section) -> Iterator[Item]:
+    """Yield the figures that could stand for a study, the best first.
+
+    These are the curves behind its findings, the paper's own figures, and the curves of any other experiment. An audit
+    that judges none of the findings comes last, so that it is not taken for the paper's experiment.
+    """
+    groups = {group.anchor.removeprefix(f"{summary.name}/"): group for group in section.groups}
+
+    def curves(experiment: str) -> Iterator[Item]:
+        if (group := groups.get(experiment)) and (figure := curves_of(group)):
+            yield replace(figure, title=": ".join(filter(None, [group.kind, group.title])))
+
+    for claim in (summary.finding.lead, *summary.finding.others) if summary.finding else ():
+        yield from curves(claim.experiment)
+    named = [each for each in groups["results"].items if each.image] if "results" in groups else []
+    yield from (each for each in named if each.origin["runs"])
+    if summary.experiment in groups and not groups[summary.experiment].kind:
+        yield from curves(summary.experiment)
+    yield from named
+    yield from curves(summary.experiment)
 
 
 def curves_of(group: Group) -> Item | None:

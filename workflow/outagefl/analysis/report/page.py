@@ -4,13 +4,16 @@ import base64
 import hashlib
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime, timedelta
+from itertools import chain
 from pathlib import Path
 from typing import Any
 
+import pandas as pd
 from markupsafe import Markup
 
-from outagefl.analysis.claims import calibration_table, fidelity, outcomes
+from outagefl.analysis.claims import calibration_table, outcomes
 from outagefl.analysis.claims.answers import headline_claims, notices
 from outagefl.analysis.claims.verdict_figure import MARKS
 from outagefl.analysis.claims.verdict_table import page_rows, read_claims
@@ -18,6 +21,7 @@ from outagefl.analysis.claims.verdicts import NOT_RUN
 from outagefl.analysis.report import TEMPLATES, sections
 from outagefl.analysis.report.cards import Card, cards, curves_of
 from outagefl.analysis.report.latex_figures import write_figures
+from outagefl.analysis.report.repetitions import Shortener
 from outagefl.analysis.report.sources import what_was_read
 from outagefl.analysis.runs import read_index
 from outagefl.analysis.stats import advice, ranking
@@ -34,7 +38,33 @@ from outagefl.study.settings import RecordedSettings
 
 COLOURS = {outcome: mark["color"] for outcome, mark in MARKS.items()}
 CHOICES = "results/choices/"
+DATA_NOTES = "Notes on the data"
 PACKAGES = ("torch", "numpy", "snakemake")  # whose versions are shown; records have all
+
+
+@dataclass(frozen=True)
+class Content:
+    """What a page of results shows.
+
+    Attributes:
+        scales: The scales that the results come from.
+        studies: The tables and figures of each study.
+        cards: What each study found.
+        claims: The table of evaluated claims.
+        calibration: The rows of our values beside the published ones.
+        facts: What was run, as lines by heading.
+        warnings: The sentences that stand above everything else.
+        plots: The figures of the headline claims.
+    """
+
+    scales: list[str]
+    studies: list[sections.Section]
+    cards: list[Card]
+    claims: pd.DataFrame
+    calibration: list[dict[str, Any]]
+    facts: dict[str, list[str]]
+    warnings: list[str]
+    plots: list[sections.Item]
 
 
 def write_results(
@@ -46,45 +76,101 @@ def write_results(
     *,
     notes: Sequence[str] = (),
     figures: Path | None = None,
+    is_stored: bool = False,
 ) -> None:
     """Write the page of a scale's results: claims, studies, theory.
 
     ``shown``: experiment → its ``figures`` and ``tables``; ``checks``: the theory checks, ``<study>/<check>``. Raises
     DataError or ConfigError, which name the file, for a result or record that is missing or damaged.
     ``notes`` stand at the top of the page. ``figures`` is a LaTeX file to write, with the page's figures and captions.
+    ``is_stored``: whether the runs come from stored results, and not from the reader's own workflow.
     """
-    tree = Records(results)
-    configuration = as_model(RecordedSettings, read_yaml(results / scale / "config.yaml"))
-    studies = sections.of_studies(tree, configuration, shown, checks)
-    overview = _overview(tree, configuration, studies)
-    overview["warnings"] = [*([REHEARSED] if configuration.is_rehearsal else []), *notes, *overview["warnings"]]
-    overview["rankings"] = [
+    content = read_content(results, scale, shown, checks, notes)
+    rankings = [
         _take_ranking(study, group, results / scale / group.anchor / "tables")
-        for study in studies
+        for study in content.studies
         for group in study.groups
         if "ranking" in shown.get(group.anchor, {}).get("tables", ())
     ]
-    ranked = {each["study"].anchor for each in overview["rankings"]}
-    overview["cards"] = cards([each for each in read_summaries(results / scale) if each.name not in ranked], studies)
-    decided: dict[str, list[dict[str, Any]]] = {}
-    for row in overview["rows"]:
-        if row["is_run"]:
-            decided.setdefault(row["group"], []).append(row)
-    title = "Which rule to use?" if ranked else _title(overview["cards"])
-    if configuration.is_rehearsal:
-        title = "A rehearsal"
-    _write(target, title, "", scale=scale, sections=studies, overview=overview, decided=decided)
+    write_page(target, content, is_stored=is_stored, rankings=rankings)
     if figures:
-        items = [(each.title, each) for each in (overview["figure"], overview["stability"]) if each]
-        for group in (group for study in studies for group in study.groups):
+        items = [(each.title, each) for each in content.plots]
+        for group in (group for study in content.studies for group in study.groups):
             items += [(group.title if group.anchor in shown else each.title, each) for each in group.items]
         write_figures(figures, items)
 
 
-def _title(shown: Sequence[Card]) -> str:
-    if shown and all(card.summary.is_packaged and card.summary.finding for card in shown):
-        return f"What the {'paper claims' if len(shown) == 1 else 'papers claim'}, and what we found"
-    return "What these runs found"
+def read_content(
+    results: Path,
+    scale: str,
+    shown: Mapping[str, Mapping[str, Sequence[str]]],
+    checks: Sequence[str],
+    notes: Sequence[str] = (),
+) -> Content:
+    """Read what the page of a scale shows. The arguments and errors are those of ``write_results``."""
+    tree, folder = Records(results), f"results/{scale}"
+    configuration = as_model(RecordedSettings, read_yaml(results / scale / "config.yaml"))
+    studies = sections.of_studies(tree, configuration, shown, checks)
+    table, index, resolved = (f"{folder}/{name}" for name in ("claims.csv", "runs.csv", "config.yaml"))
+    claims = read_claims(tree.at(table))
+    sections.require_record(tree, table)
+    files = [file for study in studies for each in study.items for file in each.origin["files"]]
+    behind = tree.behind([table, index, resolved, *files])
+    compared = {f"results/{run}/metrics.parquet" for run in read_index(tree.at(index))["run"]}
+    ran = facts({path: record for path, record in sorted(behind.items()) if record}, compared, configuration)
+    read, warnings = what_was_read(tree, behind, configuration)
+    calibration = tree.at(f"{folder}/calibration.csv")
+    plots = []
+    if any(each.verdict != NOT_RUN for each in headline_claims(claims)):
+        plots = [
+            sections.item(tree, f"{folder}/claims.png", "picture", "claims_figure", "Headline claims"),
+            sections.item(tree, f"{folder}/stability.png", "stability", "stability", "By length of training"),
+        ]
+    return Content(
+        scales=[scale],
+        studies=studies,
+        cards=cards(read_summaries(results / scale), studies),
+        claims=claims,
+        calibration=calibration_table.page_rows(calibration) if calibration.is_file() else [],
+        facts=ran | {"What was read": read} if read else ran,
+        warnings=[*([REHEARSED] if configuration.is_rehearsal else []), *notes, *warnings],
+        plots=plots,
+    )
+
+
+def write_page(target: Path, content: Content, *, is_stored: bool, rankings: Sequence[Mapping[str, Any]] = ()) -> None:
+    """Write a page of results. A study's ranking takes the place of its card."""
+    ranked = {each["study"].anchor for each in rankings}
+    places = {each.anchor for study in content.studies for each in chain(study.groups, study.items)}
+    is_erratum = content.claims["family"] == ERRATA
+    _write(
+        target,
+        _title(content, is_stored=is_stored, is_ranking=bool(ranked)),
+        "",
+        scale=", ".join(content.scales),
+        sections=content.studies,
+        content=content,
+        rankings=rankings,
+        cards={card.summary.name: card for card in content.cards if card.summary.name not in ranked},
+        source="These runs" if is_stored else "This run",
+        rows=page_rows(content.claims[~is_erratum], places),
+        errata=page_rows(content.claims[is_erratum], places),
+        notices=notices(content.claims),
+        meanings=outcomes.MEANINGS,
+        no_evidence=NO_EVIDENCE,
+        shorten=Shortener(content.facts.get(DATA_NOTES, [])),
+    )
+
+
+def _title(content: Content, *, is_stored: bool, is_ranking: bool) -> str:
+    if REHEARSED in content.warnings:
+        return "A rehearsal"
+    if is_ranking:
+        return "Which rule to use?"
+    studies = [card.summary for card in content.cards]
+    if all(each.is_packaged for each in studies) and any(each.finding and each.finding.has_verdict for each in studies):
+        return f"What the {'paper claims' if len(studies) == 1 else 'papers claim'}, and what we found"
+    return "What these runs found" if is_stored else "What your run found"
 
 
 def _take_ranking(study: sections.Section, group: sections.Group, tables: Path) -> dict[str, Any]:
@@ -112,45 +198,8 @@ def write_descriptions(
     """
     inputs = sections.of_descriptions(Records(results), described)
     lead = "Data sets, partitions and traces of the studies, and what was asked for beside them."
-    _write(target, f"What goes into scale {scale}", lead, scale=scale, sections=inputs, overview=None, decided={})
-
-
-def _overview(tree: Records, configuration: RecordedSettings, studies: Sequence[sections.Section]) -> dict[str, Any]:
-    """Collect what follows the summaries: the figure of headline claims, all claims, errata and what was run."""
-    folder = f"results/{configuration.scale}"
-    table, index, resolved = (f"{folder}/{name}" for name in ("claims.csv", "runs.csv", "config.yaml"))
-    evaluated = read_claims(tree.at(table))
-    calibration = tree.at(f"{folder}/calibration.csv")
-    is_slip = evaluated["family"] == ERRATA
-    groups = [group for study in studies for group in study.groups]
-    items = [each for group in groups for each in group.items]
-    behind = tree.behind([table, index, resolved, *(file for each in items for file in each.origin["files"])])
-    compared = {f"results/{run}/metrics.parquet" for run in read_index(tree.at(index))["run"]}
-    has_headlines = any(each.verdict != NOT_RUN for each in headline_claims(evaluated))
-    figure = stability = None
-    if has_headlines:
-        figure = sections.item(tree, f"{folder}/claims.png", "picture", "claims_figure", "Measured in this run")
-        stability = sections.item(tree, f"{folder}/stability.png", "stability", "stability", "By length of training")
-    places = {group.anchor for group in groups} | {each.anchor for each in items}
-    ran = facts({path: record for path, record in sorted(behind.items()) if record}, compared, configuration)
-    read, warnings = what_was_read(tree, behind, configuration)
-    return {
-        "warnings": warnings,
-        "notices": notices(evaluated),
-        "no_evidence": NO_EVIDENCE,
-        "fidelities": fidelity.MEANINGS,
-        "studies": list(evaluated["study"].unique()),
-        "meanings": outcomes.MEANINGS,
-        "has_headlines": has_headlines,
-        "figure": figure,
-        "stability": stability,
-        "facts": ran | {"What was read": read} if read else ran,
-        "caption": sections.caption("claims"),
-        "rows": page_rows(evaluated[~is_slip], places),
-        "calibration": calibration_table.page_rows(calibration) if calibration.is_file() else [],
-        "errata": page_rows(evaluated[is_slip], places),
-        "origin": sections.origin(tree, table),
-    }
+    title = f"What goes into scale {scale}"
+    _write(target, title, lead, scale=scale, sections=inputs, content=None, cards={}, shorten=Shortener([]))
 
 
 def _write(target: Path, title: str, lead: str, **content: Any) -> None:
@@ -186,7 +235,7 @@ def facts(records: Mapping[str, Record], compared: set[str], configuration: Reco
         "Runs": [_of_study(name, runs, compared, tried) for name in configuration.studies],
         "Trained by": trained_by(records),
         "Data": [label(run["spec"]["dataset"]["kind"]) for run in runs.values()],
-        "Notes on the data": [run["data_note"] for run in runs.values()],
+        DATA_NOTES: [run["data_note"] for run in runs.values()],
         "Device": [run["device"] for run in runs.values()],
         "Machine": [each["machine"] for each in contents],
         "Versions": map(_versions, contents),

@@ -17,12 +17,12 @@ from typing import Any
 
 import pandas as pd
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
-from markupsafe import Markup
+from markupsafe import Markup, escape
 from PIL import Image
 
 from outagefl.analysis import runs
 from outagefl.analysis.drawing import CAPTION_KEY, LEGEND_KEY, PIXELS_PER_INCH
-from outagefl.analysis.named.contents import CONTENTS, NOT_TRAINED, OMITTED, read_contents
+from outagefl.analysis.named.contents import CONTENTS, NOT_TRAINED, OMITTED, Entry, read_contents
 from outagefl.analysis.report import TEMPLATES
 from outagefl.analysis.runs import read_index, read_table
 from outagefl.analysis.score import ACCURACY, Score
@@ -40,6 +40,7 @@ from outagefl.study.styles import packaged_studies
 
 AUDIT = "Audit of the released code"
 OURS = "Not in the paper"
+AUDITS = "our-audits"  # the group of the named results that show an audit
 OPTIONS = ("options", "analysis", "settings")  # parameters of workflow rules that a reader may want to know
 INDEX = "/runs.csv"
 DIGITS = 12  # of checksums that are shown
@@ -116,7 +117,7 @@ def require_record(tree: Records, path: str) -> Record:
 
 
 def origin(tree: Records, path: str) -> dict[str, Any]:
-    """How the result at ``path`` was made, as the page shows it below every figure and table.
+    """How the result at ``path`` was made. The page ends with the main parts of this.
 
     files: all that was made with it; indexes and inputs: from what; runs: how many are in the indexes.
     """
@@ -166,6 +167,7 @@ class Item:
     table: Markup | None = None
     path: str = ""
     notes: str = ""  # the part of a figure's caption that must go wherever the figure is shown
+    is_folded: bool = False
 
 
 @dataclass(frozen=True)
@@ -187,6 +189,11 @@ class Section:
     title: str
     groups: list[Group]
     intro: Markup = field(default_factory=Markup)
+
+    @property
+    def items(self) -> list[Item]:
+        """The tables and figures of all its groups."""
+        return [each for group in self.groups for each in group.items]
 
 
 def environment() -> Environment:
@@ -262,20 +269,21 @@ def of_studies(
     for study in configuration.studies:
         settings = configuration.study_settings[study]
         groups = []
+        audits = _audits(configuration, study)
         for name in [name for name in shown if name.startswith(f"{study}/")]:
             experiment = settings.experiments[name.split("/")[1]]
             protocols = set(experiment.factors.get(SWITCH, []))
             is_of_code = bool(protocols - set(settings.protocols)) and not protocols.isdisjoint(settings.protocols)
-            badge = AUDIT if is_of_code else OURS if experiment.audit else ""
+            badge = AUDIT if is_of_code else OURS if name.split("/")[1] in audits else ""
             groups.append(_experiment(tree, f"{folder}/{name}", name, shown[name], badge))
-        groups.sort(key=lambda group: bool(group.kind))
         of_study = [check.split("/")[1] for check in checks if check.startswith(f"{study}/")]
         if settings.results:
             lacks_theory = len(of_study) < len(settings.theory)
-            groups.insert(0, _named_results(tree, configuration, study, lacks_theory=lacks_theory))
+            groups[:0] = named_results(tree, [configuration], study, lacks_theory=lacks_theory)
+        groups.sort(key=lambda group: bool(group.kind))
         if of_study:
             groups.append(_theory(tree, folder, study, of_study))
-        sections.append(Section(study, settings.title, groups, caption("study", study=study, caveats=settings.caveats)))
+        sections.append(Section(study, settings.title, groups, escape(settings.caveats.strip())))
     return sections
 
 
@@ -298,21 +306,50 @@ def _score(comparisons: Path) -> Score:
     return Score.of_table(runs.read_table(comparisons, "a table of comparisons", ()), "mean")
 
 
-def _named_results(tree: Records, configuration: RecordedSettings, study: str, *, lacks_theory: bool) -> Group:
-    """The paper's tables and figures: a list of them all, and then those that have something to show."""
-    scale = configuration.scale
-    folder = f"results/{scale}"
-    entries = [entry for entry in read_contents(tree.at(f"{folder}/{CONTENTS}")) if entry.study == study]
-    shown = [entry for entry in entries if entry.is_written and entry.state not in (NOT_TRAINED, OMITTED)]
+def _audits(configuration: RecordedSettings, study: str) -> set[str]:
+    """Return a study's experiments that are not the paper's, including those marked so after the runs were stored."""
+    settings, today = configuration.study_settings[study], packaged_studies().get(study, {})
+    declared = today["experiments"] if today.get("title") == settings.title else {}
+    return {name for name, each in settings.experiments.items() if each.audit or declared.get(name, {}).get("audit")}
+
+
+def named_results(
+    tree: Records, configurations: Sequence[RecordedSettings], study: str, *, lacks_theory: bool = False
+) -> list[Group]:
+    """Return a group with the paper's tables and figures and a list of them all, and one with those of our audits.
+
+    Each result is taken from the first of the scales' ``configurations`` at which it has something to show.
+    """
+    entries: dict[str, tuple[Entry, RecordedSettings]] = {}
+    for configuration in configurations:
+        for entry in read_contents(tree.at(f"results/{configuration.scale}/{CONTENTS}")):
+            earlier = entries.get(entry.name)
+            if entry.study == study and (not earlier or (_is_shown(entry) and not _is_shown(earlier[0]))):
+                entries[entry.name] = entry, configuration
+    paper = Group(f"{study}/results", "The paper's tables and figures", [])
+    remark = "These runs have settings of our own, so their numbers are not those of the paper's experiments."
+    ours = Group(f"{study}/{AUDITS}", "Our audits", [], OURS, remark)
+    shown = [(entry, configuration) for entry, configuration in entries.values() if _is_shown(entry)]
+    for entry, configuration in sorted(shown, key=lambda each: not each[0].trained):
+        path = Path("results", configuration.scale, entry.file)
+        path = path.with_suffix(".html" if path.suffix == ".csv" else ".png")
+        result = configuration.study_settings[study].results[entry.name]
+        group = ours if _audits(configuration, study).intersection(result.experiments) else paper
+        title = f"{entry.label}: {entry.title}"
+        group.items.append(item(tree, str(path), f"{study}/results/{entry.name}", "named", title))
+    closest = min(configurations, key=lambda each: each.scale != "paper")
+    command = _command(closest, study)
     template = environment().get_template("contents.html.jinja")
-    command = _command(configuration, study)
-    listing = Markup(template.render(entries=entries, shown=shown, command=command))
-    text = caption("contents", scale=scale, study=study, command=command, lacks_theory=lacks_theory)
-    items = [Item(f"{study}/results/contents", "Contents", text, origin(tree, f"{folder}/{CONTENTS}"), table=listing)]
-    for entry in shown:
-        path = Path(folder, entry.file).with_suffix(".html" if entry.file.endswith(".csv") else ".png")
-        items.append(item(tree, str(path), f"{study}/results/{entry.name}", "named", f"{entry.label}: {entry.title}"))
-    return Group(f"{study}/results", "The paper's tables and figures", items)
+    listing = Markup(template.render(entries=entries.values(), is_shown=_is_shown, command=command))
+    text = caption("contents", command=command, lacks_theory=lacks_theory)
+    made = origin(tree, f"results/{closest.scale}/{CONTENTS}")
+    title = "All its results, and how to train what is missing"
+    paper.items.append(Item(f"{study}/results/contents", title, text, made, table=listing, is_folded=True))
+    return [group for group in (paper, ours) if group.items]
+
+
+def _is_shown(entry: Entry) -> bool:
+    return entry.is_written and entry.state not in (NOT_TRAINED, OMITTED)
 
 
 def _command(configuration: RecordedSettings, study: str) -> str:

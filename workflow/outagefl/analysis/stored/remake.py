@@ -8,14 +8,14 @@ from typing import Any
 
 import pandas as pd
 
-from outagefl import __version__, components
+from outagefl import components
 from outagefl.analysis.claims.write import write_claims
 from outagefl.analysis.named.contents import Entry, write_contents
 from outagefl.analysis.named.steps import WantedResults
 from outagefl.analysis.named.write import write_named_result
 from outagefl.analysis.outputs import NAMED, Results, written
 from outagefl.analysis.paper.write import write_methods
-from outagefl.analysis.report.page import trained_by, write_results
+from outagefl.analysis.report.page import write_results
 from outagefl.analysis.stored.experiments import Stored
 from outagefl.analysis.stored.registry import claims_of, full_studies, stub_plugins
 from outagefl.analysis.theory.result import read_findings
@@ -41,7 +41,7 @@ def remake(folder: Path, project: Path, scope: Scope | None = None) -> list[str]
             so that a selection changes no verdict.
 
     Returns:
-        The notes at the top of the report: which versions trained the runs, and what is left out.
+        The notes at the top of the report, which say what is left out.
 
     Raises:
         DataError: A run, an index or the configuration is missing or does not match its record.
@@ -51,7 +51,7 @@ def remake(folder: Path, project: Path, scope: Scope | None = None) -> list[str]
     with faults_named(folder):
         stored = Stored(folder.absolute())
         results = _planned(stored, project, scope)
-        trainers = " and ".join(trained_by(stored.copy_runs(root)))
+        stored.copy_runs(root)
     root.mkdir(parents=True, exist_ok=True)  # results that need no training have no run to copy
     with chdir(project):  # the paths of steps are relative to the project
         _write_experiments(results, root, stored.notes)
@@ -66,7 +66,7 @@ def remake(folder: Path, project: Path, scope: Scope | None = None) -> list[str]
         (step,) = _steps(results, "config")
         with recording(replace(step, params={**step.params, "settings": stored.settings})):
             write_configuration(step.output["config"], stored.settings)
-        notes = [f"Analysed by outagefl {__version__} from stored runs, trained by {trainers}."]
+        notes = []
         if scope:
             notes.append("This report shows a selection. Without --only, `outagefl report` shows all stored results.")
             if scope.narrowed:
@@ -83,6 +83,7 @@ def remake(folder: Path, project: Path, scope: Scope | None = None) -> list[str]
                 step.params["checks"],
                 notes=notes,
                 figures=figures,
+                is_stored=True,
             )
     return notes
 
