@@ -44,6 +44,7 @@ nav:
       - docs/reference/glossary.md
       - config/README.md
   - Explanation:
+      - The recorded report: docs/evidence/report.html
       - docs/evidence/README.md
       - docs/evidence/design.md
       - docs/explanation/sfg.md

@@ -1,15 +1,14 @@
 """The shipped evidence agrees with the pages that print it, with its own scores, and with the scale that repeats it."""
 
 import math
-import os
+import re
 import runpy
 import shutil
-import subprocess
-import sys
 
 import pandas as pd
 import pytest
 
+from outagefl.__main__ import main
 from outagefl.analysis.claims.outcomes import FAILS, HOLDS, NOT_TESTED, UNDECIDED, outcome
 from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, from_table
@@ -232,17 +231,51 @@ def test_which_k_fluctuates_more_depends_on_the_evaluated_model():
     assert (mean[0] < mean[100]).all()
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("scale", "shipped"), [("paper", SHIPPED), ("full_cpu", FULL_CPU)])
-def test_the_recorded_runs_give_the_evidence(tmp_path, scale, shipped):
-    remade, evidence = tmp_path / "remade", tmp_path / "evidence"
-    for arguments in (
-        ("report", RECORDED, "--scale", scale, "--output", remade),
-        ("evidence", remade / "results" / scale, "--output", evidence),
-    ):
-        environment = os.environ | {"PYTHONPATH": str(RECORDED.parent / "workflow")}
-        subprocess.run([sys.executable, "-m", "outagefl", *arguments], cwd=tmp_path, env=environment, check=True)
+def parts_from_runs(report):
+    """The lines of a report without its pixels and the checks of theory, which may differ between machines."""
+    others = (
+        r"<img .*?>",
+        r'<article [^>]*class="item computed">.*?</article>',
+        r'<p class="computed">.*?</p>',
+        r'<tr [^>]*data-kind="by computation".*?</tr>',
+        r'<section id="errata".*?</section>',
+    )
+    text = re.sub("|".join(others), "", report.read_text(encoding="utf-8"), flags=re.DOTALL)
+    return [line.strip() for line in text.splitlines() if line.strip()]
 
+
+def test_the_recorded_report_has_the_results_of_all_scales_and_says_each_thing_once():
+    page = (SHIPPED / "report.html").read_text(encoding="utf-8")
+    ids = re.findall(r' id="([^"]+)"', page)
+    assert len(ids) == len(set(ids))
+    assert set(re.findall(r'href="#([^"]+)"', page)) <= set(ids)
+    for folder in files.shipped_folders():
+        trained = pd.read_csv(folder / "contents.csv").query("trained > 0")
+        assert set(trained["study"] + "/results/" + trained["name"]) <= set(ids)
+    assert ids.index("sfg/our-audits") < ids.index("sfg/results/gain")
+    results, provenance = page.split('<section id="run"')
+    for words in (", commit ", "arrays that are not read"):
+        assert words not in results
+        assert words in provenance
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("no_plugins")
+def test_the_recorded_runs_give_the_evidence(tmp_path, monkeypatch):
+    def outagefl(*arguments):
+        monkeypatch.setattr("sys.argv", ["outagefl", *map(str, arguments)])
+        assert main() == 0
+
+    monkeypatch.chdir(tmp_path)
+    remade = tmp_path / "remade"
+    outagefl("report", RECORDED, "--output", remade)
+    for scale, shipped in (("paper", SHIPPED), ("full_cpu", FULL_CPU)):
+        outagefl("evidence", remade / "results" / scale, "--output", tmp_path / scale)
+        assert_same_evidence(remade, scale, tmp_path / scale, shipped)
+    assert parts_from_runs(remade / "report.html") == parts_from_runs(SHIPPED / "report.html"), "run `make evidence`"
+
+
+def assert_same_evidence(remade, scale, evidence, shipped):
     contents = pd.read_csv(remade / "results" / scale / "contents.csv", keep_default_na=False)
     assert set(zip(contents["study"], contents["name"], strict=True)) >= {
         (study, name)

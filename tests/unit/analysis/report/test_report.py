@@ -231,7 +231,7 @@ def test_only_whole_notes_on_the_data_give_way_to_a_link(text, shown):
 
 
 def test_a_repeated_explanation_is_linked_but_each_figure_keeps_its_own_notes():
-    shorten, explanation = Shortener([]), Markup("Lines are means. " * 5)
+    shorten, explanation = Shortener([]), Markup("Lines are means. " * 6)
     first = Item("a", "", explanation, {})
     second = Item("b", "", explanation + "B's run diverged.", {}, notes="B's run diverged.")
     assert shorten.caption(first) == explanation

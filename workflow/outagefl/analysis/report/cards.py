@@ -63,7 +63,7 @@ def _pictures(summary: StudySummary, section: Section) -> Iterator[Item]:
     yield from (each for each in named if each.origin["runs"])
     if summary.experiment in groups and not groups[summary.experiment].kind:
         yield from curves(summary.experiment)
-    yield from named
+    yield from sorted(named, key=lambda each: not each.title.startswith("Figure"))
     yield from curves(summary.experiment)
 
 

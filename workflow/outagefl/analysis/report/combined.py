@@ -8,6 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pandas as pd
+from markupsafe import escape
 
 from outagefl.analysis.claims.answers import has_verdict
 from outagefl.analysis.claims.verdicts import NOT_RUN, ClaimResult, from_table
@@ -21,6 +22,7 @@ from outagefl.execution.provenance.records import Records
 from outagefl.study.config import read_yaml
 from outagefl.study.folders import REHEARSAL
 from outagefl.study.settings import RecordedSettings
+from outagefl.study.styles import packaged_studies
 
 _FULL_SCALE = "paper"
 _FACTS_OF_RUNS = ("Runs", "Trained by", DATA_NOTES, "Device", "What was read")
@@ -50,7 +52,9 @@ def write_combined(target: Path, results: Path, notes: Mapping[str, Sequence[str
     cards, studies = [], []
     for study in papers:
         card = _papers(scales[sources[study][0]])[study]
-        cards.append(replace(card, summary=replace(card.summary, finding=found.get(study), methods=None)))
+        today = packaged_studies()[study]  # the stored texts describe one scale, at the time of its training
+        summary = replace(card.summary, idea=today.get("idea", ""), finding=found.get(study), methods=None)
+        cards.append(replace(card, summary=summary, caveats=escape(today.get("caveats", ""))))
         named = [settings[scale] for scale in sources[study] if settings[scale].study_settings[study].results]
         groups = sections.named_results(tree, named, study) if named else []
         studies.append(sections.Section(study, card.summary.title, groups))

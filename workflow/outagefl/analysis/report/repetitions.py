@@ -10,7 +10,7 @@ from outagefl.analysis.report.sections import Item
 from outagefl.data.notes import SEPARATOR, phrases
 
 _NOTES_LINK = '<a href="#data-notes">see the notes</a>'
-_SHORT_CAPTION = 12  # words that are quicker to read again than to look up
+_SHORT_CAPTION = 15  # words that are quicker to read again than to look up
 
 
 class Shortener:

@@ -12,6 +12,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -196,6 +197,7 @@ class Section:
         return [each for group in self.groups for each in group.items]
 
 
+@cache
 def environment() -> Environment:
     """The templates of page and captions; text is escaped, and a name that has no value is an error.
 
