@@ -4,6 +4,9 @@
 # paper is silent.
 title: "DFL-AA: asynchronous decentralised learning over lossy links"
 idea: Nodes exchange models without rounds, giving less weight to old models and more to those from lossy links.
+caveats: >-
+  The released Soft-DSGD discards most messages, because it accepts them only from nodes to which it also sends. The paper
+  describes a rule that averages all of them. The paper's tables use the released rule.
 engine: events
 # The published numbers come from the released code, so the paper's experiments follow it and only they decide claims.
 protocols: [released]

@@ -261,7 +261,7 @@ def test_the_keyboard_alone_searches_sorts_opens_and_looks_closer(opened):
     assert shown_claims(opened) == ["sfg-S3-wins"]
     button = press_until(opened, Keys.TAB, "th:nth-child(5) button")
     button.send_keys(Keys.ENTER)
-    head = opened.find_element(By.CSS_SELECTOR, "th:nth-child(5)")
+    head = opened.find_element(By.CSS_SELECTOR, ".claims th:nth-child(5)")
     assert head.get_attribute("aria-sort") == "ascending"
     summary = press_until(opened, Keys.TAB, "#headlines summary")
     summary.send_keys(Keys.ENTER)

@@ -253,6 +253,9 @@ def test_the_recorded_report_has_the_results_of_all_scales_and_says_each_thing_o
         trained = pd.read_csv(folder / "contents.csv").query("trained > 0")
         assert set(trained["study"] + "/results/" + trained["name"]) <= set(ids)
     assert ids.index("sfg/our-audits") < ids.index("sfg/results/gain")
+    findings = page.split('id="summary-dflaa"')[1].split("<section")[0]
+    assert "Soft-DSGD discards most messages" in findings
+    assert "Soft-DSGD as described" in findings
     results, provenance = page.split('<section id="run"')
     for words in (", commit ", "arrays that are not read"):
         assert words not in results

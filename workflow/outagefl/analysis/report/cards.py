@@ -6,7 +6,9 @@ from typing import Any
 
 from outagefl.analysis.report.sections import Group, Item, Section, read_image
 from outagefl.analysis.stored.files import CURVES
+from outagefl.analysis.summary.finding import Finding, Statement
 from outagefl.analysis.summary.studies import StudySummary
+from outagefl.study.formats.claim import HEADLINE
 
 
 @dataclass(frozen=True)
@@ -28,6 +30,13 @@ class Card:
     caveats: str
     notes: str = ""
     picture: Item | None = None
+
+    @staticmethod
+    def refutations(finding: Finding) -> list[Statement]:
+        """Return the headline claims that runs refute, apart from those among the finding's own statements."""
+        stated = {each.id for each in (finding.lead, *finding.others)}
+        refuted = [each for each in finding.failed if each.n and each.family == HEADLINE]
+        return [Statement.of(each) for each in refuted if each.id not in stated]
 
 
 def cards(summaries: Sequence[StudySummary], sections: Sequence[Section]) -> list[Card]:
