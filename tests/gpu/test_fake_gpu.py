@@ -36,14 +36,17 @@ def test_training_on_the_fake_gpu(fake_gpu: dict[str, str]) -> None:
 
 
 def shortened_quick(root: Path) -> Project:
-    """Scale quick with short schedules. The emulation is slow, and long runs amplify differences in rounding."""
+    """Scale quick with short schedules. The emulation is slow, and long runs amplify differences in rounding.
+
+    Seeds are paired between the devices, so one is enough. One experiment has two, for a mean over seeds.
+    """
     project = Project.new(root, ("sfg", "fedswe", "dflaa"))
     experiments = {
-        "bias": {"setting": {"rounds": 20}},
+        "bias": {"setting": {"rounds": 20}, "seeds": 2},
         "periodic": {"setting": {"rounds": 60, "evaluation": {"every": 3}}, "analysis": {"tail": 0.2}},
     }
     overrides = {**SHORT, "fedswe": {**SHORT["fedswe"], "experiments": experiments}}
-    overrides = {name: {**study, "seeds": 5} for name, study in overrides.items()}
+    overrides = {name: {**study, "seeds": 1, "theory": None, "results": None} for name, study in overrides.items()}
     (root / "config" / "local.yaml").write_text(yaml.safe_dump({"overrides": overrides}))
     return project
 
@@ -55,7 +58,7 @@ def test_quick_gives_the_answers_of_a_cpu(
     """Those to the headline claims. Two jobs share the GPU."""
     on_cpu = shortened_quick(tmp_path / "cpu")
     on_cpu.finish("--cores", "2", "results/quick/claims.csv", scale="quick", config="device=cpu")
-    # The data and the theory checks never use a GPU, so they are made only once.
+    # Data and scenarios never use a GPU, so they are made only once.
     project = Project(copy_folder(on_cpu.root, tmp_path / "gpu"))
     shutil.rmtree(project.root / "results/runs")
     (project.root / "results/quick/claims.csv").unlink()
