@@ -137,7 +137,9 @@ def _read_facts(
             line = int(wrong.argmax())
             raise DataError(f"{path}: line {line + 2}: {column}: {table[column][line]!r}, expected a number")
         table[column] = values
-    return table
+    # Rows are selected once for each cell of a table. That is much faster if all texts lie in one block of objects.
+    texts = table.columns.difference([*numbers, *may_be_empty])
+    return table.astype(dict.fromkeys(texts, object)).copy()
 
 
 def _require_different(facts: pd.DataFrame, values: Collection[str], path: Path | str) -> None:

@@ -10,7 +10,7 @@ In the name of a metric, ``score`` stands for the run's score, as in ``train_sco
 
 import json
 from collections.abc import Callable, Collection, Iterable, Sequence
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any
 
@@ -150,7 +150,12 @@ def with_diverged_last(values: Sequence[float], index: pd.DataFrame, root: Path)
 
 def has_metric(folder: Path, name: str) -> bool:
     """Return whether a run recorded a metric. Raise DataError if its file of metrics is missing or damaged."""
-    return read_objective(folder).recorded_name(name) in means(folder)["metric"].to_numpy()
+    return read_objective(folder).recorded_name(name) in _recorded_metrics(folder)
+
+
+@cache  # like ``means``
+def _recorded_metrics(folder: Path) -> frozenset[str]:
+    return frozenset(means(folder)["metric"].unique())
 
 
 def with_metric(index: pd.DataFrame, root: Path, name: str) -> pd.DataFrame:
@@ -176,6 +181,11 @@ def has_devices(folder: Path) -> bool:
 def curve(folder: Path, metric: str) -> pd.DataFrame:
     """Read a run's metric, averaged over clients, with the columns round, time (virtual seconds) and value."""
     require_metric(folder, metric)
+    return _curve(folder, metric).copy()
+
+
+@lru_cache(4096)  # claims and tables ask for a curve many times, and selecting its rows is slower than copying them
+def _curve(folder: Path, metric: str) -> pd.DataFrame:
     return metrics(folder, [metric], mean=True)
 
 
@@ -234,11 +244,13 @@ def collect(index: pd.DataFrame, root: Path, of_run: Callable[[Path], pd.DataFra
         DataError: If a run's metrics have changed since it was indexed.
     """
     parts = []
-    for name, row in zip(setting(index), index.to_dict("records"), strict=True):
-        part = of_run(Path(root) / row["run"])
+    for row in index.to_dict("records"):
+        parts.append(of_run(Path(root) / row["run"]))
         require_indexed(Path(root) / row["run"], row["checksum"])
-        parts.append(part.assign(setting=name, method=row["method"], seed=row["seed"]))
-    return pd.concat(parts, ignore_index=True)
+    owners = np.repeat(range(len(parts)), [len(part) for part in parts])
+    labelled = index.assign(setting=setting(index))
+    added = {column: labelled[column].take(owners).array for column in ("setting", "method", "seed")}
+    return pd.concat(parts, ignore_index=True).assign(**added)
 
 
 def require_indexed(folder: Path, expected: str) -> None:

@@ -49,7 +49,7 @@ ENUMERATED = 13  # with ties, the signed-rank test enumerates all sign patterns 
 def method_values(values: pd.DataFrame, method: str) -> Contrast:
     """Return the values of one method, indexed by the factors and the seed."""
     rows = values[values["method"] == method]
-    return rows.set_index([column for column in rows if column not in ("method", "value")])["value"]
+    return rows.set_index([column for column in rows if column not in ("method", "value")], drop=False)["value"]
 
 
 def difference(one: Contrast, other: Contrast, names: tuple[str, str]) -> Contrast:
@@ -64,7 +64,7 @@ def difference(one: Contrast, other: Contrast, names: tuple[str, str]) -> Contra
         DataError: If a run has no partner. An index is complete by construction, so a gap means that runs were lost,
             and dropping their partners would bias the comparison.
     """
-    if len(one.index.symmetric_difference(other.index)):
+    if not one.index.equals(other.index):
         for name, index, partners in ((names[0], one.index, other.index), (names[1], other.index, one.index)):
             if len(gaps := partners.difference(index, sort=False)):
                 first = gaps.to_frame().iloc[0].drop("setting", errors="ignore")
