@@ -37,6 +37,8 @@ SETTINGS += $(call flag,--config,$(if $(LOCAL),local={$(LOCAL)}))
 SETTINGS += $(call flag,--config,$(if $(DESCRIBE),describe=[$(DESCRIBE)]))
 LAUNCH := $(SETTINGS) --cores='$(CORES)' -- $(ARGS)
 OUTAGEFL := PYTHONPATH=workflow $(RUN) outagefl
+# Workers take whole files, in the order of tests/order.py, so a module's fixtures are made only once.
+PYTEST := $(RUN) pytest -p tests.order --dist loadfile --no-loadscope-reorder
 SOURCES := workflow/outagefl workflow/scripts workflow/templates examples envs tests benchmarks docs
 
 # make itself would take a misspelled variable, or SEEDS=3, without a word.
@@ -126,11 +128,11 @@ orphans: $(VENV)/.ready ## list cached runs that are no longer needed (ARGS=--re
 	@$(OUTAGEFL) orphans $(ARGS) $(SETTINGS)
 
 test: tests $(VENV)/.ready ## run the quick tests: every layer, and one tiny run of the whole workflow
-	$(RUN) pytest -n 2 --dist worksteal -m 'not slow' $(ARGS)
+	$(PYTEST) -n 2 -m 'not slow' $(ARGS)
 
 # These often wait for other processes, so a third worker keeps two cores busy.
 test-slow: tests $(VENV)/.ready $(VENV)/flwr/.ready ## run all other tests: workflows, Slurm, the emulated GPU, the manual's examples
-	$(RUN) pytest -n 3 --dist worksteal -m slow $(ARGS)
+	$(PYTEST) -n 3 -m slow $(ARGS)
 
 test-gpu: tests $(VENV)/.ready ## run the GPU tests and benchmark on this machine's GPU, and write gpu-report.txt
 	@PYTHONPATH=workflow $(RUN) tests.gpu.report $(ARGS)
