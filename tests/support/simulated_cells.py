@@ -34,10 +34,15 @@ def packaged_figures() -> dict[tuple[str, str], NamedResult]:
     }
 
 
+@cache
+def cell_finder(study: str) -> CellFinder:
+    return CellFinder(study, packaged_study(study))
+
+
 def untrained_cells(study: str, result: NamedResult, root: Path) -> Cells:
     settings = packaged_study(study)
     analysis = analysis_of(study, settings, (result.experiments or list(settings["experiments"]))[0])
-    cells = CellFinder(study, settings).cells(result)
+    cells = cell_finder(study).cells(result)
     return Cells(study, settings, ExperimentAnalysis(**analysis, content=analysis), cells, root)
 
 

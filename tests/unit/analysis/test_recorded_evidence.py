@@ -1,21 +1,20 @@
 """The shipped evidence agrees with the pages that print it, with its own scores, and with the scale that repeats it."""
 
 import math
-import os
 import runpy
 import shutil
-import subprocess
-import sys
 
 import pandas as pd
 import pytest
 
+from outagefl.__main__ import main
 from outagefl.analysis.claims.outcomes import FAILS, HOLDS, NOT_TESTED, UNDECIDED, outcome
 from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, from_table
 from outagefl.analysis.stored import files
 from outagefl.analysis.stored.files import SHIPPED
 from outagefl.analysis.stored.quote import recorded_findings
+from outagefl.analysis.write import theory
 from outagefl.commands.verify import check
 from outagefl.compat.answers import recorded_beside
 from outagefl.study.config import load, read_yaml
@@ -243,16 +242,30 @@ def test_which_k_fluctuates_more_depends_on_the_evaluated_model():
     assert (mean[0] < mean[100]).all()
 
 
+@pytest.fixture
+def short_theory(monkeypatch):
+    """Shorten the simulations of the theory checks. They do not rest on runs, so their numbers are not compared."""
+    limits = {"repetitions": 2, "rounds": 400}
+    run = theory.run
+
+    def shortened(settings, rng):
+        return run(settings | {key: min(settings[key], most) for key, most in limits.items() if key in settings}, rng)
+
+    monkeypatch.setattr(theory, "run", shortened)
+
+
 @pytest.mark.slow
+@pytest.mark.usefixtures("no_plugins", "short_theory")
 @pytest.mark.parametrize(("scale", "shipped"), [("paper", SHIPPED), ("full_cpu", FULL_CPU)])
-def test_the_recorded_runs_give_the_evidence(tmp_path, scale, shipped):
+def test_the_recorded_runs_give_the_evidence(tmp_path, monkeypatch, scale, shipped):
+    monkeypatch.chdir(tmp_path)
     remade, evidence = tmp_path / "remade", tmp_path / "evidence"
     for arguments in (
         ("report", RECORDED, "--scale", scale, "--output", remade),
         ("evidence", remade / "results" / scale, "--output", evidence),
     ):
-        environment = os.environ | {"PYTHONPATH": str(RECORDED.parent / "workflow")}
-        subprocess.run([sys.executable, "-m", "outagefl", *arguments], cwd=tmp_path, env=environment, check=True)
+        monkeypatch.setattr("sys.argv", ["outagefl", *map(str, arguments)])
+        assert main() == 0
 
     contents = pd.read_csv(remade / "results" / scale / "contents.csv", keep_default_na=False)
     assert set(zip(contents["study"], contents["name"], strict=True)) >= {

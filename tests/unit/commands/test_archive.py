@@ -96,12 +96,12 @@ def test_nothing_tells_of_this_machine(project):
     main_file = Path("config/config.yaml")
     content = yaml.safe_load(main_file.read_text(encoding="utf-8"))
     main_file.write_text(yaml.safe_dump({**content, "local": {"cifar10": "/home/alice/c.tar"}}), encoding="utf-8")
-    archive = packed(project)
-    for name in names(archive):
-        content = zipfile.ZipFile(archive).read(name)
+    archive = zipfile.ZipFile(packed(project))
+    for name in archive.namelist():
+        content = archive.read(name)
         assert str(project.parent).encode() not in content, name
         assert b"alice" not in content, name
-    assert yaml.safe_load(zipfile.ZipFile(archive).read("config/config.yaml"))["local"] == {}
+    assert yaml.safe_load(archive.read("config/config.yaml"))["local"] == {}
 
 
 def test_a_text_with_a_path_of_this_machine_is_not_packed(project):

@@ -1,6 +1,7 @@
 """Every public name of a release still imports and takes the same calls, or its error names a successor."""
 
 import inspect
+import sys
 from importlib import import_module
 from operator import attrgetter
 
@@ -57,7 +58,25 @@ def test_released_names_keep_working(layer):
     assert {name: text for name, text in faults.items() if text} == {}
 
 
+@pytest.fixture
+def uncompiled_kernels(monkeypatch):
+    """Let a test import the kernels without compiling them, which takes half a minute. Later imports do compile."""
+    kernels = import_module("outagefl.simulation.training.kernels")
+    uncompiled = set()
+
+    def keep(function):
+        uncompiled.add(function.__module__)
+        return function
+
+    monkeypatch.setattr(f"{kernels.__name__}.language.kernel", keep)
+    yield
+    for name in uncompiled:
+        del sys.modules[name]
+        delattr(kernels, name.rpartition(".")[2])
+
+
 @pytest.mark.slow
+@pytest.mark.usefixtures("uncompiled_kernels")
 @pytest.mark.parametrize("release", EARLIER)
 def test_names_of_earlier_releases_keep_working(release):
     faults = {}

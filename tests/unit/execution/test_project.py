@@ -132,5 +132,5 @@ def test_yes_deletes_orphans_without_asking_but_only_with_remove(outagefl, monke
 def test_every_command_has_help_and_version(name, capsys):
     for flag, expected in (("--help", "--directory"), ("--version", f"outagefl {__version__}")):
         with pytest.raises(SystemExit, match="0"):
-            command_line().parse_args([name, flag])
+            command_line([name]).parse_args([name, flag])
         assert expected in capsys.readouterr().out

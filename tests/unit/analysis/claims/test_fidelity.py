@@ -3,6 +3,7 @@
 import json
 import re
 from dataclasses import replace
+from functools import cache
 
 import numpy as np
 import pytest
@@ -18,6 +19,7 @@ from tests.unit.study.test_config import CONFIG, main_config
 EXPERIMENTS = {"sfg": "outages", "fedswe": "nonstationarity", "dflaa": "ablation"}
 
 
+@cache
 def full(study, name):
     return FullExperiment(study, name, read_yaml(CONFIG / "studies" / f"{study}.yaml"))
 

@@ -90,8 +90,11 @@ def test_oversized_and_endless_pytorch_data_sets_are_refused(tmp_path):
         "from_torch(Repeated(torch.tensor([1])), vocabulary=10**12)": ["vocabulary", "10,000,000"],
         "from_torch(Repeated(torch.ones(8, 8).byte()), image_size=10**6)": ["1000000×1000000", "4,194,304"],
         "from_torch(Repeated(torch.ones(2)), classes=list(map(str, range(10**6))))": ["1,000,000 classes", "100,000"],
-        "from_torch(itertools.repeat(([0.5], 'a')))": ["more than 1,000,000 items", "finite"],
-        # A lower limit spares the test two gigabytes.
+        # Lower limits spare the test a million items and two gigabytes.
+        "reader.MOST_UNCOUNTED_ITEMS //= 100; from_torch(itertools.repeat(([0.5], 'a')))": [
+            "more than 10,000 items",
+            "finite",
+        ],
         "reader.MOST_UNCOUNTED_BYTES = 2**27; from_torch(itertools.repeat((torch.ones(999, 999), 0)))": ["__len__"],
     }
     assert_each_refused(tmp_path, cases, seconds=60)
