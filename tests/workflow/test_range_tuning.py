@@ -46,6 +46,8 @@ def test_a_search_is_estimated_resumed_extended_and_verified(project: Project):
         return json.loads(outagefl(project, "estimate", "--json"))["missing"]["in all"]["runs"]
 
     table = "results/tiny/sfg/outages/tables/tuned_values.csv"
+    for scale in set(project.tiny.parent.glob("*.yaml")) - {project.tiny}:
+        scale.unlink()  # `orphans` would plan them all
     project.change(one_figure)
     project.change(with_budget(3))
     assert missing_runs() == 2 * (3 + 2)

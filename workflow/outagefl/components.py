@@ -144,6 +144,11 @@ def lookup_state() -> str:
     return f"{os.environ.get(VARIABLE, '')}{_defined}"
 
 
+def has_defined() -> bool:
+    """Return whether ``defined`` has registered a component. Unlike a file, it may change within a process."""
+    return any(_defined.values())
+
+
 def signatures(family: str) -> dict[str, dict[str, bool]]:
     """Return all components of a family, including those of plug-ins: kind → option → whether it is required."""
     return dict(_signatures(family, lookup_state()))

@@ -14,7 +14,7 @@ import builtins
 import os
 import sys
 from collections.abc import Iterable, Iterator
-from functools import cache
+from functools import cache, lru_cache
 from importlib import import_module
 from importlib.util import find_spec
 from pathlib import Path
@@ -164,11 +164,19 @@ def places(folder: Path, path: str) -> list[Path]:
 
 
 def parse_module(path: Path) -> ast.Module:
-    """Return the syntax tree of a module. Raise ConfigError, naming the file, if it cannot be read or parsed."""
+    """Return the syntax tree of a module. Raise ConfigError, naming the file, if it cannot be read or parsed.
+
+    Callers share the tree and must not change it.
+    """
     try:
-        return ast.parse(path.read_text(encoding="utf-8"))
+        return _parse(path.read_text(encoding="utf-8"))
     except (OSError, ValueError, SyntaxError) as error:
         raise ConfigError(f"{path}: not readable as Python ({error})") from None
+
+
+@lru_cache(512)  # a component is read for its signature, its constants and its names
+def _parse(source: str) -> ast.Module:
+    return ast.parse(source)
 
 
 @cache

@@ -95,7 +95,12 @@ EXPERIMENT = f"{NAME}/{NAME}"  # study/experiment
 
 def one_of(names):
     """Return a wildcard constraint that matches only these names. Without names it matches nothing."""
-    return "|".join(map(re.escape, names)) or "(?!)"
+    # Thousands of cache entries differ only in seed and key. Their pattern compiles faster if it has the rest only once.
+    endings = {}
+    for name in names:
+        stem = name.rsplit("-", 2)[0]
+        endings.setdefault(re.escape(stem), []).append(re.escape(name.removeprefix(stem)))
+    return "|".join(f"{stem}(?:{'|'.join(each)})" for stem, each in endings.items()) or "(?!)"
 
 
 def untracked(value):

@@ -18,7 +18,6 @@ on the state of the network.
 
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from copy import deepcopy
 from difflib import get_close_matches
 from pathlib import Path
 from typing import Any
@@ -31,6 +30,7 @@ from outagefl.study.defaults import move_styles_out_of_methods, with_defaults
 from outagefl.study.folders import StudyLocator, is_study, replace_paths_by_names
 from outagefl.study.formats.main import Config, Scale
 from outagefl.study.margins import without_stale_margin
+from outagefl.study.plain_data import copy_nested
 from outagefl.study.validation import limits, sizes
 from outagefl.study.validation.checks import check
 from outagefl.study.validation.coercion import NO_LIST_OF_ONE, as_list, coerce, coerce_study, takes_text_only
@@ -185,7 +185,7 @@ def read_study(file: Path) -> dict[str, Any]:
     content = read_yaml(file)
     if (key := repr((content, components.lookup_state()))) not in _completed:
         _completed[key] = complete_study(content, str(file))
-    return deepcopy(_completed[key])
+    return copy_nested(_completed[key])
 
 
 def load(
@@ -228,7 +228,11 @@ def load(
     resolved = {**defaults, **config, "without": missing, "study_settings": {}}
     for name in main.studies:
         study_file = locator.study(name)
-        study = full = complete(read_yaml(study_file), str(study_file))
+        if complete is complete_study:
+            study = read_study(study_file)  # remembers it for the claims and the named results
+        else:
+            study = complete(read_yaml(study_file), str(study_file))
+        full = study
         calibration = study.get("calibration")
         if own := locator.own_scale(name, main.scale):
             study = complete(_with_layer(study, read_yaml(own, may_be_empty=True), str(own)), str(own))

@@ -10,7 +10,7 @@ from contextlib import suppress
 from copy import deepcopy
 from dataclasses import dataclass
 from functools import partial
-from itertools import chain, product
+from itertools import chain, product, zip_longest
 from pathlib import Path
 from typing import Any
 
@@ -424,21 +424,22 @@ def ineffective_overrides(config: Mapping[str, Any], folder: Path) -> Iterator[s
     ).items():
         if study not in config["studies"]:
             continue  # its overrides are for another call
-        everything = _asked_for(study, config, folder)
+        everything = list(_asked_for(study, config, folder))
         for section, content in sections.items():
             for name in content if isinstance(content, Mapping) else [""]:
                 others = deepcopy(overrides)
                 del (others[study][section] if name else others[study])[name or section]
                 with suppress(ConfigError):  # raised where another override needs this one
-                    if _asked_for(study, {**config, "overrides": others}, folder) == everything:
+                    without = _asked_for(study, {**config, "overrides": others}, folder)
+                    if all(one == other for one, other in zip_longest(without, everything)):
                         yield f"{study}.{section}.{name}".rstrip(".")
 
 
-def _asked_for(study: str, config: Mapping[str, Any], folder: Path) -> list[Any]:
-    """Return everything that a study computes and shows, for comparing two configurations."""
+def _asked_for(study: str, config: Mapping[str, Any], folder: Path) -> Iterator[object]:
+    """Yield everything that a study shows and computes, so that a comparison can stop at the first difference."""
     settings = load({**config, "studies": [study]}, folder)["study_settings"][study]
     names = [name for name, declared in settings["experiments"].items() if not declared.get("skip", False)]
-    asked = [(settings["experiments"][name]["title"], analysis_of(study, settings, name)) for name in names]
-    runs = [list(experiment_runs(study, settings, name)) for name in names]
-    shown = [settings.get(key) for key in ("styles", "idea", "caveats", "protocols")]
-    return [settings["title"], settings.get("theory"), settings.get("looks"), asked, runs, shown]
+    yield [settings.get(key) for key in ("title", "theory", "looks", "styles", "idea", "caveats", "protocols")]
+    yield [(settings["experiments"][name]["title"], analysis_of(study, settings, name)) for name in names]
+    for name in names:
+        yield list(experiment_runs(study, settings, name))

@@ -18,6 +18,7 @@ from outagefl.study.defaults import with_round_defaults, with_run_defaults
 from outagefl.study.engines import ENGINE, engine_of, own_fields
 from outagefl.study.formats.study import COMPONENT
 from outagefl.study.objectives import with_objective
+from outagefl.study.plain_data import copy_nested, memo_key
 from outagefl.study.spec import DEFAULTS, RUNS
 from outagefl.study.validation import limits, sizes
 from outagefl.study.validation.checks import check, check_run
@@ -203,31 +204,24 @@ def expand_components(setting: Mapping[str, Any], engine: str, named: Named, whe
         named: The study's short names of components, by family.
         where: The place in the configuration, with which messages begin.
     """
-    expanded = _expanded_components(engine, repr(named), components.lookup_state())
+    expanded = _expanded_components(engine, memo_key(named), components.lookup_state())
     full = {}
     for field, value in setting.items():
         if field in COMPONENTS and (value is not None or not _is_optional(field, engine)):
             if (key := (field, repr(value))) not in expanded:
                 family = f"{engine} rule" if field == "rule" else field
                 with mistakes_located(field):
-                    expanded[key] = _copy(component(value, family, named, f"{where}: {field}"))
-            full[field] = _copy(expanded[key])
+                    expanded[key] = copy_nested(component(value, family, named, f"{where}: {field}"))
+            full[field] = copy_nested(expanded[key])
         else:
-            full[field] = _copy(value)
+            full[field] = copy_nested(value)
     return full
 
 
 @lru_cache(64)
-def _expanded_components(*_context: str) -> dict[tuple[str, str], dict[str, Any]]:
+def _expanded_components(*_context: bytes | str) -> dict[tuple[str, str], dict[str, Any]]:
     """Return the components that have passed their checks, by field and value. A study's settings share a few dozen."""
     return {}
-
-
-def _copy(value: Any) -> Any:
-    """Copy nested dictionaries and lists, which is several times as fast as ``deepcopy``."""
-    if isinstance(value, dict):
-        return {key: _copy(each) for key, each in value.items()}
-    return [_copy(each) for each in value] if isinstance(value, list) else value
 
 
 def component(value: Any, family: str, named: Named, where: str) -> dict[str, Any]:
@@ -320,7 +314,7 @@ def _assign(spec: dict[str, Any], key: str, value: Any, engine: str) -> bool:
         )
     if parents and (not isinstance(spec, dict) or last not in (*spec, *common)):
         return False
-    spec[last] = _copy(value)
+    spec[last] = copy_nested(value)
     return True
 
 
@@ -378,14 +372,14 @@ def with_value(spec: Mapping[str, Any], value: float | Mapping[str, Any]) -> dic
         spec: The spec of a tuned run.
         value: The number for the rule's ``best_mean`` option, or the dotted keys and values of a trial.
     """
-    plain = {key: _copy(each) for key, each in spec.items() if key not in (TUNING, HOLDOUT)}
+    plain = {key: copy_nested(each) for key, each in spec.items() if key not in (TUNING, HOLDOUT)}
     changes = value if isinstance(value, Mapping) else {f"rule.{chosen_option(spec)}": value}
     for key, each in changes.items():
         field, _, option = key.partition(".")
         if option and isinstance(plain.get(field), dict):
-            plain[field][option] = _copy(each)
+            plain[field][option] = copy_nested(each)
         else:
-            plain[key] = _copy(each)
+            plain[key] = copy_nested(each)
     return plain
 
 

@@ -5,7 +5,6 @@ import logging
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
-from copy import deepcopy
 from dataclasses import dataclass
 from functools import cache, lru_cache
 from itertools import accumulate
@@ -16,6 +15,7 @@ import yaml
 from yaml.constructor import ConstructorError
 
 from outagefl.errors import ConfigError, unknown
+from outagefl.study.plain_data import copy_nested
 from outagefl.study.validation import limits
 
 TAG = "tag:yaml.org,2002:"
@@ -116,7 +116,7 @@ def read_yaml(path: Path, *, may_be_empty: bool = False) -> dict[str, Any]:
 def parse(text: str, where: str) -> Any:
     """Parse YAML text; raise ConfigError, beginning with ``where``, for invalid syntax or too much content."""
     try:
-        return deepcopy(_load(text))
+        return copy_nested(_load(text))
     except ConfigError as error:
         raise ConfigError(f"{where}: {error}") from None
     except (yaml.YAMLError, ValueError, LookupError) as error:  # the last two: a value contradicts its !!tag

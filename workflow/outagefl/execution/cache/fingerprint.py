@@ -11,11 +11,13 @@ executed. Components are loaded by name (``components.py``), so no import shows 
 import ast
 import hashlib
 import json
+import os
 import sys
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from functools import cache
 from importlib.util import cache_from_source, resolve_name
+from itertools import accumulate
 from pathlib import Path
 from typing import TypedDict
 
@@ -85,9 +87,12 @@ def _file_of(module: str, roots: tuple[Path, ...]) -> Path | None:
     package, *names = module.split(".")
     if package != PACKAGE.name:
         return None
-    stems = [stem for root in roots for stem in places(root, "/".join(names))]
-    files = [file for stem in stems for file in (stem / "__init__.py", stem.with_suffix(".py")) if file.is_file()]
-    return replacements(roots).get(files[0], files[0]) if files else None
+    for stem in (stem for root in roots for stem in places(root, "/".join(names))):
+        for name in (f"{stem}/__init__.py", f"{stem}.py"):
+            if os.path.isfile(name):  # every job tries thousands of names, for which pathlib is slow
+                file = Path(name)
+                return replacements(roots).get(file, file)
+    return None
 
 
 @cache
@@ -139,8 +144,7 @@ def _api_attributes(tree: ast.Module) -> set[str]:
 
 def with_parents(module: str) -> set[str]:
     """Return a dotted name and the names of all packages above it."""
-    parts = module.split(".")
-    return {".".join(parts[: length + 1]) for length in range(len(parts))}
+    return set(accumulate(module.split("."), "{}.{}".format))
 
 
 def closure(modules: Iterable[str], scripts: Iterable[str | Path] = ()) -> dict[str, str]:
@@ -194,10 +198,12 @@ def _imports(module: str, roots: tuple[Path, ...]) -> frozenset[str]:
         absolute = {each for name in _read(path)[1] for each in _origins(resolve_name(name, package))}
     except ImportError as error:
         raise ConfigError(f"{path}: {error}") from None
-    for name in (each for each in absolute if each.startswith(f"{PACKAGE.name}.")):
+    ours = [name for name in absolute if name.startswith(f"{PACKAGE.name}.")]
+    for name in ours:
         if not _file_of(name, roots) and not _file_of(name.rpartition(".")[0], roots):
             raise ConfigError(f"{path}: imports {name!r}, which does not exist")
-    return frozenset(each for name in absolute for each in with_parents(name) if _file_of(each, roots)) - IGNORED
+    names = {each for name in ours for each in with_parents(name)} - IGNORED
+    return frozenset(name for name in names if _file_of(name, roots))
 
 
 def _origins(name: str) -> set[str]:

@@ -5,7 +5,7 @@ Coercion uses it to choose a conversion, and error messages use it to say what w
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, is_dataclass, replace
-from functools import cache
+from functools import cache, cached_property
 from types import NoneType, UnionType
 from typing import Annotated, Any, Literal, Union, get_args, get_origin
 
@@ -82,10 +82,10 @@ class ValueType:
     description: str = ""
     meaning: str | None = None
 
-    @property
-    def python_types(self) -> set[type]:
+    @cached_property
+    def python_types(self) -> frozenset[type]:
         """The Python types of the variants."""
-        return {variant.python_type for variant in self.variants}
+        return frozenset(variant.python_type for variant in self.variants)
 
     def variant(self, python_type: type) -> Variant:
         """Return the first variant of this type, or one without constraints if there is none."""

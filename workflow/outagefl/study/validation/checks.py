@@ -5,11 +5,12 @@ Pydantic validates against the models in ``study.formats.files`` and ``study.spe
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
+from functools import lru_cache
 from typing import Any
 
 import pydantic
 
-from outagefl import hooks
+from outagefl import components, hooks
 from outagefl.errors import MistakesError, bad_value, require_known
 from outagefl.study.spec import RUNS
 from outagefl.study.validation import sizes
@@ -47,6 +48,19 @@ def check_run(spec: Mapping[str, Any], where: str) -> None:
         spec: The spec of one run, with its components expanded.
         where: The place in the configuration, with which each message begins.
     """
+    valid = set() if components.has_defined() else _valid_runs(components.lookup_state())
+    if (key := repr(spec)) not in valid:
+        _check_run(spec, where)
+        valid.add(key)
+
+
+@lru_cache(1)
+def _valid_runs(_state: str) -> set[str]:
+    """Return the specs that have passed. Experiments, named results and scales have many in common."""
+    return set()
+
+
+def _check_run(spec: Mapping[str, Any], where: str) -> None:
     require_known("engine", [spec.get("engine")], RUNS, f"{where}: engine")
     model = RUNS[spec["engine"]]
     try:

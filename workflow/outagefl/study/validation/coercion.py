@@ -133,7 +133,7 @@ def _convert(value: Any, declared: ValueType, key: str = "") -> Any:
     return value
 
 
-def _as_number(value: Any, accepted: set[type]) -> Any:
+def _as_number(value: Any, accepted: frozenset[type]) -> Any:
     """Return the number or truth value that a value spells, quoted or not, if its type is accepted; else the value."""
     number = scalar(value) if isinstance(value, str) else value
     if float not in accepted and isinstance(number, float) and number.is_integer():

@@ -36,7 +36,8 @@ def find_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
 def needs_graph(spec: Mapping[str, Any]) -> bool:
     """Return whether a run's availability follows the communities of a graph."""
-    return any(family == "communities" for _, family, _ in components_of(spec))
+    parts = ((key, value) for key, value in spec.items() if isinstance(value, dict) and "kind" in value)
+    return any(key == "communities" or needs_graph(part) for key, part in parts)
 
 
 def _evaluation_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
