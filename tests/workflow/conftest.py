@@ -169,13 +169,15 @@ class Project:
         assert done.returncode not in (0, 124), done.stdout[-3000:] + done.stderr[-3000:]
         return done.stdout + done.stderr
 
-    def start(self, *arguments: str, log: str | Path = "output.log", **options: str) -> subprocess.Popen[str]:
-        """Start without waiting, in a process group of its own."""
-        command = [sys.executable, *self.command(*arguments, **options)]
+    def start(
+        self, *arguments: str, log: str | Path = "output.log", is_warm: bool = False, **options: str
+    ) -> subprocess.Popen[str]:
+        """Start without waiting, in a process group of its own. The warm Python will do if the group is only killed."""
+        command = [warm.python() if is_warm else sys.executable, *self.command(*arguments, **options)]
+        # Forks of the warm Python can only join a group in their own session.
+        group = {"process_group": 0} if is_warm else {"start_new_session": True}
         with (self.root / log).open("w") as output:
-            return subprocess.Popen(
-                command, cwd=self.root, stdout=output, stderr=output, text=True, start_new_session=True
-            )
+            return subprocess.Popen(command, cwd=self.root, stdout=output, stderr=output, text=True, **group)
 
     def planned(self, *arguments: str, **options: str) -> dict[str, int]:
         """How many jobs of each rule a dry run plans."""

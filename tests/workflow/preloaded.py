@@ -13,7 +13,7 @@ import sys
 import tempfile
 import traceback
 from collections.abc import Iterator, Mapping
-from contextlib import chdir
+from contextlib import chdir, suppress
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder
 from pathlib import Path
@@ -56,8 +56,10 @@ def import_and_fill_caches(root: Path) -> None:
     # ruff: noqa: PLC0415 (these must come from ``root``)
     from matplotlib.figure import Figure
 
+    from outagefl import components
     from outagefl.analysis import drawing
     from outagefl.data.catalog import sources
+    from outagefl.errors import ConfigError
     from outagefl.execution.cache.fingerprint import closure
     from outagefl.execution.cache.plan import make_plan
     from outagefl.execution.costs import read_cost_file
@@ -67,7 +69,12 @@ def import_and_fill_caches(root: Path) -> None:
     make_plan(load(read_yaml(config / "config.yaml"), config), sources(config / "sources.yaml", {}))
     read_claims(config / "claims.yaml")
     read_cost_file(config / "costs.yaml")
-    closure((), [script.name for script in scripts])
+    with suppress(ConfigError):  # a test may have spoilt the project's claims
+        read_yaml(root / "config" / "claims.yaml")
+    modules = [
+        components.module_name(family, kind) for family in components.FAMILIES for kind in components.signatures(family)
+    ]
+    closure(modules, [script.name for script in scripts])
     with drawing.theme():
         figure = Figure()
         figure.subplots().set_title("$x^2$")

@@ -52,7 +52,7 @@ def test_a_file_left_between_its_job_and_snakemakes_note_of_it_does_not_hide_wha
     script = project.root / "workflow" / "scripts" / "data.py"
     kept = script.read_text()
     script.write_text(kept + "\nimport os\nos.killpg(0, 9)\n")
-    assert project.start("--cores", "1", RUNS).wait(300) != 0
+    assert project.start("--cores", "1", RUNS, is_warm=True).wait(300) != 0
     script.write_text(kept)
     assert list((project.root / "results" / "inputs" / "dataset").glob("*/*.npy"))
     assert project.planned(RUNS) == before

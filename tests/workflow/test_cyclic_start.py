@@ -18,6 +18,9 @@ def shrink(project):
     study["setting"]["clients"] = 10
     study["setting"]["training"] |= {"steps": 1, "batch_size": 8}
     study["experiments"]["interpolation"]["seeds"] = 1
+    for name in ("tuning", "local_rates", "server_rates"):  # planning their thousand cells would take the longest
+        factors = study["experiments"][name]["factors"]
+        study["experiments"][name]["factors"] = {key: levels[:1] for key, levels in factors.items()}
     study["results"]["figure_12"]["where"] |= {"availability": "periodic", "rule.k": 100}
     del study["results"]["figure_12"]["figure"]["labels"]
     study["results"] = {name: study["results"][name] for name in ("figure_12", *sorted(FIGURES))}

@@ -16,8 +16,8 @@ def verdicts(printed: str) -> dict[str, str]:
 
 
 @pytest.mark.slow
-def test_a_sound_machine_is_ready_and_only_the_costs_are_left(tmp_path: Path) -> None:
-    project = workspaces.new(tmp_path / "project")
+def test_a_sound_machine_is_ready_and_only_the_costs_are_left(tmp_path: Path, project_folder: Path) -> None:
+    project = workspaces.new(project_folder)
     results = tmp_path / "scratch"
     results.mkdir()
     (results / "mine").write_text("kept")

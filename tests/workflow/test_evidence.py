@@ -9,6 +9,7 @@ import pandas as pd
 import pytest
 
 from tests.workflow import warm
+from tests.workflow.conftest import one_figure
 
 
 def outagefl(project, *arguments, status=0):
@@ -54,6 +55,7 @@ def test_evidence_is_recorded_and_then_quoted_apart_from_what_was_measured(finis
 
 
 def test_the_stated_command_selects_the_runs_of_an_override(finished):
+    finished.change(one_figure)
     fewer_seeds = ("--config", "overrides={sfg: {experiments: {outages: {seeds: 1}}}}")
     outagefl(finished, "reproduce", "--hours", "0", *fewer_seeds)
     outagefl(finished, "evidence", *fewer_seeds)

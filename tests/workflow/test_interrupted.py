@@ -56,7 +56,7 @@ def hit(project: Project, number: int, sent: signal.Signals) -> None:
     module = project.root / "workflow/outagefl/execution/training/checkpoints.py"
     kept = module.read_text()
     module.write_text(kept + HIT.format(number=number, sent=int(sent)))
-    assert project.start("--cores", "1", RUNS).wait(300) != 0
+    assert project.start("--cores", "1", RUNS, is_warm=sent == signal.SIGKILL).wait(300) != 0
     module.write_text(kept)
 
 

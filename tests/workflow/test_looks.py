@@ -3,7 +3,7 @@
 import pandas as pd
 import pytest
 
-from tests.workflow.conftest import Project, outagefl
+from tests.workflow.conftest import Project, one_figure, outagefl
 
 # Two or three seeds cannot decide it.
 WINS = "sfg: Paired runs in which SFG-Cut beats DFedAvg"
@@ -28,6 +28,7 @@ def seeds_of_the_claim(project: Project) -> int:
 @pytest.mark.slow
 def test_open_claims_get_more_seeds_and_nothing_else_does(finished):
     finished.change(lambda study: study.update(looks=[3]))
+    finished.change(one_figure)
     ordinary = trained(finished)
     output = reproduce(finished, "0")
     assert f"  {WINS}: 2, 3" in output

@@ -59,7 +59,7 @@ def test_a_search_is_estimated_resumed_extended_and_verified(project: Project):
 
     project.change(with_budget(40))
     assert re.search(r"tuning trials.*at most 74\b", outagefl(project, "why"))
-    workflow = project.start(table, "--cores", "1")
+    workflow = project.start(table, "--cores", "1", is_warm=True)
     while len(finished()) == len(first) and workflow.poll() is None:
         time.sleep(0.02)
     os.killpg(workflow.pid, signal.SIGKILL)

@@ -11,7 +11,8 @@ STUDIES = ("sfg", "fedswe", "dflaa")
 
 def test_the_manual_shows_the_rule_graph_of_scale_paper(project_folder):
     project = Project.new(project_folder, STUDIES)
-    (project.root / "config/local.yaml").write_text("only: [papers, audits]")  # only an audit needs the rule choice
+    # Only an audit needs the rule choice. Fewer seeds and larger jobs give the same graph of rules sooner.
+    (project.root / "config/local.yaml").write_text("only: [papers, audits]\nruns_per_job: 100")
     one_seed = {study: {"seeds": 1} for study in STUDIES}
     graph = project.finish("results/paper/report.html", "--rulegraph", scale="paper", config=f"overrides={one_seed}")
     drawn = html.unescape((REPOSITORY / "docs/contributing/rulegraph.svg").read_text())

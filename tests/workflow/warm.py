@@ -1,7 +1,7 @@
 """A Python that starts at once: each call is a fork of a process that has imported PyTorch and the like.
 
 These imports take longer than everything else that a job of a tiny workflow does. ``preloaded.py`` adds our own
-library. Tests of signals and of start-up call ``sys.executable`` instead.
+library. Tests of start-up, and of signals other than SIGKILL for a whole group, call ``sys.executable`` instead.
 """
 
 import atexit
@@ -45,14 +45,14 @@ SLOW_TO_IMPORT = (
     ),
 )
 FORKS = get_context("fork")
-# Hands its arguments, folder, environment and streams to the process that forks, and ends as the fork does.
+# Hands its arguments, folder, environment, group and streams to the process that forks, and ends as the fork does.
 # It imports only what is written in C: json and socket would take longer than the rest of its life.
 CLIENT = """#!/usr/bin/env -S {python} -IS
 import _socket, _struct, marshal, os, sys
 server = _socket.socket(_socket.AF_UNIX, _socket.SOCK_SEQPACKET)
 server.connect({address!r})
 streams = (_socket.SOL_SOCKET, _socket.SCM_RIGHTS, _struct.pack("3i", 0, 1, 2))
-server.sendmsg([marshal.dumps([sys.argv[1:], os.getcwd(), dict(os.environ)])], [streams])
+server.sendmsg([marshal.dumps([sys.argv[1:], os.getcwd(), dict(os.environ), os.getpgrp()])], [streams])
 sys.exit(int(server.recv(9)))
 """
 
@@ -97,6 +97,8 @@ def serve(folder: Path, modules: list[str]) -> None:
     for kind in ("storage", "report", "logger", "scheduler"):
         getattr(import_module(f"snakemake_interface_{kind}_plugins.registry"), f"{kind.title()}PluginRegistry")()
     import_module("PIL.Image").preinit()
+    # Snakemake would read the memory map of every job twice a second, which takes a tenth of these tests' time.
+    import_module("snakemake.benchmark").BENCHMARK_INTERVAL_SHORT = 30
     # PyTorch would unregister its operators at the end of every fork.
     for finalizer in weakref.finalize._registry:
         finalizer.atexit = False
@@ -126,9 +128,9 @@ def serve(folder: Path, modules: list[str]) -> None:
             if server in ready:
                 connection, _ = server.accept()
                 call, streams, *_ = socket.recv_fds(connection, 1 << 20, 3)
-                arguments, directory, environment = marshal.loads(call)
+                arguments, directory, environment, group = marshal.loads(call)
                 libraries.prepare(directory, environment)
-                process = FORKS.Process(target=run, args=(arguments, directory, environment, streams, libraries))
+                process = FORKS.Process(target=run, args=(arguments, directory, environment, group, streams, libraries))
                 process.start()
                 for stream in streams:
                     os.close(stream)
@@ -148,9 +150,13 @@ def keep_byte_code(imported_before: int) -> None:
 
 
 def run(
-    arguments: list[str], folder: str, environment: dict[str, str], streams: list[int], libraries: Libraries
+    arguments: list[str], folder: str, environment: dict[str, str], group: int, streams: list[int], libraries: Libraries
 ) -> None:
     """What Python does with a command line."""
+    try:
+        os.setpgid(0, group)  # so that killing the caller's group kills this fork too
+    except PermissionError:  # the caller has a session of its own, or has ended
+        os.setpgid(0, 0)
     for number, stream in enumerate(streams):
         os.dup2(stream, number)
         os.close(stream)
