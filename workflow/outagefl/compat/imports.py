@@ -77,7 +77,9 @@ class OldModules:
             return None
         if name.removeprefix(PREFIX) not in _WITH_OLD_NAMES and not _entry(name, _ALL):
             return None
-        if spec := PathFinder.find_spec(name, path):
+        spec = PathFinder.find_spec(name, path)
+        # Git leaves the folder of a moved package behind if it holds byte code. Such a folder has no origin.
+        if spec and (spec.origin or current(name) == name):
             if type(spec.loader) is SourceFileLoader:
                 spec.loader = _LoaderWithOldModules(name, spec.loader.path)
             return spec
