@@ -15,6 +15,7 @@ from outagefl.analysis.claims.verdicts import NOT_RUN, from_table
 from outagefl.analysis.stored import files
 from outagefl.analysis.stored.files import SHIPPED
 from outagefl.analysis.stored.quote import recorded_findings
+from outagefl.analysis.write import theory
 from outagefl.commands.verify import check
 from outagefl.compat.answers import recorded_beside
 from outagefl.study.config import load, read_yaml
@@ -244,6 +245,18 @@ def parts_from_runs(report):
     return [line.strip() for line in text.splitlines() if line.strip()]
 
 
+@pytest.fixture
+def short_theory(monkeypatch):
+    """Shorten the simulations of the theory checks. They do not rest on runs, so their numbers are not compared."""
+    limits = {"repetitions": 2, "rounds": 400}
+    run = theory.run
+
+    def shortened(settings, rng):
+        return run(settings | {key: min(settings[key], most) for key, most in limits.items() if key in settings}, rng)
+
+    monkeypatch.setattr(theory, "run", shortened)
+
+
 def test_the_recorded_report_has_the_results_of_all_scales_and_says_each_thing_once():
     page = (SHIPPED / "report.html").read_text(encoding="utf-8")
     ids = re.findall(r' id="([^"]+)"', page)
@@ -263,7 +276,7 @@ def test_the_recorded_report_has_the_results_of_all_scales_and_says_each_thing_o
 
 
 @pytest.mark.slow
-@pytest.mark.usefixtures("no_plugins")
+@pytest.mark.usefixtures("no_plugins", "short_theory")
 def test_the_recorded_runs_give_the_evidence(tmp_path, monkeypatch):
     def outagefl(*arguments):
         monkeypatch.setattr("sys.argv", ["outagefl", *map(str, arguments)])
