@@ -90,7 +90,7 @@ def test_a_rehearsal_reaches_the_report_and_judges_nothing(project):
     printed = call(project, "reproduce", *SMALL, "--rehearse")
     results = project.root / "results/paper-rehearsal"
     assert "This is a rehearsal" in printed
-    assert "Lead of SFG" not in printed
+    assert "lead of sfg" not in printed.lower()
     assert not (project.root / "results/paper").exists()
     assert set(pd.read_csv(results / "claims.csv")["verdict"]) == {"demonstration"}
     assert "This is a rehearsal" in (results / "report.html").read_text()

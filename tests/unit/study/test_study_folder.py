@@ -57,9 +57,10 @@ def planned(**overrides):
 def test_a_new_study_has_no_mistake_and_is_not_replaced(outagefl, engine):
     outagefl("new", "papers/my-idea", "--engine", engine)
     status, said = outagefl("check", "papers/my-idea")
-    quick, paper, tried, backend, verdict = said.splitlines()
+    quick, trials, paper, _, tried, backend, verdict = said.splitlines()
     assert backend.endswith("compiled on a CPU; stacked on a GPU")
-    assert (quick, paper) == ("my-idea at scale quick: 20 runs", "my-idea at scale paper: 20 runs")
+    assert (quick, paper) == ("my-idea at scale quick: 10 runs", "my-idea at scale paper: 10 runs")
+    assert trials.endswith("runs of tuning trials")
     assert "1 network, 2 rules" in tried
     assert (status, verdict) == (0, "No mistakes.")
     with pytest.raises(SystemExit, match="exists already"):
