@@ -31,6 +31,7 @@ studies:
     experiments:
       main:
         skip: false
+        title: The main rules under bursty outages
         factors: {task: null, availability: [bursty_0.8]}
         methods: [dfedavg, aoi_ipw, sfg_cut, receiver_kept]
         analysis: {figures: [accuracy_over_time]}
