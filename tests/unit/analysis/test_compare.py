@@ -40,7 +40,7 @@ def test_the_example_of_the_readme_ends_in_its_answer(capsys):
     for method, numbers in rows(readme).items():
         assert rows(printed)[method] == pytest.approx(numbers, abs=0.5)  # processors round differently
     for text in (readme, printed):
-        assert re.search(r"half life .* better", text)
+        assert re.search(r"half life .* undecided: within tuning error", text)
 
 
 @pytest.mark.slow

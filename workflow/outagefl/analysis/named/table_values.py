@@ -128,7 +128,7 @@ class _Values:
         groups = self._grid.split(cells, layout.best_of).values()
         candidates = [[cell for cell in group if self._seeds(cell)] for group in groups]
         trained = [group for group in candidates if group]
-        used = max(trained, key=self._merit, default=[])
+        used = trained[0] if len(trained) == 1 else max(trained, key=self._merit, default=[])
         is_partial = 0 < sum(map(len, trained)) < len(cells)
         values = list(self._best_levels(cells, used))
         for metric in layout.metrics:

@@ -148,7 +148,7 @@ def _gathered(contents: Sequence[Mapping[str, Any]], keys: Iterable[str]) -> dic
     gathered = dict(contents[0])
     for key in keys:
         if mappings := [each[key] for each in contents if each.get(key)]:
-            gathered[key] = reduce(_with_missing, mappings, {})
+            gathered[key] = dict(reduce(_with_missing, mappings))
     return gathered
 
 

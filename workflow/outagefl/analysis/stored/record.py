@@ -35,7 +35,7 @@ from outagefl.execution.provenance.run_copies import conflict_among, write_recor
 from outagefl.execution.provenance.stored import mark_as_recorded
 from outagefl.execution.selection.narrow import finished_plan
 from outagefl.study.claim_files import claims_by_study
-from outagefl.study.sequential import more_seeds_file
+from outagefl.study.sequential import WantedSeeds, more_seeds_file
 
 
 @dataclass(frozen=True)
@@ -100,7 +100,7 @@ def _plan(project: Project, sources: Sequence[Store], recorded: Store) -> Plan:
     """Plan all runs, with the seeds that interim analyses have requested here or, failing that, in the record."""
     stores = [*sources, recorded]
     files = (each.root / more_seeds_file(project.scale).relative_to(RESULTS) for each in stores)
-    wanted = next((json.loads(file.read_bytes()) for file in files if file.exists()), {})
+    wanted: WantedSeeds = next((json.loads(file.read_bytes()) for file in files if file.exists()), {})
     return make_plan(project.resolved, project.catalog, wanted, stores=stores)
 
 
