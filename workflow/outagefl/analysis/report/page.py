@@ -6,7 +6,6 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from itertools import chain
 from pathlib import Path
 from typing import Any
 
@@ -141,7 +140,8 @@ def read_content(
 def write_page(target: Path, content: Content, *, is_stored: bool, rankings: Sequence[Mapping[str, Any]] = ()) -> None:
     """Write a page of results. A study's ranking takes the place of its card."""
     ranked = {each["study"].anchor for each in rankings}
-    places = {each.anchor for study in content.studies for each in chain(study.groups, study.items)}
+    places = {group.anchor for study in content.studies for group in study.groups}
+    places |= {item.anchor for study in content.studies for item in study.items}
     is_erratum = content.claims["family"] == ERRATA
     _write(
         target,
