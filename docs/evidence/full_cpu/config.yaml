@@ -713,7 +713,7 @@ study_settings:
       table_3:
         title: Main results on three data sets and eight outage processes
         experiment: main
-        methods: &id004
+        methods:
         - dfedavg
         - aoi_received
         - dflaa_sync
@@ -727,22 +727,22 @@ study_settings:
         - dfedavg_catch_up
         - sfg_cut_catch_up
         table:
-          rows: &id009
+          rows:
           - method
-          columns: &id010
+          columns:
           - task
-          mean_over: &id011
+          mean_over:
           - availability
-          metrics: &id012
+          metrics:
           - test
-          published_rows: &id001
-            dfedavg: &id013
+          published_rows:
+            dfedavg:
               test:
               - 66.8
               - 25.2
               - 80.8
               steps: 1.0
-            aoi_received: &id014
+            aoi_received:
               test:
               - 68.0
               - 26.2
@@ -755,7 +755,7 @@ study_settings:
               pairs: 120
               cells: 22
               steps: 1.0
-            dflaa_sync: &id015
+            dflaa_sync:
               test:
               - 68.3
               - 27.1
@@ -768,7 +768,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            aoi_ipw: &id016
+            aoi_ipw:
               test:
               - 68.6
               - 27.3
@@ -781,7 +781,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            limited_merge: &id017
+            limited_merge:
               test:
               - 70.6
               - 29.7
@@ -794,7 +794,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            aoi_inclusive: &id018
+            aoi_inclusive:
               test:
               - 69.4
               - 28.0
@@ -807,7 +807,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            sfg: &id019
+            sfg:
               test:
               - 70.4
               - 29.1
@@ -820,7 +820,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            sfg_ipw: &id020
+            sfg_ipw:
               test:
               - 71.0
               - 30.2
@@ -833,7 +833,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            sfg_cut: &id021
+            sfg_cut:
               test:
               - 70.7
               - 30.0
@@ -846,7 +846,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            sfg_cut_ipw: &id022
+            sfg_cut_ipw:
               test:
               - 71.2
               - 30.6
@@ -859,7 +859,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.0
-            dfedavg_catch_up: &id023
+            dfedavg_catch_up:
               test:
               - 68.8
               - 26.9
@@ -872,7 +872,7 @@ study_settings:
               pairs: 120
               cells: 24
               steps: 1.71
-            sfg_cut_catch_up: &id024
+            sfg_cut_catch_up:
               test:
               - 72.0
               - 31.0
@@ -886,12 +886,12 @@ study_settings:
               cells: 24
               steps: 1.71
           beside:
-          - rows: &id002
+          - rows:
             - method
-            mean_over: &id003
+            mean_over:
             - task
             - availability
-            metrics: &id025
+            metrics:
             - gain
             - gain_p10
             - wins
@@ -901,7 +901,156 @@ study_settings:
             baseline: dfedavg
             interval: true
             digits: 2
-            published_rows: *id001
+            published_rows:
+              dfedavg:
+                test:
+                - 66.8
+                - 25.2
+                - 80.8
+                steps: 1.0
+              aoi_received:
+                test:
+                - 68.0
+                - 26.2
+                - 81.8
+                gain: 1.04
+                low: 0.98
+                high: 1.1
+                gain_p10: 1.19
+                wins: 113
+                pairs: 120
+                cells: 22
+                steps: 1.0
+              dflaa_sync:
+                test:
+                - 68.3
+                - 27.1
+                - 82.0
+                gain: 1.51
+                low: 1.45
+                high: 1.58
+                gain_p10: 1.71
+                wins: 115
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              aoi_ipw:
+                test:
+                - 68.6
+                - 27.3
+                - 82.3
+                gain: 1.77
+                low: 1.72
+                high: 1.82
+                gain_p10: 2.06
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              limited_merge:
+                test:
+                - 70.6
+                - 29.7
+                - 84.1
+                gain: 3.84
+                low: 3.7
+                high: 3.98
+                gain_p10: 4.53
+                wins: 119
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              aoi_inclusive:
+                test:
+                - 69.4
+                - 28.0
+                - 82.9
+                gain: 2.44
+                low: 2.37
+                high: 2.51
+                gain_p10: 2.77
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              sfg:
+                test:
+                - 70.4
+                - 29.1
+                - 83.8
+                gain: 3.49
+                low: 3.33
+                high: 3.65
+                gain_p10: 4.09
+                wins: 118
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              sfg_ipw:
+                test:
+                - 71.0
+                - 30.2
+                - 84.3
+                gain: 4.21
+                low: 4.08
+                high: 4.33
+                gain_p10: 4.91
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              sfg_cut:
+                test:
+                - 70.7
+                - 30.0
+                - 84.1
+                gain: 3.97
+                low: 3.79
+                high: 4.15
+                gain_p10: 4.75
+                wins: 119
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              sfg_cut_ipw:
+                test:
+                - 71.2
+                - 30.6
+                - 84.3
+                gain: 4.39
+                low: 4.23
+                high: 4.56
+                gain_p10: 5.17
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              dfedavg_catch_up:
+                test:
+                - 68.8
+                - 26.9
+                - 82.4
+                gain: 1.72
+                low: 1.61
+                high: 1.83
+                gain_p10: 2.11
+                wins: 117
+                pairs: 120
+                cells: 24
+                steps: 1.71
+              sfg_cut_catch_up:
+                test:
+                - 72.0
+                - 31.0
+                - 85.1
+                gain: 5.06
+                low: 4.88
+                high: 5.25
+                gain_p10: 6.18
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.71
         note: The unit of the paper's intervals is the pair of data set and seed,
           of which it has 15.
       figure_2:
@@ -910,19 +1059,185 @@ study_settings:
         experiment: main
         figure:
           bars:
-          - rows: *id002
-            mean_over: *id003
-            metrics: &id005
+          - rows:
+            - method
+            mean_over:
+            - task
+            - availability
+            metrics:
             - gain
             baseline: dfedavg
             title: (a) All settings
-            methods: *id004
+            methods:
+            - dfedavg
+            - aoi_received
+            - dflaa_sync
+            - aoi_ipw
+            - limited_merge
+            - aoi_inclusive
+            - sfg
+            - sfg_ipw
+            - sfg_cut
+            - sfg_cut_ipw
+            - dfedavg_catch_up
+            - sfg_cut_catch_up
             interval: true
-            published_rows: *id001
-          - rows: *id002
+            published_rows:
+              dfedavg:
+                test:
+                - 66.8
+                - 25.2
+                - 80.8
+                steps: 1.0
+              aoi_received:
+                test:
+                - 68.0
+                - 26.2
+                - 81.8
+                gain: 1.04
+                low: 0.98
+                high: 1.1
+                gain_p10: 1.19
+                wins: 113
+                pairs: 120
+                cells: 22
+                steps: 1.0
+              dflaa_sync:
+                test:
+                - 68.3
+                - 27.1
+                - 82.0
+                gain: 1.51
+                low: 1.45
+                high: 1.58
+                gain_p10: 1.71
+                wins: 115
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              aoi_ipw:
+                test:
+                - 68.6
+                - 27.3
+                - 82.3
+                gain: 1.77
+                low: 1.72
+                high: 1.82
+                gain_p10: 2.06
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              limited_merge:
+                test:
+                - 70.6
+                - 29.7
+                - 84.1
+                gain: 3.84
+                low: 3.7
+                high: 3.98
+                gain_p10: 4.53
+                wins: 119
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              aoi_inclusive:
+                test:
+                - 69.4
+                - 28.0
+                - 82.9
+                gain: 2.44
+                low: 2.37
+                high: 2.51
+                gain_p10: 2.77
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              sfg:
+                test:
+                - 70.4
+                - 29.1
+                - 83.8
+                gain: 3.49
+                low: 3.33
+                high: 3.65
+                gain_p10: 4.09
+                wins: 118
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              sfg_ipw:
+                test:
+                - 71.0
+                - 30.2
+                - 84.3
+                gain: 4.21
+                low: 4.08
+                high: 4.33
+                gain_p10: 4.91
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              sfg_cut:
+                test:
+                - 70.7
+                - 30.0
+                - 84.1
+                gain: 3.97
+                low: 3.79
+                high: 4.15
+                gain_p10: 4.75
+                wins: 119
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              sfg_cut_ipw:
+                test:
+                - 71.2
+                - 30.6
+                - 84.3
+                gain: 4.39
+                low: 4.23
+                high: 4.56
+                gain_p10: 5.17
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              dfedavg_catch_up:
+                test:
+                - 68.8
+                - 26.9
+                - 82.4
+                gain: 1.72
+                low: 1.61
+                high: 1.83
+                gain_p10: 2.11
+                wins: 117
+                pairs: 120
+                cells: 24
+                steps: 1.71
+              sfg_cut_catch_up:
+                test:
+                - 72.0
+                - 31.0
+                - 85.1
+                gain: 5.06
+                low: 4.88
+                high: 5.25
+                gain_p10: 6.18
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.71
+          - rows:
+            - method
             mean_over:
             - availability
-            metrics: *id005
+            metrics:
+            - gain
             baseline: dfedavg
             title: (b) By data set
             methods:
@@ -948,9 +1263,13 @@ study_settings:
                 - 4.4
                 - 5.4
                 - 3.5
-          - rows: *id002
-            mean_over: *id003
-            metrics: *id005
+          - rows:
+            - method
+            mean_over:
+            - task
+            - availability
+            metrics:
+            - gain
             baseline: dfedavg
             title: (c) SFG-Cut without one principle
             methods:
@@ -978,8 +1297,8 @@ study_settings:
                 low: -0.13
                 high: 0.13
         note: The dashed line is DFedAvg without outages. The unit of the paper's
-          intervals is the pair of data set and seed. Our copy of the paper has this
-          figure's caption but not its image, so the choice of rules in (b) is ours.
+          intervals is the pair of data set and seed. The choice of rules in (b) is
+          ours.
       figure_3a:
         label: Figure 3a
         title: Aggregation error of a client that returns to six fresh neighbours,
@@ -996,12 +1315,16 @@ study_settings:
         experiment: halves
         figure:
           bars:
-          - rows: *id002
-            mean_over: *id003
-            metrics: *id005
+          - rows:
+            - method
+            mean_over:
+            - task
+            - availability
+            metrics:
+            - gain
             baseline: dfedavg
             interval: true
-            published_rows: &id030
+            published_rows:
               aoi_received:
                 gain: 0.99
                 wins: 53
@@ -1023,7 +1346,7 @@ study_settings:
           rates
         experiment: main
         where:
-          availability: &id055
+          availability:
           - hetero_0.6
           - hetero_0.77
         methods:
@@ -1036,9 +1359,12 @@ study_settings:
         - sfg_cut
         figure:
           bars:
-          - rows: *id002
-            mean_over: *id003
-            metrics: &id054
+          - rows:
+            - method
+            mean_over:
+            - task
+            - availability
+            metrics:
             - gain_q1
             - gain_q2
             - gain_q3
@@ -1076,8 +1402,7 @@ study_settings:
                 gain_q2: 1.34
                 gain_q3: 1.71
                 gain_q4: 2.08
-        note: Our copy of the paper has this figure's caption but not its image, so
-          the choice of rules is ours.
+        note: This follows the paper's caption, and the choice of rules is ours.
       figure_4:
         title: Gains under other protocols, backbones and networks
         experiment:
@@ -1096,12 +1421,14 @@ study_settings:
         - sfg_cut
         figure:
           bars:
-          - rows: *id002
-            mean_over: &id006
+          - rows:
+            - method
+            mean_over:
             - experiment
             - task
             - availability
-            metrics: *id005
+            metrics:
+            - gain
             baseline: dfedavg
             title: (a) Protocols and failing links
             groups:
@@ -1116,9 +1443,9 @@ study_settings:
                 - '0.3'
                 60 % of links fail:
                 - '0.6'
-            columns: &id007
+            columns:
             - setting
-            tuned: &id008
+            tuned:
             - training.learning_rate
             interval: true
             published_rows:
@@ -1142,9 +1469,14 @@ study_settings:
                 - 5.31
                 - 6.17
                 - 4.61
-          - rows: *id002
-            mean_over: *id006
-            metrics: *id005
+          - rows:
+            - method
+            mean_over:
+            - experiment
+            - task
+            - availability
+            metrics:
+            - gain
             baseline: dfedavg
             title: (b) Backbones
             groups:
@@ -1157,8 +1489,10 @@ study_settings:
                 - ditto
                 personal_head:
                 - personal_head
-            columns: *id007
-            tuned: *id008
+            columns:
+            - setting
+            tuned:
+            - training.learning_rate
             interval: true
             published_rows:
               aoi_ipw:
@@ -1181,8 +1515,8 @@ study_settings:
                 - 2.7
         note: We leave out the paper's tenth setting, a pretrained ResNet-18, and
           its labels with the ratios of the gains. As in the paper, the learning rate
-          of SFG-Cut is not tuned. Our copy lacks this figure's image, so the values
-          are those of the tables that its caption names.
+          of SFG-Cut is not tuned. The published values are those of the tables that
+          its caption names.
       table_4:
         title: All rules on three data sets and eight outage processes
         experiment:
@@ -1215,23 +1549,164 @@ study_settings:
         - sfg_catch_up
         - sfg_cut_catch_up
         table:
-          rows: *id009
-          columns: *id010
-          mean_over: *id011
-          metrics: *id012
-          published_rows: &id026
-            dfedavg: *id013
-            aoi_received: *id014
-            dflaa_sync: *id015
-            aoi_ipw: *id016
-            limited_merge: *id017
-            aoi_inclusive: *id018
-            sfg: *id019
-            sfg_ipw: *id020
-            sfg_cut: *id021
-            sfg_cut_ipw: *id022
-            dfedavg_catch_up: *id023
-            sfg_cut_catch_up: *id024
+          rows:
+          - method
+          columns:
+          - task
+          mean_over:
+          - availability
+          metrics:
+          - test
+          published_rows:
+            dfedavg:
+              test:
+              - 66.8
+              - 25.2
+              - 80.8
+              steps: 1.0
+            aoi_received:
+              test:
+              - 68.0
+              - 26.2
+              - 81.8
+              gain: 1.04
+              low: 0.98
+              high: 1.1
+              gain_p10: 1.19
+              wins: 113
+              pairs: 120
+              cells: 22
+              steps: 1.0
+            dflaa_sync:
+              test:
+              - 68.3
+              - 27.1
+              - 82.0
+              gain: 1.51
+              low: 1.45
+              high: 1.58
+              gain_p10: 1.71
+              wins: 115
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            aoi_ipw:
+              test:
+              - 68.6
+              - 27.3
+              - 82.3
+              gain: 1.77
+              low: 1.72
+              high: 1.82
+              gain_p10: 2.06
+              wins: 120
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            limited_merge:
+              test:
+              - 70.6
+              - 29.7
+              - 84.1
+              gain: 3.84
+              low: 3.7
+              high: 3.98
+              gain_p10: 4.53
+              wins: 119
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            aoi_inclusive:
+              test:
+              - 69.4
+              - 28.0
+              - 82.9
+              gain: 2.44
+              low: 2.37
+              high: 2.51
+              gain_p10: 2.77
+              wins: 120
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            sfg:
+              test:
+              - 70.4
+              - 29.1
+              - 83.8
+              gain: 3.49
+              low: 3.33
+              high: 3.65
+              gain_p10: 4.09
+              wins: 118
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            sfg_ipw:
+              test:
+              - 71.0
+              - 30.2
+              - 84.3
+              gain: 4.21
+              low: 4.08
+              high: 4.33
+              gain_p10: 4.91
+              wins: 120
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            sfg_cut:
+              test:
+              - 70.7
+              - 30.0
+              - 84.1
+              gain: 3.97
+              low: 3.79
+              high: 4.15
+              gain_p10: 4.75
+              wins: 119
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            sfg_cut_ipw:
+              test:
+              - 71.2
+              - 30.6
+              - 84.3
+              gain: 4.39
+              low: 4.23
+              high: 4.56
+              gain_p10: 5.17
+              wins: 120
+              pairs: 120
+              cells: 24
+              steps: 1.0
+            dfedavg_catch_up:
+              test:
+              - 68.8
+              - 26.9
+              - 82.4
+              gain: 1.72
+              low: 1.61
+              high: 1.83
+              gain_p10: 2.11
+              wins: 117
+              pairs: 120
+              cells: 24
+              steps: 1.71
+            sfg_cut_catch_up:
+              test:
+              - 72.0
+              - 31.0
+              - 85.1
+              gain: 5.06
+              low: 4.88
+              high: 5.25
+              gain_p10: 6.18
+              wins: 120
+              pairs: 120
+              cells: 24
+              steps: 1.71
             local:
               test:
               - 63.6
@@ -1402,13 +1877,340 @@ study_settings:
               cells: 24
               steps: 1.71
           beside:
-          - rows: *id002
-            mean_over: *id003
-            metrics: *id025
+          - rows:
+            - method
+            mean_over:
+            - task
+            - availability
+            metrics:
+            - gain
+            - gain_p10
+            - wins
+            - pairs
+            - cells
+            - steps
             baseline: dfedavg
             interval: true
             digits: 2
-            published_rows: *id026
+            published_rows:
+              dfedavg:
+                test:
+                - 66.8
+                - 25.2
+                - 80.8
+                steps: 1.0
+              aoi_received:
+                test:
+                - 68.0
+                - 26.2
+                - 81.8
+                gain: 1.04
+                low: 0.98
+                high: 1.1
+                gain_p10: 1.19
+                wins: 113
+                pairs: 120
+                cells: 22
+                steps: 1.0
+              dflaa_sync:
+                test:
+                - 68.3
+                - 27.1
+                - 82.0
+                gain: 1.51
+                low: 1.45
+                high: 1.58
+                gain_p10: 1.71
+                wins: 115
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              aoi_ipw:
+                test:
+                - 68.6
+                - 27.3
+                - 82.3
+                gain: 1.77
+                low: 1.72
+                high: 1.82
+                gain_p10: 2.06
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              limited_merge:
+                test:
+                - 70.6
+                - 29.7
+                - 84.1
+                gain: 3.84
+                low: 3.7
+                high: 3.98
+                gain_p10: 4.53
+                wins: 119
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              aoi_inclusive:
+                test:
+                - 69.4
+                - 28.0
+                - 82.9
+                gain: 2.44
+                low: 2.37
+                high: 2.51
+                gain_p10: 2.77
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              sfg:
+                test:
+                - 70.4
+                - 29.1
+                - 83.8
+                gain: 3.49
+                low: 3.33
+                high: 3.65
+                gain_p10: 4.09
+                wins: 118
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              sfg_ipw:
+                test:
+                - 71.0
+                - 30.2
+                - 84.3
+                gain: 4.21
+                low: 4.08
+                high: 4.33
+                gain_p10: 4.91
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              sfg_cut:
+                test:
+                - 70.7
+                - 30.0
+                - 84.1
+                gain: 3.97
+                low: 3.79
+                high: 4.15
+                gain_p10: 4.75
+                wins: 119
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              sfg_cut_ipw:
+                test:
+                - 71.2
+                - 30.6
+                - 84.3
+                gain: 4.39
+                low: 4.23
+                high: 4.56
+                gain_p10: 5.17
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              dfedavg_catch_up:
+                test:
+                - 68.8
+                - 26.9
+                - 82.4
+                gain: 1.72
+                low: 1.61
+                high: 1.83
+                gain_p10: 2.11
+                wins: 117
+                pairs: 120
+                cells: 24
+                steps: 1.71
+              sfg_cut_catch_up:
+                test:
+                - 72.0
+                - 31.0
+                - 85.1
+                gain: 5.06
+                low: 4.88
+                high: 5.25
+                gain_p10: 6.18
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.71
+              local:
+                test:
+                - 63.6
+                - 23.3
+                - 73.3
+                gain: -4.23
+                low: -4.52
+                high: -3.95
+                gain_p10: -5.08
+                wins: 5
+                pairs: 120
+                cells: 1
+                steps: 1.0
+              model_memory:
+                test:
+                - 56.0
+                - 15.8
+                - 54.3
+                gain: -15.6
+                low: -16.05
+                high: -15.14
+                gain_p10: -17.43
+                wins: 0
+                pairs: 120
+                cells: 0
+                steps: 1.0
+              amplify:
+                test:
+                - 65.3
+                - 23.8
+                - 78.9
+                gain: -1.63
+                low: -1.72
+                high: -1.54
+                gain_p10: -3.31
+                wins: 9
+                pairs: 120
+                cells: 0
+                steps: 1.0
+              relative_variance:
+                test:
+                - 65.6
+                - 23.7
+                - 77.5
+                gain: -2.03
+                low: -2.17
+                high: -1.89
+                gain_p10: -2.3
+                wins: 0
+                pairs: 120
+                cells: 0
+                steps: 1.0
+              random_1:
+                test:
+                - 65.5
+                - 25.5
+                - 79.1
+                gain: -0.97
+                low: -1.17
+                high: -0.77
+                gain_p10: -1.7
+                wins: 24
+                pairs: 120
+                cells: 4
+                steps: 1.0
+              placebo_cut:
+                test:
+                - 66.8
+                - 25.9
+                - 80.3
+                gain: 0.0
+                low: -0.13
+                high: 0.13
+                gain_p10: -0.1
+                wins: 71
+                pairs: 120
+                cells: 13
+                steps: 1.0
+              model_age:
+                test:
+                - 67.8
+                - 26.1
+                - 82.0
+                gain: 1.01
+                low: 0.95
+                high: 1.06
+                gain_p10: 1.12
+                wins: 116
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              limited_10:
+                test:
+                - 69.4
+                - 27.8
+                - 83.4
+                gain: 2.55
+                low: 2.42
+                high: 2.68
+                gain_p10: 3.06
+                wins: 119
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              sfg_counts:
+                test:
+                - 70.5
+                - 29.4
+                - 84.0
+                gain: 3.66
+                low: 3.51
+                high: 3.8
+                gain_p10: 4.31
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              sfg_counts_ipw:
+                test:
+                - 71.1
+                - 30.2
+                - 84.4
+                gain: 4.27
+                low: 4.16
+                high: 4.38
+                gain_p10: 5.1
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              aoi_inclusive_ipw:
+                test:
+                - 69.8
+                - 28.8
+                - 83.2
+                gain: 2.97
+                low: 2.86
+                high: 3.07
+                gain_p10: 3.32
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              oracle_gls:
+                test:
+                - 70.6
+                - 29.5
+                - 83.9
+                gain: 3.71
+                low: 3.57
+                high: 3.85
+                gain_p10: 4.34
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.0
+              sfg_catch_up:
+                test:
+                - 71.7
+                - 30.3
+                - 84.9
+                gain: 4.65
+                low: 4.49
+                high: 4.81
+                gain_p10: 5.59
+                wins: 120
+                pairs: 120
+                cells: 24
+                steps: 1.71
         note: The unit of the paper's intervals is the pair of data set and seed,
           of which it has 15.
       table_5:
@@ -1417,12 +2219,12 @@ study_settings:
         - outage_structures
         - outage_modes
         table:
-          rows: &id027
+          rows:
           - availability
           - offline
-          mean_over: &id028
+          mean_over:
           - task
-          metrics: &id029
+          metrics:
           - gain
           digits: 2
           title: against no outages
@@ -1480,9 +2282,13 @@ study_settings:
               - -11.59
               - -1.71
           beside:
-          - rows: *id027
-            mean_over: *id028
-            metrics: *id029
+          - rows:
+            - availability
+            - offline
+            mean_over:
+            - task
+            metrics:
+            - gain
             digits: 2
             title: SFG against DFedAvg
             methods:
@@ -1545,8 +2351,11 @@ study_settings:
         title: Discounting the neighbours (AoI), oneself, or both (SFG)
         experiment: halves
         table:
-          rows: *id002
-          mean_over: *id003
+          rows:
+          - method
+          mean_over:
+          - task
+          - availability
           metrics:
           - gain
           - wins
@@ -1554,7 +2363,23 @@ study_settings:
           baseline: dfedavg
           title: against DFedAvg
           digits: 2
-          published_rows: *id030
+          published_rows:
+            aoi_received:
+              gain: 0.99
+              wins: 53
+              pairs: 60
+            self_only:
+              gain: 1.05
+              wins: 60
+              pairs: 60
+            reset:
+              gain: 1.05
+              wins: 60
+              pairs: 60
+            aoi_inclusive:
+              gain: 2.48
+              wins: 60
+              pairs: 60
           beside:
           - title: SFG against the rule
             groups:
@@ -1629,10 +2454,12 @@ study_settings:
           - sends
         figure:
           bars:
-          - rows: *id002
-            mean_over: &id031
+          - rows:
+            - method
+            mean_over:
             - task
-            metrics: *id005
+            metrics:
+            - gain
             baseline: always_on
             title: (a) By their structure
             groups:
@@ -1658,9 +2485,12 @@ study_settings:
                 - -6.46
                 - -7.22
                 - -7.71
-          - rows: *id002
-            mean_over: *id031
-            metrics: *id005
+          - rows:
+            - method
+            mean_over:
+            - task
+            metrics:
+            - gain
             baseline: always_on
             title: (b) By what they disable
             groups:
@@ -1682,8 +2512,7 @@ study_settings:
                 - -4.61
                 - -4.5
                 - -1.71
-        note: The paper also marks each data set. Our copy lacks this figure's image,
-          so we show the means of Table 5.
+        note: The paper also marks each data set. We show the means of Table 5.
       table_11:
         title: Loss and accuracy of returning clients
         omitted: It needs a diagnostic that evaluates clients within the round of
@@ -1702,17 +2531,18 @@ study_settings:
         - sfg_cut_2
         figure:
           bars:
-          - rows: *id002
+          - rows:
+            - method
             mean_over:
             - task
-            metrics: *id005
+            metrics:
+            - gain
             baseline: dfedavg
             columns:
             - availability
             interval: true
-        note: Our copy of the paper lacks this figure's image, so the rules are those
-          of its caption and AoI+IPW, and the published values follow from Table 12.
-          The paper draws standard errors.
+        note: The rules are those of the paper's caption and AoI+IPW, and the published
+          values follow from Table 12. The paper draws standard errors.
       table_12:
         title: Mean personalized accuracy by data set and outage process
         experiment:
@@ -1749,18 +2579,18 @@ study_settings:
         - ditto
         - personal_head
         table:
-          columns: &id035
+          columns:
           - method
-          methods: &id036
+          methods:
           - dfedavg
-          metrics: &id037
+          metrics:
           - test
           rows:
           - experiment
           mean_over:
           - task
           - availability
-          published_rows: &id032
+          published_rows:
             full_model:
               test: 55.5
               gain:
@@ -1820,15 +2650,73 @@ study_settings:
           beside:
           - rows:
             - experiment
-            mean_over: *id003
-            metrics: &id038
+            mean_over:
+            - task
+            - availability
+            metrics:
             - gain
             - wins
             baseline: dfedavg
-            columns: &id039
+            columns:
             - method
             digits: 2
-            published_rows: *id032
+            published_rows:
+              full_model:
+                test: 55.5
+                gain:
+                - 1.85
+                - 5.71
+                - 2.84
+                - 5.67
+                - 5.77
+                wins:
+                - 30
+                - 30
+                - 30
+                - 30
+                - 30
+              momentum:
+                test: 55.0
+                gain:
+                - 1.74
+                - 3.76
+                - 2.11
+                - 4.22
+                - 3.07
+                wins:
+                - 29
+                - 26
+                - 27
+                - 28
+                - 25
+              ditto:
+                test: 56.3
+                gain:
+                - 1.52
+                - 5.19
+                - 2.53
+                - 5.17
+                - 5.29
+                wins:
+                - 30
+                - 30
+                - 30
+                - 30
+                - 30
+              personal_head:
+                test: 53.4
+                gain:
+                - 1.0
+                - 2.61
+                - 1.56
+                - 2.67
+                - 2.7
+                wins:
+                - 30
+                - 30
+                - 30
+                - 30
+                - 30
         note: The outages are bursty 0.8 and FLASH strict. The paper's wins are out
           of 30 pairs.
       table_14:
@@ -1838,7 +2726,7 @@ study_settings:
         title: Gain of SFG and AoI over DFedAvg on CIFAR-10, by the discount γ
         experiment: age_discounts
         table:
-          metrics: &id033
+          metrics:
           - gain
           baseline: dfedavg
           digits: 2
@@ -1902,7 +2790,7 @@ study_settings:
           - dfedavg
           metrics:
           - test
-          published_rows: &id034
+          published_rows:
             outages_of_2:
               test: 69.2
               gain:
@@ -1979,27 +2867,106 @@ study_settings:
               - 0.72
               - 2.1
           beside:
-          - metrics: *id033
+          - metrics:
+            - gain
             baseline: dfedavg
             digits: 2
             rows:
             - variation
             columns:
             - method
-            published_rows: *id034
+            published_rows:
+              outages_of_2:
+                test: 69.2
+                gain:
+                - 0.39
+                - 1.75
+                - 1.54
+              outages_of_5:
+                test: 69.3
+                gain:
+                - 1.81
+                - 3.69
+                - 4.21
+              outages_of_20:
+                test: 68.7
+                gain:
+                - 1.96
+                - 3.38
+                - 3.77
+              outages_of_40:
+                test: 68.8
+                gain:
+                - 1.76
+                - 2.99
+                - 3.26
+              erdos_renyi_6:
+                test: 65.4
+                gain:
+                - 1.36
+                - 3.53
+                - 7.25
+              regular_6:
+                test: 65.4
+                gain:
+                - 1.09
+                - 3.25
+                - 6.91
+              ring:
+                test: 64.4
+                gain:
+                - -0.12
+                - 0.44
+                - 1.59
+              clients_50:
+                test: 65.6
+                gain:
+                - 1.94
+                - 3.87
+                - 6.78
+              clients_300:
+                test: 62.8
+                gain:
+                - 0.7
+                - 2.76
+                - 5.06
+              alpha_0.1:
+                test: 77.0
+                gain:
+                - 0.28
+                - 0.88
+                - 1.95
+                - 3.49
+              alpha_1:
+                test: 54.4
+                gain:
+                - -4.94
+                - 1.31
+                - 4.46
+                - 8.57
+              two_classes:
+                test: 80.5
+                gain:
+                - 5.49
+                - 1.59
+                - 0.72
+                - 2.1
         note: The paper also has precision-weighted gossip (PWG), which we lack.
       table_17:
         title: Gains with unreliable links
         experiment: link_failures
         table:
-          columns: *id035
-          methods: *id036
-          metrics: *id037
+          columns:
+          - method
+          methods:
+          - dfedavg
+          metrics:
+          - test
           rows:
           - links.loss
           mean_over:
           - task
-          published_rows: &id040
+          published_rows:
             '0.3':
               test: 56.0
               gain:
@@ -2033,18 +3000,50 @@ study_settings:
             - links.loss
             mean_over:
             - task
-            metrics: *id038
+            metrics:
+            - gain
+            - wins
             baseline: dfedavg
-            columns: *id039
+            columns:
+            - method
             digits: 2
-            published_rows: *id040
+            published_rows:
+              '0.3':
+                test: 56.0
+                gain:
+                - 1.74
+                - 6.11
+                - 2.64
+                - 6.11
+                - 6.17
+                wins:
+                - 15
+                - 15
+                - 15
+                - 15
+                - 15
+              '0.6':
+                test: 55.6
+                gain:
+                - 1.01
+                - 4.64
+                - 1.49
+                - 4.62
+                - 4.61
+                wins:
+                - 15
+                - 15
+                - 15
+                - 15
+                - 15
         note: The loss is the probability that a link is down in a round. The outages
           are bursty 0.8. The paper's wins are out of 15 pairs.
       table_18:
         title: Gain of SFG-L over DFedAvg by the discount γ
         experiment: lag_discounts
         table:
-          metrics: *id033
+          metrics:
+          - gain
           baseline: dfedavg
           digits: 2
           rows:
@@ -2098,8 +3097,11 @@ study_settings:
         - amplify_3
         - aoi_inclusive_catch_up
         table:
-          rows: *id002
-          mean_over: *id003
+          rows:
+          - method
+          mean_over:
+          - task
+          - availability
           metrics:
           - gain
           - wins
@@ -2183,7 +3185,8 @@ study_settings:
         - sfg_cut_10
         - sfg
         table:
-          metrics: *id033
+          metrics:
+          - gain
           baseline: dfedavg
           digits: 2
           groups:
@@ -2278,14 +3281,15 @@ study_settings:
         - oracle_gls
         - oracle_gls_10
         table:
-          metrics: *id033
+          metrics:
+          - gain
           baseline: sfg
           digits: 2
-          rows: &id041
+          rows:
           - method
-          columns: &id042
+          columns:
           - availability
-          mean_over: &id043
+          mean_over:
           - task
           published_rows:
             sfg_cut:
@@ -2379,11 +3383,15 @@ study_settings:
               - -0.15
               - -0.03
           beside:
-          - rows: *id002
-            mean_over: *id003
-            metrics: *id005
+          - rows:
+            - method
+            mean_over:
+            - task
+            - availability
+            metrics:
+            - gain
             baseline: sfg
-            groups: &id044
+            groups:
               processes:
                 all:
                 - iid_0.6
@@ -2402,7 +3410,7 @@ study_settings:
                 - flash_relaxed
                 - flash_strict
                 - stunner
-            columns: &id045
+            columns:
             - processes
             digits: 2
             published_rows:
@@ -2448,12 +3456,16 @@ study_settings:
         title: Gain over DFedAvg by the margin of SFG-Cut, with one pilot seed
         experiment: pilot
         table:
-          metrics: *id033
+          metrics:
+          - gain
           baseline: dfedavg
           digits: 2
-          rows: *id041
-          columns: *id042
-          mean_over: *id043
+          rows:
+          - method
+          columns:
+          - availability
+          mean_over:
+          - task
           published_rows:
             sfg_cut_half:
               gain:
@@ -2506,12 +3518,35 @@ study_settings:
               - 4.08
               - 4.76
           beside:
-          - rows: *id002
-            mean_over: *id003
-            metrics: *id005
+          - rows:
+            - method
+            mean_over:
+            - task
+            - availability
+            metrics:
+            - gain
             baseline: dfedavg
-            groups: *id044
-            columns: *id045
+            groups:
+              processes:
+                all:
+                - iid_0.6
+                - bursty_0.6
+                - bursty_0.8
+                - hetero_0.6
+                - hetero_0.77
+                - flash_relaxed
+                - flash_strict
+                - stunner
+                all but i.i.d.:
+                - bursty_0.6
+                - bursty_0.8
+                - hetero_0.6
+                - hetero_0.77
+                - flash_relaxed
+                - flash_strict
+                - stunner
+            columns:
+            - processes
             digits: 2
             published_rows:
               sfg_cut_half:
@@ -2546,9 +3581,12 @@ study_settings:
           - pairs
           baseline: always_on
           digits: 2
-          rows: *id041
-          columns: *id042
-          mean_over: *id043
+          rows:
+          - method
+          columns:
+          - availability
+          mean_over:
+          - task
           published_rows:
             dfedavg:
               gain:
@@ -2615,15 +3653,15 @@ study_settings:
           rate
         experiment: iid_rates
         table:
-          rows: &id046
+          rows:
           - method
-          columns: &id047
+          columns:
           - training.learning_rate
-          mean_over: &id048
+          mean_over:
           - task
           metrics:
           - test
-          published_rows: &id049
+          published_rows:
             dfedavg:
               gain:
               - -5.36
@@ -2670,9 +3708,12 @@ study_settings:
               - 64.5
               - 60.0
           beside:
-          - rows: *id046
-            columns: *id047
-            mean_over: *id048
+          - rows:
+            - method
+            columns:
+            - training.learning_rate
+            mean_over:
+            - task
             title: Difference
             metrics:
             - gain
@@ -2680,7 +3721,52 @@ study_settings:
             - pairs
             baseline: always_on
             digits: 2
-            published_rows: *id049
+            published_rows:
+              dfedavg:
+                gain:
+                - -5.36
+                - -4.22
+                - 0.57
+                wins:
+                - 0
+                - 0
+                - 1
+                pairs: 15
+              sfg:
+                gain:
+                - -2.62
+                - -1.65
+                - 3.05
+                wins:
+                - 0
+                - 0
+                - 2
+                pairs: 15
+              sfg_cut_2:
+                gain:
+                - -1.68
+                - -0.29
+                - 4.33
+                wins:
+                - 1
+                - 5
+                - 10
+                pairs: 15
+              sfg_cut:
+                gain:
+                - -0.0
+                - 1.23
+                - 5.36
+                wins:
+                - 8
+                - 11
+                - 11
+                pairs: 15
+              always_on:
+                test:
+                - 63.5
+                - 64.5
+                - 60.0
         note: One diverged run without outages raises the paper's gains at 0.1. We
           leave out its last column, which takes the best rate for each data set and
           seed. The published accuracies under outages are means of Table 12.
@@ -2705,10 +3791,11 @@ study_settings:
         - sfg_cut_2
         - always_on
         table:
-          metrics: *id033
+          metrics:
+          - gain
           baseline: always_on
           digits: 2
-          rows: &id050
+          rows:
           - experiment
           - method
           columns:
@@ -2781,7 +3868,9 @@ study_settings:
             - pairs
             baseline: always_on
             digits: 2
-            rows: *id050
+            rows:
+            - experiment
+            - method
             mean_over:
             - task
             published_rows:
@@ -2854,11 +3943,12 @@ study_settings:
         - sfg_counts
         - sfg_cut
         table:
-          metrics: *id033
+          metrics:
+          - gain
           baseline: dfedavg
           digits: 2
           groups:
-            staleness: &id051
+            staleness:
               ages:
               - neighbours_age
               - aoi_inclusive
@@ -2917,7 +4007,9 @@ study_settings:
           beside:
           - rows:
             - staleness
-            mean_over: *id003
+            mean_over:
+            - task
+            - availability
             metrics:
             - gain
             - wins
@@ -2963,20 +4055,39 @@ study_settings:
                 pairs: 120
             title: Difference
             groups:
-              staleness: *id051
+              staleness:
+                ages:
+                - neighbours_age
+                - aoi_inclusive
+                lags:
+                - neighbours_lag
+                - sfg
+                counts:
+                - neighbours_count
+                - sfg_counts
+                lags_with_the_receiver_pinned:
+                - lag_received
+                - sfg
+                cut_on_lags:
+                - receiver_kept
+                - sfg_cut
         note: The unit of the paper's intervals is the pair of data set and seed,
           of which it has 15.
       table_32:
         title: Gains with the best learning rate of each rule
         experiment: learning_rates
         table:
-          rows: *id009
-          columns: *id010
-          mean_over: *id011
-          metrics: *id012
-          tuned: &id052
+          rows:
+          - method
+          columns:
+          - task
+          mean_over:
+          - availability
+          metrics:
+          - test
+          tuned:
           - training.learning_rate
-          published_rows: &id053
+          published_rows:
             dfedavg:
               test:
               - 65.2
@@ -2998,18 +4109,45 @@ study_settings:
               - 4.24
               - 3.69
           beside:
-          - rows: *id009
-            columns: *id010
-            mean_over: *id011
+          - rows:
+            - method
+            columns:
+            - task
+            mean_over:
+            - availability
             metrics:
             - gain
-            tuned: *id052
+            tuned:
+            - training.learning_rate
             title: Difference
             baseline: dfedavg
             digits: 2
-            published_rows: *id053
-          - rows: *id002
-            mean_over: *id003
+            published_rows:
+              dfedavg:
+                test:
+                - 65.2
+                - 24.2
+                - 79.8
+              aoi_ipw:
+                gain:
+                - 1.64
+                - 1.89
+                - 1.5
+              aoi_inclusive:
+                gain:
+                - 2.35
+                - 2.47
+                - 1.98
+              sfg:
+                gain:
+                - 4.31
+                - 4.24
+                - 3.69
+          - rows:
+            - method
+            mean_over:
+            - task
+            - availability
             metrics:
             - gain
             - wins
@@ -3056,13 +4194,22 @@ study_settings:
         - sfg_cut
         - sfg_cut_ipw
         table:
-          rows: *id002
-          mean_over: *id003
-          metrics: *id054
+          rows:
+          - method
+          mean_over:
+          - task
+          - availability
+          metrics:
+          - gain_q1
+          - gain_q2
+          - gain_q3
+          - gain_q4
           baseline: dfedavg
           groups:
             processes:
-              heterogeneous rates: *id055
+              heterogeneous rates:
+              - hetero_0.6
+              - hetero_0.77
               real traces:
               - flash_relaxed
               - flash_strict
@@ -3233,11 +4380,15 @@ study_settings:
         - six_days
         - model_rules_six_days
         table:
-          rows: *id009
-          columns: *id010
-          mean_over: *id011
-          metrics: *id012
-          published_rows: &id056
+          rows:
+          - method
+          columns:
+          - task
+          mean_over:
+          - availability
+          metrics:
+          - test
+          published_rows:
             local:
               test:
               - 62.5
@@ -3444,15 +4595,223 @@ study_settings:
               wins: 0
               pairs: 15
           beside:
-          - rows: *id002
-            mean_over: *id003
+          - rows:
+            - method
+            mean_over:
+            - task
+            - availability
             metrics:
             - gain
             - wins
             - pairs
             baseline: dfedavg
             digits: 2
-            published_rows: *id056
+            published_rows:
+              local:
+                test:
+                - 62.5
+                - 21.9
+                - 72.3
+                gain: -2.31
+                wins: 1
+                pairs: 15
+              dfedavg:
+                test:
+                - 64.3
+                - 22.3
+                - 77.1
+              model_age:
+                test:
+                - 66.0
+                - 24.1
+                - 79.2
+                gain: 1.9
+                wins: 15
+                pairs: 15
+              limited_2:
+                test:
+                - 69.2
+                - 28.2
+                - 82.5
+                gain: 5.41
+                wins: 15
+                pairs: 15
+              limited_5:
+                test:
+                - 69.0
+                - 28.0
+                - 82.2
+                gain: 5.19
+                wins: 15
+                pairs: 15
+              limited_10:
+                test:
+                - 68.9
+                - 27.6
+                - 82.2
+                gain: 5.02
+                wins: 15
+                pairs: 15
+              limited_50:
+                test:
+                - 66.9
+                - 25.3
+                - 80.0
+                gain: 2.83
+                wins: 15
+                pairs: 15
+              sfg_counts:
+                test:
+                - 69.2
+                - 28.2
+                - 82.4
+                gain: 5.38
+                wins: 15
+                pairs: 15
+              sfg_counts_ipw:
+                test:
+                - 69.6
+                - 28.5
+                - 82.8
+                gain: 5.76
+                wins: 15
+                pairs: 15
+              aoi_received:
+                test:
+                - 65.3
+                - 23.5
+                - 78.0
+                gain: 1.01
+                wins: 15
+                pairs: 15
+              dflaa_sync:
+                test:
+                - 64.8
+                - 23.1
+                - 77.5
+                gain: 0.59
+                wins: 14
+                pairs: 15
+              aoi_ipw:
+                test:
+                - 65.3
+                - 23.8
+                - 78.3
+                gain: 1.26
+                wins: 15
+                pairs: 15
+              youngest:
+                test:
+                - 66.6
+                - 24.7
+                - 79.1
+                gain: 2.23
+                wins: 15
+                pairs: 15
+              reset:
+                test:
+                - 65.1
+                - 23.2
+                - 78.0
+                gain: 0.9
+                wins: 15
+                pairs: 15
+              aoi_inclusive:
+                test:
+                - 66.6
+                - 24.9
+                - 79.2
+                gain: 2.34
+                wins: 15
+                pairs: 15
+              freshest:
+                test:
+                - 69.1
+                - 28.1
+                - 82.3
+                gain: 5.28
+                wins: 15
+                pairs: 15
+              sfg:
+                test:
+                - 69.2
+                - 28.0
+                - 82.4
+                gain: 5.3
+                wins: 15
+                pairs: 15
+              sfg_ipw:
+                test:
+                - 69.5
+                - 28.6
+                - 82.6
+                gain: 5.67
+                wins: 15
+                pairs: 15
+              sfg_cut:
+                test:
+                - 69.2
+                - 28.1
+                - 82.3
+                gain: 5.31
+                wins: 15
+                pairs: 15
+              sfg_cut_2:
+                test:
+                - 69.1
+                - 28.0
+                - 82.3
+                gain: 5.26
+                wins: 15
+                pairs: 15
+              sfg_cut_ipw:
+                test:
+                - 69.6
+                - 28.7
+                - 82.7
+                gain: 5.79
+                wins: 15
+                pairs: 15
+              dfedavg_catch_up:
+                test:
+                - 65.4
+                - 23.7
+                - 78.4
+                gain: 1.28
+                wins: 15
+                pairs: 15
+              sfg_catch_up:
+                test:
+                - 69.9
+                - 28.8
+                - 83.1
+                gain: 6.02
+                wins: 15
+                pairs: 15
+              model_memory:
+                test:
+                - 49.7
+                - 10.9
+                - 24.9
+                gain: -26.09
+                wins: 0
+                pairs: 15
+              amplify:
+                test:
+                - 64.1
+                - 22.5
+                - 76.7
+                gain: -0.12
+                wins: 8
+                pairs: 15
+              relative_variance:
+                test:
+                - 62.5
+                - 21.2
+                - 73.5
+                gain: -2.13
+                wins: 0
+                pairs: 15
         note: The paper also has PWG and PWG-L, which we lack.
       weights:
         label: Worked example
@@ -3468,7 +4827,7 @@ study_settings:
         table:
           rows:
           - method
-          mean_over: &id057
+          mean_over:
           - task
           - availability
           - topology
@@ -3485,7 +4844,10 @@ study_settings:
         table:
           rows:
           - method
-          mean_over: *id057
+          mean_over:
+          - task
+          - availability
+          - topology
           metrics:
           - wins
           - pairs
@@ -3501,7 +4863,10 @@ study_settings:
         table:
           best_of:
           - method
-          mean_over: *id057
+          mean_over:
+          - task
+          - availability
+          - topology
           metrics:
           - gain
           baseline: dfedavg
@@ -4299,8 +5664,7 @@ study_settings:
         title: The expected output of FedAvg for two clients that are not equally
           available
         theory: fedavg_bias
-        note: Our copy of the paper has Example 2 but not this figure's caption, so
-          the arrangement is ours.
+        note: This follows the paper's Example 2, and the arrangement is ours.
       figure_3:
         title: Final accuracy of FedAvg on SVHN by the degree of non-stationarity
           γ
@@ -4341,7 +5705,7 @@ study_settings:
           - consensus_error
           lines: rule.k
           every: 100
-          labels: &id058
+          labels:
             periodic: stationary windows
             periodic_staircase: staircase windows
         note: The values of k are ours. The panels (e) and (f) of this figure and
@@ -4352,7 +5716,7 @@ study_settings:
         experiment: periodic
         where:
           task: svhn_long
-        figure: &id059
+        figure:
           rows:
           - method
           columns:
@@ -4365,7 +5729,9 @@ study_settings:
           - mifa
           - fedvarp
           every: 100
-          labels: *id058
+          labels:
+            periodic: stationary windows
+            periodic_staircase: staircase windows
         note: As in the paper, the curves are sampled every 100 rounds, and so always
           after the second group's window. The figure window_ends of the experiment
           periodic shows both groups' windows.
@@ -4380,7 +5746,9 @@ study_settings:
           columns:
           - availability
           x: rule.k
-          labels: *id058
+          labels:
+            periodic: stationary windows
+            periodic_staircase: staircase windows
         note: The text of the paper does not list its values of k, so these are ours.
       figure_9:
         title: Rounds until FedSWE reaches a test accuracy of 40 % on SVHN, by k
@@ -4394,7 +5762,9 @@ study_settings:
           - availability
           x: rule.k
           target: 40
-          labels: *id058
+          labels:
+            periodic: stationary windows
+            periodic_staircase: staircase windows
         note: The text of the paper does not list its values of k, so these are ours.
       figure_10:
         title: Test accuracy on CIFAR-10 under cyclic participation, without and with
@@ -4402,7 +5772,22 @@ study_settings:
         experiment: periodic
         where:
           task: cifar10_long
-        figure: *id059
+        figure:
+          rows:
+          - method
+          columns:
+          - availability
+          in_every_panel:
+          - fedavg_active
+          - gfedavg
+          - fedau
+          - fedavg_known
+          - mifa
+          - fedvarp
+          every: 100
+          labels:
+            periodic: stationary windows
+            periodic_staircase: staircase windows
         note: As in the paper, the curves are sampled every 100 rounds, and so always
           after the second group's window. The figure window_ends of the experiment
           periodic shows both groups' windows.
@@ -4417,7 +5802,9 @@ study_settings:
           columns:
           - availability
           x: rule.k
-          labels: *id058
+          labels:
+            periodic: stationary windows
+            periodic_staircase: staircase windows
         note: The text of the paper does not list its values of k, so these are ours.
       figure_12:
         title: Rounds until FedSWE reaches a test accuracy of 40 % on CIFAR-10, by
@@ -4432,7 +5819,9 @@ study_settings:
           - availability
           x: rule.k
           target: 40
-          labels: *id058
+          labels:
+            periodic: stationary windows
+            periodic_staircase: staircase windows
         note: The text of the paper does not list its values of k, so these are ours.
       table_2:
         title: Accuracy under stationary and non-stationary availability
@@ -4453,7 +5842,7 @@ study_settings:
             show: classes
             setting:
               clients: 20
-            class_sizes: &id060
+            class_sizes:
             - 5000
             - 5000
             - 5000
@@ -4504,7 +5893,17 @@ study_settings:
         figure:
           inputs:
             show: probabilities
-            class_sizes: *id060
+            class_sizes:
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
+            - 5000
         note: This is a random sample, as in the paper. The study's own code draws
           it with the first seed from the sizes of CIFAR-10's classes, which is all
           that the partition uses of a data set.
@@ -4588,14 +5987,14 @@ study_settings:
           as in the paper
         experiment: cyclic_start_seeds
         figure:
-          rows: &id061
+          rows:
           - metric
-          columns: &id062
+          columns:
           - rule.k
-          metrics: &id063
+          metrics:
           - accuracy
           - global_model_accuracy
-          labels: &id064
+          labels:
             accuracy: accuracy of the mean model (%)
             global_model_accuracy: accuracy of the global model (%)
           every: 100
@@ -4605,11 +6004,17 @@ study_settings:
         label: Figure 10, within the first windows
         title: Test accuracy on CIFAR-10 under cyclic participation, every 25 rounds
         experiment: cyclic_start_seeds
-        figure: &id065
-          rows: *id061
-          columns: *id062
-          metrics: *id063
-          labels: *id064
+        figure:
+          rows:
+          - metric
+          columns:
+          - rule.k
+          metrics:
+          - accuracy
+          - global_model_accuracy
+          labels:
+            accuracy: accuracy of the mean model (%)
+            global_model_accuracy: accuracy of the global model (%)
         note: The mean model is the mean of the clients' models. The paper trains
           for 20,000 rounds, so these runs say nothing about final accuracy.
       figure_10_fedavg:
@@ -4621,7 +6026,17 @@ study_settings:
           rule.k:
           - 0
           - 100
-        figure: *id065
+        figure:
+          rows:
+          - metric
+          columns:
+          - rule.k
+          metrics:
+          - accuracy
+          - global_model_accuracy
+          labels:
+            accuracy: accuracy of the mean model (%)
+            global_model_accuracy: accuracy of the global model (%)
         note: The mean model is the mean of the clients' models. FedAvg has only a
           global model and no k, so its curve is the same in every panel. The paper
           trains for 20,000 rounds, so these runs say nothing about final accuracy.
@@ -5345,6 +6760,9 @@ study_settings:
         - 1.96
         time: 1000
         graphs: 100
+    caveats: The released Soft-DSGD discards most messages, because it accepts them
+      only from nodes to which it also sends. The paper describes a rule that averages
+      all of them. The paper's tables use the released rule.
     results:
       table_3:
         label: Table III
@@ -5361,9 +6779,8 @@ study_settings:
           - loss
           - AUC
           digits: 2
-        note: Our copy of the paper has this table's caption but not its cells. So
-          the arrangement is ours, and the published values come from its text and
-          from the curves of Figure 4.
+        note: The arrangement is ours. The published values come from the paper's
+          text and its Figure 4, not from this table's cells.
       figure_4:
         title: Accuracy of 20 nodes over virtual time, by packet loss
         experiment: loss
@@ -5394,7 +6811,7 @@ study_settings:
           columns:
           - task
           wrap: 3
-          metrics: &id066
+          metrics:
           - accuracy
           - consensus_distance
           log:
@@ -5419,9 +6836,8 @@ study_settings:
           - loss
           - AUC
           digits: 2
-        note: Our copy of the paper has this table's caption but not its cells. So
-          the arrangement is ours, and the published values come from its text and
-          from the curves of Figure 4.
+        note: The arrangement is ours. The published values come from the paper's
+          text and its Figure 4, not from this table's cells.
       figure_7:
         title: Accuracy and consensus distance on CIFAR-10 with less heterogeneous
           data, at 10 % packet loss
@@ -5435,7 +6851,9 @@ study_settings:
           - partition.alpha
           columns:
           - metric
-          metrics: *id066
+          metrics:
+          - accuracy
+          - consensus_distance
           log:
           - consensus_distance
       figure_8:
@@ -5451,7 +6869,9 @@ study_settings:
           - experiment
           columns:
           - metric
-          metrics: *id066
+          metrics:
+          - accuracy
+          - consensus_distance
           log:
           - consensus_distance
           labels:
@@ -5474,10 +6894,9 @@ study_settings:
           digits: 2
           published:
             closing_age: 1.09
-        note: Our copy of the paper lacks this table's cells, so the published values
-          are those that its text states or implies. As in the authors' code, ages
-          are taken after the first event at the horizon, when nearly all messages
-          are at their oldest.
+        note: The published values are those that the paper's text states or implies.
+          As in the authors' code, ages are taken after the first event at the horizon,
+          when nearly all messages are at their oldest.
       table_6:
         label: Table VI
         title: DFL-AA on EMNIST by the level of staleness, at 10 % packet loss and
@@ -5499,10 +6918,9 @@ study_settings:
             - 1.09
             - 1.38
             - 1.96
-        note: Our copy of the paper lacks this table's cells, so the published values
-          are those that its text states or implies. As in the authors' code, ages
-          are taken after the first event at the horizon, when nearly all messages
-          are at their oldest.
+        note: The published values are those that the paper's text states or implies.
+          As in the authors' code, ages are taken after the first event at the horizon,
+          when nearly all messages are at their oldest.
       figure_9:
         title: The estimate of a link's reception rate by the forgetting factor β
         theory: reception_rate
