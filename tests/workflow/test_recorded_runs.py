@@ -104,6 +104,7 @@ def test_runs_are_reused_only_while_that_is_asked_for(finished):
     results = finished.root / "results"
     for text in (printed, (results / "tiny/report.html").read_text()):
         assert "Reused 7 runs from recorded, and trained 1 run." in text
+    assert "we took 7 from stored results" in (results / "tiny/sfg/methods.md").read_text()
     origins = pd.read_csv(results / "tiny/runs.csv", index_col="run")["reused_from"].dropna()
     assert origins.to_dict() == dict.fromkeys(others, "recorded")
     assert (results / table).read_text() == (original / table).read_text()

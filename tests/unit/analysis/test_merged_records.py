@@ -11,6 +11,7 @@ from outagefl.analysis.stored.experiments import Stored
 from outagefl.analysis.stored.record import record_scale
 from outagefl.analysis.stored.remake import remake
 from outagefl.commands import verify
+from outagefl.commands.results import selection_lines
 from outagefl.errors import DataError
 from outagefl.execution.provenance.records import CHECKSUM_KEY, read_sealed, with_checksum
 from outagefl.execution.provenance.run_copies import results_in
@@ -91,6 +92,15 @@ def test_the_rows_of_two_contributors_join_one_table(full, tmp_path):
     table = pd.read_csv(tmp_path / "report/results/own/mine/table_1.csv")
     assert list(table["method"][2:]) == ["steep", "flat"]
     assert set(table.filter(like="state").stack()) == {"trained"}
+    assert any("Gain of flat over steep (all" in line for line in selection_lines(tmp_path / "report/results/own", ()))
+
+
+def test_a_removed_run_costs_only_its_cell(full, tmp_path):
+    run = first_run(copied_together(tmp_path / "copy", full))
+    shutil.rmtree(run)
+    stored = Stored(tmp_path / "copy/own")
+    assert len(stored.plan(tmp_path).experiments["mine/first"].members) == 6
+    assert stored.notes[0] == f"Listed, but missing from the folder: runs/mine/{run.name}."
 
 
 def test_a_damaged_listing_is_named(full, tmp_path):

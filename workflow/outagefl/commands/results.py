@@ -1,6 +1,7 @@
 """Print the summary of stored results again: what each study found, and where its report is."""
 
 import argparse
+import math
 import os
 import shutil
 from collections.abc import Iterable, Iterator, Sequence
@@ -11,7 +12,9 @@ from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import from_table
 from outagefl.analysis.named.contents import COMPUTED, CONTENTS, read_contents
 from outagefl.analysis.report.sources import what_was_read
+from outagefl.analysis.runs import read_table
 from outagefl.analysis.stored.files import CLAIMS
+from outagefl.analysis.styles import label
 from outagefl.analysis.summary.studies import StudySummary, read_summaries
 from outagefl.analysis.summary.terminal import REHEARSED, WIDTH, format_summaries
 from outagefl.analysis.text.missing_fonts import note_on_figures
@@ -20,9 +23,11 @@ from outagefl.conversion import as_model
 from outagefl.execution.project import main_settings
 from outagefl.execution.provenance.records import Records
 from outagefl.execution.provenance.steps import describe_changes, listed
+from outagefl.study.added_methods import differences_name
 from outagefl.study.config import parse_scalars, read_yaml
 from outagefl.study.folders import FULL_SCALE, REHEARSAL
 from outagefl.study.settings import RecordedSettings
+from outagefl.study.styles import styles_of, use_styles
 
 DESCRIPTIONS = "describe/report.html"
 REPORT = "report.html"
@@ -103,6 +108,21 @@ def selection_lines(results: Path, only: Iterable[str]) -> Iterator[str]:
         is_computed_table = not names and entry.state == COMPUTED and entry.file.endswith(".csv")
         if entry.is_written and (entry.trained or is_computed_table or f"{entry.study}/{entry.name}" in names):
             yield f"{results / entry.file}: {entry.label}, {entry.describe_state()}"
+            if entry.trained and entry.file.endswith(f"{differences_name('')}.csv"):
+                yield from _gains(results, entry.file)
+
+
+def _gains(results: Path, file: str) -> Iterator[str]:
+    """Yield the gains of added methods, which no summary has: over all settings, or in the only one."""
+    table = read_table(results / file, "a table of differences", (), texts=("method", "setting", "baseline"))
+    if "difference" not in table:  # a user's result that merely has such a name
+        return
+    styles = styles_of(read_yaml(results / "config.yaml")["study_settings"].values())
+    for row in table.drop_duplicates(["method", "baseline"]).to_dict("records"):
+        with use_styles(styles):
+            pair = f"{label(row['method'])} over {label(row['baseline'])}"
+        interval = "" if math.isnan(row["low"]) else f" [{row['low']:.3g}, {row['high']:.3g}]"
+        yield f"  Gain of {pair} ({row['setting']}): {row['difference']:+.3g}{interval}"
 
 
 def _next_steps(summaries: Sequence[StudySummary], results: Path) -> Iterator[str]:

@@ -15,7 +15,7 @@ from outagefl.execution.cache.jobs import metrics_file
 from outagefl.execution.cache.keys import Run
 from outagefl.execution.cache.plan import Plan, is_finished
 from outagefl.execution.cache.retrain_reasons import code_changes, misreading
-from outagefl.execution.cache.reuse import reuse_notes
+from outagefl.execution.cache.reuse import ASK_WHY, reuse_notes
 from outagefl.execution.cache.reuse_offer import recorded_at_hand
 from outagefl.execution.orchestration.events import Event
 from outagefl.execution.project import Project
@@ -55,7 +55,7 @@ def execute(arguments: argparse.Namespace) -> int:
                 next(iter(step.output.values()))
             )
     for note in reuse_notes(plan):
-        show(note)
+        show(note.removesuffix(ASK_WHY))
     if reasons:
         show("\n".join(f"{len(paths)} × {reason}\n    {listed(paths)}" for reason, paths in reasons.items()))
         missing = [path for job in jobs for path in job.missing]
@@ -134,7 +134,7 @@ def differences(record: RunRecord, run: Run) -> list[str]:
     if inputs := differing_keys(run.inputs, record["inputs"]):
         lines.append(f"other inputs: {', '.join(inputs)}")
     if "dataset" in inputs and (note := record.get("data_note")):
-        lines.append(f"its data: {note}")
+        lines.append(f"its data, which you can give with --local: {note}")
     return lines
 
 

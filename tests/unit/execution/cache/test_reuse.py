@@ -55,7 +55,7 @@ def test_copies_count_only_while_their_store_is_named(theirs):
     assert not missing(project(theirs).plan())
     plain = project().plan()
     assert len(missing(plain)) == 8
-    assert reasons(plain) == {"it was reused from recorded, which --reuse does not offer now"}
+    assert reasons(plain) == {f"it was reused from {theirs.parent.name}/recorded, which --reuse does not offer now"}
 
 
 def test_an_archive_is_read_without_its_code(theirs, tmp_path):

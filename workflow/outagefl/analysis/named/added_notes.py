@@ -7,6 +7,7 @@ from outagefl.analysis.paper.phrases import listing
 from outagefl.analysis.runs import read_record
 from outagefl.analysis.stats.searches import key_name
 from outagefl.analysis.styles import label
+from outagefl.execution.provenance.run_copies import is_reused
 from outagefl.study.lookup import get_dotted
 from outagefl.study.tuning import STEP_SIZES, tuned_keys
 from outagefl.study.typed_run import Spec
@@ -15,7 +16,7 @@ from outagefl.study.unpublished import Unpublished
 RATES = (*STEP_SIZES, "training.schedule")
 # docs/how_to/add_a_row.md describes this measurement.
 PROCESSORS = (
-    "Rounding differs between processors. When 110 runs of a small network were repeated on another one, their "
+    "Rounding differs between processors. When outagefl's authors repeated 110 runs of a small network on another one, "
     "accuracies moved by 0.06 points on average and by 0.32 at most; other networks may move more."
 )
 
@@ -27,6 +28,8 @@ def added_notes(cells: Cells) -> Iterator[str]:
         yield f"Added to the paper's methods: {listing(label(cell.method) for cell in added)}."
     if any(cell.runs for cell in added):
         yield from _learning_rates(cells)
+        if reused := [cell for cell in cells.cells if any(is_reused(cells.root / run) for _, run in cell.runs)]:
+            yield f"Stored runs were reused for {listing(label(cell.method) for cell in reused)}."
         yield PROCESSORS
 
 

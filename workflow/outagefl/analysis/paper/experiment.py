@@ -18,6 +18,7 @@ from outagefl.analysis.stats.searches import searches
 from outagefl.analysis.styles import counted, label, labels
 from outagefl.analysis.text.units import BYTE_UNITS, readable_unit
 from outagefl.execution.provenance.records import read
+from outagefl.execution.provenance.run_copies import is_reused
 from outagefl.simulation.scores import Choice
 from outagefl.study import resolve, tuning
 from outagefl.study.expand import LAST_ROUND
@@ -117,6 +118,8 @@ class ExperimentText:
             yield f"Only a part of this experiment was trained: {count}, with {seeds} per trained method and setting."
         else:
             yield f"The experiment had {count}, with {seeds} per method and setting."
+        if reused := sum(is_reused(self.root / run) for run in self.index["run"].unique()):
+            yield f"Of these, we took {reused:,} from stored results instead of training them."
         if len(self.further):
             most = pd.concat([self.index, self.further]).groupby(cell)["seed"].nunique().max()
             added = counted(f"{self.further['run'].nunique():,}", "runs")

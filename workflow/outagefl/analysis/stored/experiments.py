@@ -52,7 +52,7 @@ class Stored:
         self.notes: list[str] = []
         self._later: set[tuple[str, str]] = set()  # study and name of the theory checks that were added since
         has_listings = is_recorded(folder.parent) and any(folder.glob(f"{LISTINGS}/*/*.json"))
-        self.merged = merge(listings_of(self.records, self.scale)) if has_listings else None
+        self.merged = merge(listings_of(self.records, self.scale), folder.parent) if has_listings else None
         if self.merged:
             self.notes += self.merged.notes
             settings = self.merged.settings

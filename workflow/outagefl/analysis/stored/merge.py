@@ -4,12 +4,13 @@ import json
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import reduce
+from pathlib import Path
 from typing import Any
 
 from outagefl.analysis.outputs import PARTIAL
 from outagefl.analysis.stored.earlier_indexes import earlier_listings
 from outagefl.analysis.stored.listings import Listing, Row, Setup, read_listings
-from outagefl.data.notes import format_count
+from outagefl.data.notes import format_count, format_names
 from outagefl.execution.provenance.records import Records
 from outagefl.study.expand import SHOWN, StudyContent, analysis_of
 
@@ -53,13 +54,14 @@ def listings_of(records: Records, scale: str) -> list[Listing]:
     return [*earlier_listings(records, scale), *read_listings(records.results / scale)]
 
 
-def merge(listings: Iterable[Listing]) -> MergedScale:
-    """Combine some listings. Of those that disagree, the ones with most runs count, and among equals the newest."""
+def merge(listings: Sequence[Listing], results: Path) -> MergedScale:
+    """Combine a folder's listings. Of those that disagree, the ones with most runs count, and then the newest."""
+    removed = {row.run for each in listings for row in each.rows if not (results / row.run).exists()}
+    notes = [f"Listed, but missing from the folder: {format_names(sorted(removed), 3)}."] if removed else []
     by_name: dict[str, list[Listing]] = {}
     for listing in sorted(listings, key=lambda each: (each.written, each.file), reverse=True):
         by_name.setdefault(listing.name, []).append(listing)
-    notes: list[str] = []
-    experiments = {name: _largest_experiment(own, notes) for name, own in by_name.items()}
+    experiments = {name: _largest_experiment(own, removed, notes) for name, own in by_name.items()}
     used = [listing for each in experiments.values() for listing in each.listings]
     # A listing that fills no cell yet does not change how the finished runs are analysed.
     used.sort(key=lambda each: (bool(experiments[each.name].members), each.written), reverse=True)
@@ -87,14 +89,14 @@ def merge(listings: Iterable[Listing]) -> MergedScale:
     return MergedScale(json.loads(json.dumps(settings)), claims, full, indexes, notes)
 
 
-def _largest_experiment(listings: Sequence[Listing], notes: list[str]) -> _Experiment:
+def _largest_experiment(listings: Sequence[Listing], removed: set[str], notes: list[str]) -> _Experiment:
     groups: list[list[Listing]] = []
     for listing in listings:
         if group := next((each for each in groups if all(map(listing.agrees_with, each))), None):
             group.append(listing)
         else:
             groups.append([listing])
-    largest = max(map(_experiment, groups), key=lambda each: len(each.members))
+    largest = max((_experiment(each, removed) for each in groups), key=lambda each: len(each.members))
     shown = {row.run for row in (*largest.members, *largest.further)}
     places = {(row.cell, row.seed) for row in (*largest.members, *largest.further)}
     name = listings[0].name
@@ -106,10 +108,10 @@ def _largest_experiment(listings: Sequence[Listing], notes: list[str]) -> _Exper
     return largest
 
 
-def _experiment(listings: list[Listing]) -> _Experiment:
+def _experiment(listings: list[Listing], removed: set[str]) -> _Experiment:
     """Choose the seeds with which the most runs can be paired, and keep the cells that have them all."""
     cells = _joined(each.cells for each in sorted(listings, key=lambda each: (-len(each.cells), each.written)))
-    rows = {(row.cell, row.seed): row for each in reversed(listings) for row in each.rows}
+    rows = {(row.cell, row.seed): row for each in reversed(listings) for row in each.rows if row.run not in removed}
 
     def members(seeds: Sequence[int]) -> list[Row]:
         return [rows[cell, seed] for cell in cells if all((cell, seed) in rows for seed in seeds) for seed in seeds]
@@ -120,7 +122,7 @@ def _experiment(listings: list[Listing]) -> _Experiment:
     of_analyses = _joined(
         [(row.cell, row.seed) for row in each.rows if row.seed not in each.seeds] for each in listings
     )
-    further = [rows[cell, seed] for cell, seed in of_analyses if cell in kept and seed not in seeds]
+    further = [row for row in map(rows.get, of_analyses) if row and row.cell in kept and row.seed not in seeds]
     is_whole = any(each.has_all_cells and kept in (set(cells), set(each.cells)) for each in listings)
     is_whole = is_whole and (len(listings) == 1 or _has_all_methods_everywhere(kept))
     return _Experiment(listings, seeds, members(seeds), further, is_whole)

@@ -90,7 +90,7 @@ def record_scale(project: Project, target: Path) -> Coverage:
     notes = [f"warning: {each}" for each in first_conflicts(list(conflicts))]
     if not listings:  # only tuning trials are finished
         return Coverage(added, {}, [], notes)
-    merged = merge(listings)
+    merged = merge(listings, target)
     planned = {each.name: _runs_of(plan.experiments[each.name]) for each in new}
     counts = {name: (len(runs & present), len(runs)) for name, runs in planned.items()}
     return Coverage(added, counts, write_indexes(merged, target), [*notes, *merged.notes])

@@ -31,6 +31,7 @@ from outagefl.simulation.metric_info import read_objective
 from outagefl.study.resolve import KEEP
 
 SHOWN_CONFLICTS = 3
+ASK_WHY = "; `outagefl why` says what differs"
 
 
 @dataclass(frozen=True)
@@ -126,7 +127,7 @@ def reuse_notes(plan: Plan) -> Iterator[str]:
         if counts[store]:
             yield f"reuse: {counts[store]:,} of {format_count(len(plan.runs), 'run')} taken from {store.given}"
         elif plan.runs and store.runs.isdisjoint(plan.runs):
-            yield f"reuse: {store.given} has none of the selected runs; `outagefl why` says what differs"
+            yield f"reuse: {store.given} has none of the selected runs{ASK_WHY}"
     for reason, count in Counter(why for path, why in plan.reuse.refused.items() if path in plan.runs).items():
         yield f"reuse: {format_count(count, 'run')} to train, since {reason}"
     yield from first_conflicts(plan.reuse.conflicts)

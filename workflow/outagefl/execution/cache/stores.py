@@ -55,8 +55,10 @@ class Store:
 
     @property
     def name(self) -> str:
-        """Its name for results, which tell no path of this machine."""
-        return Path(os.path.abspath(self.given)).name
+        """Its name for results, which tell no whole path. A name that everybody uses gets its parent folder."""
+        path = Path(os.path.abspath(self.given))
+        is_common = path.name in ("recorded", RESULTS.name) and path.parent != Path.cwd()
+        return f"{path.parent.name}/{path.name}" if is_common else path.name
 
     @cached_property
     def runs(self) -> frozenset[str]:
@@ -88,8 +90,8 @@ def _results_in(folder: Path, given: Path) -> Path:
             return root
     found = "holds no runs" if given.exists() else "no such file or folder"
     raise ConfigError(
-        f"config: reuse: {given}: {found}; expected a folder from `outagefl record`, a results folder, or a zip file "
-        "from `outagefl archive`"
+        f"config: reuse: {given}: {found}; expected a folder from `outagefl record`, a project's results/ itself, "
+        "or a zip file from `outagefl archive`"
     )
 
 
