@@ -74,8 +74,6 @@ $(VENV)/.ready: envs/requirements.lock envs/requirements-dev.lock $(VENV)/bin/py
 	@$(RUN) pip $(INSTALL) envs/requirements-pip.lock
 	@PYTHONPATH=workflow $(VENV)/bin/python envs/install.py envs/requirements.lock envs/requirements-dev.lock --build $(BUILD)
 	@$(VENV)/bin/python envs/precompile.py
-	@# Makes `import outagefl` work. Unlike an editable install, a relative path still holds after the checkout is moved.
-	@for site in $(VENV)/lib/python*/site-packages; do [ ! -d $$site ] || echo ../../../../workflow >$$site/outagefl.pth; done
 	@touch $@
 
 $(VENV)/bin/outagefl: | $(VENV)/bin/python
