@@ -150,7 +150,7 @@ def _gathered(contents: Sequence[Mapping[str, Any]], keys: Iterable[str]) -> dic
     gathered = dict(contents[0])
     for key in keys:
         if mappings := [each[key] for each in contents if each.get(key)]:
-            gathered[key] = dict(reduce(_with_missing, mappings))
+            gathered[key] = reduce(_with_missing, mappings, dict[str, Any]())
     return gathered
 
 
