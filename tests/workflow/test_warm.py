@@ -6,10 +6,11 @@ import subprocess
 import pytest
 
 from tests.paths import REPOSITORY
-from tests.platforms import needs_linux
 from tests.workflow import warm
 
-pytestmark = needs_linux("the warm Python")
+pytestmark = pytest.mark.skipif(
+    not hasattr(os, "pidfd_open"), reason="without os.pidfd_open, as on macOS or in conda, tests start a plain Python"
+)
 
 PROGRAM = "import sys, outagefl.packaged as packaged; print(packaged.ROOT, 'outagefl.commands.why' in sys.modules)"
 
