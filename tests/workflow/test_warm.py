@@ -2,15 +2,14 @@
 
 import os
 import subprocess
+import sys
 
 import pytest
 
 from tests.paths import REPOSITORY
 from tests.workflow import warm
 
-pytestmark = pytest.mark.skipif(
-    not hasattr(os, "pidfd_open"), reason="without os.pidfd_open, as on macOS or in conda, tests start a plain Python"
-)
+pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="on other systems, tests start a plain Python")
 
 PROGRAM = "import sys, outagefl.packaged as packaged; print(packaged.ROOT, 'outagefl.commands.why' in sys.modules)"
 

@@ -6,6 +6,7 @@ library. Tests of start-up, and of signals other than SIGKILL for a whole group,
 
 import atexit
 import compileall
+import ctypes
 import gc
 import marshal
 import os
@@ -45,6 +46,7 @@ SLOW_TO_IMPORT = (
     ),
 )
 FORKS = get_context("fork")
+PIDFD_OPEN = 434  # the number of this system call on Linux
 # Hands its arguments, folder, environment, group and streams to the process that forks, and ends as the fork does.
 # It imports only what is written in C: json and socket would take longer than the rest of its life.
 CLIENT = """#!/usr/bin/env -S {python} -IS
@@ -66,7 +68,7 @@ def python() -> str:
 def start(environment: Mapping[str, str], *modules: str) -> str:
     """Such a program of its own, with more ``modules``. Preloaded libraries come from ``environment``."""
     folder = Path(tempfile.mkdtemp(prefix="python-"))
-    if not hasattr(os, "pidfd_open"):
+    if sys.platform != "linux":
         return plain(folder)
     command = [sys.executable, "-m", __name__, folder, *modules]
     # Each call brings its own path, and must not see that of the test which happened to come first.
@@ -134,8 +136,16 @@ def serve(folder: Path, modules: list[str]) -> None:
                 process.start()
                 for stream in streams:
                     os.close(stream)
-                calls[os.pidfd_open(process.pid)] = process, connection
+                calls[pidfd_open(process.pid)] = process, connection
     shutil.rmtree(folder)
+
+
+def pidfd_open(pid: int) -> int:
+    """``os.pidfd_open``, which conda's Python is built without."""
+    file = ctypes.CDLL(None, use_errno=True).syscall(PIDFD_OPEN, pid, 0)
+    if file < 0:
+        raise OSError(ctypes.get_errno(), "pidfd_open failed")
+    return file
 
 
 def keep_byte_code(imported_before: int) -> None:
