@@ -2,7 +2,7 @@
 # docs/reference/options.md lists all keys.
 title: "$name"
 engine: gossip
-own_settings: true            # remove this line if the settings come from a paper
+own_settings: true            # false if the settings come from a paper
 
 setting:
   dataset: digits

@@ -9,7 +9,7 @@ import yaml
 
 from outagefl.analysis import runs
 from outagefl.analysis.claims.evaluation import Claim, Experiment, evaluate
-from outagefl.analysis.claims.fidelity import AS_PUBLISHED, Fidelity
+from outagefl.analysis.claims.fidelity import AS_PUBLISHED, Fidelity, FullExperiment, theory_check_fidelity
 from outagefl.analysis.interactive.compare import _results
 from outagefl.analysis.stats import advice, judge, ranking
 from outagefl.analysis.summary.finding import findings
@@ -17,10 +17,12 @@ from outagefl.analysis.summary.methods import read_methods
 from outagefl.analysis.summary.studies import read_summaries
 from outagefl.analysis.summary.terminal import format_summaries
 from outagefl.analysis.tables import ranking as ranking_table
+from outagefl.analysis.tables import wins
 from outagefl.analysis.write.comparisons import write_comparisons
 from outagefl.analysis.writers import write_csv
 from outagefl.conversion import as_model
 from outagefl.study.settings import ExperimentAnalysis
+from tests.support.synthetic_runs import write_runs
 from tests.support.tuned_runs import RATE, choice, write_experiment
 
 NOISE = np.array([-1.0, 1.0, -0.5, 0.5])
@@ -116,6 +118,38 @@ def test_a_claim_in_own_settings_agrees_with_the_table(tmp_path, monkeypatch, le
     assert re.match(of_claim, str(findings(claims)["mine"].statements[0]))
     pair = judge.judged_comparisons(index, tmp_path, 0.1, ["a"], 0.5).iloc[-1]
     assert judge.Verdict(pair["verdict"], pair["reason"]).outcome == of_pair
+
+
+@pytest.mark.parametrize(
+    ("stated", "cited", "outcome"),
+    [
+        ({}, {}, "Not tested (no equal tuning)"),
+        ({}, {"quote": "B beats A"}, "Holds"),
+        ({}, {"published": 5}, "Holds"),
+        ({"own_settings": False}, {}, "Holds"),
+        ({"own_settings": True}, {"published": 5}, "Not tested (no equal tuning)"),
+    ],
+)
+def test_an_untuned_lead_holds_only_at_the_settings_of_a_paper(tmp_path, monkeypatch, stated, cited, outcome):
+    monkeypatch.setattr(Experiment, "fidelity", lambda self, *_: theory_check_fidelity({}, "", self.full.settings))
+    index, *_ = reproduce(tmp_path, {"untuned": {"a": BASE, "b": BASE + 5 + NOISE / 10}})
+    claim = {"published": None, "unit": "points", "headline": "Lead", "role": "lead", "experiment": "main", **cited}
+    claim["statistic"] = {"kind": "gain", "method": "b", "baseline": "a"}
+    experiment = Experiment(index, tmp_path, 0.1, 0.5, full=FullExperiment("mine", "main", stated))
+    claims = evaluate({"mine": {"C": claim}}, {"mine/main": experiment}, None, "quick")
+    assert str(findings(claims)["mine"].statements[0]).startswith(outcome)
+
+
+@pytest.mark.parametrize(("factor", "is_shown"), [("rule.k", False), ("links.loss", True)])
+def test_means_over_the_variants_of_a_method_stand_only_in_csv_files(tmp_path, factor, is_shown):
+    file = write_runs(tmp_path, {"a": 0.0, "b": 0.04}, settings=[{factor: "0"}, {factor: "1"}], seeds=2)
+    options = {"baseline": ["a"], "tail": 0.1, "equivalence_margin": 0.5}
+    output = {key: tmp_path / f"table.{key}" for key in ("tex", "html", "comparisons")}
+    write_comparisons(output, file, tmp_path, analysis=options, experiment="mine/main", title="Main")
+    assert ["all settings" in path.read_text() for path in output.values()] == [is_shown, is_shown, True]
+    table = wins.tabulate(runs.read_index(file), tmp_path, **options)
+    assert "all settings" in set(table.tidy["setting"])
+    assert ("all settings" in table.shown.index) == is_shown
 
 
 def test_a_pooled_comparison_needs_complete_tuning_in_every_setting(tmp_path):

@@ -5,6 +5,7 @@ method may lead only because it takes larger steps.
 """
 
 import math
+from collections.abc import Iterable
 from dataclasses import replace
 
 import pandas as pd
@@ -18,6 +19,20 @@ from outagefl.study.formats.claim import EFFECT, Claim
 
 _COSTS = ("total_time", "total_bytes", "wasted_share")  # measures that do not depend on the step sizes
 _OF_TESTS = (*PValues._fields, "size_low", "size_high", "seeds_needed")
+
+
+def with_origin_of_settings(experiment: selection.Experiment, claims: Iterable[Claim]) -> selection.Experiment:
+    """Fill in ``own_settings`` if the study does not state it: the settings are its own unless it cites a paper.
+
+    Args:
+        experiment: One of the study's experiments.
+        claims: All claims of the study.
+    """
+    full = experiment.full
+    cites_paper = experiment.published or any(claim.quote or claim.published is not None for claim in claims)
+    if full is None or cites_paper or "own_settings" in full.settings:
+        return experiment
+    return replace(experiment, full=replace(full, settings={**full.settings, "own_settings": True}))
 
 
 def limit_verdict(

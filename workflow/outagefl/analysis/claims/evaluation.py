@@ -87,14 +87,15 @@ def evaluate(
     comparisons = compare_with_published(experiments) if comparisons is None else comparisons
     entries: list[ClaimResult | _AnalysedClaim] = []
     for study, of_study in claims.items():
-        for name, given in of_study.items():
-            claim = given if isinstance(given, Claim) else Claim(**given)
+        typed = {name: given if isinstance(given, Claim) else Claim(**given) for name, given in of_study.items()}
+        for name, claim in typed.items():
             result = _initial_result(claim, name, study, (titles or {}).get(study, study), scale)
             if claim.finding:
                 fidelity = (checks or {}).get(f"{study}/{claim.finding['check']}", Fidelity())
                 entries.append(_judge_by_theory(claim, result, findings, fidelity))
             else:
-                experiment = experiments.get(f"{study}/{claim.experiment}")
+                if experiment := experiments.get(f"{study}/{claim.experiment}"):
+                    experiment = equal_tuning.with_origin_of_settings(experiment, typed.values())
                 with use_styles(experiment.styles if experiment else {}):  # studies may label one name differently
                     entries += _under_each_protocol(claim, result, experiment, comparisons)
     results: dict[int, ClaimResult] = {}

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 import pandas as pd
 
 from outagefl.analysis import runs
+from outagefl.analysis.stats.comparisons import ALL
 from outagefl.study import tuning
 from outagefl.study.formats.claim import PROTOCOL
 
@@ -14,6 +15,11 @@ _OF_METHODS = ("rule", "backbone", "training", "server_learning_rate", PROTOCOL)
 def variant_factors(index: pd.DataFrame) -> list[str]:
     """Return the factors that vary the methods themselves, as opposed to the conditions in which they train."""
     return [name for name in runs.factors(index) if name.partition(".")[0] in _OF_METHODS and index[name].nunique() > 1]
+
+
+def without_pooled_variants(comparisons: pd.DataFrame, index: pd.DataFrame) -> pd.DataFrame:
+    """Return the comparisons for readers: without the rows over all settings, if these average over variants."""
+    return comparisons[~comparisons["setting"].str.startswith(ALL)] if variant_factors(index) else comparisons
 
 
 def variant_means(index: pd.DataFrame, comparisons: pd.DataFrame, names: Mapping[str, str]) -> pd.DataFrame:

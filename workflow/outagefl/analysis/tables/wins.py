@@ -10,6 +10,7 @@ from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.stats.comparisons import ALL
 from outagefl.analysis.stats.judge import Verdict, judged_comparisons
 from outagefl.analysis.styles import label, labels
+from outagefl.analysis.summary.variants import without_pooled_variants
 from outagefl.analysis.writers import DASH, NO_BREAK, Table, p_value
 
 POOLED = (
@@ -23,10 +24,11 @@ def tabulate(
 ) -> Table:
     """A row per baseline, setting and other method; tidy: as ``judge.judged_comparisons`` has them."""
     tidy = judged_comparisons(index, root, tail, baseline, equivalence_margin).dropna(subset="n")
-    is_pooled = tidy["setting"].str.startswith(ALL).any()
+    rows = without_pooled_variants(tidy, index)
+    is_pooled = rows["setting"].str.startswith(ALL).any()
     score = score_of(index, root)
     caption = _caption(baseline, tail, equivalence_margin, score)
-    return Table(tidy, _shown(tidy, score), caption + (POOLED if is_pooled else ""))
+    return Table(tidy, _shown(rows, score), caption + (POOLED if is_pooled else ""))
 
 
 def _shown(tidy: pd.DataFrame, score: Score) -> pd.DataFrame:

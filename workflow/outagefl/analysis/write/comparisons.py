@@ -10,6 +10,7 @@ from outagefl.analysis.scoring import describe_scoring, unequal_conditions
 from outagefl.analysis.stats.judge import NOT_TUNED, judged_comparisons
 from outagefl.analysis.stats.judged_table import judged_table, legend
 from outagefl.analysis.styles import label
+from outagefl.analysis.summary.variants import without_pooled_variants
 from outagefl.analysis.writers import DASH, write_csv, write_html, write_latex
 from outagefl.conversion import accepts_mappings
 from outagefl.study.settings import ExperimentAnalysis
@@ -37,7 +38,8 @@ def write_comparisons(
     """
     baselines = analysis.baseline
     index = read_index(index_file)
-    table = judged_comparisons(index, root, analysis.tail, baselines, analysis.equivalence_margin)
+    judged = judged_comparisons(index, root, analysis.tail, baselines, analysis.equivalence_margin)
+    table = without_pooled_variants(judged, index)
     spread = " ± standard deviation" if table["sd"].notna().any() else ""
     is_alone = table["method"].nunique() == 1
     tests = f", paired differences to {' and to '.join(map(label, baselines))}; paired t-test, Holm-corrected"
@@ -53,7 +55,7 @@ def write_comparisons(
         caption += f" Runs in which no update ever arrived, and which kept their initial model: {idle}."
     if note := data_note(index, root):
         caption += f" Data: {note}."
-    write_csv(table, output["comparisons"])
+    write_csv(judged, output["comparisons"])
     tuned = table.loc[table["reason"] != NOT_TUNED, "setting"]  # for the other settings, the caption says it once
     shown = judged_table(table, set() if is_alone else set(tuned))
     if is_alone:

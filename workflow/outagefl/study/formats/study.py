@@ -130,7 +130,7 @@ class Choose(FileModel):
     )
     grid: Distinct[float] = Field(
         default=[],
-        description="a list of all values that the paper searches, used to warn if an untried one may be better",
+        description="a list of all values that the paper searches; you get a warning if an untried one may be better",
     )
     setting: CheckedSetting | Unset = Field(
         default=None, description="keys that override the study's setting in the runs of the candidates"
@@ -307,9 +307,12 @@ class Study(FileModel):
     title: str = Field(description="its heading in the report")
     idea: str = Field(default="", description="what its method does, in one sentence for the summary and the report")
     engine: str = Field(description=f"one of {', '.join(spec.RUNS)}")
-    own_settings: bool = Field(
-        default=False,
-        description="true or false: whether the settings are our own because the paper gives none",
+    own_settings: bool | Unset = Field(
+        default=None,
+        description=(
+            "true or false: whether the settings are your own and not a paper's, so that claims need equal tuning; by "
+            "default they are, unless the study has published values or a claim with a quote"
+        ),
     )
     demonstration: str = Field(
         default="",
