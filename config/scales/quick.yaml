@@ -118,7 +118,6 @@ studies:
     theory:
       local_fill: {repetitions: 1000}
       inverse_weighting: {repetitions: 500}
-      reception_rate: {repetitions: 50}
     experiments:
       loss:
         factors: {task: [digits], protocol: [paper], links.loss: [0.1, 0.5]}

@@ -1327,7 +1327,7 @@ results:
 
   # Not in the paper: the article's example, and the results of our audit `outages`.
   weights:
-    label: Worked example
+    label: Worked example, not in the paper
     title: The weight that a returning client gives its own stale model
     theory: scalar_toy
   gain:

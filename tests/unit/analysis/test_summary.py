@@ -449,3 +449,9 @@ def test_the_tutorial_shows_the_summary_as_it_is_printed(tmp_path):
 def test_a_brief_ranking_says_when_it_is_not_from_the_experiment_of_the_claim(tmp_path, trained, ending):
     [study] = read_summaries(store(tmp_path, mine(experiments={trained: {"title": "Rings"}}), to_table([LEAD])))
     assert f"80.0 %{ending}\n" in plain(format_summaries([replace(study, is_brief=True)]))
+
+
+def test_stored_runs_are_not_called_this_run(tmp_path):
+    text = format_summaries(read_summaries(store(tmp_path, mine(), to_table([LEAD]))), is_stored=True)
+    assert "\n  These runs Holds" in text
+    assert "This run" not in text

@@ -58,10 +58,10 @@ def execute(arguments: argparse.Namespace) -> int:
     for scale, lines in notes.items():
         made = output / "results" / scale
         if others := [each for each in read_summaries(made) if not (papers and each.is_packaged)]:
-            lines.extend(["", format_summaries(others), ""])
+            lines.extend(["", format_summaries(others, is_stored=True), ""])
         show("\n".join([*lines, *(selection_lines(made, only) if only else ()), f"Report: {made / REPORT}"]))
     if papers:
-        show(f"\n{format_summaries(papers)}\n\nReport of all scales: {output / REPORT}")
+        show(f"\n{format_summaries(papers, is_stored=True)}\n\nReport of all scales: {output / REPORT}")
     return 0
 
 

@@ -28,6 +28,7 @@ from outagefl.analysis.styles import counted, label
 from outagefl.analysis.summary.studies import read_summaries
 from outagefl.analysis.summary.terminal import NO_EVIDENCE, REHEARSED
 from outagefl.conversion import accepts_mappings, as_model
+from outagefl.execution.provenance.lineage import CHOICES
 from outagefl.execution.provenance.records import RUNS, Record, Records
 from outagefl.execution.rank import always_online
 from outagefl.files import replacing
@@ -36,7 +37,6 @@ from outagefl.study.formats.claim import ERRATA
 from outagefl.study.settings import RecordedSettings
 
 COLOURS = {outcome: mark["color"] for outcome, mark in MARKS.items()}
-CHOICES = "results/choices/"
 DATA_NOTES = "Notes on the data"
 PACKAGES = ("torch", "numpy", "snakemake")  # whose versions are shown; records have all
 

@@ -14,12 +14,15 @@ REHEARSED = "This is a rehearsal: each run had one seed and a few rounds. Its nu
 _INDENT = 12  # characters before the text of a labelled line
 
 
-def format_summaries(summaries: Sequence[StudySummary], width: int = WIDTH) -> str:
-    """Format a paragraph for each study, followed by its table of methods unless it is brief."""
+def format_summaries(summaries: Sequence[StudySummary], width: int = WIDTH, *, is_stored: bool = False) -> str:
+    """Format a paragraph for each study, followed by its table of methods unless it is brief.
+
+    ``is_stored`` says that the results were rebuilt from stored runs, and not just trained.
+    """
     paragraphs = []
     for study in summaries:
         lines = textwrap.wrap(study.title, width)
-        for heading, text in _labelled_texts(study).items():
+        for heading, text in _labelled_texts(study, "These runs" if is_stored else "This run").items():
             lines += _hanging_lines(heading, text, width)
         if study.methods and not study.is_brief:
             lines += ["", *_table(study.methods, width)]
@@ -33,14 +36,14 @@ def format_summaries(summaries: Sequence[StudySummary], width: int = WIDTH) -> s
     return "\n\n".join(paragraphs)
 
 
-def _labelled_texts(study: StudySummary) -> dict[str, str]:
+def _labelled_texts(study: StudySummary, finding_label: str) -> dict[str, str]:
     texts = {"Idea": study.idea, "Claim": study.claim}
     if study.recorded:
         texts["Recorded"] = _paragraph(study.recorded.finding, study.recorded.finding.statements)
     elif study.lacks_evidence:
         texts["Recorded"] = NO_EVIDENCE
     if study.finding:
-        texts["This run"] = _paragraph(study.finding, study.statements)
+        texts[finding_label] = _paragraph(study.finding, study.statements)
         texts["All claims"] = study.finding.tally
     elif study.claims:
         texts["Claims"] = "`outagefl claims` lists them. One with `headline` and `role: lead` would stand here."
