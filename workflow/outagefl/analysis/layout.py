@@ -32,18 +32,6 @@ def places(index: pd.DataFrame) -> pd.DataFrame:
     return table.drop_duplicates(ignore_index=True)
 
 
-def arrange(cells: pd.DataFrame, index: pd.DataFrame, headings: Sequence[str], value: str) -> pd.DataFrame:
-    """Arrange cells in a row per block and method, and a column per place and ``headings``.
-
-    ``cells``: columns setting, method, the headings and ``value``, the text to be shown. A column of nothing but dashes
-    is left out.
-    """
-    placed = cells.merge(places(index), on="setting", how="left", validate="many_to_one")
-    rows = ["block", "method"] if placed["block"].any() else ["method"]
-    table = wide(placed, rows, ["column", *headings], value)
-    return table.loc[:, (table != DASH).any()]
-
-
 def wide(cells: pd.DataFrame, rows: Sequence[str], columns: Sequence[str], value: str) -> pd.DataFrame:
     """Lay out a column of cells by the names in some columns, in their order; a missing cell is a dash.
 

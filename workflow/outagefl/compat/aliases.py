@@ -444,6 +444,9 @@ MOVED = {
     "study.tuning.spread": "study.tuning.subsample_grid",
     # 3a0e9c69
     **_moved("analysis.curves", "compat.levels", "by_level draw_by_level levels_as_methods"),
+    "analysis.layout.arrange": "compat.levels.arrange",
+    **_moved("analysis.tables.accuracy_table", "analysis.named.table", "DIGITS loss_of"),
+    **_moved("analysis.tables.accuracy_table", "analysis.named.table_caption", "DIVERGED DIVERGED_NOTE area_note"),
     "analysis.figures.accuracy_by_level.MARK": "analysis.curves.PUBLISHED_VALUE",
     "analysis.figures.accuracy_over_time.THIN": "analysis.curves.PUBLISHED_CURVE",
     "analysis.figures.accuracy_over_time.MARK": "analysis.curves.PUBLISHED_VALUE",

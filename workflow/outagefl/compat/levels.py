@@ -1,6 +1,6 @@
-"""The functions with which figures drew against a factor's levels, before they took the layouts of named results."""
+"""The functions with which figures and tables placed a factor's levels, before they took the named layouts."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
 import pandas as pd
@@ -8,8 +8,10 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 from outagefl.analysis.curves import draw_panels, levels_of
+from outagefl.analysis.layout import places, wide
 from outagefl.analysis.runs import level_names
 from outagefl.analysis.styles import symbol
+from outagefl.analysis.writers import DASH
 
 
 def by_level(index: pd.DataFrame, level: str, values_of: Callable[[pd.DataFrame], pd.DataFrame]) -> pd.DataFrame:
@@ -37,3 +39,15 @@ def levels_as_methods(index: pd.DataFrame, level: str) -> pd.DataFrame:
     order = levels_of(index, level)
     lines = index.sort_values(level, key=lambda names: names.map(order.index), kind="stable")
     return lines.assign(method=level_names(lines, [level])).drop(columns=level)
+
+
+def arrange(cells: pd.DataFrame, index: pd.DataFrame, headings: Sequence[str], value: str) -> pd.DataFrame:
+    """Arrange cells in a row per block and method, and a column per place and ``headings``.
+
+    ``cells``: columns setting, method, the headings and ``value``, the text to be shown. A column of nothing but dashes
+    is left out.
+    """
+    placed = cells.merge(places(index), on="setting", how="left", validate="many_to_one")
+    rows = ["block", "method"] if placed["block"].any() else ["method"]
+    table = wide(placed, rows, ["column", *headings], value)
+    return table.loc[:, (table != DASH).any()]

@@ -22,7 +22,7 @@ from outagefl.analysis.write.comparisons import write_comparisons
 from outagefl.analysis.writers import write_csv
 from outagefl.conversion import as_model
 from outagefl.study.settings import ExperimentAnalysis
-from tests.support.synthetic_runs import write_runs
+from tests.support.synthetic_runs import server_spec, write_server_runs
 from tests.support.tuned_runs import RATE, choice, write_experiment
 
 NOISE = np.array([-1.0, 1.0, -0.5, 0.5])
@@ -142,7 +142,8 @@ def test_an_untuned_lead_holds_only_at_the_settings_of_a_paper(tmp_path, monkeyp
 
 @pytest.mark.parametrize(("factor", "is_shown"), [("rule.k", False), ("links.loss", True)])
 def test_means_over_the_variants_of_a_method_stand_only_in_csv_files(tmp_path, factor, is_shown):
-    file = write_runs(tmp_path, {"a": 0.0, "b": 0.04}, settings=[{factor: "0"}, {factor: "1"}], seeds=2)
+    settings = [({factor: level}, server_spec("svhn")) for level in "01"]
+    file = write_server_runs(tmp_path, {"a": [[0.5], [0.6]], "b": [[0.7], [0.9]]}, rounds=[20], settings=settings)
     options = {"baseline": ["a"], "tail": 0.1, "equivalence_margin": 0.5}
     output = {key: tmp_path / f"table.{key}" for key in ("tex", "html", "comparisons")}
     write_comparisons(output, file, tmp_path, analysis=options, experiment="mine/main", title="Main")

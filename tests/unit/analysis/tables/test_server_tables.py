@@ -9,7 +9,7 @@ from outagefl.analysis.stats.comparisons import ALL, comparison_table, compariso
 from outagefl.analysis.tables import accuracy_table, rounds_to_target
 from outagefl.analysis.writers import write_html, write_latex
 from outagefl.errors import DataError
-from tests.support.synthetic_runs import server_spec, write_server_runs
+from tests.support.synthetic_runs import server_spec, write_runs, write_server_runs
 
 FACTS = """table,dataset.kind,availability.probability.kind,method,metric,target,mean,sd
 2,svhn,sine,fedavg_active,train,,82.1,1.1
@@ -85,18 +85,18 @@ def test_ours_and_theirs_stand_side_by_side(table):
 def test_best_and_second_best_are_marked_without_the_aided(table):
     marks = table.marks
     assert list(marks["sine availability", "test", "ours"]) == ["bold", "underline", "", ""]
-    assert list(marks["sine availability", "test", "paper"]) == ["", "underline", "bold", ""]
+    assert list(marks["sine availability", "test", "paper"]) == [""] * 4  # the unpublished one may be the best
     assert list(marks["stationary availability", "test", "ours"]) == ["underline", "bold", "", ""]
 
 
 def test_the_caption_says_what_was_run(table, two):
-    for words in ("last 10 % of the rounds", "over 3 seeds", "all except MIFA", "†: training diverged", "Paper:"):
+    for words in ("last 10 % of the rounds", "from 3 seeds", "except MIFA", "†: training diverged", "full-size"):
         assert words in table.caption
     index, root = two
     plain = accuracy_table.tabulate(index[index["method"] != "fedau"], root, tail=1.0)
-    for words in ("all except", "†", "Paper"):
+    for words in ("except", "†", "Paper"):
         assert words not in plain.caption
-    assert "best and the second best." in plain.caption
+    assert "best and the second best of the methods." in plain.caption
 
 
 def test_equal_accuracies_share_a_mark_and_a_single_seed_has_no_deviation(tmp_path):
@@ -107,6 +107,12 @@ def test_equal_accuracies_share_a_mark_and_a_single_seed_has_no_deviation(tmp_pa
     assert list(table.shown["sine availability", "test"]) == ["70.0", "70.0", "60.0"]
     assert "from 1 seed." in table.caption
     assert "±" not in table.caption
+
+
+def test_a_table_of_only_unrecorded_metrics_is_refused(tmp_path):
+    index = read_index(write_runs(tmp_path, {"dfedavg": 0.0}, seeds=1))
+    with pytest.raises(DataError, match=r"analysis.metrics: \['train'\], expected a metric that these runs record"):
+        accuracy_table.tabulate(index, tmp_path, tail=0.1, metrics=["train"])
 
 
 def test_other_factors_make_blocks_of_rows(tmp_path):

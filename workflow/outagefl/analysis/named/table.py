@@ -2,27 +2,28 @@
 
 import math
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
+from typing import ClassVar
 
 import pandas as pd
 
 from outagefl.analysis.layout import marked, signed, spread
 from outagefl.analysis.named.cells import Cells
-from outagefl.analysis.named.table_caption import PARTIAL, caption
+from outagefl.analysis.named.table_caption import DIVERGED, PARTIAL, READ, caption
 from outagefl.analysis.named.table_grid import Levels, TableGrid
 from outagefl.analysis.named.table_tuned import at_best_levels
 from outagefl.analysis.named.table_values import Entry, Number, Value, entries
 from outagefl.analysis.runs import AREA, FINALS, level_names
-from outagefl.analysis.score import Score
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.stats.comparisons import ALL
 from outagefl.analysis.stats.searches import key_name
 from outagefl.analysis.styles import SEPARATOR, label, labels
-from outagefl.analysis.tables.accuracy_table import DIGITS, DIVERGED, READ, loss_of
 from outagefl.analysis.writers import DASH, NEVER, NO_BREAK, Table
+from outagefl.simulation.metric_info import MetricInfo
 from outagefl.study.formats.result import NamedResult
-from outagefl.study.formats.result_table import GAINS, METHOD, TableBlock
+from outagefl.study.formats.result_table import GAINS, METHOD, TableBlock, TableLayout
 
 NOT_TRAINED = "not trained"
 OURS = "ours"
@@ -46,6 +47,7 @@ HEADINGS = {
     "gain_q4": "most available",
 }
 COUNTS = ("rounds", "wins", "pairs", "cells")  # whole numbers without a standard deviation
+DIGITS = {"train": 1, "test": 1, "loss": 3, AREA: 0}
 FIXED_DIGITS = {"age": 2, "closing_age": 2, "steps": 2, **dict.fromkeys(COUNTS, 0)}
 
 Fields = defaultdict[str, dict[Levels, float | str | None]]  # of a CSV file, by column and row
@@ -69,17 +71,14 @@ def tabulate(result: NamedResult, cells: Cells) -> Table:
         raise ValueError(f"the result {result.title!r} has no table")
     grids = [TableGrid(block, at_best_levels(cells, block.tuned), result.methods) for block in layout.blocks]
     sheets = [
-        _Sheet(each.layout, entries(each, cells), each.columns, cells.analysis.aided, cells.score) for each in grids
+        Sheet(each.layout, entries(each, cells), each.columns, cells.analysis.aided, cells.score) for each in grids
     ]
     size = sum(len(sheet.entries) for sheet in sheets)
     if any(entry.is_added and entry.trained for entry in sheets[0].entries):  # the user's table, to print as it is
         rows = {entry.row for sheet in sheets for entry in sheet.entries if entry.trained}
         sheets = [sheet.trained_part(rows) for sheet in sheets]
-    shown, marks = _shown_and_marks(sheets)
-    is_marked = bool((marks != "").to_numpy().any())
-    every = [entry for sheet in sheets for entry in sheet.entries]
-    text = caption(layout, every, cells, is_marked=is_marked)
-    if len(every) < size:
+    shown, text, marks = show(layout, sheets, cells)
+    if sum(len(sheet.entries) for sheet in sheets) < size:
         text += " Rows and columns without any run are left out."
     return Table(_tidy(sheets), shown, text, marks)
 
@@ -140,7 +139,7 @@ class _Item:
 
 
 @dataclass(frozen=True)
-class _Sheet:
+class Sheet:
     """The entries of one block of a table, and their arrangement for readers and for a CSV file."""
 
     layout: TableBlock
@@ -148,8 +147,9 @@ class _Sheet:
     columns: Sequence[Levels]
     aided: Sequence[str]
     score: Score
+    always_names_source: ClassVar[bool] = False  # whether a column says "ours" even if the paper has none beside it
 
-    def trained_part(self, rows: Collection[Levels]) -> "_Sheet":
+    def trained_part(self, rows: Collection[Levels]) -> "Sheet":
         """Return the sheet with only these rows, and with only the columns that have runs."""
         columns = {entry.column for entry in self.entries if entry.trained}
         return replace(self, entries=[each for each in self.entries if each.row in rows and each.column in columns])
@@ -163,7 +163,7 @@ class _Sheet:
         """Yield each item with its headings and its mark. The last heading tells ours from published values, if any."""
         published = {(item.entry.column, item.heading) for item in self._items if item.source == PAPER}
         for item, mark in zip(self._items, self._marks(), strict=True):
-            source = item.source if (item.entry.column, item.heading) in published else ""
+            source = item.source if self.always_names_source or (item.entry.column, item.heading) in published else ""
             yield (*self._column_names(item.entry), item.heading, source), item, mark
 
     def fill(self, values: Fields, spreads: Fields, states: Fields) -> None:
@@ -265,7 +265,20 @@ class _Sheet:
                 yield number, repr((levels, item.heading, item.source)), goodness
 
 
-def _shown_and_marks(sheets: Sequence[_Sheet]) -> tuple[pd.DataFrame, pd.DataFrame]:
+def show(layout: TableLayout, sheets: Sequence[Sheet], cells: Cells) -> tuple[pd.DataFrame, str, pd.DataFrame]:
+    """Return the text, the caption and the marks of a table that has a sheet for each block of its layout."""
+    shown, marks = _shown_and_marks(sheets)
+    every = [entry for sheet in sheets for entry in sheet.entries]
+    return shown, caption(layout, every, cells, is_marked=bool((marks != "").to_numpy().any())), marks
+
+
+def loss_of(score: Score, values: Iterable[float]) -> Score:
+    """Return the loss beside a score, sized so that it has four digits with ``DIGITS``, as a cross-entropy does."""
+    loss = Score.of(MetricInfo("loss", "", higher_is_better=False), values)
+    return replace(loss, shift=0 if score == ACCURACY else loss.shift - 1)
+
+
+def _shown_and_marks(sheets: Sequence[Sheet]) -> tuple[pd.DataFrame, pd.DataFrame]:
     """Return the table as text, and the marks of its best and second best methods."""
     fields = [field for sheet in sheets for field in sheet.fields()]
     has_published = any(item.source == PAPER for _, item, _ in fields)
@@ -280,7 +293,7 @@ def _shown_and_marks(sheets: Sequence[_Sheet]) -> tuple[pd.DataFrame, pd.DataFra
     return _frame(texts, rows, DASH), _frame(marks, rows, "")
 
 
-def _tidy(sheets: Sequence[_Sheet]) -> pd.DataFrame:
+def _tidy(sheets: Sequence[Sheet]) -> pd.DataFrame:
     """Return the table for a CSV file."""
     levels, factors = list(sheets[0].row_names()), sheets[0].layout.rows
     parts: list[Fields] = [defaultdict(dict) for _ in range(3)]

@@ -8,14 +8,17 @@ from outagefl.analysis.named.table_grid import levels_of
 from outagefl.analysis.named.table_tuned import at_best_levels, is_tuned
 from outagefl.analysis.named.table_values import FEWEST_SEEDS, Entry, Number
 from outagefl.analysis.runs import AREA, last_rounds
-from outagefl.analysis.score import ACCURACY
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.styles import counted, label, symbol
-from outagefl.analysis.tables.accuracy_table import DIVERGED_NOTE, READ_NOTE, area_note
 from outagefl.analysis.writers import DASH, NEVER
 from outagefl.study.expand import LAST_ROUND
 from outagefl.study.formats.result_table import BY_CLIENT, QUARTILES, TableBlock, TableLayout
 
 PARTIAL = "*"  # follows a value that comes from only some of its cells
+READ = "‡"
+READ_NOTE = f"{READ}: read from the paper's figures."
+DIVERGED = "†"
+DIVERGED_NOTE = f"{DIVERGED}: training diverged in at least one run, which is scored at chance level from then on."
 MEANINGS = {
     "gain_p10": "p10: the gain in the 10th percentile of the clients' scores, counted from the worst.",
     **dict.fromkeys(QUARTILES, "Quartiles rank the clients of a run by their share of rounds online."),
@@ -74,6 +77,12 @@ def gaps(entries: Sequence[Entry]) -> Iterator[str]:
 def baseline_name(layout: TableBlock) -> str:
     """Name what a block compares with."""
     return label(layout.baseline) if isinstance(layout.baseline, str) else "its row's baseline"
+
+
+def area_note(score: Score) -> str:
+    """Explain the column of the area under the curve."""
+    unit = " · ".join(filter(None, [score.unit, "virtual seconds"]))
+    return f"{AREA}: the area under the curve of the test {score.label} ({unit})."
 
 
 def _metrics(layout: TableBlock, cells: Cells) -> Iterator[str]:

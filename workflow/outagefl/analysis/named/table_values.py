@@ -16,12 +16,13 @@ from outagefl.analysis.named.table_grid import Levels, Place, TableGrid, levels_
 from outagefl.analysis.named.table_pairs import compare
 from outagefl.analysis.named.table_tuned import is_tuned
 from outagefl.analysis.published import published_for, read_published
+from outagefl.analysis.score import ACCURACY, Score
 from outagefl.analysis.stats.effects import t_interval
-from outagefl.analysis.tables.rounds_to_target import OTHERS, round_at_target
 from outagefl.study.expand import ExperimentRun, analysis_of
 from outagefl.study.formats.result_table import EXPERIMENT, GAINS, METHOD, PAIRED, Numbers, row_name
 from outagefl.study.validation.published_rows import READ_FROM
 
+OTHERS = {"every": 1, "accuracy": [20, 40, 60, 80]}  # of data sets without targets: in every evaluated round
 FEWEST_SEEDS = 3  # for an interval, as in ``effects.over_seeds``
 
 
@@ -92,6 +93,11 @@ def entries(grid: TableGrid, cells: Cells) -> list[Entry]:
         DataError: If a run or the file of published values cannot be read.
     """
     return list(map(_Values(grid, cells).entry, grid.places))
+
+
+def round_at_target(curve: pd.DataFrame, target: float, chance: float, score: Score = ACCURACY) -> float:
+    """Return the first round at which a curve reaches a target, or 0 if guessing (``chance``) reaches it."""
+    return 0.0 if score.reaches(chance, target) else runs.first_round(curve, target, score)
 
 
 def _over_seeds(values: Iterable[dict[int, float]], *, with_interval: bool = False) -> Number:

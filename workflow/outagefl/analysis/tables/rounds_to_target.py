@@ -3,20 +3,20 @@
 After Table 7 of the FedSWE paper.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
-from outagefl.analysis.layout import arrange
+from outagefl.analysis.named.experiment_table import Measured, show_experiment
+from outagefl.analysis.named.table_values import OTHERS, Number, Value, round_at_target
 from outagefl.analysis.published import published_beside
-from outagefl.analysis.runs import every_nth_round, first_round, mean_accuracy, read_record, score_of, setting
-from outagefl.analysis.score import ACCURACY, Score
-from outagefl.analysis.writers import DASH, NEVER, Table
+from outagefl.analysis.runs import every_nth_round, mean_accuracy, read_record, score_of, setting
+from outagefl.analysis.writers import Table
 from outagefl.errors import DataError
 
-OTHERS = {"every": 1, "accuracy": [20, 40, 60, 80]}  # of data sets without targets: in every evaluated round
 KEYS = ["setting", "method", "target"]
 
 
@@ -51,34 +51,16 @@ def tabulate(
     paper = published_beside(index, root, published, ["rounds"])
     paper = paper.rename(columns={"published_mean": "published_rounds"})[[*KEYS, "published_rounds"]]
     tidy = tidy.merge(paper.astype({"target": float}), on=KEYS, how="left", validate="one_to_one")
-    headings = ["target", "source"] if tidy["published_rounds"].notna().any() else ["target"]
-    shown = arrange(_cells(tidy, score), index, headings, "text")
-    return Table(tidy.assign(**score.columns), shown, _caption(tidy, chance, targets, score))
-
-
-def round_at_target(curve: pd.DataFrame, target: float, chance: float, score: Score = ACCURACY) -> float:
-    """Return the first round at which a curve reaches a target, or 0 if guessing (``chance``) reaches it."""
-    return 0.0 if score.reaches(chance, target) else first_round(curve, target, score)
-
-
-def _cells(tidy: pd.DataFrame, score: Score) -> pd.DataFrame:
-    cells = tidy.rename(columns={"rounds": "ours", "published_rounds": "paper"})
-    cells["target"] = [score.amount(target) for target in tidy["target"]]
-    sources = ["ours", "paper"] if tidy["published_rounds"].notna().any() else ["ours"]
-    cells = cells.melt(["setting", "method", "target"], sources, "source", ignore_index=False).sort_index(kind="stable")
-    text = cells["value"].map("{:.0f}".format).replace({"nan": DASH, "inf": NEVER})
-    return cells.assign(text=text)
-
-
-def _caption(tidy: pd.DataFrame, chance: float, targets: Mapping[str, Mapping[str, Any]], score: Score) -> str:
-    parts = [f"first round at which the test {score.label}, mean over seeds, reaches the target."]
+    table = show_experiment(tidy, list(_values(tidy, index)), index, root, tail=1.0)
+    caption = f"{table.caption} Chance level is {score.amount(chance)}."
     if declared := [f"{targets[name]['every']} ({name})" for name in tidy["dataset"].unique() if name in targets]:
-        parts.append(f"{score.title} is checked every {', '.join(declared)} rounds.")
-    easy = "at most" if score.higher_is_better else "at least"
-    parts.append(
-        f"0: the target is {easy} chance level ({score.amount(chance)}), so it is met from the start. {NEVER}: the "
-        "target is never reached."
-    )
-    if tidy["published_rounds"].notna().any():
-        parts.append(f"Paper: the published rounds ({DASH}: none published).")
-    return " ".join(parts)
+        caption += f" {score.title} is checked every {', '.join(declared)} rounds."
+    return replace(table, caption=caption)
+
+
+def _values(tidy: pd.DataFrame, index: pd.DataFrame) -> Iterator[Measured]:
+    seeds = index.groupby([setting(index), "method"])["seed"].nunique().to_dict()
+    for row in tidy.to_dict("records"):
+        paper = Number(row["published_rounds"]) if pd.notna(row["published_rounds"]) else None
+        value = Value("rounds", Number(row["rounds"]), paper, row["target"])
+        yield Measured(row["setting"], row["method"], value, seeds[row["setting"], row["method"]])
