@@ -37,14 +37,14 @@ def print_kinds(studies: int) -> None:
 
 def print_papers(arguments: argparse.Namespace) -> None:
     """Simulate reproductions of the papers, and print a table in Markdown for each factor of the spreads."""
-    plan, count = PaperPlan(arguments.study), arguments.count or 400
+    plan, count = PaperPlan(arguments.study, arguments.configfile), arguments.count or 400
     for factor in arguments.spreads:
         simulation = Simulation(plan, count, factor, plan.further_hours if arguments.hours is None else arguments.hours)
         print(f"\n{count:,} reproductions, spreads × {factor:g}\n\n| world | measured | value |\n|---|---|---|")
         rows: list[summary.Row] = []
         if "power" in arguments.parts:
             reproductions = list(simulation.reproduce(Truth.RIGHT, calibrated=True))
-            rows += summary.power_rows(simulation, reproductions)
+            rows += summary.power_rows(simulation, reproductions, each_claim=bool(arguments.configfile))
             if arguments.chances and factor == 1:
                 lines = [
                     f"{study},{name},{each:.2f}\n"
@@ -67,6 +67,9 @@ def main() -> None:
     parser.add_argument("count", type=int, nargs="?", help="simulated studies (1,000) or reproductions (400)")
     parser.add_argument("--papers", action="store_true", help="simulate the three papers at scale paper")
     parser.add_argument("--study", help="with --papers, only this one; --chances keeps the rows of the others")
+    parser.add_argument(
+        "--configfile", type=Path, help="with --papers, overrides that narrow the plan; lists each claim"
+    )
     parser.add_argument("--spreads", type=float, nargs="+", default=[1, 2], help="factors of the spreads; default: 1 2")
     parser.add_argument("--parts", choices=PARTS, nargs="+", default=PARTS, help="what to measure; default: all")
     parser.add_argument("--hours", type=float, help="GPU-hours for further seeds; default: the scale's")

@@ -8,14 +8,17 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import numpy as np
+import pandas as pd
 
 from outagefl.analysis.claims import outcomes
 from outagefl.analysis.claims.judgement import Analysis, Judgement, decide
+from outagefl.analysis.claims.selection import select_runs
 from outagefl.commands.common.further_seeds import urgency
 from outagefl.execution.costs import rough_seconds
 from outagefl.execution.project import Project
 from outagefl.execution.selection.pieces import worth_of
 from outagefl.study.claim_files import claims_by_study
+from outagefl.study.config import read_yaml
 from outagefl.study.formats.claim import Claim
 from outagefl.study.formats.study import Calibration
 from outagefl.study.sequential import Design, interim_seed_counts
@@ -32,7 +35,7 @@ Key = tuple[str, str]  # a study and the id of a claim
 
 
 class PaperPlan:
-    """The plan of scale paper, by cell.
+    """The plan of scale paper, by cell. A ``configfile`` may narrow its experiments.
 
     Attributes:
         settings: The resolved configuration.
@@ -43,11 +46,12 @@ class PaperPlan:
         claims: The claims that these experiments test, the most valuable first.
     """
 
-    def __init__(self, study: str | None = None) -> None:
+    def __init__(self, study: str | None = None, configfile: Path | None = None) -> None:
+        given = read_yaml(configfile) if configfile else {}
         with TemporaryDirectory() as empty, chdir(empty):  # without this machine's own configuration and results
             Path("stunner.csv").write_text("never read", encoding="utf-8")  # without it, SFG's grid is incomplete
             studies = {"studies": [study]} if study else {}
-            project = Project.resolve({"scale": "paper", "local": {"stunner": "stunner.csv"}, **studies})
+            project = Project.resolve({"scale": "paper", "local": {"stunner": "stunner.csv"}, **studies, **given})
             plan, claims = project.plan(), claims_by_study(project.resolved, project.shelf)
             seconds = rough_seconds(plan, on_gpu=True)
             self.further_hours = project.hours
@@ -65,7 +69,15 @@ class PaperPlan:
             for name, claim in own.items()
             if claim.experiment in self.cells[study]
         ]
+        tested = [(key, claim) for key, claim in tested if self._has_cells(key[0], claim)]
         self.claims = dict(sorted(tested, key=lambda item: worth_of(item[1])))
+
+    def _has_cells(self, study: str, claim: Claim) -> bool:
+        cells = self.cells[study][claim.experiment]
+        _, missing = select_runs(
+            claim, pd.DataFrame([{**each.run.factors, "method": each.run.method} for each in cells])
+        )
+        return not missing
 
     def collapsed(self, study: str) -> list[str]:
         """Return the baselines that the plan expects to collapse, and without which claims are judged."""

@@ -30,13 +30,15 @@ def chances(simulation: Simulation, reproductions: Sequence[Reproduction]) -> di
     return {key: float(np.mean([key in each.affirmed for each in reproductions])) for key in known}
 
 
-def power_rows(simulation: Simulation, reproductions: Sequence[Reproduction]) -> Iterator[Row]:
-    """Yield how often true claims are affirmed, and what that costs."""
+def power_rows(
+    simulation: Simulation, reproductions: Sequence[Reproduction], *, each_claim: bool = False
+) -> Iterator[Row]:
+    """Yield how often true claims are affirmed, and what that costs. Headline claims, or each claim, get a row."""
     world, claims = "the papers are exactly right", simulation.plan.claims
     chance = {
         key: each for key, each in chances(simulation, reproductions).items() if claims[key].published is not None
     }
-    for key in sorted(key for key in chance if claims[key].headline):
+    for key in sorted(key for key in chance if each_claim or claims[key].headline):
         yield world, f"{key[1]} is affirmed", _percent(chance[key])
     others = [each for key, each in chance.items() if not claims[key].headline]
     yield world, f"share affirmed of the {len(others)} other claims with published numbers", _percent(np.mean(others))
