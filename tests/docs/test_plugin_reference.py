@@ -21,7 +21,10 @@ from tests.workflow import warm
 
 PAGE = (REPOSITORY / "docs/reference/plugins.md").read_text(encoding="utf-8")
 BLOCKS = re.findall(r"```(?:python|yaml)\n# (\S+)\n(.*?)```", PAGE, re.DOTALL)
+PLUGIN = REPOSITORY / "examples/plugins"
+FILES = [*sorted(PLUGIN.rglob("*.py")), PLUGIN / "sources.yaml"]
 EXAMPLES = {Path(path): code for path, code in BLOCKS}
+EXAMPLES |= {file.relative_to(PLUGIN): file.read_text(encoding="utf-8") for file in FILES}
 CLOSED_FAMILIES = ("engine", "speeds", "communities")
 
 COMMON = """
@@ -110,6 +113,10 @@ def test_every_family_has_an_example_and_its_signature(family: str) -> None:
     assert f"`{function}({', '.join(arguments)}" in PAGE
 
 
+def test_the_page_links_to_every_example() -> None:
+    assert [file for file in FILES if f"{file.relative_to(REPOSITORY)})" not in PAGE] == []
+
+
 def test_the_page_names_the_families_that_plugins_cannot_extend() -> None:
     [sentence] = re.findall(r"Plug-ins cannot add .*", PAGE)
     assert all(family in sentence for family in CLOSED_FAMILIES)
@@ -161,7 +168,7 @@ def write_project(folder: Path) -> None:
 
 
 def test_every_example_runs_in_the_workflow(tmp_path: Path) -> None:
-    assert len(EXAMPLES) == PAGE.count("```python") + 1  # sources.yaml
+    assert len(BLOCKS) == PAGE.count("```python")
     used = "".join([COMMON, CLAIM, *STUDIES.values()])
     for path, code in EXAMPLES.items():
         kinds = re.findall(r"^def (\w+)", code, re.MULTILINE) if path.parent.name == "analysis" else [path.stem]

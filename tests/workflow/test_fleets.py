@@ -18,8 +18,7 @@ def study(project):
     folder = project.root / "buffering"
     (folder / "simulation" / "cohorts").mkdir(parents=True)
     (folder / "study.yaml").write_text(printed("yaml", PAGE, "A complete study"))
-    reference = (REPOSITORY / "docs/reference/plugins.md").read_text()
-    selection = reference.partition("# simulation/cohorts/longest_waiting.py\n")[2].partition("```")[0]
+    selection = (REPOSITORY / "examples/plugins/simulation/cohorts/longest_waiting.py").read_text()
     (folder / "simulation" / "cohorts" / "longest_waiting.py").write_text(selection)
     return folder
 

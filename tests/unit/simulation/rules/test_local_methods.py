@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -30,7 +29,6 @@ from tests.unit.simulation.engines.test_resumed_runs import IMAGES, SERVED, serv
 MODEL = {"kind": "mlp", "hidden": [8]}
 IMAGES_EACH, STEPS, RATE, SERVER_RATE, CLIP = 20, 3, 0.2, 0.7, 0.5
 TRAINING = {"steps": STEPS, "batch_size": IMAGES_EACH, "learning_rate": RATE}  # a batch has all images of a client
-PAGE = REPOSITORY / "docs/reference/plugins.md"
 
 Gradient = Callable[[Tensor, int], Tensor]
 
@@ -128,10 +126,10 @@ def test_scaffold_takes_no_optimiser_with_a_memory(option: dict[str, Any]) -> No
 
 @pytest.mark.usefixtures("no_plugins")
 def test_the_method_that_the_page_shows_learns(tmp_path: Path) -> None:
-    [(name, code)] = re.findall(r"```python\n# (simulation/rules/server/\w+\.py)\n(.*?)```", PAGE.read_text(), re.S)
+    name = "simulation/rules/server/feddyn.py"
     file = tmp_path / name
     file.parent.mkdir(parents=True)
-    file.write_text(code)
+    file.write_text((REPOSITORY / "examples/plugins" / name).read_text())
     plugins.use([str(tmp_path)])
     metrics = server_run(rule={"kind": file.stem, "alpha": 0.1}, model=MODEL, training=TRAINING)
     assert metrics.loc[metrics["metric"] == "accuracy", "value"].iloc[-1] > 0.8

@@ -1,6 +1,5 @@
 """A rule that reads the clock or draws without a seed gets a warning, and a repeatable one gets none."""
 
-import re
 import runpy
 import sys
 from pathlib import Path
@@ -16,7 +15,7 @@ from outagefl.study.validation.determinism_lint import function_notes, plugin_no
 from tests.paths import REPOSITORY
 from tests.support import own_study
 
-PAGE = REPOSITORY / "docs/reference/plugins.md"
+EXAMPLE = REPOSITORY / "examples/plugins/simulation/rules/gossip/noisy.py"
 RULE = Path("my_rules/simulation/rules/gossip/noisy.py")
 CODE = """\
 import os, random, time, torch
@@ -96,7 +95,7 @@ def test_a_network_may_draw_from_the_global_generators(line, count):
 
 
 def test_the_rule_of_the_docs_is_repeatable():
-    code = re.search(r"## Random numbers.*?```python\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL)[1]
+    code = EXAMPLE.read_text(encoding="utf-8")
     assert notes(code) == []
     scores = runpy.run_path(str(RULE))["scores"]
     one, again, other = (scores(GossipView(np.eye(3, dtype=bool), *np.zeros((3, 3)), number=t)) for t in (0, 0, 1))
