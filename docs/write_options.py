@@ -101,14 +101,27 @@ def page() -> str:
     lines += _file_section("An unpublished value", study["$defs"]["Choose"])
     lines += _file_section("Equal tuning", study["$defs"]["Tune"])
     lines += _file_section("A range in a search space", Range.model_json_schema(schema_generator=FileSchema))
+    lines += _claim_sections()
     lines += _run_sections()
-    for title, name in {"Training": "Training", "A number chosen by runs": "Choice"}.items():
+    groups = {"Training": "Training", "A number chosen by runs": "Choice", "A device's window": "DeviceWindow"}
+    for title, name in groups.items():
         lines += [f"## {title}\n", f"{declared[name]['description']}\n", *_field_table(declared[name]["properties"])]
     for family in FAMILIES:
         lines += [f"## Kinds of {family}\n", *_kind_table(family), *_option_table(family)]
     of_tables = {name: field for name, field in declared["Dataset"]["properties"].items() if name in TABLE_OPTIONS}
     lines += ["## Table options\n", *_table(OPTION_COLUMNS, (_option_row(*each) for each in of_tables.items()))]
     return "\n".join(lines).rstrip() + "\n"
+
+
+def _claim_sections() -> Iterator[str]:
+    """Yield a section on the keys of a claim that describe themselves, and one each on statistics and measures."""
+    fields = schema("claims")["$defs"]["Claim"]["properties"]
+    rows = [(f"`{name}`", field["description"]) for name, field in fields.items() if "description" in field]
+    others = "`, `".join(name for name, field in fields.items() if "description" not in field)
+    yield from ("## A claim\n", *_table(("key", "value"), rows))
+    yield f"[Claims](claims.md#keys-of-a-claim) explains the other keys: `{others}`.\n"
+    for family in ("statistic", "measure"):
+        yield from (f"## Kinds of {family}\n", *_kind_table(family))
 
 
 def _run_sections() -> Iterator[str]:

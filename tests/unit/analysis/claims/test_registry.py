@@ -148,6 +148,6 @@ def test_findings_that_claims_name_are_those_of_the_studies():
 
 
 def test_the_manual_lists_every_statistic():
-    page = (REPOSITORY / "docs/reference/claims.md").read_text(encoding="utf-8")
-    table = page.partition("| `statistic.kind` |")[2].partition("\n\n")[0]
+    page = (REPOSITORY / "docs/reference/options.md").read_text(encoding="utf-8")
+    table = page.partition("## Kinds of statistic\n\n")[2].partition("\n\n")[0]
     assert [name for name in components.signatures("statistic") if f"`{name}`" not in table] == []

@@ -86,19 +86,21 @@ class Measure(TypedDict, total=False):
 
 @dataclass(frozen=True)
 class Claim:
-    """An entry of ``config/claims.yaml``; ``docs/reference/claims.md`` explains the keys."""
+    """An entry of ``config/claims.yaml``; ``docs/reference/options.md`` lists the keys."""
 
     published: Annotated[
         float | None, Field(description="the published value in the unit, or null where there is none")
     ]
-    unit: str
+    unit: Annotated[str, Field(description="the unit of the measure, such as points, or × for a ratio")]
     source: Annotated[Text, Field(description="where it is published")] = ""
     text: Annotated[Text, Field(description="what is claimed")] = ""
     quote: Annotated[Text, Field(description="the paper's own words, … for what is left out")] = ""
-    headline: Annotated[Text, Field(max_length=56, description="what is measured, in words for a newcomer")] = ""
+    headline: Annotated[
+        Text, Field(max_length=56, description="what a headline claim measures, such as Lead over FedAvg")
+    ] = ""
     role: Annotated[str, _checked_as(Literal["lead", "reason"])] = ""
     misprint: Annotated[Text, Field(description="where the same paper states it correctly")] = ""
-    note: str = ""
+    note: Annotated[str, Field(description="how the paper's words were read")] = ""
     finding: Annotated[Mapping[str, str], _checked_as(Finding)] = field(default_factory=dict)
     experiment: Annotated[str, Field(description="an experiment of the study")] = ""
     statistic: Annotated[Mapping[str, Any], _checked_as(Statistic)] = field(default_factory=dict)
