@@ -3,6 +3,7 @@ site_name: outagefl
 site_description: Reruns federated-learning papers about unreliable clients and links
 docs_dir: site/pages # links to the repository's folders
 exclude_docs: __pycache__/
+not_in_nav: /examples/
 site_dir: site/html
 use_directory_urls: false # so that pages open from a folder, too
 
@@ -11,7 +12,6 @@ nav:
   - Reproduce a paper:
       - docs/how_to/running.md
       - docs/reference/results.md
-      - docs/how_to/doctor.md
       - docs/how_to/gpu.md
       - docs/how_to/cluster.md
       - docs/how_to/share.md

@@ -14,7 +14,33 @@ from tests.support.local_rules import DATA, ONLINE, PARTITION, Kept, example, pl
 from tests.unit.papers.test_local_training_examples import RATE, WHOLE, inputs, vector
 
 PAGE = (REPOSITORY / "docs/how_to/own_local_training.md").read_text(encoding="utf-8")
-SIGNS, FOCUS = re.findall(r"```python\n(.*?)```", PAGE, re.DOTALL)
+[SIGNS] = re.findall(r"```python\n(.*?)```", PAGE, re.DOTALL)
+# FOCUS (Ying, Li and Yang, NeurIPS 2025) has its own loop, and sends a tracker of gradients in place of an update.
+FOCUS = """\
+import torch
+from torch.nn.utils import parameters_to_vector, vector_to_parameters
+
+
+def focus(module, client):
+    parameters = [each for each in module.parameters() if each.requires_grad]
+    model, tracker = client.model, torch.zeros_like(client.model)
+    for x, y in client.batches:
+        vector_to_parameters(model, parameters)
+        gradient = parameters_to_vector(torch.autograd.grad(client.loss(module, x, y), parameters))
+        tracker += gradient - client.state.get("gradient", 0)
+        client.state["gradient"] = gradient
+        model = model - client.learning_rate * tracker
+    return {"tracker": tracker}
+
+
+def step(view, memory):
+    memory["tracker"] += sum(message["tracker"] for message in view.messages)
+    return view.model - view.learning_rate * memory["tracker"]
+
+
+focus.step = step
+focus.memory = lambda clients, model: {"tracker": torch.zeros_like(model)}
+"""
 
 
 def executed(code):

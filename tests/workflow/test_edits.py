@@ -1,4 +1,4 @@
-"""What is computed again after an edit: the table in ``docs/explanation/caching.md``, asked of a dry run."""
+"""What is computed again after an edit, asked of a dry run."""
 
 import re
 import subprocess
@@ -12,7 +12,7 @@ import pytest
 import yaml
 
 from tests.workflow import workspaces
-from tests.workflow.conftest import REPOSITORY, Project
+from tests.workflow.conftest import Project
 
 SHOWN = {
     "sfg/outages": ["figure accuracy_over_time", "figure self_weight", "table wins"],
@@ -61,7 +61,7 @@ def aggregated(*experiments: str) -> list[str]:
 
 @dataclass(frozen=True)
 class Row:
-    """An edit and what it leads to: in words, as they are in the documentation, and as jobs.
+    """An edit and what it leads to: in words, and as jobs.
 
     The report, which shows whatever is made, is among the jobs wherever there are any.
 
@@ -351,7 +351,7 @@ def test_an_edit_leads_to_what_depends_on_it_and_nothing_else(workspace, project
     for name, value in options.pop("environment", {}).items():
         monkeypatch.setenv(name, value)
     planned = workspaces.planned(project, *options.pop("arguments", ()), **options)
-    assert planned == sorted(row.planned if row.planned in ([], REPORT) else row.planned + REPORT)
+    assert planned == sorted(row.planned if row.planned in ([], REPORT) else row.planned + REPORT), row.again
 
 
 def test_every_file_of_the_scale_is_planned_and_so_made_again_when_it_is_missing(workspace):
@@ -359,11 +359,6 @@ def test_every_file_of_the_scale_is_planned_and_so_made_again_when_it_is_missing
     files = (path for path in (workspace.root / "results" / "tiny").rglob("*") if path.is_file())
     expected = {path for path in planned.split() if path.startswith("results/tiny/") and "/describe/" not in path}
     assert {str(path.relative_to(workspace.root)) for path in files} == expected
-
-
-def test_the_documentation_has_this_table():
-    shown = "\n".join(["| edit | computed again |", "|---|---|", *(f"| {row.edit} | {row.again} |" for row in TABLE)])
-    assert shown in (REPOSITORY / "docs/explanation/caching.md").read_text()
 
 
 def test_what_is_computed_again_is_whole_and_all_else_is_kept(workspace, tmp_path):

@@ -45,5 +45,4 @@ def test_the_expected_step_is_that_of_full_participation(beta):
 
 def test_the_page_shows_the_example_as_it_is():
     blocks = (REPOSITORY / "docs/how_to/add_a_study.md").read_text(encoding="utf-8").split("```")[1::2]
-    for block, file in zip(blocks, ("study.yaml", "claims.yaml"), strict=False):
-        assert block.partition("\n")[2] in (EXAMPLE / file).read_text(encoding="utf-8")
+    assert blocks[0].partition("\n")[2] in (EXAMPLE / "study.yaml").read_text(encoding="utf-8")

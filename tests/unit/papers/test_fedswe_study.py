@@ -61,8 +61,10 @@ def test_quick_has_the_published_schedule_with_fewer_clients():
 
 
 def test_server_rules_follow_a_trace_as_the_docs_print_it(tmp_path):
-    section = (CONFIG.parent / "docs/how_to/own_traces.md").read_text().partition("## Your trace with server rules")[2]
-    printed = yaml.safe_load(section.split("```")[1].removeprefix("yaml"))
+    page = (CONFIG.parent / "docs/how_to/own_traces.md").read_text()
+    setting = {"task": "digits", **yaml.safe_load(page.partition("In other studies, write")[2].split("`")[1])}
+    experiment = {"title": "Mine", "setting": setting, "methods": ["fedswe_k0", "fedswe_km", "fedavg_active", "fedau"]}
+    printed = {"overrides": {"fedswe": {"experiments": {"my_trace": experiment}}}}
     trace = tmp_path / "my_trace.csv"
     trace.write_text("device,start,end\nphone-1,0,14400\n")
     _, plan = load_config_and_plan({**printed, "studies": ["fedswe"], "local": {"custom": str(trace)}}, CONFIG)

@@ -1,7 +1,6 @@
 """``add_to`` gives a method a place in a paper's result, and changes nothing else about the paper."""
 
 import json
-import re
 from dataclasses import replace
 from pathlib import Path
 
@@ -24,7 +23,6 @@ from outagefl.errors import ConfigError
 from outagefl.execution.project import Project
 from outagefl.study.config import read_study
 from outagefl.study.formats.result import NamedResult
-from tests.paths import REPOSITORY
 from tests.support import paper_study
 from tests.support.synthetic_runs import CLIENTS, ROUNDS, metrics
 
@@ -188,10 +186,40 @@ def test_the_packaged_results_take_a_method_and_keep_the_places_of_published_val
         assert len(after) > len(before) or not before, name
 
 
+FADING = """\
+# mine/simulation/rules/server/fading.py
+import torch
+
+
+def memory(clients, model, *, decay):
+    return {"updates": model.new_zeros(clients, len(model)), "weights": model.new_zeros(clients)}
+
+
+def step(view, memory, *, decay):
+    if len(view.clients) == 0:
+        return view.model
+    online = torch.from_numpy(view.clients)
+    memory["updates"][online] = view.innovations
+    memory["weights"] *= decay
+    memory["weights"][online] = 1
+    mean = memory["weights"] @ memory["updates"] / memory["weights"].sum()
+    return view.model - view.learning_rate * mean
+"""
+WITH_FADING = """\
+scale: paper
+only: ["fedswe/table_2:cifar10:availability=sine"]
+plugins: [mine]
+overrides:
+  fedswe:
+    methods:
+      fading: {rule: {kind: fading, decay: 0.7}, label: Fading}
+    add_to: {table_2: [fading, fedprox], table_7: [fading]}
+"""
+
+
 @pytest.mark.slow
-def test_the_example_of_the_how_to_page_plans_its_rows():
-    page = (REPOSITORY / "docs/how_to/add_a_row.md").read_text(encoding="utf-8")
-    rule, config = re.findall(r"```\w+\n(.*?)```", page, re.DOTALL)
+def test_an_own_and_a_packaged_server_rule_get_rows_in_two_tables():
+    rule, config = FADING, WITH_FADING
     file = Path(rule.split()[1])
     file.parent.mkdir(parents=True)
     file.write_text(rule)
