@@ -1,4 +1,4 @@
-"""Upper limits on the size of a configuration. ``docs/reference/limits.md`` compares them with real studies."""
+"""Upper limits on the size of a configuration. ``docs/reference/limits.md`` lists the main ones."""
 
 from dataclasses import dataclass
 from decimal import Decimal
