@@ -166,6 +166,11 @@ def test_a_claim_that_is_only_measured_is_not_compared_with_the_paper(changes, l
             {"own_settings": True, "calibration": "no published values"},
             "From 5 seeds on digits, in a setting of our own; the study lists no published baselines.",
         ),
+        (
+            {"calibration": "no published values"},
+            "From 5 seeds on digits; the study lists no published baselines. The methods were not tuned, so set "
+            "`own_settings: true` unless their settings are a paper's.",
+        ),
         ({"own_settings": True, "published": np.nan, "calibration": "no published values"}, "From 5 seeds on digits."),
     ],
 )
@@ -182,13 +187,13 @@ def test_the_main_result_hides_no_other():
         "With equal tuning, the runs no longer show the lead. The estimate goes from 2.0 to 2.0 points.",
         "Undecided. With equal tuning, the gain",
         "Holds. Without equal tuning, the gain",
-        "Does not hold. Ablation",
+        "The explanation does not hold. Ablation",
     ]
     assert found.tally == "Of 4 claims tested by training, 1 holds, 2 do not hold, 1 is undecided."
     assert found.details["Claims that do not hold"].startswith("A: Mine wins. O: ")
     agreeing = finding(LEAD, replace(ablation, verdict="reproduced"))
     assert len(agreeing.statements) == 1
-    assert agreeing.details["Ablation"].startswith("Holds. Ablation")
+    assert agreeing.details["Ablation"].startswith("The explanation holds. Ablation")
 
 
 def test_an_ablation_that_holds_does_not_hide_one_that_fails():
@@ -196,7 +201,7 @@ def test_an_ablation_that_holds_does_not_hide_one_that_fails():
     failing = replace(holding, id="B", headline="second ablation", verdict="not reproduced")
     found = finding(LEAD, holding, failing)
     shown = [plain(each).partition(" is ")[0] for each in found.statements]
-    assert shown == ["Holds. The gain", "Does not hold. Second ablation"]
+    assert shown == ["Holds. The gain", "The explanation does not hold. Second ablation"]
     assert re.findall(r"(\w+) ablation", found.details["Ablation"]) == ["First", "Second"]
 
 
@@ -426,8 +431,8 @@ def test_a_demonstration_of_the_papers_ends_on_one_screen(tmp_path, capsys, monk
 
 def test_each_recorded_outcome_begins_a_line(tmp_path):
     lines = plain(format_summaries(read_summaries(demonstration(tmp_path)), 400)).splitlines()
-    (line,) = (line for line in lines if "Does not hold." in line)
-    assert line.lstrip().startswith("Does not hold. At packet loss 0.1, there is no gain from its weights")
+    (line,) = (line for line in lines if "does not hold." in line)
+    assert line.lstrip().startswith("The explanation does not hold. At packet loss 0.1, there is no gain from its")
 
 
 def test_a_narrow_terminal_gets_narrow_lines(tmp_path):

@@ -244,6 +244,8 @@ def test_the_summary_points_to_tables_that_need_no_training(tmp_path):
     write_contents(tmp_path / CONTENTS, [Entry("sfg", "table_6", "Table 6", "Ages", "sfg/table_6.csv", 0, 0, "")])
     assert list(selection_lines(tmp_path, [])) == [f"{tmp_path}/sfg/table_6.csv: Table 6, computed without training"]
     assert not list(selection_lines(tmp_path, ["sfg/table_3"]))
+    (tmp_path / "config.yaml").write_text("studies: [mine]")  # a later run of a study without named results
+    assert not list(selection_lines(tmp_path, []))
 
 
 def test_a_study_from_before_the_papers_experiments_may_replace_the_packaged_file():

@@ -40,7 +40,8 @@ def format_claims(claims: pd.DataFrame, width: int) -> str:
     """A table of each study's tested claims, in lines of at most ``width`` characters."""
     if claims.empty:
         return "These studies make no claims."
-    lines = [line for notice in (*notices(claims), LEGEND) for line in (*textwrap.wrap(notice, width), "")]
+    legend = f'{LEGEND} "p" tests for the claim, "p against" for its opposite, and "p size" for its published size.'
+    lines = [line for notice in (*notices(claims), legend) for line in (*textwrap.wrap(notice, width), "")]
     found = findings(claims)
     for study, of_study in claims[claims["family"] != ERRATA].groupby("study", sort=False):
         tested = of_study[of_study["verdict"] != NOT_RUN]

@@ -10,7 +10,7 @@ from pathlib import Path
 from outagefl.analysis.claims.outcomes import describe_outcome
 from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import from_table
-from outagefl.analysis.named.contents import COMPUTED, CONTENTS, read_contents
+from outagefl.analysis.named.contents import COMPUTED, current_contents
 from outagefl.analysis.report.sources import what_was_read
 from outagefl.analysis.runs import read_table
 from outagefl.analysis.stored.files import CLAIMS
@@ -94,7 +94,7 @@ def show_results(results: Path) -> None:
 
 
 def selection_lines(results: Path, only: Iterable[str]) -> Iterator[str]:
-    """Yield a line for each claim and result that ``only`` names, and for each written result with trained cells.
+    """Yield a line for each claim and result that ``only`` names, and then for the others that have trained cells.
 
     Without a selection, the tables that need no training get a line too.
     """
@@ -104,7 +104,7 @@ def selection_lines(results: Path, only: Iterable[str]) -> Iterator[str]:
             variant = ", ".join(filter(None, [claim.protocol, claim.hyperparameters]))
             heading = f"{claim.id} ({variant})" if variant else claim.id
             yield f'Claim {heading}, "{claim.text}": {describe_outcome(claim)}'
-    for entry in read_contents(results / CONTENTS) if (results / CONTENTS).is_file() else ():
+    for entry in sorted(current_contents(results), key=lambda each: f"{each.study}/{each.name}" not in names):
         is_computed_table = not names and entry.state == COMPUTED and entry.file.endswith(".csv")
         if entry.is_written and (entry.trained or is_computed_table or f"{entry.study}/{entry.name}" in names):
             yield f"{results / entry.file}: {entry.label}, {entry.describe_state()}"

@@ -38,7 +38,7 @@ _QUALIFIERS = {  # what a reader would lose by seeing the outcome alone
     verdicts.UNCALIBRATED: "baselines miss their published values",
     verdicts.TUNING_INCOMPLETE: "tuning incomplete",
     verdicts.DEMONSTRATION: "demonstration",
-    verdicts.NOT_RUN: "not run at this scale",
+    verdicts.NOT_RUN: "not run",
     verdicts.MISPRINT: "misprint",
 }
 

@@ -10,6 +10,7 @@ import pandas as pd
 from outagefl.analysis.named.cells import Cell
 from outagefl.analysis.runs import read_table
 from outagefl.analysis.writers import write_csv
+from outagefl.study.config import read_yaml
 from outagefl.study.formats.result import NamedResult
 
 CONTENTS = "contents.csv"  # in the folder of a scale
@@ -95,3 +96,10 @@ def read_contents(file: Path) -> list[Entry]:
     types = dict.fromkeys(COLUMNS, str) | {"trained": int, "cells": int}
     table = read_table(file, "a list of named results", COLUMNS, dtype=types, keep_default_na=False)
     return [Entry(*row) for row in table.filter([*COLUMNS, "is_written"]).itertuples(index=False)]
+
+
+def current_contents(folder: Path) -> list[Entry]:
+    """Read the entries in a scale's folder, without those that an earlier run of other studies has left there."""
+    entries = read_contents(folder / CONTENTS) if (folder / CONTENTS).is_file() else []
+    studies = read_yaml(folder / "config.yaml").get("studies") if (folder / "config.yaml").is_file() else None
+    return [entry for entry in entries if studies is None or entry.study in studies]

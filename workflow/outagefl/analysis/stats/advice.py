@@ -188,7 +188,7 @@ def _next_steps(choice: Recommendation, rows: pd.DataFrame, costs: pd.DataFrame 
         )
     notable = ranking.threshold(NOTABLE_COST, rows)
     if costs is not None and (costs.loc[costs["method"] == best["method"], "cost_low"] > notable).any():
-        yield "No rule makes up for the outages, so try to have more clients in a round (--clients, --cohort)."
+        yield "No ranked rule makes up for the outages, so try to have more clients in a round (--clients)."
     if rule.get("dataset") == "digits":
         yield "These runs classify 8×8 digits, so confirm the choice on your task with --data and --model."
 
@@ -212,8 +212,8 @@ def _more_seeds(choice: Recommendation) -> Iterator[str]:
         pair = f"{rule['method']},{choice.best['method']}"
         needed = seeds_needed.seeds_for(gap / deviation, 2) if deviation > 0 else None
         if needed is None:
-            yield f"If that loss matters, use {choice.best['label']}: no affordable number of seeds would rule it out."
+            yield f"To be safe, use {choice.best['label']}: no affordable number of seeds would rule out its lead."
         else:
             # The pair was picked from these seeds, so at least as many fresh ones must enter the comparison.
             how = f"compare the two alone: --methods {pair}" if choice.methods > 2 else "run again with"
-            yield f"If that loss matters, {how} --seeds {max(needed, 2 * seeds)}."
+            yield f"If a loss against {choice.best['label']} matters, {how} --seeds {max(needed, 2 * seeds)}."

@@ -150,3 +150,5 @@ def _describe_delay(row: pd.Series, reference: pd.Series, score: Score) -> Itera
         f"It reaches {target} after {slow}{clock} instead of {fast}, a delay of {delay} "
         f"(95 % interval: {delay_interval(row)})."
     )
+    if row["delay"] < 0:
+        yield "It can be faster under the trace because each side was tuned for its final score."

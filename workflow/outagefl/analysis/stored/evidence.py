@@ -15,7 +15,7 @@ import yaml
 from outagefl.analysis import runs
 from outagefl.analysis.claims import stability_figure
 from outagefl.analysis.claims.stability import read_stability
-from outagefl.analysis.named.contents import CONTENTS, read_contents
+from outagefl.analysis.named.contents import CONTENTS, current_contents
 from outagefl.analysis.published import published_beside
 from outagefl.analysis.report.page import trained_by
 from outagefl.analysis.report.sections import require_record
@@ -45,7 +45,7 @@ def write_evidence(folder: Path, target: Path, figures: Sequence[str] = (), besi
         beside: Results of other scales, for the table of stability.
     """
     drawn = {"/".join([*path.parts[-4:-2], path.stem]): path for path in sorted(folder.glob("*/*/figures/*.png"))}
-    for entry in read_contents(folder / CONTENTS) if (folder / CONTENTS).is_file() else ():
+    for entry in current_contents(folder):
         if not entry.is_written:
             continue
         if entry.file.endswith(".pdf"):

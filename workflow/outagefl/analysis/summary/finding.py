@@ -37,6 +37,7 @@ _CALIBRATION = {
 }
 _NO_LONGER_SHOWN = "With equal tuning, the runs no longer support the claim"  # of a bound or a value
 _PRECISION = "precision "  # begins a difference that only affects rounding
+_AS_VERB = dict.fromkeys((outcomes.UNDECIDED, outcomes.NOT_TESTED), "is ")
 _VERBS = {  # in the singular and in the plural
     outcomes.HOLDS: ("holds", "hold"),
     outcomes.SMALLER: ("holds but smaller", "hold but smaller"),
@@ -65,6 +66,8 @@ class Statement:
         """Put a result into words."""
         is_demonstration = result.fidelity == fidelity.DEMONSTRATION
         label = "" if is_demonstration else f"{capitalised(outcomes.describe_outcome(result))}."
+        if label and result.role == "reason":  # it follows the main claim, whose outcome may be another
+            label = f"The explanation {_AS_VERB.get(outcomes.outcome(result), '')}{outcomes.describe_outcome(result)}."
         measured = f"{describe_measurement(result)} {describe_incomplete_tuning(result)}".strip()
         return cls(outcomes.outcome(result), label, measured)
 
@@ -121,7 +124,7 @@ class Finding:
 
     @property
     def caveat(self) -> str:
-        """One sentence on what the result rests on. It is empty if nothing was trained."""
+        """What the result rests on. It is empty if nothing was trained."""
         lead = self.lead
         if not lead.n:
             return ""
@@ -138,7 +141,11 @@ class Finding:
             text += ", in a reduced setting"
         if lead.own_settings:
             text += " of our own" if text.endswith("setting") else ", in a setting of our own"
-        return "; ".join(filter(None, [text, _CALIBRATION.get(lead.calibration)])) + "."
+        text = "; ".join(filter(None, [text, _CALIBRATION.get(lead.calibration)])) + "."
+        is_tuned = any(each.is_tuned for each in (lead, *self.others))
+        if lead.calibration == verdicts.NOTHING_PUBLISHED and not lead.own_settings and not is_tuned:
+            text += " The methods were not tuned, so set `own_settings: true` unless their settings are a paper's."
+        return text
 
     @property
     def tally(self) -> str:

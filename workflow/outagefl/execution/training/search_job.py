@@ -55,8 +55,8 @@ def _train_trials(trials: list[Trial], planned: RangeSearch, root: Path, train: 
     except TrainingError as error:
         if not all(is_finished(root / path) or _why_infeasible([path], root) for path in wanted):
             raise TrainingError(
-                f"tuning tried {' and '.join(map(str, trials))}. If the method cannot take such values, give the range "
-                f"a min or a max. {error}"
+                f"tuning tried {' and '.join(map(str, trials))}. If the method works at other values (try `outagefl "
+                f"check`), give the range a min or a max. {error}"
             ) from None
 
 
