@@ -208,7 +208,10 @@ TABLE = [
         "effects and their tests (`analysis/stats/effects.py`)",
         "comparisons, claims, methods paragraphs, theory checks, and the figures and tables that use it",
         in_code("analysis/stats/effects.py"),
-        [*COMPARISONS, *FIGURES, *THEORY, "table sfg/outages/wins", *methods(*SHOWN), "claims"],
+        [
+            *(*COMPARISONS, *FIGURES, *THEORY, *methods(*SHOWN), "claims"),
+            *("table sfg/outages/wins", "table dflaa/loss/accuracy_table", "table fedswe/dynamics/accuracy_table"),
+        ],
     ),
     Row(
         "a rule's code (`simulation/rules/gossip/sfg.py`)",
