@@ -315,7 +315,7 @@ calibration: {baselines: [dfedavg, aoi_ipw, dflaa_sync, limited_2, always_on]}  
 # can afford, with skip: false.
 experiments:
   main:                       # Table 3 and Figure 2: 24 settings × 5 seeds, 120 pairs
-    title: The main rules and ablations on three data sets and eight outage processes
+    title: The main rules and ablations
     skip: true
     factors: &grid
       task: &tasks [cifar10, cifar100, femnist]

@@ -56,7 +56,7 @@ def write_combined(target: Path, results: Path, notes: Mapping[str, Sequence[str
         summary = replace(card.summary, idea=today.get("idea", ""), finding=found.get(study), methods=None)
         cards.append(replace(card, summary=summary, caveats=escape(today.get("caveats", ""))))
         named = [settings[scale] for scale in sources[study] if settings[scale].study_settings[study].results]
-        groups = sections.named_results(tree, named, study) if named else []
+        groups = sections.named_results(tree, named, study, is_brief=True) if named else []
         studies.append(sections.Section(study, card.summary.title, groups))
     used = {scale: scales[scale] for own in sources.values() for scale in own}
     judged = claims[claims["verdict"] != NOT_RUN]

@@ -43,6 +43,7 @@ AUDIT = "Audit of the released code"
 OURS = "Not in the paper"
 AUDITS = "our-audits"  # the group of the named results that show an audit
 OPTIONS = ("options", "analysis", "settings")  # parameters of workflow rules that a reader may want to know
+SPARSE = 0.05  # the share of trained cells below which a result is nearly empty
 INDEX = "/runs.csv"
 DIGITS = 12  # of checksums that are shown
 PNG, PNG_END = b"\x89PNG\r\n\x1a\n", b"IEND\xaeB`\x82"
@@ -316,11 +317,17 @@ def _audits(configuration: RecordedSettings, study: str) -> set[str]:
 
 
 def named_results(
-    tree: Records, configurations: Sequence[RecordedSettings], study: str, *, lacks_theory: bool = False
+    tree: Records,
+    configurations: Sequence[RecordedSettings],
+    study: str,
+    *,
+    lacks_theory: bool = False,
+    is_brief: bool = False,
 ) -> list[Group]:
     """Return a group with the paper's tables and figures and a list of them all, and one with those of our audits.
 
-    Each result is taken from the first of the scales' ``configurations`` at which it has something to show.
+    Each result is taken from the first of the scales' ``configurations`` at which it has something to show. If
+    ``is_brief``, only the first of the nearly empty tables is shown, and likewise of the figures. All are listed.
     """
     entries: dict[str, tuple[Entry, RecordedSettings]] = {}
     for configuration in configurations:
@@ -332,6 +339,9 @@ def named_results(
     remark = "These runs have settings of our own, so their numbers are not those of the paper's experiments."
     ours = Group(f"{study}/{AUDITS}", "Our audits", [], OURS, remark)
     shown = [(entry, configuration) for entry, configuration in entries.values() if _is_shown(entry)]
+    if is_brief:
+        further = _further_sparse([entry for entry, _ in shown])
+        shown = [each for each in shown if each[0] not in further]
     for entry, configuration in sorted(shown, key=lambda each: not each[0].trained):
         path = Path("results", configuration.scale, entry.file)
         path = path.with_suffix(".html" if path.suffix == ".csv" else ".png")
@@ -342,7 +352,7 @@ def named_results(
     closest = min(configurations, key=lambda each: each.scale != "paper")
     command = _command(closest, study)
     template = environment().get_template("contents.html.jinja")
-    listing = Markup(template.render(entries=entries.values(), is_shown=_is_shown, command=command))
+    listing = Markup(template.render(entries=entries.values(), shown=dict(shown), command=command))
     text = caption("contents", command=command, lacks_theory=lacks_theory)
     made = origin(tree, f"results/{closest.scale}/{CONTENTS}")
     title = "All its results, and how to train what is missing"
@@ -352,6 +362,13 @@ def named_results(
 
 def _is_shown(entry: Entry) -> bool:
     return entry.is_written and entry.state not in (NOT_TRAINED, OMITTED)
+
+
+def _further_sparse(entries: Sequence[Entry]) -> list[Entry]:
+    """Return the nearly empty tables and figures after the first of each kind, which mostly repeat its few cells."""
+    sparse = [entry for entry in entries if entry.trained < SPARSE * entry.cells]
+    first = {Path(entry.file).suffix: entry for entry in reversed(sparse)}
+    return [entry for entry in sparse if entry not in first.values()]
 
 
 def _command(configuration: RecordedSettings, study: str) -> str:

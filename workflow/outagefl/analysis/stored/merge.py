@@ -1,6 +1,7 @@
 """Combine the listings of a scale into one configuration, and one index for each experiment."""
 
 import json
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import reduce
@@ -67,7 +68,7 @@ def merge(listings: Sequence[Listing], results: Path) -> MergedScale:
     used.sort(key=lambda each: (bool(experiments[each.name].members), each.written), reverse=True)
     setups = list({each.setup.file: each.setup for each in used}.values())
     settings = _configuration(setups)
-    if only := _joined(each.only for each in reversed(used)):
+    if only := _joined(_selection(each, setups) for each in reversed(used)):
         settings["only"] = only
     indexes, further, left_out = {}, [], []
     for study in settings["studies"]:
@@ -87,6 +88,12 @@ def merge(listings: Sequence[Listing], results: Path) -> MergedScale:
     claims = {each.study: each.claims for each in reversed(setups)}
     full = {study: _full_study([each for each in setups if each.study == study]) for study in claims}
     return MergedScale(json.loads(json.dumps(settings)), claims, full, indexes, notes)
+
+
+def _selection(listing: Listing, setups: Iterable[Setup]) -> list[str]:
+    """Return a listing's ``--only``, without the entries for other studies, whose own listings say what they have."""
+    others = {each.study for each in setups} - {listing.setup.study}
+    return [entry for entry in listing.only if re.split("[/:]", entry)[0] not in others]
 
 
 def _largest_experiment(listings: Sequence[Listing], removed: set[str], notes: list[str]) -> _Experiment:

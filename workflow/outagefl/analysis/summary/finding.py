@@ -137,6 +137,8 @@ class Finding:
             return f"{text}."
         beyond_data = set(phrases(lead.differences)) - set(phrases(lead.data))
         harmless = {each for each in beyond_data if each.startswith(_PRECISION) or each.endswith(fidelity.LEFT_OPEN)}
+        if self.has_verdict:  # its outcome already says how many settings were run
+            harmless |= {each for each in beyond_data if fidelity.COVERAGE in each}
         if lead.fidelity == fidelity.REDUCED and beyond_data - harmless:
             text += ", in a reduced setting"
         if lead.own_settings:
