@@ -13,7 +13,19 @@ local:
 offline: true
 overrides:
   sfg:
-    seeds: 5
+    experiments:
+      main:
+        factors:
+          task:
+          - cifar10
+          availability:
+          - bursty_0.8
+        methods:
+        - dfedavg
+        - sfg_cut
+        analysis:
+          figures:
+          - accuracy_over_time
   dflaa:
     experiments:
       nodes:
@@ -991,53 +1003,102 @@ study_settings:
       all of them. The paper's tables use the released rule.
   sfg:
     title: 'SFG: self-inclusive freshness-weighted gossip under client outages'
-    idea: Clients weight their neighbours' models and their own by freshness; SFG-Cut
-      also drops very stale models.
+    idea: Clients discount every stale model, their own included; SFG-Cut keeps only
+      the freshest ones.
     engine: gossip
-    own_settings: true
-    caveats: 'This study follows an anonymous article. Its rules and settings differ
-      from those of the paper behind it, arXiv:2610.28545. Threats to validity that
-      the article states about itself, to be kept in mind with every result: the cut
-      margin was chosen by trial, and the pilot was run after results for two candidate
-      margins were known; the theory is about the error of one aggregation, not about
-      convergence; smartphone traces are laid at random onto synthetic graphs.'
+    caveats: 'The paper names these limits itself: the cut margin was chosen after
+      results for two candidates were known; the theory is about the error of aggregation,
+      not about convergence; smartphone traces are laid at random onto synthetic graphs.'
     setting:
       clients: 100
-      rounds: 200
+      rounds: 300
       order: mix_then_train
       returning: trains_and_mixes
       dataset: cifar10
       partition:
-        kind: dirichlet
+        kind: dirichlet_over_clients
         alpha: 0.3
-        test_images: 100
-      topology: regular4
-      availability: markov
-      model: cnn_cifar10
+        min_samples: 20
+        test_images: 300
+        set_aside: 0.15
+      topology: nearest6
+      availability: bursty_0.8
+      model: cnn_5x5
+      init: pytorch
       training:
-        steps: 5
+        steps: 10
         batch_size: 32
         learning_rate: 0.05
+        weight_decay: 0.0005
+        augmentation: none
         precision: tf32
       evaluation:
-        every: 5
+        every: 10
     presets:
       task:
         cifar10:
           dataset: cifar10
-          model: cnn_cifar10
+          model: cnn_5x5
+          training.augmentation: flip
         cifar100:
           dataset: cifar100
-          model: cnn_cifar100
+          model: cnn_5x5
+          training.augmentation: flip
         femnist:
           dataset: femnist
-          model: cnn_femnist
+          model: cnn_5x5
           partition:
             kind: by_writer
-            min_images: 100
+            min_images: 250
+            set_aside: 0.15
         emnist:
           dataset: emnist
           model: mlp_emnist
+      variation:
+        outages_of_2:
+          availability:
+            kind: offline_share
+            share: 0.6
+            mean_off: 2
+        outages_of_5:
+          availability:
+            kind: offline_share
+            share: 0.6
+            mean_off: 5
+        outages_of_20:
+          availability:
+            kind: offline_share
+            share: 0.6
+            mean_off: 20
+        outages_of_40:
+          availability:
+            kind: offline_share
+            share: 0.6
+            mean_off: 40
+        erdos_renyi_6:
+          topology:
+            kind: erdos_renyi
+            degree: 6
+        regular_6:
+          topology:
+            kind: random_regular
+            degree: 6
+        ring:
+          topology: ring
+        clients_50:
+          clients: 50
+        clients_300:
+          clients: 300
+        alpha_0.1:
+          partition.alpha: 0.1
+        alpha_1:
+          partition.alpha: 1.0
+        two_classes:
+          partition:
+            kind: shards
+            shards: 2
+            test_images: 300
+            set_aside: 0.15
       rounds_offline:
         '2':
           availability.mean_on: 1
@@ -1065,6 +1126,87 @@ study_settings:
       availability:
         always:
           kind: always
+        iid_0.6:
+          kind: offline_share
+          share: 0.6
+        iid_0.3:
+          kind: offline_share
+          share: 0.3
+        iid_0.8:
+          kind: offline_share
+          share: 0.8
+        bursty_0.6:
+          kind: offline_share
+          share: 0.6
+          mean_off: 10
+        bursty_0.8:
+          kind: offline_share
+          share: 0.8
+          mean_off: 10
+        hetero_0.6:
+          kind: offline_share
+          share: 0.6
+          mean_off: 5
+          concentration: 2
+        hetero_0.77:
+          kind: offline_share
+          share: 0.8
+          mean_off: 5
+          concentration: 2
+        bursty:
+          kind: offline_share
+          share: 0.8
+          mean_off: 10
+        regional_5:
+          kind: group_outages
+          share: 0.8
+          mean_off: 10
+          alone: 0.05
+          communities:
+            kind: k_means
+            count: 5
+        regional_20:
+          kind: group_outages
+          share: 0.8
+          mean_off: 10
+          alone: 0.05
+          communities:
+            kind: k_means
+            count: 20
+        scattered_5:
+          kind: group_outages
+          share: 0.8
+          mean_off: 10
+          alone: 0.05
+          communities:
+            kind: k_means
+            count: 5
+          scattered: true
+        scattered_20:
+          kind: group_outages
+          share: 0.8
+          mean_off: 10
+          alone: 0.05
+          communities:
+            kind: k_means
+            count: 20
+          scattered: true
+        flash_relaxed:
+          kind: trace
+          trace: flash_relaxed
+          replacement: never
+        flash_strict:
+          kind: trace
+          trace: flash_strict
+          replacement: never
+        stunner:
+          kind: trace
+          trace: stunner
+          replacement: never
+        stunner_6day:
+          kind: trace
+          trace: stunner_6day
+          replacement: never
         markov:
           kind: markov
           mean_on: 8
@@ -1137,6 +1279,51 @@ study_settings:
           kind: fluid
           count: 5
       trace:
+        flash_strict:
+          kind: flash_events
+          slot_minutes: 1
+          start: 2020-01-20 00:00
+          days: 18
+          clock_tolerance_seconds: 604800
+          device_window:
+            hours: 50
+            slot_minutes: 10
+            min_online: 0.05
+        flash_relaxed:
+          kind: flash_events
+          slot_minutes: 1
+          start: 2020-01-20 00:00
+          days: 18
+          clock_tolerance_seconds: 604800
+          device_window:
+            hours: 50
+            slot_minutes: 10
+            min_online: 0.05
+          needs_charging: false
+        stunner:
+          kind: stunner
+          slot_minutes: 1
+          start: 2015-11-01 00:00
+          days: 92
+          longest_gap_minutes: 45
+          device_window:
+            hours: 50
+            slot_minutes: 10
+            begins: any_midnight
+            min_online: 0.05
+            min_coverage: 0.6
+        stunner_6day:
+          kind: stunner
+          slot_minutes: 1
+          start: 2015-11-01 00:00
+          days: 92
+          longest_gap_minutes: 45
+          device_window:
+            hours: 150
+            slot_minutes: 30
+            begins: any_midnight
+            min_online: 0.05
+            min_coverage: 0.6
         flash_events:
           kind: flash_events
           slot_minutes: 30
@@ -1158,6 +1345,9 @@ study_settings:
           slot_minutes: 30
           days: 7
       topology:
+        nearest6:
+          kind: nearest_neighbours
+          neighbours: 6
         regular4:
           kind: random_regular
           degree: 4
@@ -1176,6 +1366,15 @@ study_settings:
         complete:
           kind: complete
       model:
+        cnn_5x5:
+          kind: cnn
+          channels:
+          - 32
+          - 64
+          hidden:
+          - 512
+          kernel: 5
+          padding: 0
         cnn_cifar10:
           kind: cnn
           channels:
@@ -1214,38 +1413,207 @@ study_settings:
       metropolis:
         rule:
           kind: metropolis
+      random_1:
+        rule:
+          kind: random_mixing
+          count: 1
+      random_2:
+        rule:
+          kind: random_mixing
+          count: 2
+      random_3:
+        rule:
+          kind: random_mixing
+          count: 3
+      oracle_gls:
+        rule:
+          kind: oracle_gls
+          rate: 3
+      oracle_gls_10:
+        rule:
+          kind: oracle_gls
+          rate: 10
+      model_memory:
+        rule:
+          kind: model_memory
+      amplify:
+        rule:
+          kind: amplify
+          cap: 1
+      amplify_3:
+        rule:
+          kind: amplify
+          cap: 3
+      relative_variance:
+        rule:
+          kind: relative_variance
+          forgetting: 0.2
       aoi_received:
         rule:
           kind: aoi_received
           gamma: 0.5
+      aoi_ipw:
+        rule:
+          kind: aoi_received
+          gamma: 0.5
+          ipw: true
+      dflaa_sync:
+        rule:
+          kind: neighbours_only
+          gamma: 0.5
+          staleness: age
+          ipw: true
+      model_age:
+        rule:
+          kind: model_age
+      limited_merge:
+        rule:
+          kind: limited_merge
+          limit: 1
+          staleness: count
+      limited_2:
+        rule:
+          kind: limited_merge
+          limit: 2
+          staleness: count
+      limited_5:
+        rule:
+          kind: limited_merge
+          limit: 5
+          staleness: count
+      limited_10:
+        rule:
+          kind: limited_merge
+          limit: 10
+          staleness: count
+      limited_50:
+        rule:
+          kind: limited_merge
+          limit: 50
+          staleness: count
       aoi_inclusive:
         rule:
           kind: aoi_inclusive
-          gamma: 0.5
-      lag_received:
-        rule:
-          kind: lag_received
           gamma: 0.5
       sfg:
         rule:
           kind: sfg
           gamma: 0.5
+      sfg_counts:
+        rule:
+          kind: sfg
+          gamma: 0.5
+          staleness: count
       sfg_cut:
         rule:
           kind: sfg_cut
-          gamma: 0.5
+          margin: 1
+      sfg_cut_2:
+        rule:
+          kind: sfg_cut
+          margin: 2
+      sfg_cut_3:
+        rule:
+          kind: sfg_cut
           margin: 3
+      sfg_cut_half:
+        rule:
+          kind: sfg_cut
+          margin: 0.5
+      youngest:
+        rule:
+          kind: aoi_inclusive
+          gamma: 0
+      freshest:
+        rule:
+          kind: freshest
+      aoi_inclusive_ipw:
+        rule:
+          kind: aoi_inclusive
+          gamma: 0.5
+          ipw: true
+      sfg_ipw:
+        rule:
+          kind: sfg
+          gamma: 0.5
+          ipw: true
+      sfg_counts_ipw:
+        rule:
+          kind: sfg
+          gamma: 0.5
+          staleness: count
+          ipw: true
+      sfg_cut_ipw:
+        rule:
+          kind: sfg_cut
+          margin: 1
+          ipw: true
+      dfedavg_catch_up:
+        rule:
+          kind: dfedavg
+          catch_up: 3
+      aoi_inclusive_catch_up:
+        rule:
+          kind: aoi_inclusive
+          gamma: 0.5
+          catch_up: 3
+      sfg_catch_up:
+        rule:
+          kind: sfg
+          gamma: 0.5
+          catch_up: 3
+      sfg_cut_catch_up:
+        rule:
+          kind: sfg_cut
+          margin: 1
+          catch_up: 3
+      receiver_kept:
+        rule:
+          kind: receiver_kept
+          margin: 1
+      age_cut:
+        rule:
+          kind: age_cut
+          margin: 1
+      sfg_cut_10:
+        rule:
+          kind: sfg_cut
+          margin: 10
+      placebo_cut:
+        rule:
+          kind: placebo_cut
+          margin: 1
+      neighbours_age:
+        rule:
+          kind: neighbours_only
+          gamma: 0.5
+          staleness: age
+      neighbours_lag:
+        rule:
+          kind: neighbours_only
+          gamma: 0.5
+          staleness: lag
+      neighbours_count:
+        rule:
+          kind: neighbours_only
+          gamma: 0.5
+          staleness: count
+      lag_received:
+        rule:
+          kind: lag_received
+          gamma: 0.5
+      self_only:
+        rule:
+          kind: self_only
+          gamma: 0.5
+      reset:
+        rule:
+          kind: self_only
+          gamma: 0
       sfg_online:
         rule:
           kind: sfg_online
           gamma: 0.5
-      limited_merge:
-        rule:
-          kind: limited_merge
-          limit: 3
-      freshest:
-        rule:
-          kind: freshest
       sfg_validated:
         rule:
           kind: sfg_cut
@@ -1270,7 +1638,7 @@ study_settings:
         availability: always
     styles:
       local:
-        label: Local only
+        label: Local
         colour: '#949494'
         dash: ':'
       dfedavg:
@@ -1283,22 +1651,66 @@ study_settings:
         label: Metropolis
         colour: '#ca9161'
         dash: -.
+      random_1:
+        label: Random(1)
+      random_2:
+        label: Random(2)
+      random_3:
+        label: Random(3)
+      model_memory:
+        label: Memory
+      amplify:
+        label: Amplify(1)
+      amplify_3:
+        label: Amplify(3)
+      relative_variance:
+        label: Relative variance
+      oracle_gls:
+        label: Oracle GLS(3)
+      oracle_gls_10:
+        label: Oracle GLS(10)
       aoi_received:
-        label: AoI (received)
+        label: AoI
         colour: '#de8f05'
         dash: --
+      aoi_ipw:
+        label: AoI+IPW
+        colour: '#de8f05'
+        dash:
+        - 7
+        - 1
+        - 2.5
+        - 1
+      dflaa_sync:
+        label: DFL-AA
+        colour: '#de8f05'
+      model_age:
+        label: Model age
+      limited_merge:
+        label: Limited(1)
+        colour: '#029e73'
+        dash:
+        - 2.5
+        - 3
+      limited_2:
+        label: Limited(2)
+        colour: '#029e73'
+      limited_5:
+        label: Limited(5)
+      limited_10:
+        label: Limited(10)
+      limited_50:
+        label: Limited(50)
       aoi_inclusive:
-        label: AoI (inclusive)
-        colour: '#de8f05'
-        dash: '-'
-      lag_received:
-        label: Lag (received)
-        colour: '#0173b2'
-        dash: --
-      sfg:
         label: SFG
+        colour: '#56b4e9'
+        dash: '-'
+      sfg:
+        label: SFG-L
         colour: '#0173b2'
         dash: '-'
+      sfg_counts:
+        label: SFG-counts
       sfg_cut:
         label: SFG-Cut
         colour: '#d55e00'
@@ -1309,8 +1721,73 @@ study_settings:
         - 1
         - 1
         - 1
+      sfg_cut_2:
+        label: SFG-Cut(2)
+        colour: '#d55e00'
+      sfg_cut_3:
+        label: SFG-Cut(3)
+      sfg_cut_half:
+        label: SFG-Cut(0.5)
+      youngest:
+        label: Youngest
+      freshest:
+        label: Least-lagged
+        colour: '#cc78bc'
+        dash:
+        - 1
+        - 1
+        - 1
+        - 3.5
+      aoi_inclusive_ipw:
+        label: SFG+IPW
+      sfg_ipw:
+        label: SFG-L+IPW
+        colour: '#0173b2'
+      sfg_counts_ipw:
+        label: SFG-counts+IPW
+      sfg_cut_ipw:
+        label: SFG-Cut+IPW
+        colour: '#d55e00'
+      dfedavg_catch_up:
+        label: DFedAvg+catch-up
+        colour: '#949494'
+      aoi_inclusive_catch_up:
+        label: SFG+catch-up
+      sfg_catch_up:
+        label: SFG-L+catch-up
+      sfg_cut_catch_up:
+        label: SFG-Cut+catch-up
+        colour: '#d55e00'
+      receiver_kept:
+        label: Receiver kept
+        colour: '#ca9161'
+      age_cut:
+        label: Age cut
+        colour: '#ca9161'
+      sfg_cut_10:
+        label: SFG-Cut(10)
+        colour: '#ca9161'
+      placebo_cut:
+        label: Placebo cut
+        colour: '#949494'
+      neighbours_age:
+        label: Neighbours(age)
+      neighbours_lag:
+        label: Neighbours(lag)
+      neighbours_count:
+        label: Neighbours(count)
+      lag_received:
+        label: Pinned
+        colour: '#0173b2'
+        dash: --
+      self_only:
+        label: Self-only
+        colour: '#ca9161'
+      reset:
+        label: Reset
+        colour: '#ca9161'
       sfg_validated:
-        label: SFG-Cut (validated)
+        label: Discounted cut (validated)
         colour: '#d55e00'
         dash:
         - 7
@@ -1318,25 +1795,11 @@ study_settings:
         - 2.5
         - 1
       sfg_online:
-        label: SFG-Cut (online)
+        label: Discounted cut (online)
         colour: '#56b4e9'
         dash:
         - 8
         - 1.5
-      limited_merge:
-        label: Limited merge
-        colour: '#029e73'
-        dash:
-        - 2.5
-        - 3
-      freshest:
-        label: Freshest
-        colour: '#cc78bc'
-        dash:
-        - 1
-        - 1
-        - 1
-        - 3.5
       always_on:
         label: Always on
         colour: '#949494'
@@ -1349,6 +1812,74 @@ study_settings:
         - 1
         - 1
         - 1
+      iid_0.6:
+        label: i.i.d. 0.6
+      iid_0.3:
+        label: i.i.d. 0.3
+      iid_0.8:
+        label: i.i.d. 0.8
+      bursty_0.6:
+        label: bursty 0.6
+      bursty_0.8:
+        label: bursty 0.8
+      hetero_0.6:
+        label: hetero 0.6
+      hetero_0.77:
+        label: hetero 0.77
+      flash_relaxed:
+        label: FLASH relaxed
+      flash_strict:
+        label: FLASH strict
+      stunner:
+        label: STUNner
+      stunner_6day:
+        label: STUNner, six days
+      scattered_5:
+        label: 5 scattered groups
+      scattered_20:
+        label: 20 scattered groups
+      regional_5:
+        label: 5 regions
+      regional_20:
+        label: 20 regions
+      idle:
+        label: full outage
+      trains:
+        label: still trains
+      sends:
+        label: still sends
+      sends_and_mixes:
+        label: still sends and mixes
+      ditto:
+        label: Ditto
+      sparse_mixing:
+        label: no outages
+      sparse_mixing_ditto:
+        label: no outages, Ditto
+      iid_shares:
+        label: i.i.d. outages
+      iid_ditto:
+        label: i.i.d. outages, Ditto
+      outages_of_2:
+        label: outages of 2 rounds
+      outages_of_5:
+        label: outages of 5 rounds
+      outages_of_20:
+        label: outages of 20 rounds
+      outages_of_40:
+        label: outages of 40 rounds
+      erdos_renyi_6:
+        label: Erdős–Rényi graph
+      regular_6:
+        label: 6-regular graph
+      clients_50:
+        label: 50 clients
+      clients_300:
+        label: 300 clients
+      alpha_0.1:
+        label: α = 0.1
+      alpha_1:
+        label: α = 1
       markov:
         label: Markov outages
       smartphone_flash:
@@ -1359,20 +1890,830 @@ study_settings:
         label: graph with hubs
     seeds: 5
     looks:
-    - 20
+    - 10
     analysis:
       score: mean personalized accuracy
       baseline: dfedavg
-      tail: 0.1
+      last_rounds: 1
       equivalence_margin: 0.5
       figures:
       - accuracy_over_time
       - paired_differences
       - self_weight
       - effective_lag
+    calibration:
+      baselines:
+      - dfedavg
+      - aoi_ipw
+      - dflaa_sync
+      - limited_2
+      - always_on
     experiments:
+      main:
+        title: The main rules and ablations
+        skip: false
+        factors:
+          task:
+          - cifar10
+          availability:
+          - bursty_0.8
+        methods:
+        - dfedavg
+        - sfg_cut
+        analysis:
+          published: config/published/sfg.csv
+          figures:
+          - accuracy_over_time
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      outage_free:
+        title: DFedAvg without outages
+        skip: false
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - always
+        methods:
+        - dfedavg
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      halves:
+        title: Discounting oneself, the neighbours, or both
+        skip: false
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - bursty_0.8
+          - hetero_0.77
+          - flash_relaxed
+          - flash_strict
+        methods:
+        - dfedavg
+        - aoi_received
+        - self_only
+        - reset
+        - aoi_inclusive
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      all_rules:
+        title: All rules on three data sets and eight outage processes
+        skip: false
+        appendix: true
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - iid_0.6
+          - bursty_0.6
+          - bursty_0.8
+          - hetero_0.6
+          - hetero_0.77
+          - flash_relaxed
+          - flash_strict
+          - stunner
+        methods:
+        - dfedavg
+        - local
+        - random_1
+        - placebo_cut
+        - aoi_received
+        - dflaa_sync
+        - aoi_ipw
+        - model_age
+        - limited_merge
+        - limited_2
+        - limited_5
+        - limited_10
+        - limited_50
+        - sfg_counts
+        - sfg_counts_ipw
+        - aoi_inclusive
+        - aoi_inclusive_ipw
+        - sfg
+        - sfg_ipw
+        - freshest
+        - sfg_cut
+        - sfg_cut_2
+        - sfg_cut_10
+        - sfg_cut_ipw
+        - oracle_gls
+        - dfedavg_catch_up
+        - sfg_catch_up
+        - sfg_cut_catch_up
+        - receiver_kept
+        - age_cut
+        - neighbours_age
+        - neighbours_lag
+        - neighbours_count
+        - lag_received
+        - reset
+        - youngest
+        - oracle_gls_10
+        - aoi_inclusive_catch_up
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      age_discounts:
+        title: The discount of SFG and AoI
+        skip: false
+        appendix: true
+        setting:
+          task: cifar10
+        factors:
+          availability:
+          - bursty_0.8
+          - flash_strict
+          rule.gamma:
+          - 0.2
+          - 0.5
+          - 0.8
+          - 0.95
+        methods:
+        - dfedavg
+        - aoi_inclusive
+        - aoi_received
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      variations:
+        title: Other lengths of outages, graphs and numbers of clients
+        skip: false
+        appendix: true
+        setting:
+          task: cifar10
+        factors:
+          variation:
+          - outages_of_2
+          - outages_of_5
+          - outages_of_20
+          - outages_of_40
+          - erdos_renyi_6
+          - regular_6
+          - ring
+          - clients_50
+          - clients_300
+        methods:
+        - dfedavg
+        - aoi_received
+        - aoi_inclusive
+        - sfg
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      skews:
+        title: Other skews of the labels
+        skip: false
+        appendix: true
+        setting:
+          task: cifar10
+        factors:
+          variation:
+          - alpha_0.1
+          - alpha_1
+          - two_classes
+        methods:
+        - dfedavg
+        - local
+        - aoi_received
+        - aoi_inclusive
+        - sfg
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      lag_discounts:
+        title: The discount of SFG-L
+        skip: false
+        appendix: true
+        factors:
+          task:
+          - cifar10
+          - femnist
+          availability:
+          - bursty_0.8
+          - flash_strict
+          rule.gamma:
+          - 0
+          - 0.2
+          - 0.5
+          - 0.8
+          - 0.95
+        methods:
+        - dfedavg
+        - sfg
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      pilot:
+        title: The margin of SFG-Cut with one seed
+        skip: false
+        appendix: true
+        seeds: 1
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - iid_0.6
+          - bursty_0.6
+          - bursty_0.8
+          - hetero_0.6
+          - hetero_0.77
+          - flash_relaxed
+          - flash_strict
+          - stunner
+        methods:
+        - dfedavg
+        - sfg_cut_half
+        - sfg_cut
+        - sfg_cut_2
+        - sfg_cut_3
+        - sfg
+        analysis:
+          figures: []
+      iid_shares:
+        title: I.i.d. outages against no outages
+        skip: false
+        appendix: true
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - iid_0.3
+          - iid_0.6
+          - iid_0.8
+        methods:
+        - dfedavg
+        - sfg
+        - sfg_cut_2
+        - sfg_cut
+        - oracle_gls
+        - placebo_cut
+        - always_on
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      iid_rates:
+        title: I.i.d. outages against no outages, by learning rate
+        skip: false
+        appendix: true
+        setting:
+          availability: iid_0.6
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          training.learning_rate:
+          - 0.02
+          - 0.05
+          - 0.1
+        methods:
+        - dfedavg
+        - sfg
+        - sfg_cut_2
+        - sfg_cut
+        - always_on
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      six_days:
+        title: Six days of STUNner
+        skip: false
+        appendix: true
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - stunner_6day
+        methods:
+        - local
+        - dfedavg
+        - model_age
+        - limited_2
+        - limited_5
+        - limited_10
+        - limited_50
+        - sfg_counts
+        - sfg_counts_ipw
+        - aoi_received
+        - dflaa_sync
+        - aoi_ipw
+        - youngest
+        - reset
+        - aoi_inclusive
+        - freshest
+        - sfg
+        - sfg_ipw
+        - sfg_cut
+        - sfg_cut_2
+        - sfg_cut_ipw
+        - dfedavg_catch_up
+        - sfg_catch_up
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      model_rules:
+        title: Rules that store, scale or measure models
+        skip: false
+        appendix: true
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - iid_0.6
+          - bursty_0.6
+          - bursty_0.8
+          - hetero_0.6
+          - hetero_0.77
+          - flash_relaxed
+          - flash_strict
+          - stunner
+        methods:
+        - dfedavg
+        - model_memory
+        - amplify
+        - relative_variance
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      model_rules_six_days:
+        title: Rules that store, scale or measure models, over six days of STUNner
+        skip: false
+        appendix: true
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - stunner_6day
+        methods:
+        - dfedavg
+        - model_memory
+        - amplify
+        - relative_variance
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      amplification:
+        title: Stronger amplification of updates
+        skip: false
+        appendix: true
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - iid_0.6
+          - bursty_0.6
+          - bursty_0.8
+          - hetero_0.6
+          - hetero_0.77
+          - flash_relaxed
+          - flash_strict
+        methods:
+        - dfedavg
+        - amplify_3
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      outage_structures:
+        title: Outages of single clients, scattered groups and regions
+        skip: false
+        appendix: true
+        setting:
+          offline: idle
+          topology: nearest6
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - bursty
+          - scattered_20
+          - scattered_5
+          - regional_20
+          - regional_5
+          offline:
+          - idle
+          availability.share:
+          - 0.6
+          - 0.8
+        methods:
+        - dfedavg
+        - aoi_inclusive
+        - always_on
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      outage_modes:
+        title: Outages that stop only training or only communication
+        skip: false
+        appendix: true
+        setting:
+          offline: idle
+          topology: nearest6
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - bursty
+          offline:
+          - idle
+          - trains
+          - sends_and_mixes
+          - sends
+          availability.share:
+          - 0.6
+          - 0.8
+        methods:
+        - dfedavg
+        - aoi_inclusive
+        - always_on
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      full_model:
+        title: Six rules with plain local training
+        skip: false
+        appendix: true
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - bursty_0.8
+          - flash_strict
+        methods:
+        - dfedavg
+        - aoi_ipw
+        - limited_2
+        - aoi_inclusive
+        - sfg
+        - sfg_cut
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      momentum:
+        title: Six rules with momentum
+        skip: false
+        appendix: true
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - bursty_0.8
+          - flash_strict
+        methods:
+        - dfedavg
+        - aoi_ipw
+        - limited_2
+        - aoi_inclusive
+        - sfg
+        - sfg_cut
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+        setting:
+          training:
+            optimiser: sgd
+            momentum: 0.9
+            learning_rate: 0.02
+      ditto:
+        title: Six rules with Ditto
+        skip: false
+        appendix: true
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - bursty_0.8
+          - flash_strict
+        methods:
+        - dfedavg
+        - aoi_ipw
+        - limited_2
+        - aoi_inclusive
+        - sfg
+        - sfg_cut
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+        setting:
+          backbone:
+            kind: ditto
+            pull: 0.2
+      personal_head:
+        title: Six rules with a personal head
+        skip: false
+        appendix: true
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - bursty_0.8
+          - flash_strict
+        methods:
+        - dfedavg
+        - aoi_ipw
+        - limited_2
+        - aoi_inclusive
+        - sfg
+        - sfg_cut
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+        setting:
+          backbone: personal_head
+      link_failures:
+        title: Links that fail in addition to bursty outages
+        skip: false
+        appendix: true
+        setting:
+          links:
+            kind: homogeneous
+            loss: 0.3
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          links.loss:
+          - 0.3
+          - 0.6
+        methods:
+        - dfedavg
+        - aoi_ipw
+        - limited_2
+        - aoi_inclusive
+        - sfg
+        - sfg_cut
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      learning_rates:
+        title: Four learning rates for each rule
+        skip: false
+        appendix: true
+        seeds: 3
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - bursty_0.8
+          - hetero_0.6
+          - flash_strict
+          - stunner
+          training.learning_rate:
+          - 0.02
+          - 0.05
+          - 0.1
+          - 0.2
+        methods:
+        - dfedavg
+        - aoi_ipw
+        - aoi_inclusive
+        - sfg
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
+      sparse_mixing:
+        title: Random mixing without outages
+        skip: false
+        appendix: true
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - always
+        methods:
+        - random_1
+        - random_2
+        - random_3
+        - always_on
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided: []
+          baseline: always_on
+      sparse_mixing_ditto:
+        title: Random mixing without outages, with Ditto
+        skip: false
+        appendix: true
+        setting:
+          backbone:
+            kind: ditto
+            pull: 0.2
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - always
+        methods:
+        - random_2
+        - always_on
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided: []
+          baseline: always_on
+      iid_ditto:
+        title: I.i.d. outages against no outages, with Ditto
+        skip: false
+        appendix: true
+        setting:
+          backbone:
+            kind: ditto
+            pull: 0.2
+        factors:
+          task:
+          - cifar10
+          - cifar100
+          - femnist
+          availability:
+          - iid_0.6
+        methods:
+        - dfedavg
+        - sfg
+        - sfg_cut
+        - sfg_cut_2
+        - always_on
+        analysis:
+          published: config/published/sfg.csv
+          figures: []
+          aided:
+          - oracle_gls
+          - dfedavg_catch_up
+          - sfg_catch_up
+          - sfg_cut_catch_up
+          - always_on
       outages:
         title: Every rule under outages
+        audit: true
         factors:
           task:
           - cifar10
@@ -1447,6 +2788,7 @@ study_settings:
           - gain_by_level
       clients:
         title: Number of clients
+        audit: true
         factors:
           clients:
           - 50
@@ -1467,6 +2809,8 @@ study_settings:
       outage_length:
         title: Length of outages
         audit: true
+        setting:
+          availability: markov
         factors:
           rounds_offline:
           - 2
@@ -1486,7 +2830,7 @@ study_settings:
           figures:
           - gain_by_level
       gamma_margin:
-        title: Discount and margin of SFG-Cut
+        title: SFG-Cut with a discount within its margin
         audit: true
         factors:
           rule.gamma:
@@ -1506,6 +2850,10 @@ study_settings:
         - local
         - dfedavg
         - sfg_cut
+        method_settings:
+          sfg_cut:
+            rule:
+              gamma: 0.5
         analysis:
           levels:
           - rule.gamma
@@ -1564,71 +2912,6 @@ study_settings:
           tables:
           - chosen_values
     theory:
-      aggregation_bound:
-        kind: aggregation_bound
-        methods:
-        - local
-        - dfedavg
-        - metropolis
-        - aoi_received
-        - aoi_inclusive
-        - lag_received
-        - sfg
-        - sfg_cut
-        - limited_merge
-        - freshest
-        neighbours: 4
-        drift: 1
-        dispersion: 4
-        draws: 4000
-        outages:
-        - 0
-        - 1
-        - 2
-        - 3
-        - 4
-        - 5
-        - 6
-        - 8
-        - 10
-        - 12
-        - 16
-        - 20
-        - 24
-      scalar_toy:
-        kind: scalar_toy
-        methods:
-        - local
-        - dfedavg
-        - metropolis
-        - aoi_received
-        - aoi_inclusive
-        - lag_received
-        - sfg
-        - sfg_cut
-        - sfg_online
-        - limited_merge
-        - freshest
-        baseline: dfedavg
-        received: aoi_received
-        topology: ring
-        availability: markov
-        clients: 20
-        missed: 8
-        rounds: 60
-        repetitions: 10
-      fresh_candidates:
-        kind: fresh_candidates
-        methods:
-        - sfg_cut
-        topology: regular4
-        clients: 50
-        communities: 5
-        correlation: 1
-        mean_on: 8
-        mean_off: 16
-        rounds: 50
-        repetitions: 60
       stale_models:
         kind: stale_models
         published: config/published/sfg_outages.csv
@@ -1703,88 +2986,72 @@ study_settings:
         - 20
         - 25
         - 30
+      aggregation_bound:
+        kind: aggregation_bound
+        methods:
+        - local
+        - dfedavg
+        - metropolis
+        - aoi_received
+        - aoi_inclusive
+        - lag_received
+        - sfg
+        - sfg_cut
+        - limited_merge
+        - freshest
+        neighbours: 4
+        drift: 1
+        dispersion: 4
+        draws: 4000
+        outages:
+        - 0
+        - 1
+        - 2
+        - 3
+        - 4
+        - 5
+        - 6
+        - 8
+        - 10
+        - 12
+        - 16
+        - 20
+        - 24
+      scalar_toy:
+        kind: scalar_toy
+        methods:
+        - local
+        - dfedavg
+        - metropolis
+        - aoi_received
+        - aoi_inclusive
+        - lag_received
+        - sfg
+        - sfg_cut
+        - sfg_online
+        - limited_merge
+        - freshest
+        baseline: dfedavg
+        received: aoi_received
+        topology: ring
+        availability: markov
+        clients: 20
+        missed: 8
+        rounds: 60
+        repetitions: 10
+      fresh_candidates:
+        kind: fresh_candidates
+        methods:
+        - sfg_cut
+        topology: regular4
+        clients: 50
+        communities: 5
+        correlation: 1
+        mean_on: 8
+        mean_off: 16
+        rounds: 50
+        repetitions: 60
     results:
-      weights:
-        label: Worked example
-        title: The weight that a returning client gives its own stale model
-        theory: scalar_toy
-      gain:
-        label: Gain in our audit
-        title: Gain of SFG-Cut over DFedAvg in mean personalized accuracy
-        experiment: outages
-        methods:
-        - dfedavg
-        - sfg_cut
-        table:
-          rows:
-          - method
-          mean_over:
-          - task
-          - availability
-          - topology
-          metrics:
-          - gain
-          baseline: dfedavg
-      wins:
-        label: Wins in our audit
-        title: Paired runs in which SFG-Cut beats DFedAvg
-        experiment: outages
-        methods:
-        - dfedavg
-        - sfg_cut
-        table:
-          rows:
-          - method
-          mean_over:
-          - task
-          - availability
-          - topology
-          metrics:
-          - wins
-          - pairs
-          baseline: dfedavg
-      aoi_gain:
-        label: Rules on ages in our audit
-        title: Gain of the better of AoI and SFG over DFedAvg
-        experiment: outages
-        methods:
-        - dfedavg
-        - aoi_received
-        - aoi_inclusive
-        table:
-          best_of:
-          - method
-          mean_over:
-          - task
-          - availability
-          - topology
-          metrics:
-          - gain
-          baseline: dfedavg
-      accuracy_over_time:
-        label: Learning curves of our audit
-        title: Mean personalized accuracy over the rounds, by data set, outages and
-          graph
-        experiment: outages
-        methods:
-        - dfedavg
-        - aoi_received
-        - aoi_inclusive
-        - sfg_cut
-        figure:
-          rows:
-          - task
-          columns:
-          - availability
-          - topology
-      clients:
-        label: Number of clients
-        title: Gain over DFedAvg with up to 300 clients
-        experiment: clients
-        figure:
-          x: clients
-          baseline: dfedavg
-        note: The paper's own results for 50 and 300 clients are in Table 16.
       figure_1:
         title: A sketch of the problem and the method
         omitted: It is an illustration without results.
@@ -5897,6 +7164,87 @@ study_settings:
                 wins: 0
                 pairs: 15
         note: The paper also has PWG and PWG-L, which we lack.
+      weights:
+        label: Worked example, not in the paper
+        title: The weight that a returning client gives its own stale model
+        theory: scalar_toy
+      gain:
+        label: Gain in our audit
+        title: Gain of SFG-Cut over DFedAvg in mean personalized accuracy
+        experiment: outages
+        methods:
+        - dfedavg
+        - sfg_cut
+        table:
+          rows:
+          - method
+          mean_over:
+          - task
+          - availability
+          - topology
+          metrics:
+          - gain
+          baseline: dfedavg
+      wins:
+        label: Wins in our audit
+        title: Paired runs in which SFG-Cut beats DFedAvg
+        experiment: outages
+        methods:
+        - dfedavg
+        - sfg_cut
+        table:
+          rows:
+          - method
+          mean_over:
+          - task
+          - availability
+          - topology
+          metrics:
+          - wins
+          - pairs
+          baseline: dfedavg
+      aoi_gain:
+        label: Rules on ages in our audit
+        title: Gain of the better of AoI and SFG over DFedAvg
+        experiment: outages
+        methods:
+        - dfedavg
+        - aoi_received
+        - aoi_inclusive
+        table:
+          best_of:
+          - method
+          mean_over:
+          - task
+          - availability
+          - topology
+          metrics:
+          - gain
+          baseline: dfedavg
+      accuracy_over_time:
+        label: Learning curves of our audit
+        title: Mean personalized accuracy over the rounds, by data set, outages and
+          graph
+        experiment: outages
+        methods:
+        - dfedavg
+        - aoi_received
+        - aoi_inclusive
+        - sfg_cut
+        figure:
+          rows:
+          - task
+          columns:
+          - availability
+          - topology
+      clients:
+        label: Number of clients
+        title: Gain over DFedAvg with up to 300 clients
+        experiment: clients
+        figure:
+          x: clients
+          baseline: dfedavg
+        note: The paper's own results for 50 and 300 clients are in Table 16.
   fedswe:
     title: 'FedSWE: federated learning under non-stationary client availability'
     idea: Clients scale their updates by the rounds they missed, so the server does
@@ -7242,15 +8590,9 @@ only:
 - dflaa/ablation:emnist
 - dflaa/ablation_unequal:emnist
 - dflaa/figure_6:emnist
-- sfg/S3:cifar10
-- sfg/S3-self:cifar10
-- sfg/S4:cifar10
-- sfg/S3:cifar100
-- sfg/S3-self:cifar100
-- sfg/S4:cifar100
-- sfg/S5-coupling
 - fedswe/cyclic_start_seeds
 - fedswe/cyclic_start
+- sfg/main
 left_out:
 - dflaa/loss
 - dflaa/protocols
@@ -7266,6 +8608,31 @@ left_out:
 - dflaa/audit
 - dflaa/audit_cifar10
 - dflaa/bursty
+- sfg/outage_free
+- sfg/halves
+- sfg/all_rules
+- sfg/age_discounts
+- sfg/variations
+- sfg/skews
+- sfg/lag_discounts
+- sfg/pilot
+- sfg/iid_shares
+- sfg/iid_rates
+- sfg/six_days
+- sfg/model_rules
+- sfg/model_rules_six_days
+- sfg/amplification
+- sfg/outage_structures
+- sfg/outage_modes
+- sfg/full_model
+- sfg/momentum
+- sfg/ditto
+- sfg/personal_head
+- sfg/link_failures
+- sfg/learning_rates
+- sfg/sparse_mixing
+- sfg/sparse_mixing_ditto
+- sfg/iid_ditto
 - sfg/outages
 - sfg/topologies
 - sfg/coupling

@@ -65,11 +65,11 @@ def test_a_study_is_quoted_from_scale_paper_once_that_gives_a_verdict(tmp_path, 
 
 @pytest.mark.parametrize("folder", files.shipped_folders(), ids=lambda folder: folder.name)
 def test_the_scale_repeats_the_recorded_runs(folder):
-    """The recorded audits of SFG have a setting of their own, and the runs with 40 nodes are too long."""
+    """Only the runs with 40 nodes differ: they are too long."""
     recorded = read_yaml(folder / "config.yaml")
     keys = {key: recorded[key] for key in ("scale", "studies", "overrides")}
     today = load(main_config(**keys), CONFIG)["study_settings"]
-    for (study, name), _ in pd.read_csv(folder / "scores.csv").query("study != 'sfg'").groupby(["study", "experiment"]):
+    for (study, name), _ in pd.read_csv(folder / "scores.csv").groupby(["study", "experiment"]):
         then = recorded["study_settings"][study]
         assert then["title"] == today[study]["title"]  # or reports would not quote it
         specs = [run.spec for run in experiment_runs(study, then, name)]
@@ -87,7 +87,8 @@ def test_the_recorded_runs_match_their_checksums(scale):
 
 def test_every_recorded_finding_has_curves_and_a_command_for_its_own_runs():
     quoted = {study: each for (study, _), each in recorded_findings().items()}
-    assert [quoted[study].curves.is_file() for study in ("dflaa", "fedswe")] == [True] * 2
+    assert [quoted[study].curves.is_file() for study in ("dflaa", "fedswe", "sfg")] == [True] * 3
+    assert "--study sfg --only sfg/main --hours 0" in quoted["sfg"].command
     assert "--scale paper --study dflaa --only dflaa/" in quoted["dflaa"].command
 
 
@@ -105,6 +106,8 @@ def test_the_findings_of_the_readme_have_the_recorded_outcomes_and_numbers():
         f"rises from {released['0.1']:.1f} to {described['0.1']:.1f} % at 10 % loss",
         f"gain only {gains['0.1']:.1f} points at 10 % loss and {gains['0.5']:.1f} at 50 %",
         f"Its lead is {outcome(fedswe)}: with three seeds it is {-fedswe.ours:.1f} points behind",
+        f"Its gain {outcome(leads['sfg'])} in the one cell",
+        f"SFG-Cut is {leads['sfg'].ours:.1f} points ahead",
         *(f"(published: {lead.published:.1f}" for lead in leads.values()),
     ):
         assert words in page
@@ -184,10 +187,12 @@ def test_the_claims_on_more_nodes_count_the_settings_that_the_override_leaves_ou
     }
 
 
-@pytest.mark.parametrize("folder", files.shipped_folders(), ids=lambda folder: folder.name)
-def test_the_audits_of_sfg_judge_no_claim(folder):
-    claims = pd.read_csv(folder / "claims.csv").query("study == 'sfg' and n > 0")
-    assert set(claims["verdict"]) <= {"demonstration"}
+def test_the_runs_of_sfg_have_the_papers_setting_and_the_stated_accuracies():
+    claims = pd.read_csv(SHIPPED / "claims.csv").query("study == 'sfg' and n > 0")
+    assert set(claims["differences"]) == {"1 of the claim's 24 settings"}
+    means = pd.read_csv(SHIPPED / "scores.csv").query("study == 'sfg'").groupby("method")[["score", "published"]].mean()
+    for ours, published in means.loc[["dfedavg", "sfg_cut"]].to_numpy():
+        assert f"{ours:.1f} (published: {published:.1f})" in unwrapped(SHIPPED / "README.md")
 
 
 def cyclic_curves(metric, experiment="cyclic_start_seeds", method="fedswe"):
@@ -263,14 +268,16 @@ def test_the_recorded_report_has_the_results_of_all_scales_and_says_each_thing_o
     assert len(ids) == len(set(ids))
     assert set(re.findall(r'href="#([^"]+)"', page)) <= set(ids)
     for folder in files.shipped_folders():
-        trained = pd.read_csv(folder / "contents.csv").query("trained > 0")
+        trained = pd.read_csv(folder / "contents.csv").query("trained > 0.05 * cells")
         assert set(trained["study"] + "/results/" + trained["name"]) <= set(ids)
-    assert ids.index("sfg/our-audits") < ids.index("sfg/results/gain")
+    assert {"sfg/results/table_3", "sfg/results/figure_2", "fedswe/results/table_2"} <= set(ids)
+    assert "sfg/results/table_32" not in ids  # nearly empty, so it is only listed
+    assert "paper/sfg/table_32.csv" in page
     findings = page.split('id="summary-dflaa"')[1].split("<section")[0]
     assert "Soft-DSGD discards most messages" in findings
     assert "Soft-DSGD as described" in findings
     results, provenance = page.split('<section id="run"')
-    for words in (", commit ", "arrays that are not read"):
+    for words in (", commit ", "drawn from the test part"):
         assert words not in results
         assert words in provenance
 
@@ -335,7 +342,7 @@ def test_the_table_of_calibration_names_what_misses(tmp_path):
 
 
 def test_every_headline_claim_is_decided_or_says_what_it_needs():
-    claims = pd.read_csv(SHIPPED / "claims.csv").query("n > 0 and id != 'S5-coupling'")
+    claims = pd.read_csv(SHIPPED / "claims.csv").query("n > 0")
     assert set(claims.query("experiment != 'nodes'")["fidelity"]) <= {"reduced", "as published"}
     assert claims.query("experiment != 'nodes'")["n"].min() >= 5
     assert set(claims.query("experiment == 'nodes'")["n"]) == {3}  # the seeds of Figure 6 at scale paper
@@ -348,6 +355,7 @@ def test_every_headline_claim_is_decided_or_says_what_it_needs():
     [
         (FULL_CPU, "D3-emnist-50", "loss=0.5", "dflaa", "swift"),
         (SHIPPED, "D3-emnist-50", "loss=0.5", "dflaa", "swift"),
+        (SHIPPED, "S3", "bursty_0.8", "sfg_cut", "dfedavg"),
     ],
 )
 def test_the_scores_give_the_claims_values(folder, claim, setting, method, baseline):

@@ -171,6 +171,10 @@ def test_a_claim_that_is_only_measured_is_not_compared_with_the_paper(changes, l
             "From 5 seeds on digits; the study lists no published baselines. The methods were not tuned, so set "
             "`own_settings: true` unless their settings are a paper's.",
         ),
+        (
+            {"fidelity": "reduced", "differences": "1 of the claim's 24 settings", "calibration": ""},
+            "From 5 seeds on digits.",
+        ),
         ({"own_settings": True, "published": np.nan, "calibration": "no published values"}, "From 5 seeds on digits."),
     ],
 )
@@ -423,7 +427,7 @@ def test_a_demonstration_of_the_papers_ends_on_one_screen(tmp_path, capsys, monk
         assert headings == ["Idea", "Claim", "Recorded", "This run", "Accuracy"]
         recorded, fresh = paragraph.split("This run")
         assert "−7.5" not in paragraph
-        assert ("Not tested." if paragraph.startswith("SFG") else "points [") in recorded
+        assert "points [" in recorded
         assert fresh.lstrip().startswith("A demonstration (")
         assert not re.search("holds|published", fresh, re.IGNORECASE)
         assert "b 83.0, a 81.0, c 80.0 %" in fresh
