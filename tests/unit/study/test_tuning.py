@@ -110,7 +110,8 @@ def test_a_claim_is_judged_untuned_and_tuned(trained):
     index, root = trained
 
     def judged(index):
-        experiment = Experiment(index, root, 0.25, 0.5, full=FullExperiment("fedswe", "copies", study()))
+        of_paper = FullExperiment("fedswe", "copies", {**study(), "own_settings": False})
+        experiment = Experiment(index, root, 0.25, 0.5, full=of_paper)
         return evaluate({"fedswe": {"C1": LEAD}}, {"fedswe/copies": experiment}, None, "quick")
 
     table = judged(index)

@@ -1,0 +1,28 @@
+"""Which of a study's named results a page shows, and in which group."""
+
+import pytest
+
+from outagefl.analysis.named.contents import Entry
+from outagefl.analysis.report import sections
+from outagefl.analysis.stored.files import SHIPPED
+from outagefl.conversion import as_model
+from outagefl.execution.provenance.records import Records
+from outagefl.study.config import read_yaml
+from outagefl.study.settings import RecordedSettings
+
+TRAINED = {"table_3.csv": 2, "figure_2.pdf": 2, "table_4.csv": 4, "table_12.csv": 5, "gain.csv": 100}  # of 100 cells
+
+
+@pytest.mark.parametrize(("is_brief", "further"), [(False, ["table_4"]), (True, [])])
+def test_audits_stand_apart_and_a_brief_page_only_lists_further_sparse_tables(tmp_path, monkeypatch, is_brief, further):
+    entries = [Entry("sfg", file[:-4], "", "", f"sfg/{file}", trained, 100, "") for file, trained in TRAINED.items()]
+    monkeypatch.setattr(sections, "read_contents", lambda _: entries)
+    monkeypatch.setattr(sections, "origin", lambda *_: {})
+    monkeypatch.setattr(sections, "item", lambda _tree, _path, anchor, *_: anchor.removeprefix("sfg/results/"))
+    settings = as_model(RecordedSettings, read_yaml(SHIPPED / "config.yaml"))
+    paper, audits = sections.named_results(Records(tmp_path), [settings], "sfg", is_brief=is_brief)
+    *shown, listing = paper.items
+    assert shown == ["table_3", "figure_2", *further, "table_12"]
+    assert (audits.title, audits.items) == ("Our audits", ["gain"])
+    assert "sfg/table_4.csv" in listing.table
+    assert ('href="#sfg/results/table_4"' in listing.table) == bool(further)
