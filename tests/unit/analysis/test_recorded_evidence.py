@@ -277,7 +277,7 @@ def test_the_recorded_report_has_the_results_of_all_scales_and_says_each_thing_o
     assert "Soft-DSGD discards most messages" in findings
     assert "Soft-DSGD as described" in findings
     results, provenance = page.split('<section id="run"')
-    for words in (", commit ", "drawn from the test part"):
+    for words in (", commit ", "356 to 2,400 per class"):
         assert words not in results
         assert words in provenance
 

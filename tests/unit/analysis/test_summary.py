@@ -137,11 +137,11 @@ def test_a_claim_that_is_only_measured_is_not_compared_with_the_paper(changes, l
 @pytest.mark.parametrize(
     ("changes", "caveat"),
     [
-        ({}, "From 5 seeds on digits; the checked baselines match their published values."),
+        ({}, "From 5 seeds on digits; the checked baselines match the paper."),
         ({"fidelity": "demonstration", "n": 1}, "A demonstration (1 seed on digits), not a test."),
         (
             {"fidelity": "reduced", "data": "JPEG", "differences": "JPEG; precision tf32 instead of float32"},
-            "From 5 seeds on digits; the checked baselines match their published values.",
+            "From 5 seeds on digits; the checked baselines match the paper.",
         ),
         (
             {"fidelity": "reduced", "data": "JPEG", "differences": "JPEG", "calibration": "", "stand_in": True},

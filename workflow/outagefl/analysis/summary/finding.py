@@ -31,7 +31,7 @@ from outagefl.analysis.writers import DASH, NO_BREAK
 from outagefl.data.notes import phrases
 
 _CALIBRATION = {
-    verdicts.CALIBRATED: "the checked baselines match their published values",
+    verdicts.CALIBRATED: "the checked baselines match the paper",
     verdicts.MISSED: "the baselines miss their published values",
     verdicts.NOTHING_PUBLISHED: "the study lists no published baselines",
 }
