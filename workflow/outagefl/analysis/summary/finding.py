@@ -99,10 +99,13 @@ class Finding:
         return has_verdict(self.lead)
 
     @property
+    def _is_tuned(self) -> bool:
+        return any(each.is_tuned for each in (self.lead, *self.others))
+
+    @property
     def is_untuned_demonstration(self) -> bool:
         """Whether the main claim was measured only in a demonstration, without tuning."""
-        is_tuned = any(each.is_tuned for each in (self.lead, *self.others))
-        return bool(self.lead.n) and self.lead.fidelity == fidelity.DEMONSTRATION and not is_tuned
+        return bool(self.lead.n) and self.lead.fidelity == fidelity.DEMONSTRATION and not self._is_tuned
 
     @property
     def statements(self) -> list[Statement]:
@@ -144,8 +147,7 @@ class Finding:
         if lead.own_settings:
             text += " of our own" if text.endswith("setting") else ", in a setting of our own"
         text = "; ".join(filter(None, [text, _CALIBRATION.get(lead.calibration)])) + "."
-        is_tuned = any(each.is_tuned for each in (lead, *self.others))
-        if lead.calibration == verdicts.NOTHING_PUBLISHED and not lead.own_settings and not is_tuned:
+        if lead.calibration == verdicts.NOTHING_PUBLISHED and not lead.own_settings and not self._is_tuned:
             text += " The methods were not tuned, so set `own_settings: true` unless their settings are a paper's."
         return text
 
