@@ -2,7 +2,6 @@
 
 import json
 import math
-import re
 import shlex
 import shutil
 from collections.abc import Iterator, Mapping, Sequence
@@ -25,6 +24,7 @@ from outagefl.errors import DataError, require_known
 from outagefl.execution.cache.jobs import metrics_file
 from outagefl.execution.provenance.lineage import Lineage
 from outagefl.execution.provenance.records import Records
+from outagefl.execution.selection.levels import study_or_group_of
 from outagefl.execution.selection.names import GROUPS
 from outagefl.simulation.scores import Choice, read_choice
 from outagefl.study.config import read_yaml
@@ -134,7 +134,7 @@ def _origins(scores: pd.DataFrame, folder: Path, settings: Mapping[str, Any]) ->
 def _command(settings: Mapping[str, Any], study: str, *, has_more_seeds: bool) -> str:
     """Return the command that trains a study's runs again, given the stored configuration."""
     words = ["outagefl", "reproduce", "--scale", settings["scale"], "--study", study]
-    if only := [name for name in settings.get("only") or [] if re.split("[/:]", name)[0] in (study, *GROUPS)]:
+    if only := [name for name in settings.get("only") or [] if study_or_group_of(name) in (study, *GROUPS)]:
         words += ["--only", ",".join(only)]
     if not has_more_seeds:
         words += ["--hours", "0"]

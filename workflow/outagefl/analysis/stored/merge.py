@@ -1,7 +1,6 @@
 """Combine the listings of a scale into one configuration, and one index for each experiment."""
 
 import json
-import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import reduce
@@ -13,6 +12,7 @@ from outagefl.analysis.stored.earlier_indexes import earlier_listings
 from outagefl.analysis.stored.listings import Listing, Row, Setup, read_listings
 from outagefl.data.notes import format_count, format_names
 from outagefl.execution.provenance.records import Records
+from outagefl.execution.selection.levels import study_or_group_of
 from outagefl.study.expand import SHOWN, StudyContent, analysis_of
 
 
@@ -93,7 +93,7 @@ def merge(listings: Sequence[Listing], results: Path) -> MergedScale:
 def _selection(listing: Listing, setups: Iterable[Setup]) -> list[str]:
     """Return a listing's ``--only``, without the entries for other studies, whose own listings say what they have."""
     others = {each.study for each in setups} - {listing.setup.study}
-    return [entry for entry in listing.only if re.split("[/:]", entry)[0] not in others]
+    return [entry for entry in listing.only if study_or_group_of(entry) not in others]
 
 
 def _largest_experiment(listings: Sequence[Listing], removed: set[str], notes: list[str]) -> _Experiment:

@@ -1,6 +1,5 @@
 """Collect the summary of each study from a folder of results, of this release or an earlier one."""
 
-import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -13,6 +12,7 @@ from outagefl.analysis.claims.verdicts import NOT_RUN, to_table
 from outagefl.analysis.stored.quote import RecordedFinding, recorded_findings
 from outagefl.analysis.summary.finding import Finding, Statement, findings
 from outagefl.analysis.summary.methods import RankedMethods, has_comparisons, read_methods
+from outagefl.execution.selection.levels import study_or_group_of
 from outagefl.study.config import read_yaml
 from outagefl.study.styles import packaged_studies, styles_of, use_styles
 
@@ -88,7 +88,7 @@ def read_summaries(folder: Path) -> list[StudySummary]:
         _summarise(folder, name, studies.get(name, {}), evaluated, found.get(name), recorded)
         for name in dict.fromkeys([*studies, *evaluated["study"]])
     ]
-    selected = {re.split("[/:]", entry)[0] for entry in stored.get("only") or ()}
+    selected = {study_or_group_of(entry) for entry in stored.get("only") or ()}
     if selected and selected <= studies.keys():  # otherwise a group, such as headline, selects from all studies
         tested = set(evaluated["study"][evaluated["verdict"] != NOT_RUN])
         summaries = [each for each in summaries if each.name in selected | tested or each.experiment]

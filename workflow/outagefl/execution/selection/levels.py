@@ -24,6 +24,11 @@ class Condition:
         return level is not None and any(_is_same(level, each) for each in self.levels)
 
 
+def study_or_group_of(entry: str) -> str:
+    """Return what an entry begins with: ``sfg`` for ``sfg/table_3:cifar10``, or a group such as ``headline``."""
+    return entry.partition(":")[0].partition("/")[0]
+
+
 def conditions_of(entry: str) -> list[Condition]:
     """Return the conditions that follow the name in an entry. Raise ConfigError if one is malformed or repeated."""
     conditions: dict[str, Condition] = {}
