@@ -401,6 +401,19 @@ flash_events:
   licence: BSD 2-Clause (the repository); the authors ask for the citation
   citation: *flash
 
+flash_timers:
+  title: FLASH, intervals from FLHetBench (710 phones, when locked, charging and on Wi-Fi)
+  files:
+    - name: cached_timers.json
+      urls:
+        - https://raw.githubusercontent.com/Carkham/FLHetBench/633c07138b0cfb1dc2e65c5c8462993a5a7bfb14/data/cached_timers.json  # untried
+        - https://github.com/Carkham/FLHetBench/raw/633c07138b0cfb1dc2e65c5c8462993a5a7bfb14/data/cached_timers.json  # untried
+      bytes: 881628
+      checksum: git-blob:88134a1f50200c0cd191b92638a9776257c265d7
+  licence: none stated for the intervals
+  citation: *flash
+  note: made from flash_events with FLASH's simulator, and published with FLHetBench (Zhang et al., CVPR 2024)
+
 fedscale:
   title: FedScale, behaviour of clients (107,749 phones, when charging)
   files:

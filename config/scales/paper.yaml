@@ -41,6 +41,7 @@ studies:
       sparse_mixing: {skip: false}
       sparse_mixing_ditto: {skip: false}
       iid_ditto: {skip: false}
+      flash_stand_in: {skip: false}
   fedswe:
     setting: {training: {precision: bf16}}
     use_choices: true         # the rates that the paper does not publish

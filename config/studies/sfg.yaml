@@ -82,6 +82,7 @@ named:
     stunner: {kind: trace, trace: stunner, replacement: never}
     stunner_6day: {kind: trace, trace: stunner_6day, replacement: never}
     # All others are ours.
+    flash_stand_in: {kind: trace, trace: flash_stand_in, replacement: never}
     markov: {kind: markov, mean_on: 8, mean_off: 16}
     bernoulli: {kind: bernoulli, probability: 0.333}          # the same share online as markov, but i.i.d.
     diurnal: {kind: diurnal, period: 48, low: 0.05, high: 0.62, phase_spread: 0.25}
@@ -108,8 +109,9 @@ named:
       start: "2020-01-20 00:00"       # these days enclose the logs
       days: 18
       clock_tolerance_seconds: 604800 # lines that are out of order are sorted and counted (our choice)
-      device_window: {hours: 50, slot_minutes: 10, min_online: 0.05}
+      device_window: &flash_window {hours: 50, slot_minutes: 10, min_online: 0.05}
     flash_relaxed: {<<: *flash_by_minute, needs_charging: false}
+    flash_stand_in: {kind: flash_timers, slot_minutes: 1, device_window: *flash_window}   # as flash_strict, but the screen is locked
     stunner: &stunner_by_minute       # plugged in and on Wi-Fi; needs a local file, see docs/how_to/own_traces.md
       kind: stunner
       slot_minutes: 1
@@ -267,6 +269,7 @@ styles:
   hetero_0.77: {label: hetero 0.77}
   flash_relaxed: {label: FLASH relaxed}
   flash_strict: {label: FLASH strict}
+  flash_stand_in: {label: stand-in for FLASH strict}
   stunner: {label: STUNner}
   stunner_6day: {label: "STUNner, six days"}
   scattered_5: {label: 5 scattered groups}
@@ -517,6 +520,13 @@ experiments:
       topology: [regular4, small_world]
     methods: [local, dfedavg, metropolis, aoi_received, aoi_inclusive, lag_received, sfg, sfg_cut, sfg_online, limited_merge, freshest, always_on]
     analysis: {tables: [wins]}
+  flash_stand_in:             # its published values are those of flash_strict in Table 12
+    title: FLHetBench's intervals as a stand-in for FLASH strict
+    audit: true
+    skip: true
+    factors: {task: [cifar10], availability: [flash_stand_in]}
+    methods: [dfedavg, aoi_ipw, sfg_cut]
+    analysis: {published: config/published/sfg_flash_stand_in.csv, figures: []}
   topologies:                 # S5, shown in accuracy. The theory check fresh_candidates decides it
     title: Topology and outages of whole communities
     audit: true

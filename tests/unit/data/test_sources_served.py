@@ -59,6 +59,10 @@ def flash_events(folder: Path, name: str) -> Files:
     return {name: write_events(folder / name, a=text, b=messages((-5, "screen_on"), (90, "4.0%"))).read_bytes()}
 
 
+def flash_timers(_: Path, name: str) -> Files:
+    return {name: b'{"1": {"isSuccess": true, "trace_start": 1, "trace_end": 5400, "ready_time": [[9, 3600]]}}'}
+
+
 def fedscale(_: Path, name: str) -> Files:
     client = {"duration": 7200, "active": [0], "inactive": [3599], "finish_time": 7200, "model": "x"}
     return {name: pickle.dumps({1: client, 2: client | {"active": [3600], "inactive": [7199]}}, 2)}
@@ -76,6 +80,7 @@ SERVED: dict[str, tuple[str, dict[str, Any], Callable[[Path, str], Files], Any]]
         flash_events,
         [[1, 0], [1, 0], [0, 0], [0, 0]],
     ),
+    "flash_timers": ("trace", {"slot_minutes": 30}, flash_timers, [[-1], [1], [0]]),
     "fedscale": ("trace", {"slot_minutes": 30}, fedscale, [[1, 0], [1, 0], [0, 1], [0, 1]]),
 }  # fmt: skip
 

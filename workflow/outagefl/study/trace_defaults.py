@@ -13,6 +13,7 @@ DEFAULTS: dict[tuple[str, str], dict[str, Any]] = {  # by family and kind
     ("devices", "table"): {"device_table": "device_table"},
     ("trace", "custom"): {"slot_minutes": 30, "days": 7},
     ("trace", "fedscale"): {"slot_minutes": 30},
+    ("trace", "flash_timers"): {"slot_minutes": 30},
     ("trace", "extrasensory"): {
         "slot_minutes": 30,
         "days": 7,

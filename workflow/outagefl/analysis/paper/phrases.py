@@ -52,6 +52,7 @@ KINDS = {
     },
     "trace": {
         **{"flash_events": "FLASH", "flash_matrix": "derived from FLASH", "fedscale": "FedScale"},
+        "flash_timers": "derived from FLASH for FLHetBench",
         **{"extrasensory": "ExtraSensory", "custom": "of our own"},
     },
     "model": {
