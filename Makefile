@@ -166,7 +166,7 @@ options: $(VENV)/.ready ## regenerate the reference of options and commands, and
 write_evidence = $(OUTAGEFL) evidence "$$scratch/results/$(1)" --output $(2) $(addprefix --figure ,$(3))
 
 PAPER_FIGURES = dflaa/figure_4 dflaa/figure_5 dflaa/figure_6 dflaa/soft_dsgd/accuracy_over_time \
-	fedswe/figure_10_start sfg/main/accuracy_over_time
+	fedswe/figure_10_start sfg/figure_2
 
 evidence: $(VENV)/.ready ## regenerate docs/evidence from the runs in recorded/, and the tables of results in the docs
 	@scratch=$$(mktemp -d) && trap 'rm -r "$$scratch"' EXIT && \

@@ -20,6 +20,7 @@ from outagefl.analysis.claims.verdict_table import read_claims, sort_claims
 from outagefl.analysis.claims.verdicts import FINDING, ClaimResult, from_table
 from outagefl.analysis.named.contents import COMPLETE, CONTENTS, NOT_TRAINED, PARTIAL, Entry, read_contents
 from outagefl.analysis.stored.files import CALIBRATION, CLAIMS, SHIPPED, shipped_folders
+from outagefl.analysis.styles import label
 from outagefl.analysis.writers import DASH
 from outagefl.study.config import read_study, read_yaml
 from outagefl.study.formats.result import NamedResult
@@ -80,6 +81,19 @@ def result(study: str, name: str, *headings: str) -> Rows:
             for each in columns
         ]
         yield [str(row[labels]), *cells]
+
+
+def scores(study: str, *methods: str) -> Rows:
+    """The mean scores of some methods beside the published ones, with a row for each trained setting."""
+    folder, study = _locate(study)
+    runs = pd.read_csv(folder / "scores.csv")
+    runs = runs[(runs["study"] == study) & runs["method"].isin(methods)].drop_duplicates("run")
+    yield ["ours (published)", *map(label, methods)]
+    for setting, own in runs.groupby("setting", sort=False):
+        levels = [label(each.partition("=")[2]) for each in str(setting).split()]
+        means = own.groupby("method")[["score", "published"]].mean().reindex(methods).to_numpy()
+        cells = [NOT_TRAINED if math.isnan(ours) else f"{ours:.1f} ({_number(paper)})" for ours, paper in means]
+        yield [", ".join(levels), *cells]
 
 
 def claims(study: str) -> Rows:
@@ -146,6 +160,7 @@ def _table(place: re.Match[str]) -> str:
     kinds: dict[str, Callable[..., Rows]] = {
         "coverage": coverage,
         "result": result,
+        "scores": scores,
         "claims": claims,
         "calibration": calibration,
     }

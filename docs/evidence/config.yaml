@@ -6,26 +6,12 @@ checkpoint_minutes: 10
 describe: []
 device: auto
 local:
+  cifar10: sha256:b5f711cb3b9e425a3a2057e5802eff73be669b7f88f7aaa6624793c07a8968c8
   emnist: sha256:6683e29ae1c8565060c3024af8b20857d8e4857f090635493417ac585447fea1
-  cifar10: sha256:ef2b40c37da67ae4cafcd655e09e887f7e2ca1a53c9ae6d96e7d222436f37860
   cifar100: sha256:c84114a97b57dbfd5bf91f8a0127c3fecf09d2cd7378f21d1d6ab1fa6b382d39
   flash_matrix: sha256:0e1fd495d897be617a5b0bb280dd6c43b16774b4b22a7c5ae67b88d7d4285c84
 offline: true
 overrides:
-  sfg:
-    experiments:
-      main:
-        factors:
-          task:
-          - cifar10
-          availability:
-          - bursty_0.8
-        methods:
-        - dfedavg
-        - sfg_cut
-        analysis:
-          figures:
-          - accuracy_over_time
   dflaa:
     experiments:
       nodes:
@@ -1915,15 +1901,38 @@ study_settings:
         factors:
           task:
           - cifar10
+          - cifar100
+          - femnist
           availability:
+          - iid_0.6
+          - bursty_0.6
           - bursty_0.8
+          - hetero_0.6
+          - hetero_0.77
+          - flash_relaxed
+          - flash_strict
+          - stunner
         methods:
         - dfedavg
+        - aoi_received
+        - dflaa_sync
+        - aoi_ipw
+        - limited_merge
+        - aoi_inclusive
+        - sfg
+        - sfg_ipw
         - sfg_cut
+        - sfg_cut_ipw
+        - dfedavg_catch_up
+        - sfg_cut_catch_up
+        - receiver_kept
+        - age_cut
+        - sfg_cut_10
+        - placebo_cut
+        - always_on
         analysis:
           published: config/published/sfg.csv
-          figures:
-          - accuracy_over_time
+          figures: []
           aided:
           - oracle_gls
           - dfedavg_catch_up
@@ -8577,8 +8586,8 @@ study_settings:
           target: 40
         note: The text of the paper does not list its values of k, so these are ours.
 local_names:
+  cifar10: cifar10_batches.tar.xz
   emnist: emnist_bymerge_test.npz
-  cifar10: cifar10_jpeg.tar.xz
   flash_matrix: flash_availability_matrix.npy
   cifar100: cifar100_subset.npz
 only:
@@ -8592,7 +8601,7 @@ only:
 - dflaa/figure_6:emnist
 - fedswe/cyclic_start_seeds
 - fedswe/cyclic_start
-- sfg/main
+- sfg/main:cifar10:availability=bursty_0.8:method=dfedavg+aoi_ipw+sfg+sfg_cut+receiver_kept
 left_out:
 - dflaa/loss
 - dflaa/protocols
@@ -8608,6 +8617,7 @@ left_out:
 - dflaa/audit
 - dflaa/audit_cifar10
 - dflaa/bursty
+- sfg/main
 - sfg/outage_free
 - sfg/halves
 - sfg/all_rules

@@ -88,7 +88,8 @@ def test_the_recorded_runs_match_their_checksums(scale):
 def test_every_recorded_finding_has_curves_and_a_command_for_its_own_runs():
     quoted = {study: each for (study, _), each in recorded_findings().items()}
     assert [quoted[study].curves.is_file() for study in ("dflaa", "fedswe", "sfg")] == [True] * 3
-    assert "--study sfg --only sfg/main --hours 0" in quoted["sfg"].command
+    assert quoted["sfg"].curves.name == "sfg-figure_2.png"  # only a part of its experiment is trained
+    assert "--study sfg --only sfg/main:cifar10:availability=bursty_0.8:method=" in quoted["sfg"].command
     assert "--scale paper --study dflaa --only dflaa/" in quoted["dflaa"].command
 
 
@@ -187,12 +188,25 @@ def test_the_claims_on_more_nodes_count_the_settings_that_the_override_leaves_ou
     }
 
 
-def test_the_runs_of_sfg_have_the_papers_setting_and_the_stated_accuracies():
+def test_the_runs_of_sfg_have_the_papers_setting():
     claims = pd.read_csv(SHIPPED / "claims.csv").query("study == 'sfg' and n > 0")
     assert set(claims["differences"]) == {"1 of the claim's 24 settings"}
-    means = pd.read_csv(SHIPPED / "scores.csv").query("study == 'sfg'").groupby("method")[["score", "published"]].mean()
-    for ours, published in means.loc[["dfedavg", "sfg_cut"]].to_numpy():
-        assert f"{ours:.1f} (published: {published:.1f})" in unwrapped(SHIPPED / "README.md")
+
+
+def test_the_table_of_scores_has_a_row_for_each_setting_and_counts_a_shared_run_once(tmp_path):
+    (tmp_path / "scores.csv").write_text(
+        "study,setting,method,score,published,run\n"
+        "mine,task=small outages=long,fast,70,71.5,a\n"
+        "mine,task=small outages=long,fast,72,71.5,b\n"
+        "mine,task=small outages=long,fast,72,71.5,b\n"
+        "mine,task=small outages=brief,slow,50,,c\n"
+        "other,task=small outages=long,slow,10,20,d\n"
+    )
+    assert list(SCRIPT["scores"](f"{tmp_path}/mine", "slow", "fast")) == [
+        ["ours (published)", "slow", "fast"],
+        ["small, long", "not trained", "71.0 (71.5)"],
+        ["small, brief", "50.0 (–)", "not trained"],
+    ]
 
 
 def cyclic_curves(metric, experiment="cyclic_start_seeds", method="fedswe"):
@@ -205,7 +219,7 @@ def cyclic_curves(metric, experiment="cyclic_start_seeds", method="fedswe"):
 
 def test_the_runs_give_the_stated_effect_of_interpolation():
     last = 100 * cyclic_curves("accuracy").loc[901:].mean().groupby(level=0).mean()
-    evidence = unwrapped(SHIPPED / "README.md")
+    evidence = unwrapped(SHIPPED / "design.md")
     assert f"k = 100 has {last[100]:.1f} % and k = 0 has {last[0]:.1f} %" in evidence
     assert (cyclic_curves("consensus_error")[0].loc[range(100, 1001, 100)].diff().dropna() > 0).all(axis=None)
 
@@ -222,7 +236,7 @@ def test_whether_fedswe_leads_fedavg_depends_on_the_evaluated_model():
     assert ((mean > fedavg) & (fedavg > server)).loc[1000]
     mean, fedavg, server = (curve.loc[901:].mean() for curve in (mean, fedavg, server))
     assert mean > fedavg > server
-    page = unwrapped(SHIPPED / "README.md")
+    page = unwrapped(SHIPPED / "design.md")
     for words in (
         f"has {fedavg:.1f} % in the last 100 rounds",
         f"ahead of it ({mean:.1f} %)",

@@ -9,6 +9,7 @@ SHIPPED = packaged.ROOT / "docs" / "evidence"
 CALIBRATION = "calibration.csv"  # our value beside each published one
 CLAIMS = "claims.csv"
 CURVES = "accuracy_over_time"  # the figure that a summary shows
+PAPERS_FIGURES = "figure_*"  # a summary shows the first of these if the study has no curves
 ORIGIN = "origin.csv"  # a row for each study: who trained its runs, on what, and the command that repeats them
 
 
@@ -19,5 +20,5 @@ def shipped_folders() -> list[Path]:
 
 def shipped_checksums() -> list[str]:
     """Return the checksums of the files that reports show, so that new evidence makes the reports out of date."""
-    patterns = (CLAIMS, ORIGIN, f"*-{CURVES}.png")
+    patterns = (CLAIMS, ORIGIN, f"*-{CURVES}.png", f"*-{PAPERS_FIGURES}.png")
     return [checksum(file) for folder in shipped_folders() for each in patterns for file in sorted(folder.glob(each))]

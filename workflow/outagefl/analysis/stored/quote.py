@@ -7,7 +7,7 @@ import pandas as pd
 
 from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.runs import read_table
-from outagefl.analysis.stored.files import CLAIMS, CURVES, ORIGIN, shipped_folders
+from outagefl.analysis.stored.files import CLAIMS, CURVES, ORIGIN, PAPERS_FIGURES, shipped_folders
 from outagefl.analysis.summary.finding import Finding, findings
 
 
@@ -19,7 +19,7 @@ class RecordedFinding:
         finding: What the runs found.
         trained_by: The versions of outagefl that trained them.
         command: The command that repeats them.
-        curves: The figure of their learning curves, if the package has it.
+        curves: The figure of their learning curves, or else one of the paper's figures, if the package has any.
     """
 
     finding: Finding
@@ -51,10 +51,16 @@ def _findings_in(folder: Path) -> dict[tuple[str, str], RecordedFinding]:
     for study, finding in findings(read_claims(folder / CLAIMS)).items():
         if finding.has_verdict:
             origin = origins.loc[study]
-            own = folder.glob(f"{study}-{finding.lead.experiment}-{CURVES}.png")
-            # An experiment has curves only once all its runs are trained. Until then, other curves are shown.
-            curves = next(own, None) or min(folder.glob(f"{study}-*{CURVES}.png"), default=None)
+            curves = _picture(folder, study, finding.lead.experiment)
             recorded[study, finding.lead.paper] = RecordedFinding(
                 finding, str(origin["trained_by"]), str(origin["command"]), curves
             )
     return recorded
+
+
+def _picture(folder: Path, study: str, experiment: str) -> Path | None:
+    """Return an experiment's curves. They exist only once all its runs are trained, so another figure may stand in."""
+    for name in (f"{experiment}-{CURVES}", f"*{CURVES}", PAPERS_FIGURES):
+        if found := min(folder.glob(f"{study}-{name}.png"), default=None):
+            return found
+    return None
