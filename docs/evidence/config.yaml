@@ -8601,7 +8601,7 @@ only:
 - dflaa/figure_6:emnist
 - fedswe/cyclic_start_seeds
 - fedswe/cyclic_start
-- sfg/main:cifar10:availability=bursty_0.8:method=dfedavg+aoi_ipw+sfg+sfg_cut+receiver_kept
+- sfg/main:cifar10:availability=bursty_0.8:method=dfedavg+aoi_ipw+sfg+sfg_cut+receiver_kept+age_cut+sfg_cut_10
 left_out:
 - dflaa/loss
 - dflaa/protocols
