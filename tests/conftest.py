@@ -15,6 +15,7 @@ from hypothesis import settings
 
 from outagefl.execution.cache import fingerprint
 from tests import slow
+from tests.support.plugin_state import plugins_restored
 
 REPOSITORY = Path(__file__).parent.parent
 
@@ -93,23 +94,9 @@ def shared() -> Path:
 
 
 @pytest.fixture
-def no_plugins(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
-    """No plug-ins but those that the test uses, of which nothing is left behind."""
+def no_plugins(monkeypatch: pytest.MonkeyPatch) -> None:
+    """No plug-ins but those that the test uses."""
     monkeypatch.setenv("OUTAGEFL_PLUGINS", "")
-    library = str(REPOSITORY / "workflow" / "outagefl")
-    before = {name: module for name, module in sys.modules.copy().items() if name.startswith("outagefl.")}
-    yield
-    for name, module in list(sys.modules.items()):
-        if name.startswith("outagefl.") and not str(module.__file__).startswith(library):
-            del sys.modules[name]
-        elif name.startswith("outagefl.") and hasattr(module, "__path__"):
-            module.__path__ = [os.path.dirname(str(module.__file__))]
-    # Other tests hold the packaged modules that a plug-in has replaced. Patching these would miss a second import.
-    for name, module in before.items():
-        if sys.modules.get(name) is not module and str(module.__file__).startswith(library):
-            package, _, member = name.rpartition(".")
-            sys.modules[name] = module
-            setattr(sys.modules[package], member, module)
 
 
 @pytest.fixture
@@ -124,8 +111,11 @@ def theme() -> Iterator[None]:
 @pytest.fixture(autouse=True)
 def _forget_plugins():
     """Loading a study activates its plug-ins for the whole process, where later tests would see them."""
-    before = os.environ.get("OUTAGEFL_PLUGINS")
-    yield
-    os.environ.pop("OUTAGEFL_PLUGINS", None)
-    if before is not None:
-        os.environ["OUTAGEFL_PLUGINS"] = before
+    with plugins_restored():
+        yield
+
+
+@pytest.fixture(autouse=True, scope="module")
+def _forget_plugins_of_shared_fixtures():
+    with plugins_restored():
+        yield

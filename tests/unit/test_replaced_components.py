@@ -14,6 +14,7 @@ from outagefl.execution.cache.own_networks import key_of_network
 from outagefl.execution.cache.revisions import revision
 from outagefl.study.validation.declarations import declared_constant
 from tests.paths import LIBRARY
+from tests.support.plugin_state import plugins_restored
 from tests.unit.test_plugins import write
 
 SERVER = "outagefl.simulation.rules.server"
@@ -29,15 +30,23 @@ each_case = pytest.mark.parametrize(("family", "kind", "path", "code"), CASES, i
 
 
 @pytest.fixture(autouse=True)
-def packaged_modules_return(no_plugins):
-    """Put back the packaged modules, which other tests have imported."""
-    names = [components.module_name(family, kind) for family, kind, _, _ in CASES]
-    modules = {name: import_module(name) for name in names}  # so each test replaces a module that is already imported
-    yield
-    for name, module in modules.items():
-        package, _, kind = name.rpartition(".")
-        sys.modules[name] = module
-        setattr(sys.modules[package], kind, module)
+def _packaged_modules_imported(no_plugins):
+    """Let each test replace a module that is already imported."""
+    for family, kind, _, _ in CASES:
+        import_module(components.module_name(family, kind))
+
+
+@each_case
+def test_later_tests_see_the_packaged_module_again(tmp_path, family, kind, path, code):
+    name, own = (components.module_name(family, each) for each in (kind, "unused"))
+    packaged = import_module(name)
+    with plugins_restored():
+        plugins.use([str(write(tmp_path, {path: code, path.replace(f"{kind}.py", "unused.py"): code}))])
+        assert all(import_module(each).__file__.startswith(str(tmp_path)) for each in (name, own))
+    assert import_module(name) is packaged
+    assert plugins.folders() == []
+    with pytest.raises(ImportError, match="unused"):
+        import_module(own)
 
 
 @each_case

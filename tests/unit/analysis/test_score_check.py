@@ -214,7 +214,6 @@ def objective():
 
 @pytest.mark.slow
 def test_recorded_runs_give_their_report_without_the_plugin_of_their_objective(tmp_path, monkeypatch):
-    monkeypatch.setenv(plugins.VARIABLE, "")  # restored afterwards, so that other tests do not see the plug-in
     file = tmp_path / "own/simulation/objectives/surprising.py"
     file.parent.mkdir(parents=True)
     file.write_text(OWN_OBJECTIVE)

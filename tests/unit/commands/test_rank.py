@@ -11,7 +11,7 @@ import pandas as pd
 import pytest
 from scipy import stats
 
-from outagefl import components, plugins
+from outagefl import components
 from outagefl.__main__ import command_line
 from outagefl.analysis.stats import ranking
 from outagefl.commands.rank import execute, project_of
@@ -27,7 +27,6 @@ from tests.workflow import warm
 @pytest.fixture(autouse=True)
 def _folder_with_a_trace(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setenv(plugins.VARIABLE, "")  # restored afterwards, so that other tests do not see a test's plug-ins
     Path("my.csv").write_text("device,start,end\na,0,864000\nb,0,432000\nnever,0,0\n")
 
 
