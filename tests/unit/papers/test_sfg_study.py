@@ -125,15 +125,15 @@ def test_an_experiment_in_words(plan):
 
 
 @pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "paper"])
-def test_every_experiment_is_declared_at_every_scale_and_audits_have_local(scale):
+def test_every_experiment_is_declared_at_every_scale_and_audits_have_local_or_published_values(scale):
     settings = sfg(scale)
     assert settings["experiments"].keys() == sfg()["experiments"].keys()
     check_declarations("sfg", settings)
     for name, declared in settings["experiments"].items():
         assert list(experiment_runs("sfg", settings, name))
         assert analysis_of("sfg", settings, name)
-        if declared.get("audit") and name != "flash_stand_in":  # published baselines are the control of that one
-            assert "local" in declared["methods"]
+        if declared.get("audit"):
+            assert "local" in declared["methods"] or declared.get("analysis", {}).get("published"), name
 
 
 def test_a_task_is_data_network_and_partition():
