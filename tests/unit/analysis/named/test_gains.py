@@ -118,6 +118,29 @@ def test_cells_count_equally_whatever_their_numbers_of_seeds(tmp_path):
     assert sides(table_of("table_3", tmp_path, trained), "SFG-Cut", GAIN) == ["+4.00*", "+5.75*"]
 
 
+def test_a_method_does_not_fall_behind_because_it_alone_is_trained_in_a_harder_setting(tmp_path):
+    trained = {BURSTY: {"dfedavg": [65], "sfg": [71], "sfg_cut": [72]}, HETERO: {"dfedavg": [60], "sfg_cut": [62]}}
+    table = table_of("table_3", tmp_path, trained)
+    assert [sides(table, row, GAIN) for row in ("SFG-L", "SFG-Cut")] == [["+6.00*", "+6.30*"], ["+7.00*", "+6.50*"]]
+    assert sides(table, "SFG-Cut", "accuracy", "CIFAR-10") == ["72.0*", "71.8 ± 0.6*"]
+    states = table.tidy.set_index("method").loc[["SFG-L", "SFG-Cut"], "state"]
+    assert states.to_list() == ["1 of 24 trained", "2 of 24 trained, 1 left out"]
+    assert "only the 1 of 8 or 1 of 24 combinations that all partly trained methods share" in table.caption
+
+
+def test_a_fully_trained_method_keeps_all_its_settings(tmp_path):
+    trained = everywhere({"dfedavg": [60], "sfg_cut": [64]}) | {BURSTY: {"dfedavg": [60], "sfg_cut": [88], "sfg": [66]}}
+    table = table_of("table_3", tmp_path, trained)
+    assert [sides(table, row, GAIN)[0] for row in ("SFG-L", "SFG-Cut")] == ["+6.00*", "+5.00"]
+
+
+def test_methods_without_a_common_setting_keep_their_values_with_a_warning(tmp_path):
+    trained = {BURSTY: {"dfedavg": [65], "sfg": [71]}, HETERO: {"dfedavg": [60], "sfg_cut": [62]}}
+    table = table_of("table_3", tmp_path, trained)
+    assert [sides(table, row, GAIN)[0] for row in ("SFG-L", "SFG-Cut")] == ["+6.00*", "+2.00*"]
+    assert "their values cannot be compared" in table.caption
+
+
 BY_CLIENT = {HETERO: {"dfedavg": [(50, 60, 70, 80)], "sfg_cut": [(90, 61, 73, 82)]}}
 
 
@@ -158,6 +181,7 @@ def test_a_bar_has_the_published_mark_of_its_own_cells(tmp_path):
     assert [bar.get_width() for bar in ablations.patches] == pytest.approx([7, 2])
     assert [x for x, _ in marks(ablations)] == pytest.approx([6.5, math.nan, 2.51, 1.97, 0], nan_ok=True)
     assert [name.get_text() for name in ablations.get_yticklabels()][:3] == ["SFG-Cut*", "Receiver kept*", "Age cut"]
+    assert drawn.legends[0].get_texts()[-1].get_text() == "some settings only"
     line = next(line for line in by_data_set.lines if line.get_linestyle() == "--")
     assert (line.get_ydata()[0], marks(by_data_set)[-3][1]) == pytest.approx((9, 73.7 - 65.3))
     assert_nothing_is_cut_off_or_overlaps(drawn)

@@ -309,7 +309,9 @@ def _tidy(sheets: Sequence[Sheet]) -> pd.DataFrame:
 def _state(entry: Entry) -> str:
     if not entry.trained:
         return NOT_TRAINED
-    state = f"{entry.trained} of {entry.cells} trained" if entry.is_partial else "trained"
+    state = f"{entry.trained + entry.left_out} of {entry.cells} trained" if entry.is_partial else "trained"
+    if entry.left_out:
+        state += f", {entry.left_out} left out"
     return f"{state}, diverged" if entry.diverged else state
 
 

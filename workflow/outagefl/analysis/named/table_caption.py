@@ -61,7 +61,13 @@ def gaps(entries: Sequence[Entry]) -> Iterator[str]:
     """Yield the sentences on values that lack some of their runs."""
     values = [value for entry in entries for value in entry.values]
     if shares := dict.fromkeys(f"{entry.trained} of {entry.cells}" for entry in entries if entry.is_partial):
-        yield f"{PARTIAL}: only {' or '.join(shares)} combinations behind this value are trained."
+        counts = " or ".join(shares)
+        if any(entry.left_out for entry in entries):
+            yield f"{PARTIAL}: this value pools only the {counts} combinations that all partly trained methods share."
+        else:
+            yield f"{PARTIAL}: only {counts} combinations behind this value are trained."
+        if not all(entry.is_comparable for entry in entries):
+            yield "Some of these methods share no combination, so their values cannot be compared."
     elif any(value.is_partial for value in values):
         yield f"{PARTIAL}: only some of the combinations behind this value have it."
     if any(value.is_partial and value.published for value in values):

@@ -98,6 +98,10 @@ class TableGrid:
 
         return {levels: parts[levels] for levels in sorted(parts, key=ranks)}
 
+    def setting(self, cell: Cell) -> Levels:
+        """Return a cell's levels without its method, and without those of which each method takes its best."""
+        return levels_of(cell, [name for name in self._setting if name not in self.layout.best_of])
+
     def baseline(self, cell: Cell) -> Cell | None:
         """Return the cell that a placed cell is compared with: its row's baseline in the same setting."""
         return self._cells.get((*levels_of(cell, self._setting), self._baseline_method(cell)))

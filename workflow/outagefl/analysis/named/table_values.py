@@ -14,6 +14,7 @@ from outagefl.analysis.named.cells import Cell, Cells
 from outagefl.analysis.named.closing_age import CLOSING_AGE, closing_age
 from outagefl.analysis.named.table_grid import Levels, Place, TableGrid, levels_of
 from outagefl.analysis.named.table_pairs import compare
+from outagefl.analysis.named.table_pooling import Pool, pools
 from outagefl.analysis.named.table_tuned import is_tuned
 from outagefl.analysis.published import published_for, read_published
 from outagefl.analysis.score import ACCURACY, Score
@@ -65,10 +66,12 @@ class Entry:
         column: The level of each factor of the columns.
         values: Its quantities, in the order in which they are shown.
         seeds: The number of seeds behind our values.
-        trained: The number of its cells that are trained.
+        trained: The number of its cells that are trained and not left out.
         cells: The number of all its cells.
         diverged: Whether training diverged in a run behind our values.
         is_added: Whether it belongs to a method that the paper's table lacks.
+        left_out: The number of its trained cells that do not count, because another method lacks them.
+        is_comparable: Whether it pools the same settings as the other partly trained methods.
     """
 
     row: Levels
@@ -79,6 +82,8 @@ class Entry:
     cells: int
     diverged: bool
     is_added: bool = False
+    left_out: int = 0
+    is_comparable: bool = True
 
     @property
     def is_partial(self) -> bool:
@@ -92,7 +97,8 @@ def entries(grid: TableGrid, cells: Cells) -> list[Entry]:
     Raises:
         DataError: If a run or the file of published values cannot be read.
     """
-    return list(map(_Values(grid, cells).entry, grid.places))
+    values = _Values(grid, cells)
+    return list(map(values.entry, grid.places, pools(grid, values.is_trained)))
 
 
 def round_at_target(curve: pd.DataFrame, target: float, chance: float, score: Score = ACCURACY) -> float:
@@ -128,14 +134,16 @@ class _Values:
         self._layout = grid.layout
         self._cells = cells
 
-    def entry(self, place: Place) -> Entry:
+    def is_trained(self, cell: Cell) -> bool:
+        """Return whether a cell has a seed to contribute."""
+        return bool(self._seeds(cell))
+
+    def entry(self, place: Place, pool: Pool) -> Entry:
         """Compute the entry at one place."""
         layout, cells = self._layout, place.cells
-        groups = self._grid.split(cells, layout.best_of).values()
-        candidates = [[cell for cell in group if self._seeds(cell)] for group in groups]
-        trained = [group for group in candidates if group]
+        trained = list(self._grid.split(pool.cells, layout.best_of).values())
         used = trained[0] if len(trained) == 1 else max(trained, key=self._merit, default=[])
-        is_partial = 0 < sum(map(len, trained)) < len(cells)
+        is_partial = 0 < len(pool.cells) < len(cells)
         values = list(self._best_levels(cells, used))
         for metric in layout.metrics:
             if metric == "rounds":
@@ -147,10 +155,12 @@ class _Values:
             column=place.column,
             values=values,
             seeds=len({seed for cell in used for seed in self._seeds(cell)}),
-            trained=sum(map(len, trained)),
+            trained=len(pool.cells),
             cells=len(cells),
             diverged=self._has_diverged(used),
             is_added=place.is_added,
+            left_out=pool.left_out,
+            is_comparable=pool.is_comparable,
         )
 
     def _value(self, metric: str, place: Place, used: Sequence[Cell], *, is_partial: bool) -> Value:

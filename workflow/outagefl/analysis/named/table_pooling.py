@@ -1,0 +1,47 @@
+"""Choose the cells that each place of a partly trained table pools.
+
+Settings differ more than methods do, so means over different settings would put methods in a false order. Partly
+trained places that stand for the same settings therefore pool only those that all of them have. A fully trained place
+keeps all its cells, since its mean is the one that the paper reports.
+"""
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+
+from outagefl.analysis.named.cells import Cell
+from outagefl.analysis.named.table_grid import Levels, TableGrid
+
+
+@dataclass(frozen=True)
+class Pool:
+    """The cells behind our values at one place.
+
+    Attributes:
+        cells: The trained cells that count.
+        left_out: The number of further trained cells, which another method lacks.
+        is_comparable: False if the partly trained methods have no setting in common, so that each keeps its own.
+    """
+
+    cells: Sequence[Cell]
+    left_out: int = 0
+    is_comparable: bool = True
+
+
+def pools(grid: TableGrid, is_trained: Callable[[Cell], bool]) -> list[Pool]:
+    """Return the pool of each of a grid's places."""
+
+    def settings(cells: Iterable[Cell]) -> frozenset[Levels]:
+        return frozenset(map(grid.setting, cells))
+
+    found = [Pool(list(filter(is_trained, place.cells))) for place in grid.places]
+    rivals: dict[frozenset[Levels], list[int]] = {}
+    for number, place in enumerate(grid.places):
+        if 0 < len(found[number].cells) < len(place.cells):
+            rivals.setdefault(settings(place.cells), []).append(number)
+    for numbers in rivals.values():
+        common = frozenset.intersection(*(settings(found[number].cells) for number in numbers))
+        for number in numbers:
+            trained = found[number].cells
+            kept = [cell for cell in trained if grid.setting(cell) in common]
+            found[number] = Pool(kept, len(trained) - len(kept)) if common else Pool(trained, is_comparable=False)
+    return found
