@@ -1196,6 +1196,10 @@ study_settings:
           kind: trace
           trace: stunner_6day
           replacement: never
+        flash_stand_in:
+          kind: trace
+          trace: flash_stand_in
+          replacement: never
         markov:
           kind: markov
           mean_on: 8
@@ -1289,6 +1293,13 @@ study_settings:
             slot_minutes: 10
             min_online: 0.05
           needs_charging: false
+        flash_stand_in:
+          kind: flash_timers
+          slot_minutes: 1
+          device_window:
+            hours: 50
+            slot_minutes: 10
+            min_online: 0.05
         stunner:
           kind: stunner
           slot_minutes: 1
@@ -1819,6 +1830,8 @@ study_settings:
         label: FLASH relaxed
       flash_strict:
         label: FLASH strict
+      flash_stand_in:
+        label: stand-in for FLASH strict
       stunner:
         label: STUNner
       stunner_6day:
@@ -2753,6 +2766,22 @@ study_settings:
         analysis:
           tables:
           - wins
+      flash_stand_in:
+        title: FLHetBench's intervals as a stand-in for FLASH strict
+        audit: true
+        skip: false
+        factors:
+          task:
+          - cifar10
+          availability:
+          - flash_stand_in
+        methods:
+        - dfedavg
+        - aoi_ipw
+        - sfg_cut
+        analysis:
+          published: config/published/sfg_flash_stand_in.csv
+          figures: []
       topologies:
         title: Topology and outages of whole communities
         audit: true
@@ -8605,7 +8634,7 @@ only:
 - dflaa/figure_6:emnist
 - fedswe/cyclic_start_seeds
 - fedswe/cyclic_start
-- sfg/main:cifar10:availability=bursty_0.8:method=dfedavg+aoi_ipw+sfg+sfg_cut+receiver_kept+age_cut+sfg_cut_10
+- sfg/main:cifar10:availability=bursty_0.8:method=dfedavg+aoi_ipw+sfg+sfg_cut+receiver_kept+age_cut+sfg_cut_10+placebo_cut+aoi_inclusive
 left_out:
 - dflaa/loss
 - dflaa/protocols
@@ -8648,6 +8677,7 @@ left_out:
 - sfg/sparse_mixing_ditto
 - sfg/iid_ditto
 - sfg/outages
+- sfg/flash_stand_in
 - sfg/topologies
 - sfg/coupling
 - sfg/clients
