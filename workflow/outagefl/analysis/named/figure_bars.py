@@ -28,7 +28,7 @@ ROOM = 0.84  # the share of the distance between two ticks that bars take
 ROW, CLUSTERS, FRAME = 0.17, 1.6, 0.6  # inches: a horizontal bar, a panel of vertical bars, a panel's title and axis
 TICK_CHARACTERS = 88  # in the width of a panel
 HATCHES = ("", "////", "....", "xxxx", "\\\\\\\\")  # these tell apart the methods that share a colour
-ASTERISK = (6, 2, 0)  # a marker of Matplotlib with six spokes
+ASTERISK: dict[str, Any] = {"marker": (6, 2, 0), "markeredgewidth": 0.6, "linestyle": ""}  # six spokes
 PUBLISHED: dict[str, Any] = {**curves.PUBLISHED_VALUE, "markersize": 3.5, "markeredgewidth": 0.8}
 
 
@@ -160,7 +160,7 @@ def _marks(bars: Sequence[_Bar]) -> Iterator[Artist]:
     if any(not math.isnan(bar.published.mean) for bar in bars):
         yield Line2D([], [], color=INK, label="published value", **PUBLISHED)
     if any(bar.value.is_partial for bar in bars):  # summaries show the figure without its caption
-        yield Line2D([], [], color=INK, linestyle="", marker=ASTERISK, markeredgewidth=0.6, label="some settings only")
+        yield Line2D([], [], color=INK, label="some settings only", **ASTERISK)
 
 
 def _caption(panels: Sequence[BarPanel], table: Sequence[Entry], cells: Cells) -> Iterator[str]:
