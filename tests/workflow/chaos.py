@@ -8,6 +8,7 @@ beside the next Snakemake) and a single job. What has finished before its last k
 """
 
 import argparse
+import math
 import os
 import random
 import signal
@@ -32,9 +33,10 @@ def finished_jobs(log: Path) -> int:
     return log.read_text(errors="replace").count("\nFinished jobid: ")
 
 
-def wait_for_jobs(process: subprocess.Popen[str], log: Path, count: int) -> None:
-    """Until so many jobs have finished, or Snakemake has ended."""
-    wait_for(lambda: process.poll() is not None or finished_jobs(log) >= count, PATIENCE)
+def wait_for_jobs(process: subprocess.Popen[str], log: Path, count: int, seconds: float = math.inf) -> None:
+    """Until so many jobs have finished, Snakemake has ended, or the seconds have passed."""
+    end = time.monotonic() + seconds
+    wait_for(lambda: process.poll() is not None or finished_jobs(log) >= count or time.monotonic() >= end, PATIENCE)
 
 
 def is_script(process: Path) -> bool:
@@ -94,8 +96,8 @@ def survive(
                 continue
             target = finished_jobs(log) + rng.randrange(jobs + 1)
             wait_for_jobs(process, log, target)
-            with suppress(subprocess.TimeoutExpired):
-                process.wait(rng.uniform(0, pause))
+            # The next job ends the pause. Otherwise a short workflow could finish before its last kill.
+            wait_for_jobs(process, log, target + 1, rng.uniform(0, pause))
             what = kinds[len(done) % len(kinds)]
             if kill(process, what, rng):
                 hit, harmed = (what, time.monotonic()), True
