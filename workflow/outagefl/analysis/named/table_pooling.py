@@ -1,6 +1,6 @@
 """Choose the cells that each place of a partly trained table pools.
 
-Settings differ more than methods do, so means over different settings would put methods in a false order. Partly
+Some settings are harder than others, so means over different settings could put methods in a false order. Partly
 trained places that stand for the same settings therefore pool only those that all of them have. A fully trained place
 keeps all its cells, since its mean is the one that the paper reports.
 """
