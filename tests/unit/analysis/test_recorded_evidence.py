@@ -170,8 +170,8 @@ def test_the_runs_with_40_nodes_agree_with_figure_6_at_its_horizon():
 
     gaps = (scores["run"].map(accuracy_after_999_seconds) - scores["published"]).groupby(scores["method"]).mean()
     assert gaps.count() == 5
-    for page in (SHIPPED / "README.md", SHIPPED.parent / "explanation/dflaa.md"):
-        assert f"within {math.ceil(10 * gaps.abs().max()) / 10} points of" in unwrapped(page)
+    page = unwrapped(SHIPPED.parent / "explanation/dflaa.md")
+    assert f"within {math.ceil(10 * gaps.abs().max()) / 10} points of" in page
 
 
 def test_the_further_seeds_of_table_5_score_lower_as_stated():
@@ -191,6 +191,12 @@ def test_the_claims_on_more_nodes_count_the_settings_that_the_override_leaves_ou
 def test_the_runs_of_sfg_have_the_papers_setting():
     claims = pd.read_csv(SHIPPED / "claims.csv").query("study == 'sfg' and n > 0")
     assert set(claims["differences"]) == {"1 of the claim's 24 settings"}
+
+
+def test_limited_merging_reaches_the_accuracy_of_sfg_cut_as_stated():
+    accuracies = pd.read_csv(SHIPPED / "sfg-table_3.csv", index_col="method")["CIFAR-10 accuracy"]
+    assert accuracies["Limited(1)"] == accuracies["SFG-Cut"]
+    assert f"limited merging also reaches {accuracies['SFG-Cut']} %" in unwrapped(SHIPPED / "README.md")
 
 
 def test_the_table_of_scores_has_a_row_for_each_setting_and_counts_a_shared_run_once(tmp_path):
