@@ -8630,7 +8630,8 @@ only:
 - dflaa/figure_6:emnist
 - fedswe/cyclic_start_seeds
 - fedswe/cyclic_start
-- sfg/main:cifar10:availability=bursty_0.8:method=dfedavg+aoi_ipw+sfg+sfg_cut+receiver_kept+age_cut+sfg_cut_10+placebo_cut+aoi_inclusive+limited_merge+sfg_cut_ipw+sfg_ipw+aoi_received+dflaa_sync
+- sfg/table_3:cifar10:availability=bursty_0.8
+- sfg/figure_2:cifar10:availability=bursty_0.8:method=receiver_kept+age_cut+sfg_cut_10+placebo_cut
 left_out:
 - dflaa/loss
 - dflaa/protocols

@@ -89,7 +89,7 @@ def test_every_recorded_finding_has_curves_and_a_command_for_its_own_runs():
     quoted = {study: each for (study, _), each in recorded_findings().items()}
     assert [quoted[study].curves.is_file() for study in ("dflaa", "fedswe", "sfg")] == [True] * 3
     assert quoted["sfg"].curves.name == "sfg-figure_2.png"  # only a part of its experiment is trained
-    assert "--study sfg --only sfg/main:cifar10:availability=bursty_0.8:method=" in quoted["sfg"].command
+    assert "--study sfg --only sfg/table_3:cifar10:availability=bursty_0.8," in quoted["sfg"].command
     assert "--scale paper --study dflaa --only dflaa/" in quoted["dflaa"].command
 
 
