@@ -8636,6 +8636,7 @@ only:
 - fedswe/cyclic_start
 - sfg/table_3:cifar10:availability=bursty_0.8
 - sfg/figure_2:cifar10:availability=bursty_0.8:method=receiver_kept+age_cut+sfg_cut_10+placebo_cut
+- sfg/table_3:cifar10:availability=hetero_0.77:method=dfedavg+aoi_ipw+sfg_cut
 left_out:
 - dflaa/loss
 - dflaa/protocols

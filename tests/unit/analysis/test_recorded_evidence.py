@@ -107,11 +107,22 @@ def test_the_findings_of_the_readme_have_the_recorded_outcomes_and_numbers():
         f"rises from {released['0.1']:.1f} to {described['0.1']:.1f} % at 10 % loss",
         f"gain only {gains['0.1']:.1f} points at 10 % loss and {gains['0.5']:.1f} at 50 %",
         f"Its lead is {outcome(fedswe)}: with three seeds it is {-fedswe.ours:.1f} points behind",
-        f"Its gain {outcome(leads['sfg'])} in the one cell",
-        f"SFG-Cut is {leads['sfg'].ours:.1f} points ahead",
-        *(f"(published: {lead.published:.1f}" for lead in leads.values()),
+        f"Its gain {outcome(leads['sfg'])} over the {leads['sfg'].settings_run:.0f} cells",
+        *(f"(published: {lead.published:.1f}" for lead in (dflaa, fedswe)),
     ):
         assert words in page
+
+
+def test_the_readme_has_the_gain_of_sfg_cut_in_each_cell_beside_the_published_one():
+    scores = pd.read_csv(SHIPPED / "scores.csv").query("study == 'sfg'")
+    means = scores.groupby(["method", "setting"])[["score", "published"]].mean()
+    gains = means.loc["sfg_cut"] - means.loc["dfedavg"]
+    bursty, hetero = (gains.loc[f"task=cifar10 availability={name}"] for name in ("bursty_0.8", "hetero_0.77"))
+    page = unwrapped(SCRIPT["PAGES"][0])
+    assert (
+        f"{bursty.score:.1f} points ahead of DFedAvg under bursty outages (published: {bursty.published:.1f})" in page
+    )
+    assert f"{hetero.score:.1f} under heterogeneous ones ({hetero.published:.1f})" in page
 
 
 def test_coverage_leaves_out_the_checks_of_theory():
@@ -190,7 +201,7 @@ def test_the_claims_on_more_nodes_count_the_settings_that_the_override_leaves_ou
 
 def test_the_runs_of_sfg_have_the_papers_setting():
     claims = pd.read_csv(SHIPPED / "claims.csv").query("study == 'sfg' and n > 0")
-    assert set(claims["differences"]) == {"1 of the claim's 24 settings"}
+    assert set(claims["differences"]) == {f"{cells} of the claim's 24 settings" for cells in (1, 2)}
 
 
 def test_limited_merging_reaches_the_accuracy_of_sfg_cut_as_stated():
@@ -375,7 +386,7 @@ def test_every_headline_claim_is_decided_or_says_what_it_needs():
     [
         (FULL_CPU, "D3-emnist-50", "loss=0.5", "dflaa", "swift"),
         (SHIPPED, "D3-emnist-50", "loss=0.5", "dflaa", "swift"),
-        (SHIPPED, "S3", "bursty_0.8", "sfg_cut", "dfedavg"),
+        (SHIPPED, "S3", "bursty_0.8|hetero_0.77", "sfg_cut", "dfedavg"),
     ],
 )
 def test_the_scores_give_the_claims_values(folder, claim, setting, method, baseline):
