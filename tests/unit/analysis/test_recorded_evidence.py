@@ -107,7 +107,7 @@ def test_the_findings_of_the_readme_have_the_recorded_outcomes_and_numbers():
         f"rises from {released['0.1']:.1f} to {described['0.1']:.1f} % at 10 % loss",
         f"gain only {gains['0.1']:.1f} points at 10 % loss and {gains['0.5']:.1f} at 50 %",
         f"Its lead is {outcome(fedswe)}: with three seeds it is {-fedswe.ours:.1f} points behind",
-        f"Its gain {outcome(leads['sfg'])} over the {leads['sfg'].settings_run:.0f} cells",
+        f"Its gain {outcome(leads['sfg'])} over the {leads['sfg'].settings_run:.0f} of 24 settings",
         *(f"(published: {lead.published:.1f}" for lead in (dflaa, fedswe)),
     ):
         assert words in page
