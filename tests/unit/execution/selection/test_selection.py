@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from outagefl.analysis.outputs import result_steps
 from outagefl.commands.common.missing_sources import without_missing_files
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.jobs import seconds_of_runs
@@ -207,6 +208,23 @@ def test_a_rehearsal_has_every_selected_cell_once_briefly_and_in_a_folder_of_its
     assert cells(plan) == AUDIT
     assert [run.spec["rounds"] for run in plan.runs.values()] == [3, 3]
     assert plan.runs.keys().isdisjoint(project().whole_plan().runs)
+
+
+@pytest.mark.slow
+def test_all_three_papers_can_be_rehearsed_with_the_outputs_that_skip_early_rounds():
+    rehearsal = project(studies=["sfg", "dflaa", "fedswe"], rehearse=True)
+    steps = result_steps(rehearsal.resolved, rehearsal.plan(), rehearsal.folder)
+    assert "table/paper-rehearsal/fedswe/dynamics/rounds_to_target" in steps
+    assert "figure/paper-rehearsal/fedswe/periodic/window_ends" in steps
+
+
+def test_in_a_rehearsal_each_group_has_a_turn():
+    overrides = {"fedswe": {"experiments": {"periodic": {"factors": {"availability.probability.groups": [2, 5]}}}}}
+    rehearsal = project(scale="quick", studies=["fedswe"], only=["fedswe/periodic"], rehearse=True, overrides=overrides)
+    plan = rehearsal.plan()
+    assert {run.spec["rounds"] for run in plan.runs.values()} == {3, 5}
+    steps = result_steps(rehearsal.resolved, plan, rehearsal.folder)
+    assert "figure/quick-rehearsal/fedswe/periodic/window_ends" in steps
 
 
 def test_a_result_is_narrowed_to_levels_that_are_whole_numbers(tmp_path):
