@@ -7,6 +7,7 @@ describe: []
 device: auto
 local:
   cifar10: sha256:b5f711cb3b9e425a3a2057e5802eff73be669b7f88f7aaa6624793c07a8968c8
+  flash_timers: sha256:a4b0f08431e07174abfc86ce01d07904877880fa069a7deae52ae9b13141ef98
   emnist: sha256:6683e29ae1c8565060c3024af8b20857d8e4857f090635493417ac585447fea1
   cifar100: sha256:c84114a97b57dbfd5bf91f8a0127c3fecf09d2cd7378f21d1d6ab1fa6b382d39
   flash_matrix: sha256:0e1fd495d897be617a5b0bb280dd6c43b16774b4b22a7c5ae67b88d7d4285c84
@@ -8616,6 +8617,7 @@ study_settings:
         note: The text of the paper does not list its values of k, so these are ours.
 local_names:
   cifar10: cifar10_batches.tar.xz
+  flash_timers: flash_cached_timers.json
   emnist: emnist_bymerge_test.npz
   flash_matrix: flash_availability_matrix.npy
   cifar100: cifar100_subset.npz
@@ -8633,6 +8635,7 @@ only:
 - sfg/table_3:cifar10:availability=bursty_0.8
 - sfg/figure_2:cifar10:availability=bursty_0.8:method=receiver_kept+age_cut+sfg_cut_10+placebo_cut
 - sfg/table_3:cifar10:availability=hetero_0.77:method=dfedavg+aoi_ipw+sfg_cut
+- sfg/flash_stand_in
 left_out:
 - dflaa/loss
 - dflaa/protocols
@@ -8675,7 +8678,6 @@ left_out:
 - sfg/sparse_mixing_ditto
 - sfg/iid_ditto
 - sfg/outages
-- sfg/flash_stand_in
 - sfg/topologies
 - sfg/coupling
 - sfg/clients

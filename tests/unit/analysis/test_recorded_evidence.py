@@ -7,6 +7,7 @@ import shutil
 
 import pandas as pd
 import pytest
+from statsmodels.stats.weightstats import DescrStatsW
 
 from outagefl.__main__ import main
 from outagefl.analysis.claims.outcomes import FAILS, HOLDS, NOT_TESTED, UNDECIDED, outcome
@@ -123,6 +124,19 @@ def test_the_readme_has_the_gain_of_sfg_cut_in_each_cell_beside_the_published_on
         f"{bursty.score:.1f} points ahead of DFedAvg under bursty outages (published: {bursty.published:.1f})" in page
     )
     assert f"{hetero.score:.1f} under heterogeneous ones ({hetero.published:.1f})" in page
+    flash = gains.loc["task=cifar10 availability=flash_stand_in"]
+    assert f"FLASH trace, the gain is {flash.score:.1f} ({flash.published:.1f})" in page
+
+
+def test_the_gain_under_the_stand_in_for_flash_has_the_stated_interval_and_judges_no_claim():
+    scores = pd.read_csv(SHIPPED / "scores.csv").query("experiment == 'flash_stand_in'")
+    by_method = scores.pivot(index="seed", columns="method", values=["score", "published"])
+    gains, published = (by_method[key, "sfg_cut"] - by_method[key, "dfedavg"] for key in ("score", "published"))
+    low, high = DescrStatsW(gains).tconfint_mean()
+    stated = f"{gains.mean():.1f} [{low:.1f}, {high:.1f}] points over DFedAvg, less than the published"
+    assert f"{stated} {published.mean():.1f}" in unwrapped(SHIPPED / "README.md")
+    assert high < published.mean()
+    assert "flash_stand_in" not in set(pd.read_csv(SHIPPED / "claims.csv")["experiment"])
 
 
 def test_coverage_leaves_out_the_checks_of_theory():
