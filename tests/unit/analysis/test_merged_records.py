@@ -16,6 +16,7 @@ from outagefl.errors import DataError
 from outagefl.execution.provenance.records import CHECKSUM_KEY, read_sealed, with_checksum
 from outagefl.execution.provenance.run_copies import results_in
 from outagefl.files import write_json
+from outagefl.study.config import read_yaml
 from tests.support.shared_runs import (
     as_from_another_processor,
     contribute,
@@ -60,6 +61,14 @@ def test_two_halves_give_the_table_of_one_full_run(full, tmp_path, halves):
 
     contribute(tmp_path / "b", parts[0], **halves[1])
     assert list(pd.read_csv(parts[0] / "own/runs.csv")["run"]) == list(pd.read_csv(full / "own/runs.csv")["run"])
+
+
+def test_a_listing_that_replaces_another_keeps_its_selection(tmp_path):
+    first, second = HALVES["selections"]
+    recorded = contribute(tmp_path / "a", **first)
+    contribute(tmp_path / "b", recorded, **second)
+    assert len(list(recorded.glob("own/listings/mine/*.json"))) == 1
+    assert read_yaml(recorded / "own/config.yaml")["only"] == [*first["only"], *second["only"]]
 
 
 @pytest.mark.parametrize("steps", [2, 3], ids=["a shared cell", "no shared cell"])

@@ -8,7 +8,7 @@ another keeps the listings of both.
 import json
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 from typing import Any, Self
@@ -90,7 +90,7 @@ class Listing:
         setup: The configuration of its study.
         experiment: The experiment's name.
         written: When it was made, in ISO format.
-        only: The selection that was given.
+        only: The selection that was given, with those of the listings that it has replaced. If empty, all is selected.
         cells: The ``cell_digest`` of each cell, trained or not, in the experiment's order.
         has_all_cells: Whether these are all cells of the experiment. Earlier releases recorded only trained ones.
         rows: The runs, including those with the further seeds of interim analyses.
@@ -230,7 +230,8 @@ def add_listings(folder: Path, existing: Sequence[Listing], new: Iterable[Listin
     kept = list(existing)
     for listing in new:
         if not any(each.covers(listing) and not _is_analysed_otherwise(each, listing) for each in kept):
-            kept = [*(each for each in kept if not listing.covers(each)), listing]
+            only = _joint_selection([*filter(listing.covers, kept), listing])
+            kept = [*(each for each in kept if not listing.covers(each)), replace(listing, only=only)]
     for listing in kept:
         if not (folder / listing.file).exists():
             listing.write(folder)
@@ -239,6 +240,13 @@ def add_listings(folder: Path, existing: Sequence[Listing], new: Iterable[Listin
     for setup in set((folder / LISTINGS).glob("*.json")) - {folder / LISTINGS / each.setup.file for each in kept}:
         setup.unlink()
     return kept
+
+
+def _joint_selection(listings: Sequence[Listing]) -> list[str]:
+    """Return the selection that trains the runs of all these listings."""
+    if not all(each.only for each in listings):
+        return []
+    return list(dict.fromkeys(entry for each in listings for entry in each.only))
 
 
 def _is_analysed_otherwise(old: Listing, new: Listing) -> bool:
