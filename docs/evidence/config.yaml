@@ -6,10 +6,10 @@ checkpoint_minutes: 10
 describe: []
 device: auto
 local:
+  cifar100: sha256:f6fb7af7111d08f831aea99ae5b5f7442cc62b8c11cd338397eb27b0aac0e552
   cifar10: sha256:b5f711cb3b9e425a3a2057e5802eff73be669b7f88f7aaa6624793c07a8968c8
   flash_timers: sha256:a4b0f08431e07174abfc86ce01d07904877880fa069a7deae52ae9b13141ef98
   emnist: sha256:6683e29ae1c8565060c3024af8b20857d8e4857f090635493417ac585447fea1
-  cifar100: sha256:c84114a97b57dbfd5bf91f8a0127c3fecf09d2cd7378f21d1d6ab1fa6b382d39
   flash_matrix: sha256:0e1fd495d897be617a5b0bb280dd6c43b16774b4b22a7c5ae67b88d7d4285c84
 offline: true
 overrides:
@@ -8616,11 +8616,11 @@ study_settings:
           target: 40
         note: The text of the paper does not list its values of k, so these are ours.
 local_names:
+  cifar100: cifar100
   cifar10: cifar10_batches.tar.xz
   flash_timers: flash_cached_timers.json
   emnist: emnist_bymerge_test.npz
   flash_matrix: flash_availability_matrix.npy
-  cifar100: cifar100_subset.npz
 only:
 - dflaa/table_6
 - dflaa/table_3:emnist
@@ -8632,10 +8632,11 @@ only:
 - dflaa/figure_6:emnist
 - fedswe/cyclic_start_seeds
 - fedswe/cyclic_start
+- sfg/flash_stand_in
 - sfg/table_3:cifar10:availability=bursty_0.8
 - sfg/figure_2:cifar10:availability=bursty_0.8:method=receiver_kept+age_cut+sfg_cut_10+placebo_cut
 - sfg/table_3:cifar10:availability=hetero_0.77:method=dfedavg+aoi_ipw+sfg_cut
-- sfg/flash_stand_in
+- sfg/table_3:cifar100:availability=bursty_0.8:method=dfedavg+aoi_ipw+sfg_cut
 left_out:
 - dflaa/loss
 - dflaa/protocols

@@ -90,7 +90,8 @@ def test_every_recorded_finding_has_curves_and_a_command_for_its_own_runs():
     quoted = {study: each for (study, _), each in recorded_findings().items()}
     assert [quoted[study].curves.is_file() for study in ("dflaa", "fedswe", "sfg")] == [True] * 3
     assert quoted["sfg"].curves.name == "sfg-figure_2.png"  # only a part of its experiment is trained
-    assert "--study sfg --only sfg/table_3:cifar10:availability=bursty_0.8," in quoted["sfg"].command
+    selected = re.search(r"--study sfg --only (\S+)", quoted["sfg"].command)[1].split(",")
+    assert set(selected) == {entry for part in (6, 7) for entry in read_yaml(SHIPPED / f"part_{part}.yaml")["only"]}
     assert "--scale paper --study dflaa --only dflaa/" in quoted["dflaa"].command
 
 
@@ -108,7 +109,7 @@ def test_the_findings_of_the_readme_have_the_recorded_outcomes_and_numbers():
         f"rises from {released['0.1']:.1f} to {described['0.1']:.1f} % at 10 % loss",
         f"gain only {gains['0.1']:.1f} points at 10 % loss and {gains['0.5']:.1f} at 50 %",
         f"Its lead is {outcome(fedswe)}: with three seeds it is {-fedswe.ours:.1f} points behind",
-        f"Its gain {outcome(leads['sfg'])} over the {leads['sfg'].settings_run:.0f} of 24 settings",
+        f"Its gain {outcome(leads['sfg'])} over our {leads['sfg'].settings_run:.0f} of 24 settings",
         *(f"(published: {lead.published:.1f}" for lead in (dflaa, fedswe)),
     ):
         assert words in page
@@ -125,7 +126,24 @@ def test_the_readme_has_the_gain_of_sfg_cut_in_each_cell_beside_the_published_on
     )
     assert f"{hetero.score:.1f} under heterogeneous ones ({hetero.published:.1f})" in page
     flash = gains.loc["task=cifar10 availability=flash_stand_in"]
-    assert f"FLASH trace, the gain is {flash.score:.1f} ({flash.published:.1f})" in page
+    assert f"{flash.score:.1f} under a stand-in for FLASH ({flash.published:.1f})" in page
+    cifar100 = gains.loc["task=cifar100 availability=bursty_0.8"]
+    assert f"on CIFAR-100, it gains {cifar100.score:.1f} ({cifar100.published:.1f})" in page
+
+
+def test_the_recorded_baselines_beside_the_batches_with_replacement_are_as_stated():
+    scores = pd.read_csv(SHIPPED / "scores.csv").query("method == 'dfedavg' and experiment == 'main'")
+    cells = [scores[scores["setting"] == f"task={task} availability=bursty_0.8"] for task in ("cifar10", "cifar100")]
+    rows = {
+        "published, five seeds": [cell["published"].mean() for cell in cells],
+        "recorded, five seeds": [cell["score"].mean() for cell in cells],
+        "recorded, seed 100": [cell.query("seed == 100")["score"].item() for cell in cells],
+    }
+    page = (SHIPPED.parents[1] / "benchmarks/readings.md").read_text()
+    for label, (cifar10, cifar100) in rows.items():
+        assert f"| {label} | {cifar10:.1f} | {cifar100:.1f} |" in page
+    for cell in cells:
+        assert f"sfg_batches.py recorded/{cell.query('seed == 100')['run'].item()}" in page
 
 
 def test_the_gain_under_the_stand_in_for_flash_has_the_stated_interval_and_judges_no_claim():
@@ -215,7 +233,14 @@ def test_the_claims_on_more_nodes_count_the_settings_that_the_override_leaves_ou
 
 def test_the_runs_of_sfg_have_the_papers_setting():
     claims = pd.read_csv(SHIPPED / "claims.csv").query("study == 'sfg' and n > 0")
-    assert set(claims["differences"]) == {f"{cells} of the claim's 24 settings" for cells in (1, 2)}
+    notes_on_cifar100 = (
+        "10 of 10,000 test images also among the training images; 16 images repeated within a part; "
+        "17 images under two or more labels; local copy of CIFAR-100 not verified"
+    )
+    assert set(claims["differences"]) == {
+        "1 of the claim's 24 settings",
+        f"3 of the claim's 24 settings; {notes_on_cifar100}",
+    }
 
 
 def test_limited_merging_reaches_the_accuracy_of_sfg_cut_as_stated():
