@@ -246,7 +246,12 @@ def _joint_selection(listings: Sequence[Listing]) -> list[str]:
     """Return the selection that trains the runs of all these listings."""
     if not all(each.only for each in listings):
         return []
-    return list(dict.fromkeys(entry for each in listings for entry in each.only))
+    return joined(each.only for each in listings)
+
+
+def joined(lists: Iterable[Iterable[Any]]) -> list[Any]:
+    """Join lists without repeating an entry."""
+    return list({repr(entry): entry for each in lists for entry in each}.values())
 
 
 def _is_analysed_otherwise(old: Listing, new: Listing) -> bool:

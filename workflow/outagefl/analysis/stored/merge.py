@@ -9,7 +9,7 @@ from typing import Any
 
 from outagefl.analysis.outputs import PARTIAL
 from outagefl.analysis.stored.earlier_indexes import earlier_listings
-from outagefl.analysis.stored.listings import Listing, Row, Setup, read_listings
+from outagefl.analysis.stored.listings import Listing, Row, Setup, joined, read_listings
 from outagefl.data.notes import format_count, format_names
 from outagefl.execution.provenance.records import Records
 from outagefl.execution.selection.levels import study_or_group_of
@@ -68,7 +68,7 @@ def merge(listings: Sequence[Listing], results: Path) -> MergedScale:
     used.sort(key=lambda each: (bool(experiments[each.name].members), each.written), reverse=True)
     setups = list({each.setup.file: each.setup for each in used}.values())
     settings = _configuration(setups)
-    if only := _joined(_selection(each, setups) for each in reversed(used)):
+    if only := joined(_selection(each, setups) for each in reversed(used)):
         settings["only"] = only
     indexes, further, left_out = {}, [], []
     for study in settings["studies"]:
@@ -117,7 +117,7 @@ def _largest_experiment(listings: Sequence[Listing], removed: set[str], notes: l
 
 def _experiment(listings: list[Listing], removed: set[str]) -> _Experiment:
     """Choose the seeds with which the most runs can be paired, and keep the cells that have them all."""
-    cells = _joined(each.cells for each in sorted(listings, key=lambda each: (-len(each.cells), each.written)))
+    cells = joined(each.cells for each in sorted(listings, key=lambda each: (-len(each.cells), each.written)))
     rows = {(row.cell, row.seed): row for each in reversed(listings) for row in each.rows if row.run not in removed}
 
     def members(seeds: Sequence[int]) -> list[Row]:
@@ -126,9 +126,7 @@ def _experiment(listings: list[Listing], removed: set[str]) -> _Experiment:
     candidates = [*(each.seeds for each in listings), sorted({seed for each in listings for seed in each.seeds})]
     seeds = max(candidates, key=lambda each: len(members(each)))
     kept = {row.cell for row in members(seeds)}
-    of_analyses = _joined(
-        [(row.cell, row.seed) for row in each.rows if row.seed not in each.seeds] for each in listings
-    )
+    of_analyses = joined([(row.cell, row.seed) for row in each.rows if row.seed not in each.seeds] for each in listings)
     further = [row for row in map(rows.get, of_analyses) if row and row.cell in kept and row.seed not in seeds]
     is_whole = any(each.has_all_cells and kept in (set(cells), set(each.cells)) for each in listings)
     is_whole = is_whole and (len(listings) == 1 or _has_all_methods_everywhere(kept))
@@ -141,11 +139,6 @@ def _has_all_methods_everywhere(cells: Iterable[str]) -> bool:
         *levels, method = json.loads(cell).values()
         by_setting.setdefault(tuple(levels), set()).add(method)
     return len(set(map(frozenset, by_setting.values()))) == 1
-
-
-def _joined(lists: Iterable[Iterable[Any]]) -> list[Any]:
-    """Join lists without repeating an entry."""
-    return list({repr(entry): entry for each in lists for entry in each}.values())
 
 
 def _with_missing(first: Mapping[str, Any], second: Mapping[str, Any]) -> dict[str, Any]:
@@ -164,7 +157,7 @@ def _gathered(contents: Sequence[Mapping[str, Any]], keys: Iterable[str]) -> dic
 def _configuration(setups: Sequence[Setup]) -> dict[str, Any]:
     settings = _gathered([each.settings for each in setups], ("overrides", "local", "local_names"))
     for key in ("studies", "plugins", "warnings"):
-        if entries := _joined(each.settings.get(key, ()) for each in reversed(setups)):
+        if entries := joined(each.settings.get(key, ()) for each in reversed(setups)):
             settings[key] = entries
     studies = [study for study in settings["studies"] if any(each.study == study for each in setups)]
     return settings | {"studies": studies, "study_settings": {}}
@@ -179,10 +172,10 @@ def _study(setups: Sequence[Setup], experiments: Iterable[_Experiment]) -> dict[
     contents = [each.content for each in setups]
     study = _gathered(contents, ("methods", "styles", "results", "add_to"))
     for result in study.get("add_to", ()):
-        study["add_to"][result] = _joined(each.get("add_to", {}).get(result, ()) for each in reversed(contents))
+        study["add_to"][result] = joined(each.get("add_to", {}).get(result, ()) for each in reversed(contents))
     for name, result in study.get("results", {}).items():
         versions = (each.get("results", {}).get(name, {}) for each in reversed(contents))
-        if compared := _joined(each.get("differences", ()) for each in versions):
+        if compared := joined(each.get("differences", ()) for each in versions):
             study["results"][name] = result | {"differences": compared}
     declared = {each.listings[0].experiment: _declaration(each, study) for each in experiments}
     return study | {"experiments": study["experiments"] | declared}
@@ -193,9 +186,9 @@ def _declaration(experiment: _Experiment, study: Mapping[str, Any]) -> dict[str,
     newest = experiment.listings[0]
     declared, own = newest.declared, newest.setup.content
     others = [each.declared for each in reversed(experiment.listings)]
-    declared["methods"] = _joined(each["methods"] for each in others)
+    declared["methods"] = joined(each["methods"] for each in others)
     if factors := declared.get("factors"):
-        declared["factors"] = {name: _joined(each["factors"][name] for each in others) for name in factors}
+        declared["factors"] = {name: joined(each["factors"][name] for each in others) for name in factors}
     if experiment.seeds != newest.seeds or own["seeds"] != study["seeds"]:
         declared["seeds"] = experiment.seeds
     if own["analysis"] != study["analysis"]:
