@@ -13,6 +13,7 @@ from outagefl.analysis.layout import marked, signed, spread
 from outagefl.analysis.named.cells import Cells
 from outagefl.analysis.named.table_caption import DIVERGED, PARTIAL, READ, caption
 from outagefl.analysis.named.table_grid import Levels, TableGrid
+from outagefl.analysis.named.table_pooling import describe_levels
 from outagefl.analysis.named.table_tuned import at_best_levels
 from outagefl.analysis.named.table_values import Entry, Number, Value, entries
 from outagefl.analysis.runs import AREA, FINALS, level_names
@@ -182,6 +183,8 @@ class Sheet:
                 states[f"{name} read from"][entry.row] = number.read_from
             states[self._csv_name(entry, "seeds")][entry.row] = entry.seeds
             states[self._csv_name(entry, "state")][entry.row] = _state(entry)
+            if entry.pooled:
+                states[self._csv_name(entry, "pools only")][entry.row] = describe_levels(entry.pooled)
 
     @cached_property
     def _items(self) -> list[_Item]:

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from outagefl.analysis.named.cells import Cells
 from outagefl.analysis.named.table_grid import levels_of
+from outagefl.analysis.named.table_pooling import describe_levels
 from outagefl.analysis.named.table_tuned import at_best_levels, is_tuned
 from outagefl.analysis.named.table_values import FEWEST_SEEDS, Entry, Number
 from outagefl.analysis.runs import AREA, last_rounds
@@ -66,6 +67,8 @@ def gaps(entries: Sequence[Entry]) -> Iterator[str]:
             yield f"{PARTIAL}: this value pools only the {counts} combinations that all partly trained methods share."
         else:
             yield f"{PARTIAL}: only {counts} combinations behind this value are trained."
+        if levels := describe_levels(level for entry in entries for level in entry.pooled):
+            yield f"Of the pooled levels, such values come from: {levels}."
         if not all(entry.is_comparable for entry in entries):
             yield "Some of these methods share no combination, so their values cannot be compared."
     elif any(value.is_partial for value in values):

@@ -9,7 +9,8 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 
 from outagefl.analysis.named.cells import Cell
-from outagefl.analysis.named.table_grid import Levels, TableGrid
+from outagefl.analysis.named.table_grid import Levels, TableGrid, levels_of
+from outagefl.analysis.styles import label, symbol
 
 
 @dataclass(frozen=True)
@@ -25,6 +26,14 @@ class Pool:
     cells: Sequence[Cell]
     left_out: int = 0
     is_comparable: bool = True
+
+
+@dataclass(frozen=True)
+class PooledLevel:
+    """A level of a factor that a table averages over."""
+
+    factor: str
+    level: str
 
 
 def pools(grid: TableGrid, is_trained: Callable[[Cell], bool]) -> list[Pool]:
@@ -45,3 +54,17 @@ def pools(grid: TableGrid, is_trained: Callable[[Cell], bool]) -> list[Pool]:
             kept = [cell for cell in trained if grid.setting(cell) in common]
             found[number] = Pool(kept, len(trained) - len(kept)) if common else Pool(trained, is_comparable=False)
     return found
+
+
+def pooled_levels(cells: Sequence[Cell], factors: Sequence[str]) -> list[PooledLevel]:
+    """Return the levels that some cells have of these factors, each once."""
+    found = (PooledLevel(factor, level) for factor in factors for cell in cells for level in levels_of(cell, [factor]))
+    return [each for each in dict.fromkeys(found) if each.level]
+
+
+def describe_levels(levels: Iterable[PooledLevel]) -> str:
+    """List levels by their factors, as in ``bursty 0.8, hetero 0.77 (availability); CIFAR-10 (task)``."""
+    names: dict[str, list[str]] = {}
+    for each in dict.fromkeys(levels):
+        names.setdefault(each.factor, []).append(label(each.level, each.factor))
+    return "; ".join(f"{', '.join(of_factor)} ({symbol(factor)})" for factor, of_factor in names.items())

@@ -14,7 +14,7 @@ from outagefl.analysis.named.cells import Cell, Cells
 from outagefl.analysis.named.closing_age import CLOSING_AGE, closing_age
 from outagefl.analysis.named.table_grid import Levels, Place, TableGrid, levels_of
 from outagefl.analysis.named.table_pairs import compare
-from outagefl.analysis.named.table_pooling import Pool, pools
+from outagefl.analysis.named.table_pooling import Pool, PooledLevel, pooled_levels, pools
 from outagefl.analysis.named.table_tuned import is_tuned
 from outagefl.analysis.published import published_for, read_published
 from outagefl.analysis.score import ACCURACY, Score
@@ -72,6 +72,7 @@ class Entry:
         is_added: Whether it belongs to a method that the paper's table lacks.
         left_out: The number of its trained cells that do not count, because another method lacks them.
         is_comparable: Whether it pools the same settings as the other partly trained methods.
+        pooled: If it is partly trained, the levels of the pooled factors that our values come from.
     """
 
     row: Levels
@@ -84,6 +85,7 @@ class Entry:
     is_added: bool = False
     left_out: int = 0
     is_comparable: bool = True
+    pooled: Sequence[PooledLevel] = ()
 
     @property
     def is_partial(self) -> bool:
@@ -161,6 +163,7 @@ class _Values:
             is_added=place.is_added,
             left_out=pool.left_out,
             is_comparable=pool.is_comparable,
+            pooled=pooled_levels(used, layout.mean_over) if is_partial else (),
         )
 
     def _value(self, metric: str, place: Place, used: Sequence[Cell], *, is_partial: bool) -> Value:
