@@ -9,8 +9,8 @@ from tests.workflow.conftest import Project, one_figure, outagefl
 WINS = "sfg: SFG-Cut's share of wins over DFedAvg"
 
 
-def reproduce(project: Project, hours: str) -> str:
-    done = outagefl(project, "reproduce", "--cores", "2", "--hours", hours, "--config", "scale=tiny")
+def reproduce(project: Project, hours: str, *flags: str) -> str:
+    done = outagefl(project, "reproduce", "--cores", "2", "--hours", hours, "--config", "scale=tiny", *flags)
     assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-3000:]
     return done.stdout
 
@@ -36,9 +36,14 @@ def test_open_claims_get_more_seeds_and_nothing_else_does(finished):
     assert "more than the 0 allowed" in output
     assert trained(finished) == ordinary
 
+    # More hours would not help a selection without the claim.
+    output = reproduce(finished, "0", "--only", "sfg/outages")
+    assert "only if --only selects them" in output
+    assert "larger --hours" not in output
+
     before = finished.metrics()
     output = reproduce(finished, "1")
-    assert "The next interim analysis trains" in output
+    assert "The next interim analysis trains 2 runs." in output
     assert seeds_of_the_claim(finished) == 3
     assert trained(finished) - ordinary == {("dfedavg", 102), ("sfg_cut", 102)}
     assert before.items() < finished.metrics().items()

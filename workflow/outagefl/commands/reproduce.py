@@ -26,8 +26,7 @@ from outagefl.analysis.runs import elapsed_seconds, no_update_note
 from outagefl.analysis.styles import counted
 from outagefl.commands.common.arguments import RESULTS, show
 from outagefl.commands.common.data_first import prepare_data
-from outagefl.commands.common.further_seeds import affordable_seeds
-from outagefl.commands.common.further_seeds import next_interim_analysis as next_interim_analysis  # noqa: PLC0414 (released here)
+from outagefl.commands.common.further_seeds import affordable_seeds, next_interim_analysis
 from outagefl.commands.common.launch import Launch, add_launch, pending, prepare
 from outagefl.commands.results import show_results
 from outagefl.conversion import accepts_mappings
@@ -120,13 +119,14 @@ def _plan_next_analysis(project: Project, plan: Plan, registry: Mapping[str, Any
         seeds = counted(f"{result.n:.0f}", "seeds")
         show(f"  {result.study}: {result.headline}, {seeds}: {describe_outcome(result)}")
     following = project.plan(further.wanted)
-    if not following.runs.keys() <= plan.runs.keys():
-        show(
-            f"The next interim analysis trains {counted(f'{len(following.runs.keys() - plan.runs.keys()):,}', 'runs')}."
-        )
+    if added := following.runs.keys() - plan.runs.keys():
+        missing = _missing_beyond(following, plan)
+        existing = f", and takes {len(added - missing):,} that exist" if added - missing else ""
+        show(f"The next interim analysis trains {counted(f'{len(missing):,}', 'runs')}{existing}.")
         write_wanted(further.wanted, project.scale)
         return following
-    if further.left_out:
+    wanted_by_all = next_interim_analysis(claims, project.resolved.study_settings, registry)
+    if further.left_out and _missing_beyond(project.plan(wanted_by_all), plan):
         unit = hours_unit(project.resolved.device)
         show(
             f"With the next interim analysis, further seeds would cost {further.hours_for_all:.2g} {unit}, which is "
@@ -135,6 +135,11 @@ def _plan_next_analysis(project: Project, plan: Plan, registry: Mapping[str, Any
     else:
         show("These claims get more seeds only if --only selects them and --budget pays for them.")
     return None
+
+
+def _missing_beyond(larger: Plan, plan: Plan) -> set[str]:
+    """Return the runs that a larger plan adds and that need training."""
+    return {path for path in larger.runs.keys() - plan.runs.keys() if not larger.has(path, RESULTS)}
 
 
 def _runs_without_updates(plan: Plan) -> Iterator[str]:
