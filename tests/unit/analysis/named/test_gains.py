@@ -131,7 +131,7 @@ def test_a_method_does_not_fall_behind_because_it_alone_is_trained_in_a_harder_s
 def test_a_partly_trained_table_names_the_settings_behind_its_values(tmp_path):
     trained = {BURSTY: {"dfedavg": [65], "sfg": [71], "sfg_cut": [72]}, HETERO: {"dfedavg": [60], "sfg_cut": [62]}}
     table = table_of("table_3", tmp_path, trained)
-    assert "such values come from: bursty 0.8 (availability); CIFAR-10 (task)." in table.caption
+    assert "these of the pooled levels: bursty 0.8 (availability); CIFAR-10 (task)." in table.caption
     pools = table.tidy.set_index("method")["CIFAR-10 pools only"]
     assert pools.dropna().to_dict() == dict.fromkeys(["DFedAvg", "SFG-L", "SFG-Cut"], "bursty 0.8 (availability)")
 

@@ -67,8 +67,6 @@ def gaps(entries: Sequence[Entry]) -> Iterator[str]:
             yield f"{PARTIAL}: this value pools only the {counts} combinations that all partly trained methods share."
         else:
             yield f"{PARTIAL}: only {counts} combinations behind this value are trained."
-        if levels := describe_levels(level for entry in entries for level in entry.pooled):
-            yield f"Of the pooled levels, such values come from: {levels}."
         if not all(entry.is_comparable for entry in entries):
             yield "Some of these methods share no combination, so their values cannot be compared."
     elif any(value.is_partial for value in values):
@@ -78,6 +76,8 @@ def gaps(entries: Sequence[Entry]) -> Iterator[str]:
             "The published value beside it is computed from the paper's rounded values for the same combinations, "
             "and is left out if the paper does not give them."
         )
+    if levels := describe_levels(level for entry in entries for level in entry.pooled):
+        yield f"The values with {PARTIAL} come from these of the pooled levels: {levels}."
     of_clients = [value.ours for value in values if value.name in BY_CLIENT and isinstance(value.ours, Number)]
     if of_clients and all(math.isnan(number.mean) for number in of_clients):
         yield "Percentiles and quartiles need the values of single clients, which recorded runs do not keep."
