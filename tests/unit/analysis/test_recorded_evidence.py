@@ -126,7 +126,8 @@ def test_the_readme_has_the_gain_of_sfg_cut_in_each_cell_beside_the_published_on
     )
     assert f"{hetero.score:.1f} under heterogeneous ones ({hetero.published:.1f})" in page
     flash = gains.loc["task=cifar10 availability=flash_stand_in"]
-    assert f"{flash.score:.1f} under a stand-in for FLASH ({flash.published:.1f})" in page
+    link = "[a stand-in for FLASH](docs/explanation/sfg.md#a-stand-in-for-flash-strict)"
+    assert f"{flash.score:.1f} under {link} ({flash.published:.1f})" in page
     cifar100 = gains.loc["task=cifar100 availability=bursty_0.8"]
     assert f"on CIFAR-100, it gains {cifar100.score:.1f} ({cifar100.published:.1f})" in page
 
@@ -246,7 +247,7 @@ def test_the_runs_of_sfg_have_the_papers_setting():
 def test_limited_merging_reaches_the_accuracy_of_sfg_cut_as_stated():
     accuracies = pd.read_csv(SHIPPED / "sfg-table_3.csv", index_col="method")["CIFAR-10 accuracy"]
     assert accuracies["Limited(1)"] == accuracies["SFG-Cut"]
-    assert f"limited merging also reaches {accuracies['SFG-Cut']} %" in unwrapped(SHIPPED / "README.md")
+    assert f"limited merging ties SFG-Cut at {accuracies['SFG-Cut']} %" in unwrapped(SHIPPED / "README.md")
 
 
 def test_the_table_of_scores_has_a_row_for_each_setting_and_counts_a_shared_run_once(tmp_path):
