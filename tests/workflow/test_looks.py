@@ -50,6 +50,10 @@ def test_open_claims_get_more_seeds_and_nothing_else_does(finished):
     assert finished.planned() == {}  # every command sees the same plan
     assert outagefl(finished, "verify", "--config", "scale=tiny").returncode == 0
 
+    # Runs that exist are not announced as training.
+    (finished.root / "results/tiny/more_seeds/wanted.json").unlink()
+    assert "The next interim analysis trains 0 runs, and takes 2 that exist." in reproduce(finished, "1")
+
     # A look that was interrupted goes on. A new method gets the ordinary seeds.
     [lost] = finished.root.glob("results/runs/sfg/sfg_cut-*-s102-*")
     (lost / "metrics.parquet").unlink()
