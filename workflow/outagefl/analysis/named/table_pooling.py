@@ -57,13 +57,13 @@ def pools(grid: TableGrid, is_trained: Callable[[Cell], bool]) -> list[Pool]:
 
 
 def pooled_levels(cells: Sequence[Cell], factors: Sequence[str]) -> list[PooledLevel]:
-    """Return the levels that some cells have of these factors, each once."""
+    """Return the levels that some cells have of these factors."""
     found = (PooledLevel(factor, level) for factor in factors for cell in cells for level in levels_of(cell, [factor]))
-    return [each for each in dict.fromkeys(found) if each.level]
+    return [each for each in found if each.level]
 
 
 def describe_levels(levels: Iterable[PooledLevel]) -> str:
-    """List levels by their factors, as in ``bursty 0.8, hetero 0.77 (availability); CIFAR-10 (task)``."""
+    """List each level once, by factor, as in ``bursty 0.8, hetero 0.77 (availability); CIFAR-10 (task)``."""
     names: dict[str, list[str]] = {}
     for each in dict.fromkeys(levels):
         names.setdefault(each.factor, []).append(label(each.level, each.factor))
