@@ -367,6 +367,23 @@ def test_the_recorded_runs_give_the_evidence(tmp_path, monkeypatch):
         outagefl("evidence", remade / "results" / scale, "--output", tmp_path / scale)
         assert_same_evidence(remade, scale, tmp_path / scale, shipped)
     assert parts_from_runs(remade / "report.html") == parts_from_runs(SHIPPED / "report.html"), "run `make evidence`"
+    assert_fleet_table_as_printed(remade / "results/emnist/one_fleet/main")
+
+
+def assert_fleet_table_as_printed(experiment):
+    comparisons = pd.read_csv(experiment / "comparisons.csv", index_col=["baseline", "method"])
+    page = (RECORDED.parent / "examples/one_fleet/README.md").read_text().replace("−", "-")
+    for baseline, baseline_label, method, label in (
+        ("fedavg_active", "FedAvg", "fedswe", "FedSWE"),
+        ("dfedavg", "DFedAvg", "sfg_cut", "SFG-Cut"),
+        ("soft_dsgd", "Soft-DSGD", "dflaa", "DFL-AA"),
+    ):
+        plain, own = comparisons.loc[baseline, baseline], comparisons.loc[baseline, method]
+        gain = f"{own['difference']:+.1f} [{own['low']:+.1f}, {own['high']:+.1f}], {own['verdict']}"
+        assert f"| {baseline_label} | {plain['mean']:.1f} | {plain['bytes_sent'] / 1e6:,.0f} | |" in page
+        assert f"| {label} | {own['mean']:.1f} | {own['bytes_sent'] / 1e6:,.0f} | {gain} |" in page
+    ranking = pd.read_csv(experiment / "tables/ranking.csv")
+    assert list(ranking.query("not rising")["method"]) == ["fedavg_active"]
 
 
 def assert_same_evidence(remade, scale, evidence, shipped):
