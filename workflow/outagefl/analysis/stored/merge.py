@@ -1,7 +1,7 @@
 """Combine the listings of a scale into one configuration, and one index for each experiment."""
 
 import json
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import reduce
 from pathlib import Path
@@ -63,6 +63,7 @@ def merge(listings: Sequence[Listing], results: Path) -> MergedScale:
     for listing in sorted(listings, key=lambda each: (each.written, each.file), reverse=True):
         by_name.setdefault(listing.name, []).append(listing)
     experiments = {name: _largest_experiment(own, removed, notes) for name, own in by_name.items()}
+    notes += _notes_on_unpaired_runs(experiments)
     used = [listing for each in experiments.values() for listing in each.listings]
     # A listing that fills no cell yet does not change how the finished runs are analysed.
     used.sort(key=lambda each: (bool(experiments[each.name].members), each.written), reverse=True)
@@ -105,14 +106,21 @@ def _largest_experiment(listings: Sequence[Listing], removed: set[str], notes: l
             groups.append([listing])
     largest = max((_experiment(each, removed) for each in groups), key=lambda each: len(each.members))
     shown = {row.run for row in (*largest.members, *largest.further)}
-    places = {(row.cell, row.seed) for row in (*largest.members, *largest.further)}
     name = listings[0].name
-    if unpaired := {(row.cell, row.seed) for each in largest.listings for row in each.rows} - places:
-        notes.append(f"Left out of {name}, until all cells have the same seeds: {format_count(len(unpaired), 'run')}.")
     for listing in (each for group in groups if group is not largest.listings for each in group):
         count = format_count(len({row.run for row in listing.rows} - shown), "run")
         notes.append(f"Left out of {name}, for other settings, code or data than the rest: {count} of {listing.file}.")
     return largest
+
+
+def _notes_on_unpaired_runs(experiments: Mapping[str, _Experiment]) -> Iterator[str]:
+    """Count the runs that wait for further seeds. A shared run counts once, and not if another experiment shows it."""
+    shown = {row.run for each in experiments.values() for row in (*each.members, *each.further)}
+    for name, experiment in experiments.items():
+        places = {(row.cell, row.seed) for row in (*experiment.members, *experiment.further)}
+        listed = {(row.cell, row.seed): row.run for each in experiment.listings for row in each.rows}
+        if unpaired := {run for place, run in listed.items() if place not in places} - shown:
+            yield f"Left out of {name}, until all cells have the same seeds: {format_count(len(unpaired), 'run')}."
 
 
 def _experiment(listings: list[Listing], removed: set[str]) -> _Experiment:
