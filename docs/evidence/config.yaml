@@ -6,10 +6,10 @@ checkpoint_minutes: 10
 describe: []
 device: auto
 local:
+  emnist: sha256:6683e29ae1c8565060c3024af8b20857d8e4857f090635493417ac585447fea1
   cifar100: sha256:f6fb7af7111d08f831aea99ae5b5f7442cc62b8c11cd338397eb27b0aac0e552
   cifar10: sha256:b5f711cb3b9e425a3a2057e5802eff73be669b7f88f7aaa6624793c07a8968c8
   flash_timers: sha256:a4b0f08431e07174abfc86ce01d07904877880fa069a7deae52ae9b13141ef98
-  emnist: sha256:6683e29ae1c8565060c3024af8b20857d8e4857f090635493417ac585447fea1
   flash_matrix: sha256:0e1fd495d897be617a5b0bb280dd6c43b16774b4b22a7c5ae67b88d7d4285c84
 offline: true
 overrides:
@@ -32,6 +32,9 @@ study_settings:
     title: 'DFL-AA: asynchronous decentralised learning over lossy links'
     idea: Nodes exchange models without rounds, giving less weight to old models and
       more to those from lossy links.
+    caveats: The released Soft-DSGD discards most messages, because it accepts them
+      only from nodes to which it also sends. The paper describes a rule that averages
+      all of them. The paper's tables use the released rule.
     engine: events
     protocols:
     - released
@@ -73,12 +76,10 @@ study_settings:
           dataset: emnist
           model: mlp
           clients: 40
-          horizon: 2000
         emnist_80:
           dataset: emnist
           model: mlp
           clients: 80
-          horizon: 4000
         cifar10:
           dataset: cifar10
           model: cnn
@@ -99,7 +100,7 @@ study_settings:
         cifar10_40:
           dataset: cifar10
           model: cnn
-          horizon: 8000
+          horizon: 4000
           evaluation.every: 80
           training:
             steps: 3
@@ -117,7 +118,7 @@ study_settings:
         cifar10_80:
           dataset: cifar10
           model: cnn
-          horizon: 15000
+          horizon: 4000
           evaluation.every: 80
           training:
             steps: 3
@@ -985,9 +986,6 @@ study_settings:
         theory: reception_rate
         note: The estimate does not depend on the models, so the link is simulated
           without training.
-    caveats: The released Soft-DSGD discards most messages, because it accepts them
-      only from nodes to which it also sends. The paper describes a rule that averages
-      all of them. The paper's tables use the released rule.
   sfg:
     title: 'SFG: self-inclusive freshness-weighted gossip under client outages'
     idea: Clients discount every stale model, their own included; SFG-Cut keeps only
@@ -8616,12 +8614,19 @@ study_settings:
           target: 40
         note: The text of the paper does not list its values of k, so these are ours.
 local_names:
+  emnist: emnist_bymerge_test.npz
   cifar100: cifar100
   cifar10: cifar10_batches.tar.xz
   flash_timers: flash_cached_timers.json
-  emnist: emnist_bymerge_test.npz
   flash_matrix: flash_availability_matrix.npy
 only:
+- fedswe/cyclic_start_seeds
+- fedswe/cyclic_start
+- sfg/flash_stand_in
+- sfg/table_3:cifar10:availability=bursty_0.8
+- sfg/figure_2:cifar10:availability=bursty_0.8:method=receiver_kept+age_cut+sfg_cut_10+placebo_cut
+- sfg/table_3:cifar10:availability=hetero_0.77:method=dfedavg+aoi_ipw+sfg_cut
+- sfg/table_3:cifar100:availability=bursty_0.8:method=dfedavg+aoi_ipw+sfg_cut
 - dflaa/table_6
 - dflaa/table_3:emnist
 - dflaa/soft_dsgd
@@ -8630,13 +8635,6 @@ only:
 - dflaa/ablation:emnist
 - dflaa/ablation_unequal:emnist
 - dflaa/figure_6:emnist
-- fedswe/cyclic_start_seeds
-- fedswe/cyclic_start
-- sfg/flash_stand_in
-- sfg/table_3:cifar10:availability=bursty_0.8
-- sfg/figure_2:cifar10:availability=bursty_0.8:method=receiver_kept+age_cut+sfg_cut_10+placebo_cut
-- sfg/table_3:cifar10:availability=hetero_0.77:method=dfedavg+aoi_ipw+sfg_cut
-- sfg/table_3:cifar100:availability=bursty_0.8:method=dfedavg+aoi_ipw+sfg_cut
 left_out:
 - dflaa/loss
 - dflaa/protocols

@@ -10,11 +10,13 @@ import pytest
 from statsmodels.stats.weightstats import DescrStatsW
 
 from outagefl.__main__ import main
-from outagefl.analysis.claims.outcomes import FAILS, HOLDS, NOT_TESTED, UNDECIDED, outcome
+from outagefl.analysis.claims.outcomes import FAILS, HOLDS, UNDECIDED, outcome
 from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, from_table
 from outagefl.analysis.stored import files
 from outagefl.analysis.stored.files import SHIPPED
+from outagefl.analysis.stored.listings import read_listings
+from outagefl.analysis.stored.merge import merge
 from outagefl.analysis.stored.quote import recorded_findings
 from outagefl.analysis.write import theory
 from outagefl.commands.verify import check
@@ -35,7 +37,7 @@ def unwrapped(page):
     return " ".join(page.read_text().split())
 
 
-@pytest.mark.parametrize("page", SCRIPT["PAGES"], ids=["README", "evidence"])
+@pytest.mark.parametrize("page", SCRIPT["PAGES"], ids=["README", "evidence", "design"])
 def test_the_pages_print_the_recorded_numbers(page):
     assert "<!-- table:" in page.read_text()
     assert SCRIPT["filled"](page) == page.read_text(), "run `make evidence`"
@@ -66,7 +68,6 @@ def test_a_study_is_quoted_from_scale_paper_once_that_gives_a_verdict(tmp_path, 
 
 @pytest.mark.parametrize("folder", files.shipped_folders(), ids=lambda folder: folder.name)
 def test_the_scale_repeats_the_recorded_runs(folder):
-    """Only the runs with 40 nodes differ: they are too long."""
     recorded = read_yaml(folder / "config.yaml")
     keys = {key: recorded[key] for key in ("scale", "studies", "overrides")}
     today = load(main_config(**keys), CONFIG)["study_settings"]
@@ -74,8 +75,6 @@ def test_the_scale_repeats_the_recorded_runs(folder):
         then = recorded["study_settings"][study]
         assert then["title"] == today[study]["title"]  # or reports would not quote it
         specs = [run.spec for run in experiment_runs(study, then, name)]
-        if name == "nodes":
-            specs = [spec | {"horizon": 1000} for spec in specs]
         assert [run.spec for run in experiment_runs(study, today[study], name)] == specs
 
 
@@ -84,6 +83,14 @@ def test_the_recorded_runs_match_their_checksums(scale):
     checked, faults = check(RECORDED / scale)
     assert not faults
     assert any(path.startswith("results/runs/") for path in checked)
+
+
+def test_shared_runs_are_left_out_only_if_no_experiment_shows_them_and_count_once():
+    """SWIFT has no decay time, so its five runs of Table III fill half of seven cells in the experiment ``tau``."""
+    listings = {each.name: each for each in read_listings(RECORDED / "paper")}
+    tau, loss = listings["dflaa/tau"], listings["dflaa/loss"]
+    assert merge([tau], RECORDED).notes == ["Left out of dflaa/tau, until all cells have the same seeds: 5 runs."]
+    assert merge([tau, loss], RECORDED).notes == []
 
 
 def test_every_recorded_finding_has_curves_and_a_command_for_its_own_runs():
@@ -192,8 +199,8 @@ def test_the_sentences_on_claims_outside_the_tables_have_the_recorded_outcomes()
         "D4-tiny": HOLDS,
         "D5-stable": HOLDS,
         "D5-large": FAILS,
-        "D6-order": NOT_TESTED,
-        "D6-consensus": NOT_TESTED,
+        "D6-order": HOLDS,
+        "D6-consensus": HOLDS,
         "D3-necessary": FAILS,
         "D3-necessary-unequal": UNDECIDED,
     }
@@ -205,14 +212,12 @@ def test_the_sentences_on_claims_outside_the_tables_have_the_recorded_outcomes()
     assert f"{-claims['D3-necessary'].ours:.2f} points behind inverse weighting alone" in page
 
 
-def test_the_runs_with_40_nodes_agree_with_figure_6_at_its_horizon():
+def test_the_runs_with_40_nodes_agree_with_figure_6_as_stated():
     scores = pd.read_csv(SHIPPED / "scores.csv").query("setting == 'task=emnist_40'")
-
-    def accuracy_after_999_seconds(run):
-        metrics = pd.read_parquet(RECORDED / run / "metrics.parquet")
-        return 100 * metrics.query("metric == 'accuracy' and time == 999")["value"].item()
-
-    gaps = (scores["run"].map(accuracy_after_999_seconds) - scores["published"]).groupby(scores["method"]).mean()
+    means = scores.groupby("method")[["score", "published"]].mean()
+    lead = means.loc["dflaa"] - means.loc["swift"]
+    assert f"leads SWIFT by {lead.score:.1f} points (figure: {lead.published:.1f})" in unwrapped(SHIPPED / "README.md")
+    gaps = means["score"] - means["published"]
     assert gaps.count() == 5
     page = unwrapped(SHIPPED.parent / "explanation/dflaa.md")
     assert f"within {math.ceil(10 * gaps.abs().max()) / 10} points of" in page
