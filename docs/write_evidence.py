@@ -1,4 +1,4 @@
-"""Fill the tables of results in the README and in the pages of docs/evidence from the files of the recorded evidence.
+"""Fill the tables of results in the README and in docs/evidence/README.md from the files of the recorded evidence.
 
 A table stands between ``<!-- table: KIND ARGUMENT … -->`` and ``<!-- end -->``. A study's name may begin with a
 folder of docs/evidence, as in ``full_cpu/fedswe``. ``make evidence`` calls this script.
@@ -26,7 +26,7 @@ from outagefl.study.config import read_study, read_yaml
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.styles import styles_of, use_styles
 
-PAGES = (packaged.ROOT / "README.md", SHIPPED / "README.md", SHIPPED / "design.md")
+PAGES = (packaged.ROOT / "README.md", SHIPPED / "README.md")
 PLACE = re.compile(r"(<!-- table: ([^\n]+) -->\n).*?(<!-- end -->)", re.DOTALL)
 
 Rows = Iterator[list[str]]

@@ -37,7 +37,7 @@ def unwrapped(page):
     return " ".join(page.read_text().split())
 
 
-@pytest.mark.parametrize("page", SCRIPT["PAGES"], ids=["README", "evidence", "design"])
+@pytest.mark.parametrize("page", SCRIPT["PAGES"], ids=["README", "evidence"])
 def test_the_pages_print_the_recorded_numbers(page):
     assert "<!-- table:" in page.read_text()
     assert SCRIPT["filled"](page) == page.read_text(), "run `make evidence`"
