@@ -20,11 +20,10 @@ from outagefl.analysis.summary.studies import StudySummary
 from outagefl.conversion import as_model
 from outagefl.execution.provenance.records import Records
 from outagefl.study.config import read_yaml
-from outagefl.study.folders import REHEARSAL
+from outagefl.study.folders import FULL_SCALE, REHEARSAL
 from outagefl.study.settings import RecordedSettings
 from outagefl.study.styles import packaged_studies
 
-_FULL_SCALE = "paper"
 _FACTS_OF_RUNS = ("Runs", "Trained by", DATA_NOTES, "Device", "What was read")
 
 
@@ -46,7 +45,7 @@ def write_combined(target: Path, results: Path, notes: Mapping[str, Sequence[str
     settings = {scale: as_model(RecordedSettings, read_yaml(results / scale / "config.yaml")) for scale in scales}
     papers = sorted({study for content in scales.values() for study in _papers(content)})
     sources = {study: _sources(study, scales) for study in papers}
-    claims = pd.concat([_claims(study, [scales[scale] for scale in sources[study]]) for study in papers])
+    claims = pd.concat(claims_of_scales(study, [scales[scale].claims for scale in sources[study]]) for study in papers)
     claims = claims.reset_index(drop=True)
     found = findings(claims)
     cards, studies = [], []
@@ -98,15 +97,15 @@ def _sources(study: str, scales: Mapping[str, Content]) -> list[str]:
     }
 
     def merit(scale: str) -> tuple[bool, bool, int]:
-        return any(each.role == "lead" for each in judged[scale]), scale == _FULL_SCALE, len(judged[scale])
+        return any(each.role == "lead" for each in judged[scale]), scale == FULL_SCALE, len(judged[scale])
 
     ordered = sorted(judged, key=merit, reverse=True)
     return [scale for scale in ordered if any(merit(scale))] or ordered[:1]
 
 
-def _claims(study: str, sources: Sequence[Content]) -> pd.DataFrame:
-    """Take all rows of each claim from one scale: the first that judges it, or else the first that ran it."""
-    table = pd.concat([each.claims[each.claims["study"] == study] for each in sources], ignore_index=True)
+def claims_of_scales(study: str, tables: Sequence[pd.DataFrame]) -> pd.DataFrame:
+    """Take each of a study's claims from one scale's table: the first that judges it, or else the first that ran it."""
+    table = pd.concat([each[each["study"] == study] for each in tables], ignore_index=True)
 
     def merit(result: ClaimResult) -> tuple[bool, bool]:
         return has_verdict(result), result.verdict != NOT_RUN

@@ -8,7 +8,7 @@ import hashlib
 import re
 import shlex
 import struct
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -35,7 +35,7 @@ from outagefl.conversion import accepts_mappings
 from outagefl.errors import ConfigError, DataError
 from outagefl.execution.cache.fingerprint import SCRIPT
 from outagefl.execution.provenance.records import RUNS, Record, Records, cache_entry
-from outagefl.study.folders import REHEARSAL, name_of
+from outagefl.study.folders import FULL_SCALE, REHEARSAL, name_of
 from outagefl.study.settings import RecordedSettings
 from outagefl.study.styles import packaged_studies
 
@@ -316,6 +316,16 @@ def _audits(configuration: RecordedSettings, study: str) -> set[str]:
     return {name for name, each in settings.experiments.items() if each.audit or declared.get(name, {}).get("audit")}
 
 
+@dataclass(frozen=True)
+class _NamedResult:
+    """A named result at one scale, with its anchor and label on the page."""
+
+    entry: Entry
+    configuration: RecordedSettings
+    anchor: str
+    label: str
+
+
 def named_results(
     tree: Records,
     configurations: Sequence[RecordedSettings],
@@ -326,38 +336,52 @@ def named_results(
 ) -> list[Group]:
     """Return a group with the paper's tables and figures and a list of them all, and one with those of our audits.
 
-    Each result is taken from the first of the scales' ``configurations`` at which it has something to show. If
-    ``is_brief``, only the first of the nearly empty tables is shown, and likewise of the figures. All are listed.
+    The results come from the scales' ``configurations`` as ``_choose_scales`` says. If ``is_brief``, only the first of
+    the nearly empty tables is shown, and likewise of the figures. All are listed.
     """
-    entries: dict[str, tuple[Entry, RecordedSettings]] = {}
-    for configuration in configurations:
-        for entry in read_contents(tree.at(f"results/{configuration.scale}/{CONTENTS}")):
-            earlier = entries.get(entry.name)
-            if entry.study == study and (not earlier or (_is_shown(entry) and not _is_shown(earlier[0]))):
-                entries[entry.name] = entry, configuration
+    listed = list(_choose_scales(tree, configurations, study))
     paper = Group(f"{study}/results", "The paper's tables and figures", [])
     remark = "These runs have settings of our own, so their numbers are not those of the paper's experiments."
     ours = Group(f"{study}/{AUDITS}", "Our audits", [], OURS, remark)
-    shown = [(entry, configuration) for entry, configuration in entries.values() if _is_shown(entry)]
+    shown = [each for each in listed if _is_shown(each.entry)]
     if is_brief:
-        further = _further_sparse([entry for entry, _ in shown])
-        shown = [each for each in shown if each[0] not in further]
-    for entry, configuration in sorted(shown, key=lambda each: not each[0].trained):
+        further = _further_sparse([each.entry for each in shown])
+        shown = [each for each in shown if each.entry not in further]
+    for each in sorted(shown, key=lambda each: not each.entry.trained):
+        entry, configuration = each.entry, each.configuration
         path = Path("results", configuration.scale, entry.file)
         path = path.with_suffix(".html" if path.suffix == ".csv" else ".png")
         result = configuration.study_settings[study].results[entry.name]
         group = ours if _audits(configuration, study).intersection(result.experiments) else paper
-        title = f"{entry.label}: {entry.title}"
-        group.items.append(item(tree, str(path), f"{study}/results/{entry.name}", "named", title))
-    closest = min(configurations, key=lambda each: each.scale != "paper")
+        group.items.append(item(tree, str(path), each.anchor, "named", f"{each.label}: {entry.title}"))
+    closest = min(configurations, key=lambda each: each.scale != FULL_SCALE)
     command = _command(closest, study)
     template = environment().get_template("contents.html.jinja")
-    listing = Markup(template.render(entries=entries.values(), shown=dict(shown), command=command))
+    listing = Markup(template.render(results=listed, shown={each.anchor for each in shown}, command=command))
     text = caption("contents", command=command, lacks_theory=lacks_theory)
     made = origin(tree, f"results/{closest.scale}/{CONTENTS}")
     title = "All its results, and how to train what is missing"
     paper.items.append(Item(f"{study}/results/contents", title, text, made, table=listing, is_folded=True))
     return [group for group in (paper, ours) if group.items]
+
+
+def _choose_scales(tree: Records, configurations: Sequence[RecordedSettings], study: str) -> Iterator[_NamedResult]:
+    """Take each result from the first scale at which it has something to show, and from scale ``paper`` if trained.
+
+    Otherwise a smaller scale would hide the runs that are closest to the paper's.
+    """
+    by_name: dict[str, list[tuple[Entry, RecordedSettings]]] = {}
+    for configuration in configurations:
+        for entry in read_contents(tree.at(f"results/{configuration.scale}/{CONTENTS}")):
+            if entry.study == study:
+                by_name.setdefault(entry.name, []).append((entry, configuration))
+    for name, versions in by_name.items():
+        first, *others = sorted(versions, key=lambda each: not _is_shown(each[0]))
+        chosen = [first, *((entry, own) for entry, own in others if own.scale == FULL_SCALE and entry.trained)]
+        for place, (entry, configuration) in enumerate(chosen):
+            anchor = f"{study}/results/{name}" + (f"/{configuration.scale}" if place else "")
+            heading = f"{entry.label} at scale {configuration.scale}" if len(chosen) > 1 else entry.label
+            yield _NamedResult(entry, configuration, anchor, heading)
 
 
 def _is_shown(entry: Entry) -> bool:
@@ -367,8 +391,8 @@ def _is_shown(entry: Entry) -> bool:
 def _further_sparse(entries: Sequence[Entry]) -> list[Entry]:
     """Return the nearly empty tables and figures after the first of each kind, which mostly repeat its few cells."""
     sparse = [entry for entry in entries if entry.trained < SPARSE * entry.cells]
-    first = {Path(entry.file).suffix: entry for entry in reversed(sparse)}
-    return [entry for entry in sparse if entry not in first.values()]
+    first = {Path(entry.file).suffix: entry.name for entry in reversed(sparse)}
+    return [entry for entry in sparse if entry.name not in first.values()]
 
 
 def _command(configuration: RecordedSettings, study: str) -> str:
