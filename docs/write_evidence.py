@@ -1,7 +1,8 @@
 """Fill the tables of results in the README and in docs/evidence/README.md from the files of the recorded evidence.
 
 A table stands between ``<!-- table: KIND ARGUMENT … -->`` and ``<!-- end -->``. A study's name may begin with a
-folder of docs/evidence, as in ``full_cpu/fedswe``. ``make evidence`` calls this script.
+folder of docs/evidence, as in ``full_cpu/fedswe``. The tables ``coverage``, ``claims`` and ``calibration`` can join
+several folders, as in ``full_cpu/fedswe+fedswe``. ``make evidence`` calls this script.
 """
 
 import math
@@ -19,9 +20,11 @@ from outagefl.analysis.claims.outcomes import FAILS, HOLDS, SMALLER, UNDECIDED, 
 from outagefl.analysis.claims.verdict_table import read_claims, sort_claims
 from outagefl.analysis.claims.verdicts import FINDING, ClaimResult, from_table
 from outagefl.analysis.named.contents import COMPLETE, CONTENTS, NOT_TRAINED, PARTIAL, Entry, read_contents
+from outagefl.analysis.report.combined import claims_of_scales
 from outagefl.analysis.stored.files import CALIBRATION, CLAIMS, SHIPPED, shipped_folders
 from outagefl.analysis.styles import label
 from outagefl.analysis.writers import DASH
+from outagefl.errors import require_known
 from outagefl.study.config import read_study, read_yaml
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.styles import styles_of, use_styles
@@ -36,9 +39,8 @@ def coverage(*studies: str) -> Rows:
     """How many of each study's results and claims the recorded runs have tested. Checks of theory do not count."""
     yield ["source", "complete tables and figures", "in part", "claims tested", "hold", "do not hold", "undecided"]
     for name in studies:
-        folder, study = _locate(name)
-        states = Counter(each.state for each in _papers_results(folder, study) if each.cells)
-        own = [each for each in from_table(read_claims(folder / CLAIMS)) if each.study == study]
+        states = Counter(each.state for each in _papers_results(name) if each.cells)
+        own = _claims(name)
         by_runs = [each for each in own if each.says != FINDING]
         groups = ((HOLDS, SMALLER), (FAILS,), (UNDECIDED,))
         tested = [[each for each in by_runs if outcome(each) in group] for group in groups]
@@ -63,13 +65,14 @@ def result(study: str, name: str, *headings: str) -> Rows:
     Args:
         study: The name of the study.
         name: The name of the table, such as ``table_3``.
-        *headings: The headings of all columns, with underscores for spaces.
+        *headings: The headings of all columns, with underscores for spaces. ``-`` leaves out a column of accuracies.
     """
     folder, study = _locate(study)
     table = pd.read_csv(folder / f"{study}-{name}.csv", na_values=NOT_TRAINED)
-    columns = [column for column in table.columns if column.endswith("accuracy")]
+    accuracies = [column for column in table.columns if column.endswith("accuracy")]
+    columns = [column for column, heading in zip(accuracies, headings[1:], strict=True) if heading != "-"]
     labels = "method" if "method" in table else table.columns[0]
-    yield [heading.replace("_", " ") for heading in headings]
+    yield [heading.replace("_", " ") for heading in headings if heading != "-"]
     for _, row in table.dropna(subset=columns, how="all").iterrows():
         cells = [
             _accuracy(
@@ -96,29 +99,35 @@ def scores(study: str, *methods: str) -> Rows:
         yield [", ".join(levels), *cells]
 
 
-def claims(study: str) -> Rows:
-    """The headline claims of a study that runs have tested."""
-    folder, study = _locate(study)
+def claims(study: str, *others: str) -> Rows:
+    """The headline claims of a study that runs have tested, and those whose ids are among ``others``."""
+    trained = [each for each in _claims(study) if each.n]
+    require_known("tested claim", others, [each.id for each in trained], f"table: claims {study}")
     yield ["claim", "comparison", "published", "ours [interval]", "seeds", "outcome"]
-    for row in (each for each in _trained(folder) if each.study == study and each.headline):
-        comparison = row.headline + (", with equal tuning" if row.is_tuned else "")
+    for row in (each for each in trained if each.headline or each.id in others):
+        comparison = (row.headline or row.text) + (", with equal tuning" if row.is_tuned else "")
         ours = f"{_ours(row)} {unit(row)}"
         yield [row.id, comparison, _number(row.published), ours, f"{row.n:.0f}", describe_outcome(row)]
 
 
 def calibration(study: str, experiment: str) -> Rows:
-    """Our values beside the published ones, with a column for each method of an experiment with one setting."""
-    folder, study = _locate(study)
-    rows = pd.DataFrame(calibration_table.page_rows(folder / CALIBRATION))
-    rows = rows[rows["experiment"] == f"{study}/{experiment}"]
-    rows = rows.assign(cell=rows["ours"] + " (" + rows["published"] + ")")
-    methods = list(rows["method"].unique())
-    cells = rows.pivot(index="value", columns="method", values="cell").fillna(DASH)
-    yield ["ours (published)", *methods]
-    for value in rows["value"].unique():
-        yield [value, *cells.loc[value, methods]]
-    missed = [rows.loc[(rows["method"] == method) & ~rows["passed"], "value"] for method in methods]
-    yield ["within the tolerances", *(f"no: {', '.join(values)}" if len(values) else "yes" for values in missed)]
+    """Our final scores beside the published ones, with a row for each setting and method of an experiment.
+
+    The last column also covers the rounds to a target, where these are published.
+    """
+    rows = pd.DataFrame(
+        row
+        for folder, name in _locate_all(study)
+        for row in calibration_table.page_rows(folder / CALIBRATION)
+        if row["experiment"] == f"{name}/{experiment}"
+    )
+    finals = [each for each in rows["value"].unique() if each.startswith(tuple(calibration_table.FINALS.values()))]
+    yield ["ours (published)", "method", *finals, "within the tolerances"]
+    for _, own in rows.groupby(["setting", "method"], sort=False):
+        cells = dict(zip(own["value"], own["ours"] + " (" + own["published"] + ")", strict=True))
+        missed = ", ".join(own.loc[~own["passed"], "value"])
+        scores = [cells.get(each, DASH) for each in finals]
+        yield [*own[["setting", "method"]].iloc[0], *scores, f"no: {missed}" if missed else "yes"]
 
 
 def _locate(name: str) -> tuple[Path, str]:
@@ -127,15 +136,25 @@ def _locate(name: str) -> tuple[Path, str]:
     return SHIPPED / folder, study
 
 
-def _papers_results(folder: Path, study: str) -> list[Entry]:
-    """Return a study's results without those of our audits."""
-    settings = read_study(packaged.CONFIG / "studies" / f"{study}.yaml")
-    own = [each for each in read_contents(folder / CONTENTS) if each.study == study]
+def _locate_all(names: str) -> list[tuple[Path, str]]:
+    return [_locate(name) for name in names.split("+")]
+
+
+def _papers_results(names: str) -> list[Entry]:
+    """Return a study's results without those of our audits, each from the folder that fills most of it."""
+    places = _locate_all(names)
+    settings = read_study(packaged.CONFIG / "studies" / f"{places[0][1]}.yaml")
+    entries = [each for folder, study in places for each in read_contents(folder / CONTENTS) if each.study == study]
+    own = {each.name: each for each in sorted(entries, key=lambda each: each.trained)}.values()
     return [each for each in own if not NamedResult.model_validate(settings["results"][each.name]).is_audit(settings)]
 
 
-def _trained(folder: Path) -> list[ClaimResult]:
-    return [row for row in from_table(sort_claims(read_claims(folder / CLAIMS))) if row.n]
+def _claims(names: str) -> list[ClaimResult]:
+    """Return the results of a study's claims, taking each claim from the scale that tests it best."""
+    places = _locate_all(names)
+    return from_table(
+        sort_claims(claims_of_scales(places[0][1], [read_claims(folder / CLAIMS) for folder, _ in places]))
+    )
 
 
 def _number(value: float) -> str:

@@ -6,13 +6,29 @@ checkpoint_minutes: 10
 describe: []
 device: auto
 local:
+  cifar10: sha256:b5f711cb3b9e425a3a2057e5802eff73be669b7f88f7aaa6624793c07a8968c8
   emnist: sha256:6683e29ae1c8565060c3024af8b20857d8e4857f090635493417ac585447fea1
   cifar100: sha256:f6fb7af7111d08f831aea99ae5b5f7442cc62b8c11cd338397eb27b0aac0e552
-  cifar10: sha256:b5f711cb3b9e425a3a2057e5802eff73be669b7f88f7aaa6624793c07a8968c8
   flash_timers: sha256:a4b0f08431e07174abfc86ce01d07904877880fa069a7deae52ae9b13141ef98
   flash_matrix: sha256:0e1fd495d897be617a5b0bb280dd6c43b16774b4b22a7c5ae67b88d7d4285c84
 offline: true
 overrides:
+  fedswe:
+    experiments:
+      dynamics:
+        factors:
+          task:
+          - cifar10
+          availability:
+          - staircase
+        methods:
+        - fedau
+        - fedswe_km
+        - fedswe_k0
+        seeds: 3
+        analysis:
+          baseline:
+          - fedau
   dflaa:
     experiments:
       nodes:
@@ -7755,24 +7771,13 @@ study_settings:
         title: The methods under changing availability
         factors:
           task:
-          - svhn
           - cifar10
-          - cinic10
           availability:
-          - stationary
           - staircase
-          - sine
         methods:
-        - fedswe_k0
-        - fedswe_km
-        - fedavg_active
-        - fedavg_all
-        - gfedavg
         - fedau
-        - f3ast
-        - fedavg_known
-        - mifa
-        - fedvarp
+        - fedswe_km
+        - fedswe_k0
         analysis:
           tables:
           - accuracy_table
@@ -7800,7 +7805,9 @@ study_settings:
               - 30
               - 40
           chance: 10
-        seeds: 6
+          baseline:
+          - fedau
+        seeds: 3
       nonstationarity:
         title: Degree of non-stationarity
         setting:
@@ -7897,7 +7904,6 @@ study_settings:
         - fedswe_k0
         - fedswe_km
         - fedavg_active
-        - gfedavg
         - fedau
         - fedavg_known
         - mifa
@@ -8008,6 +8014,72 @@ study_settings:
           baseline: fedswe
           figures: []
           published: null
+        skip: false
+      gfedavg:
+        title: gFedAvg in one setting of Table 2
+        shows_collapse_in:
+        - dynamics
+        - periodic
+        factors:
+          task:
+          - cifar10
+          availability:
+          - sine
+        methods:
+        - gfedavg
+        analysis:
+          baseline: gfedavg
+          figures:
+          - accuracy_over_time
+        skip: false
+      gfedavg_dynamics:
+        title: gFedAvg in all settings of Table 2
+        audit: true
+        factors:
+          task:
+          - svhn
+          - cifar10
+          - cinic10
+          availability:
+          - stationary
+          - staircase
+          - sine
+        methods:
+        - gfedavg
+        analysis:
+          baseline: gfedavg
+          figures:
+          - accuracy_over_time
+        skip: false
+        seeds: 6
+      gfedavg_periodic:
+        title: gFedAvg under cyclic participation
+        audit: true
+        setting:
+          partition:
+            kind: dirichlet_common_test
+            alpha: 0.1
+            class_groups: 2
+          availability: periodic
+          training:
+            schedule: constant
+          evaluation:
+            every: 50
+            last: 0
+        factors:
+          task:
+          - svhn_long
+          - cifar10_long
+          availability:
+          - periodic
+          - periodic_staircase
+        methods:
+        - gfedavg
+        analysis:
+          baseline: gfedavg
+          figures:
+          - accuracy_over_time
+          tail: 500
         skip: false
       protocols:
         title: The paper's protocol and the released code's
@@ -8614,9 +8686,9 @@ study_settings:
           target: 40
         note: The text of the paper does not list its values of k, so these are ours.
 local_names:
+  cifar10: cifar10_batches.tar.xz
   emnist: emnist_bymerge_test.npz
   cifar100: cifar100
-  cifar10: cifar10_batches.tar.xz
   flash_timers: flash_cached_timers.json
   flash_matrix: flash_availability_matrix.npy
 only:
@@ -8635,6 +8707,7 @@ only:
 - dflaa/ablation:emnist
 - dflaa/ablation_unequal:emnist
 - dflaa/figure_6:emnist
+- fedswe/dynamics:method=fedau
 left_out:
 - dflaa/loss
 - dflaa/protocols
@@ -8691,6 +8764,9 @@ left_out:
 - fedswe/bias
 - fedswe/periodic
 - fedswe/interpolation
+- fedswe/gfedavg
+- fedswe/gfedavg_dynamics
+- fedswe/gfedavg_periodic
 - fedswe/protocols
 - fedswe/tuning
 - fedswe/local_rates

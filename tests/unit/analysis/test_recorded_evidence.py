@@ -21,6 +21,7 @@ from outagefl.analysis.stored.quote import recorded_findings
 from outagefl.analysis.write import theory
 from outagefl.commands.verify import check
 from outagefl.compat.answers import recorded_beside
+from outagefl.errors import ConfigError
 from outagefl.study.config import load, read_yaml
 from outagefl.study.expand import experiment_runs
 from outagefl.study.formats.result import NamedResult
@@ -171,6 +172,30 @@ def test_coverage_leaves_out_the_checks_of_theory():
     assert row[2:] == ["2", f"1 of {sum('experiment' in claim for claim in claims)}", "0", "0", "1"]
 
 
+def test_the_tables_count_and_show_the_claims_of_joined_folders_once(tmp_path):
+    claims = pd.read_csv(FULL_CPU / "claims.csv").query("id == 'F2-fedau'").assign(scale="paper", ours=7.5)
+    other = claims.assign(id="F2-staircase", headline="", role="", family="other", text="A lead")
+    pd.concat([claims, other]).to_csv(tmp_path / "claims.csv", index=False)
+    shutil.copy(SHIPPED / "contents.csv", tmp_path)
+    both = f"full_cpu/fedswe+{tmp_path}/fedswe"
+    _, row = SCRIPT["coverage"](both)
+    assert (row[2], row[3].split()[0], row[-1]) == ("2", "2", "2")
+    _, headline, named = SCRIPT["claims"](both, "F2-staircase")
+    assert (headline[0], headline[3].split()[0]) == ("F2-fedau", "−0.48")
+    assert (*named[:2], named[3].split()[0]) == ("F2-staircase", "A lead", "7.5")
+    assert len(list(SCRIPT["claims"](both))) == 2
+    with pytest.raises(ConfigError, match=r"table: claims .* 'F2-k0'"):
+        list(SCRIPT["claims"](both, "F2-k0"))
+
+
+def test_the_origin_says_how_many_runs_have_stand_in_data():
+    notes = pd.read_csv(SHIPPED / "origin.csv", index_col="study")["data"]
+    runs = pd.read_csv(SHIPPED / "scores.csv").query("study == 'fedswe'").drop_duplicates("run")
+    assert set(runs.loc[runs["data"].isna(), "setting"]) == {"task=cifar10 availability=staircase"}
+    assert notes["fedswe"] == f"In 9 of {len(runs)} runs: images JPEG-recompressed"
+    assert notes["dflaa"].startswith("drawn from the test part of EMNIST ByMerge")  # all runs
+
+
 def test_a_papers_table_shows_its_trained_rows_beside_the_published_values(tmp_path):
     (tmp_path / "mine-table_1.csv").write_text(
         "task,method,x accuracy,y accuracy,y accuracy paper,x accuracy sd,y accuracy sd\n"
@@ -181,6 +206,8 @@ def test_a_papers_table_shows_its_trained_rows_beside_the_published_values(tmp_p
         ["method", "at x", "at y"],
         ["fast", "70.50 ± 0.25", "not trained (paper: 60.00)"],
     ]
+    without_y = SCRIPT["result"](f"{tmp_path}/mine", "table_1", "method", "at_x", "-")
+    assert list(without_y) == [["method", "at x"], ["fast", "70.50 ± 0.25"]]
 
 
 def test_the_scores_give_the_stated_gain_of_dflaas_weights_at_half_loss():
@@ -347,6 +374,7 @@ def test_the_recorded_report_has_the_results_of_all_scales_and_says_each_thing_o
         trained = pd.read_csv(folder / "contents.csv").query("trained > 0.05 * cells")
         assert set(trained["study"] + "/results/" + trained["name"]) <= set(ids)
     assert {"sfg/results/table_3", "sfg/results/figure_2", "fedswe/results/table_2"} <= set(ids)
+    assert "fedswe/results/table_2/paper" in ids  # beside the table of scale full_cpu, which judges the main claim
     assert "sfg/results/table_32" not in ids  # nearly empty, so it is only listed
     assert "paper/sfg/table_32.csv" in page
     findings = page.split('id="summary-dflaa"')[1].split("<section")[0]
@@ -424,13 +452,20 @@ def test_the_table_of_calibration_names_what_misses(tmp_path):
         "mine/main,digits,slow,,test,,60,50.04,1,False\n"
         "mine/main,digits,slow,,rounds,55,120,inf,1,False\n"
         "mine/main,digits,fast,,test,,62,62.5,1,True\n"
+        "mine/main,letters,fast,,train,,70,71,1,True\n"
         "mine/other,digits,fast,,test,,10,20,1,False\n"
     )
     assert list(SCRIPT["calibration"](f"{tmp_path}/mine", "main")) == [
-        ["ours (published)", "slow", "fast"],
-        ["final test accuracy (%)", "50.0 (60.0)", "62.5 (62.0)"],
-        ["first round at 55 %", "never (120)", "–"],
-        ["within the tolerances", "no: final test accuracy (%), first round at 55 %", "yes"],
+        [
+            "ours (published)",
+            "method",
+            "final test accuracy (%)",
+            "final training accuracy (%)",
+            "within the tolerances",
+        ],
+        ["digits", "slow", "50.0 (60.0)", "–", "no: final test accuracy (%), first round at 55 %"],
+        ["digits", "fast", "62.5 (62.0)", "–", "yes"],
+        ["letters", "fast", "–", "71.0 (70.0)", "yes"],
     ]
 
 

@@ -4,6 +4,7 @@ import json
 import math
 import shlex
 import shutil
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -126,9 +127,17 @@ def _origins(scores: pd.DataFrame, folder: Path, settings: Mapping[str, Any]) ->
             "minutes": round(runs.elapsed_seconds(rows["run"], root) / 60),
             "cpu_minutes": round(runs.cpu_seconds(rows["run"], root) / 60, 1),
             "trained_by": "; ".join(trained_by(of_runs)),
-            "data": runs.data_note(rows, root),
+            "data": _describe_data(list(rows["data"])),
             "command": _command(settings, str(study), has_more_seeds=study in continued),
         }
+
+
+def _describe_data(notes: Sequence[str]) -> str:
+    """Join the notes on the data of a study's runs, and say how many runs a note concerns unless it concerns all."""
+    counts = Counter(filter(None, notes))
+    return ". ".join(
+        note if count == len(notes) else f"In {count} of {len(notes)} runs: {note}" for note, count in counts.items()
+    )
 
 
 def _command(settings: Mapping[str, Any], study: str, *, has_more_seeds: bool) -> str:
