@@ -109,6 +109,14 @@ def test_the_caption_says_whose_learning_rates_are_the_papers(changes, sentence)
     text = write(small(**changes), "table_1")["tex"].read_text()
     assert sentence in text
     assert ("All methods use" in text) == (not changes)
+    assert "settings of its own" not in text
+
+
+@pytest.mark.parametrize("name", ["table_1", "table_1_differences"])
+def test_the_caption_names_the_other_settings_that_only_the_added_method_has(name):
+    method = MINE | {"label": "Mine", "training": {"steps": 100, "batch_size": 2, "learning_rate": 0.4}}
+    text = write(small(method=method), name)["tex"].read_text()
+    assert "has settings of its own, which may explain a difference: steps 100 and batch size 2." in text
 
 
 @pytest.mark.parametrize(

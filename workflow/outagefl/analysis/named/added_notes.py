@@ -1,19 +1,23 @@
 """Say what a reader must know before comparing an added method with the methods of a paper."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from outagefl.analysis.named.cells import Cell, Cells
 from outagefl.analysis.paper.phrases import listing
 from outagefl.analysis.runs import read_record
-from outagefl.analysis.stats.searches import key_name
+from outagefl.analysis.stats.searches import key_name, value_name
 from outagefl.analysis.styles import label
 from outagefl.execution.provenance.run_copies import is_reused
+from outagefl.study.formats.study import Method, Style
 from outagefl.study.lookup import get_dotted
+from outagefl.study.resolve import dotted_keys
 from outagefl.study.tuning import STEP_SIZES, tuned_keys
 from outagefl.study.typed_run import Spec
 from outagefl.study.unpublished import Unpublished
 
 RATES = (*STEP_SIZES, "training.schedule")
+# The parts of a spec that a method can set for its runs alone, besides its rule.
+SETTINGS = Method.model_fields.keys() - {"rule", "choose", *Style.model_fields}
 # docs/how_to/add_a_row.md describes this measurement.
 PROCESSORS = (
     "Rounding differs between processors. When outagefl's authors repeated 110 runs of a small network on another one, "
@@ -27,10 +31,25 @@ def added_notes(cells: Cells) -> Iterator[str]:
     if added:
         yield f"Added to the paper's methods: {listing(label(cell.method) for cell in added)}."
     if any(cell.runs for cell in added):
+        yield from _own_settings(cells)
         yield from _learning_rates(cells)
         if reused := [cell for cell in cells.cells if any(is_reused(cells.root / run) for _, run in cell.runs)]:
             yield f"Stored runs were reused for {listing(label(cell.method) for cell in reused)}."
         yield PROCESSORS
+
+
+def _own_settings(cells: Cells) -> Iterator[str]:
+    """Yield a sentence for each added method with settings that none of the paper's has, such as more local steps."""
+    found: dict[str, list[str]] = {}
+    for cell in (each for each in cells.cells if each.is_added and each.runs):
+        of_paper = [each.spec for each in cells.cells if not each.is_added and each.setting == cell.setting]
+        for key in dotted_keys({name: part for name, part in cell.spec.items() if name in SETTINGS}):
+            value = get_dotted(cell.spec, key)
+            is_own = all(get_dotted(spec, key) != value for spec in of_paper)
+            if of_paper and is_own and key not in RATES and not isinstance(value, Mapping):
+                found.setdefault(cell.method, []).append(f"{key_name(key)} {value_name(value)}")
+    for method, own in found.items():
+        yield f"{label(method)} has settings of its own, which may explain a difference: {listing(own)}."
 
 
 def _learning_rates(cells: Cells) -> Iterator[str]:
