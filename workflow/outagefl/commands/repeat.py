@@ -3,7 +3,7 @@
 The run may come from results/ or from `outagefl record`. Its data are downloaded unless --local gives them. For a run
 of your own study, give the study's folder too, as in `outagefl repeat RUN --study ./mine`. A tuned run is repeated with
 the values that were chosen for it. After Ctrl-C, the same command continues from a checkpoint. The exit status is 1 if
-the final scores differ by more than the tolerance.
+the final scores differ by more than the tolerance, and also after an error or an interruption of training.
 """
 
 import argparse
