@@ -196,6 +196,16 @@ def test_the_origin_says_how_many_runs_have_stand_in_data():
     assert notes["dflaa"].startswith("drawn from the test part of EMNIST ByMerge")  # all runs
 
 
+def test_the_methods_with_one_seed_under_the_sine_dynamics_have_the_stated_scores():
+    scores = pd.read_csv(FULL_CPU / "scores.csv").query("experiment == 'first_seed'").set_index("method")["score"]
+    stated = (
+        "k = 0 has {fedswe_k0:.1f} %, FedAU {fedau:.1f} %, FedAvg (active) {fedavg_active:.1f} % "
+        "and k = m {fedswe_km:.1f} %"
+    )
+    assert stated.format_map(scores) in unwrapped(SHIPPED / "design.md")
+    assert scores.idxmax() == "fedswe_k0"
+
+
 def test_a_papers_table_shows_its_trained_rows_beside_the_published_values(tmp_path):
     (tmp_path / "mine-table_1.csv").write_text(
         "task,method,x accuracy,y accuracy,y accuracy paper,x accuracy sd,y accuracy sd\n"
@@ -375,6 +385,7 @@ def test_the_recorded_report_has_the_results_of_all_scales_and_says_each_thing_o
         assert set(trained["study"] + "/results/" + trained["name"]) <= set(ids)
     assert {"sfg/results/table_3", "sfg/results/figure_2", "fedswe/results/table_2"} <= set(ids)
     assert "fedswe/results/table_2/paper" in ids  # beside the table of scale full_cpu, which judges the main claim
+    assert "staircase is not among the levels" not in page  # true at scale full_cpu alone
     assert "sfg/results/table_32" not in ids  # nearly empty, so it is only listed
     assert "paper/sfg/table_32.csv" in page
     findings = page.split('id="summary-dflaa"')[1].split("<section")[0]

@@ -104,11 +104,15 @@ def _sources(study: str, scales: Mapping[str, Content]) -> list[str]:
 
 
 def claims_of_scales(study: str, tables: Sequence[pd.DataFrame]) -> pd.DataFrame:
-    """Take each of a study's claims from one scale's table: the first that judges it, or else the first that ran it."""
+    """Take each of a study's claims from one scale's table: the first that judges it, or else the first that ran it.
+
+    A claim that no scale ran comes from scale ``paper``, whose note says what the full reproduction still lacks.
+    """
     table = pd.concat([each[each["study"] == study] for each in tables], ignore_index=True)
 
-    def merit(result: ClaimResult) -> tuple[bool, bool]:
-        return has_verdict(result), result.verdict != NOT_RUN
+    def merit(result: ClaimResult) -> tuple[bool, bool, bool]:
+        is_run = result.verdict != NOT_RUN
+        return has_verdict(result), is_run, not is_run and result.scale == FULL_SCALE
 
     scale_of: dict[str, str] = {}
     for result in sorted(from_table(table), key=merit, reverse=True):
