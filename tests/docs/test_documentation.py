@@ -31,9 +31,11 @@ def commands(page: Path) -> list[str]:
 
 
 def anchors(page: Path) -> set[str]:
-    """The anchors that a host of Git repositories gives to the headings of a page."""
+    """The anchors that both a host of Git repositories and the documentation site give to the headings of a page."""
     headings = re.findall(r"^#+ (.*)$", page.read_text(), re.MULTILINE)
-    return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
+    on_the_host = {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
+    # The site joins repeated hyphens and drops letters outside ASCII.
+    return {anchor for anchor in on_the_host if "--" not in anchor and anchor.isascii()}
 
 
 @pytest.fixture(scope="module")
