@@ -8708,6 +8708,7 @@ only:
 - dflaa/ablation_unequal:emnist
 - dflaa/figure_6:emnist
 - fedswe/dynamics:method=fedau
+- fedswe/dynamics:method=fedau+fedswe_km
 left_out:
 - dflaa/loss
 - dflaa/protocols

@@ -123,6 +123,14 @@ def test_the_findings_of_the_readme_have_the_recorded_outcomes_and_numbers():
         assert words in page
 
 
+def test_the_readme_has_fedswes_lead_under_the_staircase_dynamics_beside_the_published_one():
+    claim = next(each for each in from_table(read_claims(SHIPPED / "claims.csv")) if each.id == "F2-staircase")
+    assert outcome(claim) == UNDECIDED
+    assert 0 < claim.high < claim.published  # as the evidence page says
+    stated = f"{-claim.ours:.1f} behind under staircase availability ({claim.published:.1f} ahead)"
+    assert stated in unwrapped(SCRIPT["PAGES"][0])
+
+
 def test_the_readme_has_the_gain_of_sfg_cut_in_each_cell_beside_the_published_one():
     scores = pd.read_csv(SHIPPED / "scores.csv").query("study == 'sfg'")
     means = scores.groupby(["method", "setting"])[["score", "published"]].mean()
@@ -483,8 +491,9 @@ def test_the_table_of_calibration_names_what_misses(tmp_path):
 def test_every_headline_claim_is_decided_or_says_what_it_needs():
     claims = pd.read_csv(SHIPPED / "claims.csv").query("n > 0")
     assert set(claims.query("experiment != 'nodes'")["fidelity"]) <= {"reduced", "as published"}
-    assert claims.query("experiment != 'nodes'")["n"].min() >= 5
-    assert set(claims.query("experiment == 'nodes'")["n"]) == {3}  # the seeds of Figure 6 at scale paper
+    has_three_seeds = claims["experiment"].isin(["nodes", "dynamics"])  # DFL-AA's Figure 6 and FedSWE's Table 2
+    assert claims.loc[~has_three_seeds, "n"].min() >= 5
+    assert set(claims.loc[has_three_seeds, "n"]) == {3}
     still_open = claims.query("family == 'headline' and verdict in ['unresolved', 'direction holds, size open']")
     assert still_open[["low", "high", "seeds_needed"]].notna().all(axis=None)
 
@@ -494,6 +503,7 @@ def test_every_headline_claim_is_decided_or_says_what_it_needs():
     [
         (FULL_CPU, "D3-emnist-50", "loss=0.5", "dflaa", "swift"),
         (SHIPPED, "D3-emnist-50", "loss=0.5", "dflaa", "swift"),
+        (SHIPPED, "F2-staircase", "staircase", "fedswe_km", "fedau"),
         (SHIPPED, "S3", "bursty_0.8|hetero_0.77", "sfg_cut", "dfedavg"),
     ],
 )
