@@ -1,7 +1,7 @@
 """Fill the tables of results in the README and in docs/evidence/README.md from the files of the recorded evidence.
 
 A table stands between ``<!-- table: KIND ARGUMENT … -->`` and ``<!-- end -->``. A study's name may begin with a
-folder of docs/evidence, as in ``full_cpu/fedswe``. The tables ``coverage``, ``claims`` and ``calibration`` can join
+folder of docs/evidence, as in ``full_cpu/fedswe``. The tables ``coverage``, ``claims`` and ``scores`` can join
 several folders, as in ``full_cpu/fedswe+fedswe``. ``make evidence`` calls this script.
 """
 
@@ -14,14 +14,13 @@ from pathlib import Path
 import pandas as pd
 
 from outagefl import packaged
-from outagefl.analysis.claims import calibration_table
 from outagefl.analysis.claims.answers import format_number, unit
 from outagefl.analysis.claims.outcomes import FAILS, HOLDS, SMALLER, UNDECIDED, describe_outcome, outcome
 from outagefl.analysis.claims.verdict_table import read_claims, sort_claims
 from outagefl.analysis.claims.verdicts import FINDING, ClaimResult, from_table
 from outagefl.analysis.named.contents import COMPLETE, CONTENTS, NOT_TRAINED, PARTIAL, Entry, read_contents
 from outagefl.analysis.report.combined import claims_of_scales
-from outagefl.analysis.stored.files import CALIBRATION, CLAIMS, SHIPPED, shipped_folders
+from outagefl.analysis.stored.files import CLAIMS, SHIPPED, shipped_folders
 from outagefl.analysis.styles import label
 from outagefl.analysis.writers import DASH
 from outagefl.errors import require_known
@@ -88,15 +87,23 @@ def result(study: str, name: str, *headings: str) -> Rows:
 
 def scores(study: str, *methods: str) -> Rows:
     """The mean scores of some methods beside the published ones, with a row for each trained setting."""
-    folder, study = _locate(study)
-    runs = pd.read_csv(folder / "scores.csv")
-    runs = runs[(runs["study"] == study) & runs["method"].isin(methods)].drop_duplicates("run")
+    places = _locate_all(study)
+    runs = pd.concat(pd.read_csv(folder / "scores.csv") for folder, _ in places)
+    runs = runs[(runs["study"] == places[0][1]) & runs["method"].isin(methods)].drop_duplicates("run")
     yield ["ours (published)", *map(label, methods)]
     for setting, own in runs.groupby("setting", sort=False):
         levels = [label(each.partition("=")[2]) for each in str(setting).split()]
-        means = own.groupby("method")[["score", "published"]].mean().reindex(methods).to_numpy()
-        cells = [NOT_TRAINED if math.isnan(ours) else f"{ours:.1f} ({_number(paper)})" for ours, paper in means]
+        cells = [_mean_score(own[own["method"] == method], own["seed"].nunique()) for method in methods]
         yield [", ".join(levels), *cells]
+
+
+def _mean_score(runs: pd.DataFrame, seeds: int) -> str:
+    """One method's cell. It has a mean only with all ``seeds`` of its row, because other means are not comparable."""
+    if runs.empty:
+        return NOT_TRAINED
+    if (trained := runs["seed"].nunique()) < seeds:
+        return f"{trained} of {seeds} seeds"
+    return f"{runs['score'].mean():.1f} ({_number(runs['published'].mean())})"
 
 
 def claims(study: str, *others: str) -> Rows:
@@ -108,26 +115,6 @@ def claims(study: str, *others: str) -> Rows:
         comparison = (row.headline or row.text) + (", with equal tuning" if row.is_tuned else "")
         ours = f"{_ours(row)} {unit(row)}"
         yield [row.id, comparison, _number(row.published), ours, f"{row.n:.0f}", describe_outcome(row)]
-
-
-def calibration(study: str, experiment: str) -> Rows:
-    """Our final scores beside the published ones, with a row for each setting and method of an experiment.
-
-    The last column also covers the rounds to a target, where these are published.
-    """
-    rows = pd.DataFrame(
-        row
-        for folder, name in _locate_all(study)
-        for row in calibration_table.page_rows(folder / CALIBRATION)
-        if row["experiment"] == f"{name}/{experiment}"
-    )
-    finals = [each for each in rows["value"].unique() if each.startswith(tuple(calibration_table.FINALS.values()))]
-    yield ["ours (published)", "method", *finals, "within the tolerances"]
-    for _, own in rows.groupby(["setting", "method"], sort=False):
-        cells = dict(zip(own["value"], own["ours"] + " (" + own["published"] + ")", strict=True))
-        missed = ", ".join(own.loc[~own["passed"], "value"])
-        scores = [cells.get(each, DASH) for each in finals]
-        yield [*own[["setting", "method"]].iloc[0], *scores, f"no: {missed}" if missed else "yes"]
 
 
 def _locate(name: str) -> tuple[Path, str]:
@@ -181,7 +168,6 @@ def _table(place: re.Match[str]) -> str:
         "result": result,
         "scores": scores,
         "claims": claims,
-        "calibration": calibration,
     }
     kind, *arguments = place[2].split()
     heading, *rows = kinds[kind](*arguments)

@@ -141,9 +141,6 @@ def test_the_readme_has_the_gain_of_sfg_cut_in_each_cell_beside_the_published_on
         f"{bursty.score:.1f} points ahead of DFedAvg under bursty outages (published: {bursty.published:.1f})" in page
     )
     assert f"{hetero.score:.1f} under heterogeneous ones ({hetero.published:.1f})" in page
-    flash = gains.loc["task=cifar10 availability=flash_stand_in"]
-    link = "[a stand-in for FLASH](docs/explanation/sfg.md#a-stand-in-for-flash-strict)"
-    assert f"{flash.score:.1f} under {link} ({flash.published:.1f})" in page
     cifar100 = gains.loc["task=cifar100 availability=bursty_0.8"]
     assert f"on CIFAR-100, it gains {cifar100.score:.1f} ({cifar100.published:.1f})" in page
 
@@ -252,9 +249,16 @@ def test_the_sentences_on_claims_outside_the_tables_have_the_recorded_outcomes()
     assert {name: outcome(claims[name]) for name in stated} == stated
     staleness = pd.read_csv(SHIPPED / "dflaa-table_6.csv", index_col="speeds")
     ours, paper = staleness["accuracy"], staleness["accuracy paper"]
-    page = (SHIPPED / "README.md").read_text()
-    assert f"from {ours['low']} to {ours['high']} (paper: {paper['low']} to {paper['high']})" in page
+    page = unwrapped(SHIPPED.parent / "explanation/dflaa.md")
+    assert f"from {ours['low']} to {ours['high']} % (paper: {paper['low']} to {paper['high']})" in page
+    page = unwrapped(SHIPPED / "README.md")
     assert f"{-claims['D3-necessary'].ours:.2f} points behind inverse weighting alone" in page
+
+
+@pytest.mark.parametrize("folder", [SHIPPED, FULL_CPU], ids=["staircase", "sine"])
+def test_fedswes_cells_pass_calibration_as_stated(folder):
+    passed = pd.read_csv(folder / "calibration.csv").query("experiment == 'fedswe/dynamics'")["passed"]
+    assert set(passed) == {True}
 
 
 def test_the_runs_with_40_nodes_agree_with_figure_6_as_stated():
@@ -302,18 +306,27 @@ def test_limited_merging_reaches_the_accuracy_of_sfg_cut_as_stated():
 
 def test_the_table_of_scores_has_a_row_for_each_setting_and_counts_a_shared_run_once(tmp_path):
     (tmp_path / "scores.csv").write_text(
-        "study,setting,method,score,published,run\n"
-        "mine,task=small outages=long,fast,70,71.5,a\n"
-        "mine,task=small outages=long,fast,72,71.5,b\n"
-        "mine,task=small outages=long,fast,72,71.5,b\n"
-        "mine,task=small outages=brief,slow,50,,c\n"
-        "other,task=small outages=long,slow,10,20,d\n"
+        "study,setting,method,seed,score,published,run\n"
+        "mine,task=small outages=long,fast,0,70,71.5,a\n"
+        "mine,task=small outages=long,fast,1,72,71.5,b\n"
+        "mine,task=small outages=long,fast,1,72,71.5,b\n"
+        "mine,task=small outages=brief,slow,0,50,,c\n"
+        "other,task=small outages=long,slow,0,10,20,d\n"
     )
     assert list(SCRIPT["scores"](f"{tmp_path}/mine", "slow", "fast")) == [
         ["ours (published)", "slow", "fast"],
         ["small, long", "not trained", "71.0 (71.5)"],
         ["small, brief", "50.0 (–)", "not trained"],
     ]
+
+
+def test_the_table_of_scores_joins_folders_and_gives_no_mean_of_fewer_seeds(tmp_path):
+    (tmp_path / "scores.csv").write_text(
+        "study,setting,method,seed,score,published,run\nfedswe,task=small,fedau,0,70,71.5,a\n"
+    )
+    _, sine, small = SCRIPT["scores"](f"full_cpu/fedswe+{tmp_path}/fedswe", "fedau", "fedswe_k0")
+    assert sine[1:] == ["62.9 (63.0)", "1 of 3 seeds"]
+    assert small[1:] == ["70.0 (71.5)", "not trained"]
 
 
 def cyclic_curves(metric, experiment="cyclic_start_seeds", method="fedswe"):
@@ -463,29 +476,6 @@ def assert_same_evidence(remade, scale, evidence, shipped):
         if name == "claims.csv":  # the checks of theory do not rest on runs
             tables = [table.query("n > 0")[columns] for table in tables]
         pd.testing.assert_frame_equal(*tables, obj=f"{name} (run `make evidence`)")
-
-
-def test_the_table_of_calibration_names_what_misses(tmp_path):
-    (tmp_path / "calibration.csv").write_text(
-        "experiment,setting,method,hyperparameters,metric,target,published,ours,seeds,passed\n"
-        "mine/main,digits,slow,,test,,60,50.04,1,False\n"
-        "mine/main,digits,slow,,rounds,55,120,inf,1,False\n"
-        "mine/main,digits,fast,,test,,62,62.5,1,True\n"
-        "mine/main,letters,fast,,train,,70,71,1,True\n"
-        "mine/other,digits,fast,,test,,10,20,1,False\n"
-    )
-    assert list(SCRIPT["calibration"](f"{tmp_path}/mine", "main")) == [
-        [
-            "ours (published)",
-            "method",
-            "final test accuracy (%)",
-            "final training accuracy (%)",
-            "within the tolerances",
-        ],
-        ["digits", "slow", "50.0 (60.0)", "–", "no: final test accuracy (%), first round at 55 %"],
-        ["digits", "fast", "62.5 (62.0)", "–", "yes"],
-        ["letters", "fast", "–", "71.0 (70.0)", "yes"],
-    ]
 
 
 def test_every_headline_claim_is_decided_or_says_what_it_needs():
