@@ -8709,6 +8709,7 @@ only:
 - dflaa/figure_6:emnist
 - fedswe/dynamics:method=fedau
 - fedswe/dynamics:method=fedau+fedswe_km
+- fedswe/dynamics
 left_out:
 - dflaa/loss
 - dflaa/protocols
@@ -8759,7 +8760,6 @@ left_out:
 - sfg/returning
 - sfg/order_of_a_round
 - sfg/margins
-- fedswe/dynamics
 - fedswe/nonstationarity
 - fedswe/heterogeneity
 - fedswe/bias

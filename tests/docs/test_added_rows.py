@@ -19,7 +19,7 @@ def block_with(text):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("no_plugins")
-@pytest.mark.parametrize(("study", "reused", "own"), [("sfg", 15, 5), ("fedswe", 6, 3)])
+@pytest.mark.parametrize(("study", "reused", "own"), [("sfg", 15, 5), ("fedswe", 9, 3)])
 def test_only_the_added_row_is_missing(tmp_path, monkeypatch, capsys, study, reused, own):
     files = {
         "config/local.yaml": block_with(f"studies: [{study}]"),

@@ -131,6 +131,16 @@ def test_the_readme_has_fedswes_lead_under_the_staircase_dynamics_beside_the_pub
     assert stated in unwrapped(SCRIPT["PAGES"][0])
 
 
+def test_k_0_falls_as_far_short_as_k_m_and_both_leads_rise_with_availability():
+    cell = pd.read_csv(SHIPPED / "scores.csv").query("setting == 'task=cifar10 availability=staircase'")
+    means = cell.groupby("method")[["score", "published"]].mean()
+    short = means["published"] - means["score"]
+    assert short["fedswe_k0"] >= short["fedswe_km"] > 3
+    scores = cell.pivot(index="seed", columns="method", values="score").loc[[102, 100, 101]]  # by availability
+    for method in ("fedswe_km", "fedswe_k0"):
+        assert (scores[method] - scores["fedau"]).is_monotonic_increasing
+
+
 def test_the_readme_has_the_gain_of_sfg_cut_in_each_cell_beside_the_published_one():
     scores = pd.read_csv(SHIPPED / "scores.csv").query("study == 'sfg'")
     means = scores.groupby(["method", "setting"])[["score", "published"]].mean()
