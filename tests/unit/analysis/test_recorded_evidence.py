@@ -131,6 +131,11 @@ def test_the_readme_has_fedswes_lead_under_the_staircase_dynamics_beside_the_pub
     assert stated in unwrapped(SCRIPT["PAGES"][0])
 
 
+def test_the_interval_of_k_0_includes_its_published_lead():
+    claim = next(each for each in from_table(read_claims(SHIPPED / "claims.csv")) if each.id == "F2-staircase-k0")
+    assert claim.low < claim.published < claim.high
+
+
 def test_k_0_falls_as_far_short_as_k_m_and_both_leads_rise_with_availability():
     cell = pd.read_csv(SHIPPED / "scores.csv").query("setting == 'task=cifar10 availability=staircase'")
     means = cell.groupby("method")[["score", "published"]].mean()

@@ -67,4 +67,7 @@ def test_the_example_seeds_have_the_availability_of_the_released_code(seed, shar
 def test_the_table_of_availability_by_seed_has_the_recorded_values():
     page = (REPOSITORY / "benchmarks/readings.md").read_text(encoding="utf-8")
     for seed, row in recorded().iterrows():
-        assert f"| {seed} | {row.available:.0f} | {row.fedau:.1f} | {row.fedswe_km:.1f} | {row.fedswe_k0:.1f} |" in page
+        km, k0 = (
+            f"{score:.1f} ({score - row.fedau:+.1f})".replace("-", "−") for score in (row.fedswe_km, row.fedswe_k0)
+        )
+        assert f"| {seed} | {row.available:.0f} | {row.fedau:.1f} | {km} | {k0} |" in page
