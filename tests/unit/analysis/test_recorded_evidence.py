@@ -136,14 +136,11 @@ def test_the_interval_of_k_0_includes_its_published_lead():
     assert claim.low < claim.published < claim.high
 
 
-def test_k_0_falls_as_far_short_as_k_m_and_both_leads_rise_with_availability():
+def test_k_0_falls_as_far_short_as_k_m():
     cell = pd.read_csv(SHIPPED / "scores.csv").query("setting == 'task=cifar10 availability=staircase'")
     means = cell.groupby("method")[["score", "published"]].mean()
     short = means["published"] - means["score"]
     assert short["fedswe_k0"] >= short["fedswe_km"] > 3
-    scores = cell.pivot(index="seed", columns="method", values="score").loc[[102, 100, 101]]  # by availability
-    for method in ("fedswe_km", "fedswe_k0"):
-        assert (scores[method] - scores["fedau"]).is_monotonic_increasing
 
 
 def test_the_readme_has_the_gain_of_sfg_cut_in_each_cell_beside_the_published_one():

@@ -71,3 +71,10 @@ def test_the_table_of_availability_by_seed_has_the_recorded_values():
             f"{score:.1f} ({score - row.fedau:+.1f})".replace("-", "−") for score in (row.fedswe_km, row.fedswe_k0)
         )
         assert f"| {seed} | {row.available:.0f} | {row.fedau:.1f} | {km} | {k0} |" in page
+
+
+def test_both_leads_are_larger_in_the_seeds_with_more_available_clients():
+    scores = recorded().sort_values("available")
+    assert list(scores.index) == [102, 100, 101]
+    for method in ("fedswe_km", "fedswe_k0"):
+        assert (scores[method] - scores["fedau"]).is_monotonic_increasing
