@@ -1,0 +1,2 @@
+# DFL-AA's Figure 6 on EMNIST, with 20, 40 and 80 nodes; see design.md.
+only: [dflaa/figure_6:emnist]
