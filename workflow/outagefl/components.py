@@ -60,7 +60,7 @@ FALLBACKS = {"dataset": "data/torchvision_sets"}
 # Options that every kind of a family accepts. The caller applies them, unless the component's signature has them.
 # Only a cohort's are required.
 COMMON_OPTIONS = {
-    "dataset": ("image_size",),
+    "dataset": ("image_size", "normalisation"),
     "partition": ("by", "quantiles"),
     "cohort": ("size",),
     "trace": ("device_window",),
@@ -188,6 +188,12 @@ def common_settings(family: str, settings: Mapping[str, Any]) -> dict[str, Any]:
     given = [option for option in COMMON_OPTIONS.get(family, ()) if option in settings]
     own = signatures(family).get(settings["kind"], {}) if given else {}
     return {option: settings[option] for option in given if option not in own}
+
+
+def own_settings(family: str, settings: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a component's kind and the settings that its own function takes: all but the ``common_settings``."""
+    common = common_settings(family, settings)
+    return {key: value for key, value in settings.items() if key not in common}
 
 
 def _old_style_signatures(family: str) -> dict[str, dict[str, bool]]:

@@ -21,3 +21,10 @@ def generator(seed: int, purpose: str, *ids: int) -> np.random.Generator:
     if set(map(type, words)) == {int} and min(words) >= 0 and max(words) < 2**32:
         return np.random.Generator(np.random.PCG64(np.array(words, dtype=np.uint32)))
     return np.random.default_rng(sequence(seed, purpose, *ids))
+
+
+def seed_of(rng: np.random.Generator) -> int:
+    """Return the seed that ``generator`` was given, for a component that repeats the draws of another program."""
+    seeds = rng.bit_generator.seed_seq
+    assert isinstance(seeds, np.random.SeedSequence)
+    return int(np.asarray(seeds.entropy).flat[0])

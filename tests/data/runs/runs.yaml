@@ -202,6 +202,11 @@ components:
     training: {<<: *fedswe, augmentation: none}
     rule: {kind: fedavg_active}
   fedavg_all: {<<: *dense_server, rule: {kind: fedavg_all}, partition: {kind: iid}, training: *momentum}
+  fedawe_draws:
+    <<: *dense_server
+    dataset: {kind: digits, normalisation: {mean: [0.5], std: [0.25]}}
+    partition: {kind: dirichlet_common_test, alpha: 0.5, class_groups: 1, draws: fedawe}
+    availability: {kind: independent, probability: {kind: stationary, base: {kind: label_mix, labels: realised}}}
   fedprox: {<<: *dense_server, rule: {kind: fedprox, mu: 0.1}, partition: {kind: quantity_skew, alpha: 1.0}}
   scaffold: {<<: *dense_server, rule: {kind: scaffold}, partition: {kind: shards, shards: 2}}
   server_regions:

@@ -37,7 +37,8 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
         writers = Writers(data.writers.names, data.writers.train[~held], data.writers.train[held])
     train = (data.x_train[~held], data.y_train[~held])
     validation = (data.x_train[held], data.y_train[held])
-    image_data.save(target, DataSplits(name, data.classes, train, validation, data.note, writers, data.vocabulary))
+    splits = DataSplits(name, data.classes, train, validation, data.note, writers, data.vocabulary)
+    image_data.save(target, splits, image_data.given_normalisation(spec["dataset"]))
 
 
 def strata(targets: NDArray[Any]) -> NDArray[np.int64]:

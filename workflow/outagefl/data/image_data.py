@@ -12,8 +12,8 @@ A folder holds these files:
   ``writers`` in ``info.json``.
 
 ``mean`` and ``std`` are empty unless the samples are 8-bit images.
-They are per channel, computed from the training images scaled to 0..1. A constant channel gets a
-``std`` of 1, so that normalisation only centres it.
+They are per channel: the constants of the option ``normalisation``, or else computed from the training images scaled
+to 0..1. A constant channel gets a ``std`` of 1, so that normalisation only centres it.
 
 ``note`` tells readers of the results what is special about the data, and is empty if nothing is. ``notes`` lists the
 same notes with their kinds; data sets of earlier releases lack it.
@@ -36,6 +36,7 @@ from outagefl.data.images.resize import downsample, resizing_notes
 from outagefl.data.notes import JoinedNotes, Note, NoteKind, notes_from_record, notes_to_json, typed_notes
 from outagefl.data.targets import NO_TARGET, Targets
 from outagefl.errors import DataError, faults_named
+from outagefl.study.spec import Normalisation
 
 Split = tuple[NDArray[Any], NDArray[Any]]  # samples and their targets
 
@@ -175,10 +176,8 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
         target: The folder to write.
     """
     source = needs.get("source")
-    settings = dict(spec["dataset"])
-    size = None
-    if "image_size" in components.common_settings("dataset", settings):
-        size = settings.pop("image_size")
+    settings = components.own_settings("dataset", spec["dataset"])
+    size = components.common_settings("dataset", spec["dataset"]).get("image_size")
     images = read_checked(settings, source)
     if COPY in spec:
         images = _identified(images, LocalCopy(**spec[COPY]), settings["kind"], source)
@@ -186,7 +185,15 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
     if images.options:  # they do not apply to a plug-in that only calls one of our readers
         inferred = {key: value for key, value in images.options.items() if key not in given or key == "ignore_columns"}
         images = replace(images, options=given | inferred if images.options.get("kind") == given["kind"] else {})
-    save(target, images if size is None else _downsampled(images, size, source or images.name))
+    if size is not None:
+        images = _downsampled(images, size, source or images.name)
+    save(target, images, given_normalisation(spec["dataset"]))
+
+
+def given_normalisation(settings: Mapping[str, Any]) -> Normalisation | None:
+    """Return the constants that the settings of a data set give for its images, if any."""
+    constants = components.common_settings("dataset", settings).get("normalisation")
+    return None if constants is None else Normalisation(**constants)
 
 
 def read_checked(settings: Mapping[str, Any], source: Path | None) -> DataSplits:
@@ -305,10 +312,32 @@ def _check_writers(images: DataSplits, writers: Writers, where: object) -> None:
             )
 
 
-def save(folder: Path, images: DataSplits) -> None:
-    """Write a prepared data set to ``folder``, replacing any older one. It appears complete or not at all."""
-    is_images = images.train[0].dtype == np.uint8
-    mean, std = channel_statistics(images.train[0]) if is_images else (np.empty(0), np.empty(0))
+def _mean_and_std(images: DataSplits, given: Normalisation | None) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
+    """Return the constants of each channel. Raises DataError if the given ones do not suit the samples."""
+    samples = images.train[0]
+    is_images = samples.dtype == np.uint8
+    if given is None:
+        return channel_statistics(samples) if is_images else (np.empty(0), np.empty(0))
+    where = f"{images.name}: dataset.normalisation"
+    if not is_images:
+        found = f"{samples.dtype} samples of shape {samples.shape[1:]}"
+        raise DataError(f"{where}: does not apply to {found}; expected 8-bit images")
+    channels = samples.shape[-1]
+    for name, values in (("mean", given.mean), ("std", given.std)):
+        if len(values) != channels:
+            raise DataError(f"{where}.{name}: {values}; expected one number for each channel, {channels} in all")
+    return np.array(given.mean, dtype=float), np.array(given.std, dtype=float)
+
+
+def save(folder: Path, images: DataSplits, normalisation: Normalisation | None = None) -> None:
+    """Write a prepared data set to ``folder``, replacing any older one. It appears complete or not at all.
+
+    Args:
+        folder: The folder to write.
+        images: The samples.
+        normalisation: The constants for 8-bit images. By default they are computed from the training images.
+    """
+    mean, std = _mean_and_std(images, normalisation)
     notes = list(images.notes)
     for channel in np.flatnonzero(std < CONSTANT):
         std[channel] = 1

@@ -31,6 +31,15 @@ def read(path: Path | str, *names: str) -> list[Array]:
         raise DataError(f"{path}: expected an archive with the arrays {', '.join(names)} ({error})") from error
 
 
+def read_optional(path: Path | str, name: str) -> Array | None:
+    """Return an array of an ``.npz``, or None if it has none of that name. DataError for a missing or damaged file."""
+    try:
+        with np.load(path) as archive:
+            return archive[name] if name in archive.files else None
+    except UNREADABLE as error:
+        raise DataError(f"{path}: expected an archive of arrays ({error})") from error
+
+
 def headers(path: Path, *names: str) -> list[Header]:
     """Return the headers of the named arrays of an ``.npz``, or of a folder of ``.npy`` files."""
     if path.is_dir():

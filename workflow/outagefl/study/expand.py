@@ -27,6 +27,7 @@ from outagefl.study.margins import DEFAULT_MARGIN, MARGIN, PERCENT_MARGIN, is_in
 from outagefl.study.resolve import (
     COMPONENTS,
     NESTED,
+    NORMALISATION,
     TUNING,
     assemble,
     choice_of,
@@ -120,7 +121,7 @@ def _cells(
     fields = [key for key in factors if "." not in key]
     presets = {key: all_presets[key] for key in fields if key in all_presets}
     # Levels of presets that have changed no run so far. One that changes none is a mistake.
-    ineffective = {(key, str(level)) for key in presets for level in factors[key] if presets[key].get(str(level))}
+    ineffective = {(key, str(level)) for key in presets for level in factors[key] if _must_act(presets[key], level)}
     # A server takes a graph only for some outages, so its engine does not tell whether this factor has an effect.
     is_graph_unused = "topology" in factors
     for levels in product(*factors.values()):
@@ -166,6 +167,11 @@ def _cells(
     for key, level in sorted(ineffective):
         keys = ", ".join(presets[key][level])
         raise ConfigError(f"{where}.factors.{key}: {level!r} changes nothing here: no run has any of {keys}")
+
+
+def _must_act(presets: Mapping[str, Mapping[str, Any]], level: Any) -> bool:
+    """Return whether a level's preset has to change a run. It need not if it is empty, or only asks for the default."""
+    return presets.get(str(level)) not in (None, {}, {NORMALISATION: None})
 
 
 def _unchecked(

@@ -11,3 +11,11 @@ def get_dotted(spec: Any, key: str, default: Any = None) -> Any:
             return default
         spec = spec[name]
     return spec
+
+
+def without_option(spec: Mapping[str, Any], key: str) -> dict[str, Any]:
+    """Return a spec without one option of a component, such as ``partition.draws``. The spec need not have it."""
+    field, option = key.split(".")
+    if not isinstance(spec.get(field), Mapping):
+        return dict(spec)
+    return {**spec, field: {name: value for name, value in spec[field].items() if name != option}}

@@ -17,6 +17,7 @@ from outagefl.study import slots, trace_defaults
 from outagefl.study.defaults import with_round_defaults, with_run_defaults
 from outagefl.study.engines import ENGINE, engine_of, own_fields
 from outagefl.study.formats.study import COMPONENT
+from outagefl.study.lookup import get_dotted, without_option
 from outagefl.study.objectives import with_objective
 from outagefl.study.plain_data import copy_nested, memo_key
 from outagefl.study.spec import DEFAULTS, RUNS
@@ -46,6 +47,8 @@ TUNING = "tuning"
 HOLDOUT = "holdout"
 KEEP = "keep"  # the field that only says which files a run saves; tuning trials save none
 CHOOSE = "choose"  # the key of a method that is no field of its runs, see ``unpublished``
+NORMALISATION = "dataset.normalisation"  # null means that it is measured, as if the key were left out
+DRAWS = "partition.draws"  # like the seed, it decides which scenario is drawn, and not from which distribution
 SETTING = "setting"  # within ``tuning``, see ``shared_setting``
 
 Named = Mapping[str, Mapping[str, Any]]  # short names of components, by family
@@ -102,6 +105,8 @@ def assemble(
     touched = {key.partition(".")[0] for layer in layers for key in layer}
     changed = {field: value for field, value in spec.items() if field in touched}
     spec |= expand_components(changed, engine, named, where)
+    if _measures_normalisation(spec, layers):
+        spec = without_option(spec, NORMALISATION)
     spec, of_others = own_fields(settings, engine, spec)
     unused |= {key for layer in layers for key in layer if of_others & {key, key.partition(".")[0]}}
     if engine == "events":
@@ -111,6 +116,15 @@ def assemble(
     if engine == "gossip" and _is_idle_when_offline(spec):  # the default, which a factor has to name
         del spec["offline"]
     return slots.with_slots(with_objective(_with_ordered_keep(spec))), unused
+
+
+def _measures_normalisation(spec: Mapping[str, Any], layers: Iterable[Mapping[str, Any]]) -> bool:
+    """Return whether a run's normalisation is null. A preset's null also counts if a later one names the data set."""
+    assigned = [layer[NORMALISATION] for layer in layers if NORMALISATION in layer]
+    value = assigned[-1] if assigned else get_dotted(spec, NORMALISATION)
+    if value is not None or not isinstance(spec.get("dataset"), Mapping):
+        return False
+    return "normalisation" in components.common_settings("dataset", spec["dataset"])  # a plug-in may have its own
 
 
 def _is_optional(field: str, engine: str) -> bool:
@@ -312,6 +326,8 @@ def _assign(spec: dict[str, Any], key: str, value: Any, engine: str) -> bool:
         common = (
             components.options_of(family, spec["kind"]) if spec.get("kind") in [*components.signatures(family)] else ()
         )
+    if key == NORMALISATION and value is None:  # there is nothing to remove from a data set without constants
+        common = ()
     if parents and (not isinstance(spec, dict) or last not in (*spec, *common)):
         return False
     spec[last] = copy_nested(value)

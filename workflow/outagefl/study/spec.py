@@ -181,6 +181,15 @@ class EventsEvaluation(_Measured):
     """this engine always records the distance between the nodes' models"""
 
 
+class Normalisation(StrictModel):
+    """The constants of (pixel / 255 − mean) / std, with which 8-bit images are normalised."""
+
+    mean: Annotated[list[Probability], Field(min_length=1)]
+    """one mean for each channel, for pixels from 0 to 1"""
+    std: Annotated[list[PositiveShare], Field(min_length=1)]
+    """one standard deviation for each channel, for pixels from 0 to 1"""
+
+
 @options
 class Dataset(TableReader, total=False):
     """Samples and their targets."""
@@ -191,6 +200,8 @@ class Dataset(TableReader, total=False):
     """share of each user's samples, or else of each class, that is held out for testing (default for own data: 0.2)"""
     image_size: Count
     """side length in pixels to which images are scaled down"""
+    normalisation: Normalisation
+    """constants that normalise images, such as `{mean: [0.5], std: [0.25]}` (default: those of the training images)"""
     class_folder: Literal["outer", "inner"]
     """which folder names the class if folders are nested"""
     channel_axis: Literal["first", "last"]

@@ -19,8 +19,8 @@ from outagefl.analysis.styles import label
 from outagefl.data.notes import marks_stand_in, typed_notes
 from outagefl.errors import ConfigError
 from outagefl.study.expand import ExperimentRun, StudyContent, analysis_of, experiment_runs
-from outagefl.study.lookup import get_dotted
-from outagefl.study.resolve import choice_of, shared_setting, with_value
+from outagefl.study.lookup import get_dotted, without_option
+from outagefl.study.resolve import DRAWS, NORMALISATION, choice_of, shared_setting, with_value
 from outagefl.study.spec import DEFAULTS
 from outagefl.study.tuning import tuned_keys
 from outagefl.study.unpublished import Unpublished, without_mark
@@ -38,6 +38,8 @@ LEVELS = tuple(MEANINGS)
 NOT_RECORDED = "not recorded"  # in tables of releases that did not compute it
 COVERAGE = "of the claim's"  # part of the text that says how many of a claim's settings were run
 OWN_SETTINGS = "the source gives no settings, so the full ones are our own"
+OWN_STATISTICS = "their own mean and standard deviation"
+AUTHORS_CONSTANTS = "the authors' constants"
 LEFT_OPEN = "which the paper leaves open"
 
 ROUNDING = ("training.precision",)  # keys that only affect floating-point rounding
@@ -101,6 +103,7 @@ class Difference:
         coverage: If only some of a claim's settings were run, their number and the number of all its settings.
         own_settings: Whether this is the caveat that the paper gives no settings.
         stand_in: Whether this says that the data stand in for the paper's.
+        shifts_all: Whether it is expected to shift the scores of all methods alike, as stand-in data do.
     """
 
     level: str
@@ -108,6 +111,7 @@ class Difference:
     coverage: tuple[int, int] | None = None
     own_settings: bool = False
     stand_in: bool = False
+    shifts_all: bool = False
 
 
 @dataclass(frozen=True)
@@ -119,7 +123,7 @@ class Fidelity:
         differences: The descriptions of all differences, separated by semicolons.
         coverage: If only some of a claim's settings were run, their number and the number of all its settings.
         own_settings: Whether the paper gives no settings. If so, that caveat is the last of the differences.
-        full_settings: Whether the settings that were run are the paper's, apart from data that stand in for its own.
+        full_settings: Whether the settings that were run are the paper's, apart from the data or their normalisation.
         stand_in: Whether the data only stand in for the paper's.
     """
 
@@ -139,7 +143,7 @@ class Fidelity:
             differences="; ".join(each.words for each in ordered),
             coverage=next((each.coverage for each in ordered if each.coverage), None),
             own_settings=any(each.own_settings for each in ordered),
-            full_settings=all(each.level == AS_PUBLISHED or each.stand_in or each.coverage for each in ordered),
+            full_settings=all(each.level == AS_PUBLISHED or each.shifts_all or each.coverage for each in ordered),
             stand_in=any(each.stand_in for each in ordered),
         )
 
@@ -230,7 +234,8 @@ class FullExperiment:
             differences.append(Difference(REDUCED, words))
         for note in typed_notes(data_note):
             stand_in = marks_stand_in(note)
-            differences.append(Difference(REDUCED if stand_in else AS_PUBLISHED, note.text, stand_in=stand_in))
+            level = REDUCED if stand_in else AS_PUBLISHED
+            differences.append(Difference(level, note.text, stand_in=stand_in, shifts_all=stand_in))
         return Fidelity.of([*differences, *_caveats(self.settings)])
 
 
@@ -288,7 +293,21 @@ def run_differences(run: ExperimentRun, full: ExperimentRun) -> list[Difference]
         keys.append(unpublished.key)
     if keys:  # these are compared above
         ours = with_value(ours, {key: get_dotted(papers, key) for key in keys})
+    found.append(_normalisation_difference(ours, papers))
+    for key in (NORMALISATION, DRAWS):
+        ours, papers = without_option(ours, key), without_option(papers, key)
     return [*filter(None, found), *_differences(ours, papers)]
+
+
+def _normalisation_difference(ours: Mapping[str, Any], papers: Mapping[str, Any]) -> Difference | None:
+    """Compare how the same images are normalised. Other images are a difference that includes this one."""
+    constants, expected = get_dotted(ours, NORMALISATION), get_dotted(papers, NORMALISATION)
+    has_same_images = without_option(ours, NORMALISATION)["dataset"] == without_option(papers, NORMALISATION)["dataset"]
+    if constants == expected or not has_same_images:
+        return None
+    used = "other constants" if constants else OWN_STATISTICS
+    words = f"images normalised by {used} instead of {AUTHORS_CONSTANTS if expected else OWN_STATISTICS}"
+    return Difference(REDUCED, words, shifts_all=True)
 
 
 def _tuning_difference(key: str, ours: Mapping[str, Any], unpublished: Unpublished | None) -> Difference | None:

@@ -19,7 +19,8 @@ from outagefl.files import checksum
 from outagefl.simulation.metric_info import BY_ACCURACY, SCORE, MetricInfo, ObjectiveInfo, read_objective
 from outagefl.study.expand import ExperimentRun, StudyContent, canonical_json
 from outagefl.study.formats.result import NamedResult
-from outagefl.study.resolve import TUNING, shared_setting, with_value
+from outagefl.study.lookup import without_option
+from outagefl.study.resolve import DRAWS, NORMALISATION, TUNING, shared_setting, with_value
 from outagefl.study.settings import ExperimentAnalysis
 from outagefl.study.typed_run import Spec
 from outagefl.study.unpublished import Unpublished, without_mark
@@ -147,9 +148,14 @@ class CellFinder:
 
     def _cell(self, experiment: str, member: ExperimentRun) -> Cell:
         in_place = self._by_place.get(_place(experiment, member.factors, member.method), {})
-        alike = (self._by_training.get(training) for training in _trainings_of_paper(member.spec))
-        runs = next(filter(None, alike), in_place)
+        measured = without_option(member.spec, NORMALISATION)  # as in the runs of earlier releases
+        runs = self._alike(member.spec) or self._alike(measured) or in_place
         return Cell(experiment, member.factors, member.method, member.spec, sorted(runs.items()))
+
+    def _alike(self, spec: Spec) -> dict[int, str]:
+        """Return the runs that train as this spec does, by seed."""
+        found = (self._by_training.get(training) for training in _trainings_of_paper(spec))
+        return next(filter(None, found), {})
 
 
 def _with_comparable_seeds(cells: Sequence[Cell], own_seeds: set[int]) -> Iterator[Cell]:
@@ -180,7 +186,8 @@ def _trainings_of_paper(spec: Spec) -> Iterator[str]:
 
 
 def _training(spec: Spec) -> str:
-    """Identify what a run trains: its spec without the seed, the precision and the number of evaluated images."""
+    """Identify what a run trains: its spec without its draws, the precision and the number of evaluated images."""
+    spec = without_option(spec, DRAWS)
     training = {key: value for key, value in spec["training"].items() if key != "precision"}
     evaluation = {key: value for key, value in spec["evaluation"].items() if not key.endswith("images")}
     if shared_setting(spec):

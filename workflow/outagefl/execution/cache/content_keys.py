@@ -87,7 +87,7 @@ def data_keys(planned: Input, source: Source, results: Path, stores: Sequence[Pa
     of_file = stored_file_identity(planned, source, results) if source.local else ""
     if not source.local or source.is_official_copy:
         return _keys(planned, source, source.official_identity, of_file, results, stores)
-    whole = _before_resizing(planned)
+    whole = _as_read(planned)
     decoded = _decode_once(whole, source)
     has_options = whole.spec["dataset"].keys() != {"kind"}  # they may change what the official files decode to
     copy = LocalCopy(decoded.digest, "" if has_options else source.entry.get("content", ""))
@@ -123,12 +123,9 @@ def _keys(
     return DataKeys(planned, (path, *(each.path for each in files)), files=tuple(files))
 
 
-def _before_resizing(planned: Input) -> Input:
-    """Return the data set as its reader gives it, so that all image sizes share one digest."""
-    settings = dict(planned.spec["dataset"])
-    if "image_size" in components.common_settings("dataset", settings):
-        del settings["image_size"]
-    return replace(planned, spec={"dataset": settings})
+def _as_read(planned: Input) -> Input:
+    """Return the data set as its reader gives it, so that all image sizes and normalisations share one digest."""
+    return replace(planned, spec={"dataset": components.own_settings("dataset", planned.spec["dataset"])})
 
 
 def _decode_once(planned: Input, source: Source) -> _Decoded:

@@ -32,11 +32,14 @@ from outagefl import components
 from outagefl.data import image_data, storage
 from outagefl.errors import InputError
 from outagefl.randomness import generator
+from outagefl.simulation.scenario import fedawe_draws
 from outagefl.simulation.scenario.groups import grouped
 from outagefl.simulation.scenario.partitions import Partition
 
 Spec = Mapping[str, Any]
 Files = Mapping[str, Path]
+
+STREAM = "stream"  # the further array of a partition or of probabilities that were drawn with ``fedawe_draws``
 
 log = logging.getLogger(__name__)
 
@@ -52,6 +55,11 @@ def load_array(path: Path | str) -> NDArray[Any]:
     return array
 
 
+def load_stream(path: Path | str) -> fedawe_draws.State | None:
+    """Return the state of FedAWE's random stream after an input was drawn, or None if the input has other draws."""
+    return storage.read_optional(path, STREAM)
+
+
 def save_partition(path: Path | str, partition: Partition) -> None:
     """Write a partition.
 
@@ -64,6 +72,8 @@ def save_partition(path: Path | str, partition: Partition) -> None:
     for split, indices in (("train", partition.train), ("test", partition.test)):
         content[split] = np.concatenate(indices)
         content[f"{split}_ends"] = np.cumsum([len(images) for images in indices])
+    if partition.stream is not None:
+        content[STREAM] = partition.stream
     storage.write(path, **content)
 
 
@@ -76,6 +86,7 @@ def load_partition(path: Path | str) -> Partition:
         tuple(np.split(test, test_ends[:-1])),
         mix if mix.size else None,
         held if held.size else None,
+        load_stream(path),
     )
 
 
@@ -136,7 +147,12 @@ def create_probability(spec: Spec, needs: Files, target: Path) -> None:
     matrix, options = components.load("probability", spec["probability"])
     probabilities = matrix(spec["rounds"], **{**options, "base": base_probabilities(spec, needs)})
     _require_finite(probabilities, f"availability.probability {spec['probability']['kind']!r}")
-    save_array(target, probabilities)
+    partition = load_partition(needs["partition"]) if needs else None
+    if partition is None or partition.stream is None or partition.mix is None:
+        save_array(target, probabilities)
+    else:
+        _, stream = fedawe_draws.class_numbers(partition.stream, partition.mix.shape[1])
+        storage.write(target, array=probabilities, **{STREAM: stream})
 
 
 def base_probabilities(spec: Spec, needs: Files) -> NDArray[np.float64]:

@@ -31,12 +31,14 @@ class Partition:
         test: For each client, its indices into the test samples. They are empty if it has no test set of its own.
         mix: The label mix that was drawn for each client, if any, (clients, classes). Each row sums to 1.
         held: Each client's number of training samples in each class, if there are classes, (clients, classes).
+        stream: If it repeats the draws of FedAWE's code, the state of that code's generator (``fedawe_draws``).
     """
 
     train: tuple[Indices, ...]
     test: tuple[Indices, ...]
     mix: Floats | None = None
     held: NDArray[np.int64] | None = None
+    stream: NDArray[np.uint32] | None = None
 
     def drawn_mix(self) -> Floats | None:
         """Each client's drawn label mix, (clients, classes), or its realised one if all its draws were zero."""
@@ -197,6 +199,17 @@ def divide(labels: NDArray[np.int64], shares: Floats, rng: np.random.Generator) 
         for client, part in zip(order, np.split(images, cuts[:-1]), strict=True):
             parts[client].append(part)
     return [rng.permutation(np.concatenate(part)) for part in parts]
+
+
+def divide_in_order(labels: NDArray[np.int64], shares: Floats) -> list[Indices]:
+    """Divide each class like ``divide``, but shuffle neither its samples nor the clients."""
+    parts: list[list[Indices]] = [[] for _ in shares]
+    for label, column in enumerate(shares.T):
+        images = np.flatnonzero(labels == label)
+        cuts = np.rint(len(images) * column.cumsum() / column.sum()).astype(np.int64)
+        for own, part in zip(parts, np.split(images, cuts[:-1]), strict=True):
+            own.append(part)
+    return [np.concatenate(part) for part in parts]
 
 
 def feed_empty(parts: list[Indices], clients: NDArray[np.int64]) -> None:

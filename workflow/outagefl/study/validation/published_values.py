@@ -21,6 +21,7 @@ from outagefl.study.formats.claim import PROTOCOL
 from outagefl.study.resolve import dotted_keys
 from outagefl.study.settings import Settings
 from outagefl.study.styles import packaged_studies
+from outagefl.study.resolve import NORMALISATION
 from outagefl.study.validation.published_rows import READ_FROM, REMARKS, RunValues, TextTable, format_lines
 
 # All other columns of these tables, except protocol, are keys of a spec.
@@ -203,6 +204,7 @@ def _protocol_problems(table: TextTable, protocols: Mapping[str, Any]) -> Iterat
         if name not in protocols:
             yield f"{format_lines(lines)}: {unknown('protocol', name, protocols)}"
     keys = dict.fromkeys(key for preset in protocols.values() for key in preset)
+    keys.pop(NORMALISATION, None)  # it shifts all methods alike, so the values stay beside runs with another one
     if named and (missing := [key for key in keys if key not in table.header]):
         yield (
             f"names a protocol but has no column for {', '.join(missing)}, which the study's protocols set; "

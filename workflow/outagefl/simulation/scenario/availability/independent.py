@@ -5,7 +5,7 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
-from outagefl.simulation.scenario import inputs
+from outagefl.simulation.scenario import fedawe_draws, inputs
 
 
 def matrix(rounds: int, clients: int, rng: np.random.Generator, *, probability: Path) -> NDArray[np.bool_]:
@@ -13,6 +13,11 @@ def matrix(rounds: int, clients: int, rng: np.random.Generator, *, probability: 
 
     The random numbers do not depend on the probabilities. With the same seed, raising a probability can therefore only
     turn a client from offline to online.
+
+    If the probabilities follow a partition with ``draws: fedawe``, the draws are those of FedAWE's released code.
     """
-    online: NDArray[np.bool_] = rng.random((rounds, clients)) < inputs.load_array(probability)
+    probabilities = inputs.load_array(probability)
+    if (stream := inputs.load_stream(probability)) is not None:
+        return fedawe_draws.online(stream, probabilities)
+    online: NDArray[np.bool_] = rng.random((rounds, clients)) < probabilities
     return online

@@ -4,6 +4,7 @@ import numpy as np
 
 from outagefl.errors import InputError
 from outagefl.randomness import generator
+from outagefl.simulation.scenario import fedawe_draws
 from outagefl.simulation.scenario.partitions import Floats, Partition
 
 FIRST_HALF, SECOND_HALF = 1.0, 0.5  # Φ_c, the upper limit of a class's contribution
@@ -18,7 +19,7 @@ def probabilities(clients: int, partition: Partition, seed: int, *, labels: str)
     Args:
         clients: The number of clients.
         partition: Provides the label mixes.
-        seed: Determines φ, together with the number of classes.
+        seed: Determines φ, together with the number of classes, unless the partition has FedAWE's random stream.
         labels: ``drawn`` uses the mix that was drawn for the client, as in the paper. ``realised`` uses the mix of its
             actual training samples, as in the released code.
 
@@ -31,10 +32,17 @@ def probabilities(clients: int, partition: Partition, seed: int, *, labels: str)
             f"availability.probability.base.labels: the partition provides no {labels} label mixes; expected a "
             "partition by class, or an availability that does not depend on labels, such as bernoulli or markov"
         )
-    return mix @ class_contributions(mix.shape[1], seed)
+    classes = mix.shape[1]
+    if partition.stream is None:
+        return mix @ class_contributions(classes, seed)
+    numbers, _ = fedawe_draws.class_numbers(partition.stream, classes)
+    return mix @ (_upper_limits(classes) * numbers)
 
 
 def class_contributions(classes: int, seed: int) -> Floats:
     """Draw each class's contribution φ_c to the probability of being online, (classes,)."""
-    most = np.where(np.arange(classes) < classes // 2, FIRST_HALF, SECOND_HALF)
-    return most * generator(seed, "class contributions").random(classes)
+    return _upper_limits(classes) * generator(seed, "class contributions").random(classes)
+
+
+def _upper_limits(classes: int) -> Floats:
+    return np.where(np.arange(classes) < classes // 2, FIRST_HALF, SECOND_HALF)
