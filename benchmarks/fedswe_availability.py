@@ -8,18 +8,13 @@ The script reads the recorded runs, and trains nothing. benchmarks/readings.md d
 import sys
 from pathlib import Path
 
-import numpy as np
 import pandas as pd
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "workflow"))
 
 from outagefl.analysis import runs
-from outagefl.simulation.scenario.base_probability.label_mix import FIRST_HALF, SECOND_HALF
-from outagefl.simulation.scenario.probability import staircase
 
 REPOSITORY = Path(__file__).parents[1]
-CLIENTS, CLASSES, ALPHA, PERIOD = 100, 10, 0.1, 20
-EXAMPLE_SEEDS = (3, 4, 6)  # in the README of the released code
 
 
 def recorded() -> pd.DataFrame:
@@ -31,25 +26,9 @@ def recorded() -> pd.DataFrame:
     return cell.pivot(index="seed", columns="method", values="score").assign(available=100 * available)
 
 
-def available_in_released_code(seed: int) -> float:
-    """Return the expected share of available clients, in %, that a seed has in the released code.
-
-    That code draws the clients' label distributions and then the classes' contributions, both from NumPy's global
-    generator. We do not round a client's share of a class to whole images.
-    """
-    stream = np.random.RandomState(seed)
-    drawn = stream.dirichlet(np.full(CLASSES, ALPHA), CLIENTS)
-    contributions = stream.uniform(0, np.repeat([FIRST_HALF, SECOND_HALF], CLASSES // 2))
-    held = drawn / drawn.sum(axis=0)
-    base = held @ contributions / held.sum(axis=1)
-    return 100 * float(staircase.matrix(PERIOD, base=base, period=PERIOD).mean())
-
-
 def main() -> None:
-    """Print a row for each of our seeds, and a line for each example seed of the released code."""
+    """Print a row for each seed."""
     print(recorded().round(1).to_string())
-    for seed in EXAMPLE_SEEDS:
-        print(f"In the released code, seed {seed} makes {available_in_released_code(seed):.1f} % available.")
 
 
 if __name__ == "__main__":

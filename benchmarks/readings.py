@@ -159,8 +159,10 @@ def specs(test: Test, case: Case) -> list[dict[str, Any]]:
     overrides = {test.study: {"experiments": {"readings": experiment}}}
     config = load({"scale": test.scale, "studies": [test.study], "device": "cpu", "overrides": overrides}, CONFIG)
     runs = experiment_runs(test.study, config["study_settings"][test.study], "readings")
-    # Scale paper asks for the precision of a GPU's tensor cores.
-    return [merge(run.spec, {"training": {"precision": "float32"}}) for run in runs]
+    # Scale paper asks for the precision of a GPU's tensor cores. The figures in readings.md have our own draws,
+    # and images that are normalised by their own statistics.
+    plain = {"training": {"precision": "float32"}, "partition": {"draws": None}, "dataset": {"normalisation": None}}
+    return [merge(run.spec, plain) for run in runs]
 
 
 def train(label: str, spec: Mapping[str, Any], files: Mapping[str, Path], target: float) -> None:

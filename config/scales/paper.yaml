@@ -43,18 +43,22 @@ studies:
       iid_ditto: {skip: false}
       flash_stand_in: {skip: false}
   fedswe:
-    setting: {training: {precision: bf16}}
+    setting:
+      training: {precision: bf16}
+      partition: {draws: fedawe}      # a seed has the partition and availability that it has in the released code
     use_choices: true         # the rates that the paper does not publish
     looks: [5, 8]
     experiments:
       # gFedAvg collapses, so it has experiments of its own, of which only the first trains by default.
-      dynamics: {seeds: 6, methods: [fedswe_k0, fedswe_km, fedavg_active, fedavg_all, fedau, f3ast, fedavg_known, mifa, fedvarp]}
+      # 3, 4 and 6 are the seeds in the README of the released code. Ours follow them, for the power of the tests.
+      dynamics: {seeds: &six [3, 4, 6, 100, 101, 102], methods: [fedswe_k0, fedswe_km, fedavg_active, fedavg_all, fedau, f3ast, fedavg_known, mifa, fedvarp]}
       periodic: {methods: [fedswe_k0, fedswe_km, fedavg_active, fedau, fedavg_known, mifa, fedvarp]}
-      gfedavg: {skip: false}
-      gfedavg_dynamics: {skip: false, seeds: 6}
+      gfedavg: {skip: false, seeds: &authors [3, 4, 6]}
+      gfedavg_dynamics: {skip: false, seeds: *six}
       gfedavg_periodic: {skip: false}
-      nonstationarity: {seeds: 8}
-      heterogeneity: {seeds: 8}
+      nonstationarity: {seeds: &eight [3, 4, 6, 100, 101, 102, 103, 104]}
+      heterogeneity: {seeds: *eight}
+      protocols: {seeds: *authors}
       bias: {methods: [fedavg_active]}      # as in Figure 3
       # Table 6 shows these methods. The paper gives no number of seeds for its search.
       tuning: {seeds: 1, methods: [fedswe_k0, fedavg_active, fedavg_all, fedau, f3ast, fedavg_known, mifa]}

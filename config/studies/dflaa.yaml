@@ -36,7 +36,8 @@ presets:
     emnist_40: {<<: *emnist, clients: 40}
     emnist_80: {<<: *emnist, clients: 80}
     cifar10: &cifar10
-      dataset: cifar10
+      # The released code's constants, which make the inputs 22 to 30 % larger than the images' own statistics would.
+      dataset: {kind: cifar10, normalisation: {mean: [0.4914, 0.4822, 0.4465], std: [0.2023, 0.1994, 0.2010]}}
       model: cnn
       horizon: 4000
       evaluation.every: 80
@@ -46,7 +47,7 @@ presets:
     cifar10_resnet: {<<: *cifar10, model: resnet18}
   # Differences between the released code and the paper: all together (released), and each alone (only_…).
   protocol:
-    paper: {}
+    paper: &paper {dataset.normalisation: null}     # by the images' own mean and standard deviation
     released: &released
       rule.over: out_neighbours
       rule.if_lossy: none
@@ -58,16 +59,17 @@ presets:
       training.clip_norm: 1
       evaluation.clock: events
     released_but_in_neighbours: {<<: *released, rule.over: in_neighbours}   # Soft-DSGD as the text defines it
-    only_out_neighbours: {rule.over: out_neighbours}
-    only_local_if_lossy: {rule.if_lossy: none}
-    only_rates: {rule.update_on: aggregation}
-    only_cycle: {topology.cycle: true, topology.both_ways: false}
-    only_fill: {fill_at: reception}
-    only_optimiser: {training.nesterov: true, training.clip_norm: 1}
-    only_evaluation: {evaluation.clock: events}
+    only_out_neighbours: {<<: *paper, rule.over: out_neighbours}
+    only_local_if_lossy: {<<: *paper, rule.if_lossy: none}
+    only_rates: {<<: *paper, rule.update_on: aggregation}
+    only_cycle: {<<: *paper, topology.cycle: true, topology.both_ways: false}
+    only_fill: {<<: *paper, fill_at: reception}
+    only_optimiser: {<<: *paper, training.nesterov: true, training.clip_norm: 1}
+    only_evaluation: {<<: *paper, evaluation.clock: events}
+    only_normalisation: {}
     # Here the default is the released code's: messages also hold BatchNorm statistics. The paper counts parameters alone.
-    only_parameters: {exchange: parameters}
-    epochs: {training.unit: epochs}     # what the text says. It takes up to 90 times as long
+    only_parameters: {<<: *paper, exchange: parameters}
+    epochs: {<<: *paper, training.unit: epochs}     # what the text says. It takes up to 90 times as long
 
 named:
   links:
@@ -126,6 +128,7 @@ styles:
   only_cycle: {label: "paper, but cycle as released"}
   only_fill: {label: "paper, but fill as released"}
   only_optimiser: {label: "paper, but optimiser as released"}
+  only_normalisation: {label: "paper, but normalisation as released"}
   only_evaluation: {label: "paper, but evaluation as released"}
   only_parameters: {label: "paper, but parameters as released"}
 
@@ -251,7 +254,7 @@ experiments:
     audit: true
     setting: {task: cifar10}
     factors:
-      protocol: [paper, only_out_neighbours, only_local_if_lossy, only_rates, only_fill, only_cycle, only_evaluation, only_optimiser, only_parameters, released]
+      protocol: [paper, only_out_neighbours, only_local_if_lossy, only_rates, only_fill, only_cycle, only_evaluation, only_optimiser, only_normalisation, only_parameters, released]
       links.loss: [0.1, 0.5]
     methods: *all
     analysis: *audit

@@ -38,6 +38,7 @@ presets:
       head_init: kaiming
       training.augmentation: image
       training.order: fresh
+      dataset.normalisation: null     # by the images' own mean and standard deviation
     # The paper's text, with one point as in the released code.
     only_clipping: {<<: *paper, training.clip_norm: null, rule.innovation_clip: 0.5}
     only_evaluated_model: {<<: *paper, evaluated: client_mean}
@@ -45,14 +46,23 @@ presets:
     only_initialisation: {<<: *paper, head_init: pytorch}
     only_augmentation: {<<: *paper, training.augmentation: batch}
     only_batches: {<<: *paper, training.order: persistent}
+  # The constants are the released code's. Those of CIFAR-10 make the inputs 22 to 30 % larger than its own statistics would.
   task:
-    svhn: {dataset: svhn, model: cnn_svhn, training.flip: false}
-    cifar10: {dataset: cifar10, model: cnn_cifar10, evaluation.every: 10}
-    cinic10: {dataset: cinic10, model: cnn_cinic10}
+    svhn:
+      dataset: &svhn {kind: svhn, normalisation: {mean: [0.4376821, 0.4437697, 0.47280442], std: [0.19803012, 0.20101562, 0.19703614]}}
+      model: cnn_svhn
+      training.flip: false
+    cifar10:
+      dataset: &cifar10 {kind: cifar10, normalisation: {mean: [0.4914, 0.4822, 0.4465], std: [0.2023, 0.1994, 0.2010]}}
+      model: cnn_cifar10
+      evaluation.every: 10
+    cinic10:
+      dataset: {kind: cinic10, normalisation: {mean: [0.47889522, 0.47227842, 0.43047404], std: [0.24205776, 0.23828046, 0.25874835]}}
+      model: cnn_cinic10
     # With the horizons of section 7.1.
-    svhn_long: {dataset: svhn, model: cnn_svhn, training.flip: false, rounds: 10000}
-    cifar10_long: {dataset: cifar10, model: cnn_cifar10, rounds: 20000}
-    cifar10_start: {dataset: cifar10, model: cnn_cifar10, rounds: 1000}
+    svhn_long: {dataset: *svhn, model: cnn_svhn, training.flip: false, rounds: 10000}
+    cifar10_long: {dataset: *cifar10, model: cnn_cifar10, rounds: 20000}
+    cifar10_start: {dataset: *cifar10, model: cnn_cifar10, rounds: 1000}
 
 # Short names for components, to be used above and in factors and methods.
 named:
@@ -85,8 +95,9 @@ named:
     # Small ones, for 8×8 digits and for 28×28 letters and digits (our choice).
     cnn_emnist: {kind: cnn, channels: [16, 32], hidden: [128]}
 
-# Initial learning rates are from Table 6. It omits gfedavg and fedvarp, and does not name the k of FedSWE. These rates are
-# chosen as in Appendix H.1: from its grids, after 500 rounds. docs/explanation/fedswe.md gives the reasons for the candidates.
+# Initial learning rates are from Table 6, and that of fedvarp from Table 7 of the NeurIPS version. Neither has gfedavg or names
+# the k of FedSWE. These two rates are chosen as in Appendix H.1: from its grids, after 500 rounds. docs/explanation/fedswe.md
+# gives the reasons for the candidates.
 # The released code clips the averaged update for k = 0, and has no other k. Clipping it for every k is our choice.
 use_choices: false            # scale paper turns this on; the other scales keep the rates of the setting
 methods:
@@ -109,20 +120,13 @@ methods:
       key: training.learning_rate
       candidates: [0.001, 0.005, 0.01]
       chosen: 0.001           # the best of three rates at which it collapses
-      grid: &local_grid [0.0005, 0.001, 0.005, 0.01, 0.05, 0.1]
+      grid: [0.0005, 0.001, 0.005, 0.01, 0.05, 0.1]
       <<: *after_500_rounds
   fedau: {rule: {kind: fedau, longest_interval: 50}}
   f3ast: {rule: {kind: f3ast, beta: 0.001, initial: first_round}}
   fedavg_known: {rule: {kind: fedavg_known}, training: {learning_rate: 0.1}}
   mifa: {rule: {kind: mifa}}
-  fedvarp:
-    rule: {kind: fedvarp}
-    choose:
-      key: training.learning_rate
-      candidates: [0.05, 0.1]
-      chosen: 0.1
-      grid: *local_grid
-      <<: *after_500_rounds
+  fedvarp: {rule: {kind: fedvarp}}
   # Not in the paper: they also change local training. An override can add them to an experiment: methods+: [scaffold]
   fedprox: {rule: {kind: fedprox, mu: 0.1}}
   scaffold: {rule: {kind: scaffold}}
@@ -424,6 +428,9 @@ results:
     title: Accuracy under stationary and non-stationary availability
     experiment: dynamics
     table: {rows: [availability, method], columns: [task], metrics: [train, test]}
+    note: >-
+      The staircase and the sine both keep 70 % of the availability, yet the published staircase rows are close to the
+      stationary ones. This is an observation, which the claim F2-all-staircase tests.
   figure_14:
     title: The classes of 20 clients under Dirichlet(α = 0.1)
     figure:

@@ -2,6 +2,9 @@
 only: [fedswe/dynamics]
 overrides:
   fedswe:
+    # These runs have outagefl's own draws, and images that are normalised by their own statistics.
+    setting: {partition: {draws: null}}
+    presets: {task: {cifar10: {dataset: cifar10}}}
     experiments:
       dynamics:
         factors: {task: [cifar10], availability: [staircase]}

@@ -10,7 +10,7 @@ from outagefl.study.lookup import get_dotted
 
 REPOSITORY = SHIPPED.parents[1]
 READINGS = REPOSITORY / "benchmarks/readings.md"
-LABELS = {"gfedavg": "gFedAvg", "fedvarp": "FedVARP", "fedswe": "FedSWE (k = m)"}
+LABELS = {"gfedavg": "gFedAvg", "fedswe": "FedSWE (k = m)"}
 
 
 def candidates(rule="*"):
@@ -30,7 +30,7 @@ def score(run):
     return percent_by_round(run, "accuracy").loc[451:500].mean()
 
 
-@pytest.mark.parametrize("name", ["fedswe_km", "gfedavg", "fedvarp"])
+@pytest.mark.parametrize("name", ["fedswe_km", "gfedavg"])
 def test_the_study_stores_the_candidate_with_the_best_recorded_score(name):
     method = yaml.safe_load((REPOSITORY / "config/studies/fedswe.yaml").read_text())["methods"][name]
     choice = method["choose"]

@@ -6,7 +6,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from fedswe_availability import available_in_released_code, recorded
+from fedswe_availability import recorded
 from fedswe_first_rounds import summarise
 from fedswe_readings import observe
 from outagefl.simulation.engines import server
@@ -57,11 +57,6 @@ def test_first_rounds_ignore_the_peaks_in_the_middle_of_a_period():
     level = np.minimum(rounds / 8, 60)
     curve = pd.DataFrame({"round": rounds, "value": level + 3 * (rounds % 20 == 10)})
     assert list(summarise(curve).values()) == [3, 120, 240, 360, 480, np.inf]
-
-
-@pytest.mark.parametrize(("seed", "share"), [(3, 29.741), (4, 28.184), (6, 32.737)])  # from running the released code
-def test_the_example_seeds_have_the_availability_of_the_released_code(seed, share):
-    assert available_in_released_code(seed) == pytest.approx(share, abs=0.02)
 
 
 def test_the_table_of_availability_by_seed_has_the_recorded_values():

@@ -13,7 +13,7 @@ from outagefl.study.expand import experiment_runs
 from outagefl.study.resolve import choice_of, validation_specs
 from tests.paths import CONFIG
 
-UNCHOSEN = {name: {"choose": {"chosen": None}} for name in ("fedswe_km", "gfedavg", "fedvarp")}
+UNCHOSEN = {name: {"choose": {"chosen": None}} for name in ("fedswe_km", "gfedavg")}
 
 
 def specs(scale, experiment, **override):
@@ -82,17 +82,17 @@ def test_the_rates_of_table_6_are_kept_at_full_size():
 def test_scale_paper_has_the_stored_rates_and_trains_no_candidate():
     runs = specs("paper", "dynamics")
     rates = {name: (runs[name]["training"]["learning_rate"], runs[name]["server_learning_rate"]) for name in UNCHOSEN}
-    assert rates == {"fedswe_km": (0.1, 1.5), "gfedavg": (0.001, 1.0), "fedvarp": (0.1, 1.0)}
+    assert rates == {"fedswe_km": (0.1, 1.5), "gfedavg": (0.001, 1.0)}
+    assert (runs["fedvarp"]["training"]["learning_rate"], runs["fedvarp"]["server_learning_rate"]) == (0.05, 1.0)
     assert not any(map(choice_of, runs.values()))
 
 
-def test_without_the_stored_rates_scale_paper_chooses_them_from_seven_runs():
+def test_without_the_stored_rates_scale_paper_chooses_them_from_five_runs():
     runs = specs("paper", "dynamics", methods=UNCHOSEN)
     trials = [trial for spec in runs.values() if choice_of(spec) for trial in validation_specs(spec)]
     rates = [(each["rule"]["kind"], each["training"]["learning_rate"], each["server_learning_rate"]) for each in trials]
     assert rates == [
         *(("fedswe", 0.1, rate) for rate in (1.0, 1.5)),
-        *(("fedvarp", rate, 1.0) for rate in (0.05, 0.1)),
         *(("gfedavg", rate, 1.0) for rate in (0.001, 0.005, 0.01)),
     ]
     settings = {
@@ -104,7 +104,7 @@ def test_without_the_stored_rates_scale_paper_chooses_them_from_seven_runs():
 
 @pytest.mark.parametrize("scale", ["quick", "laptop", "workstation", "full_cpu"])
 def test_the_smaller_scales_do_not_depend_on_the_choice_of_rates(scale):
-    outcomes = {"fedswe_km": 1.5, "gfedavg": 0.005, "fedvarp": 0.1}
+    outcomes = {"fedswe_km": 1.5, "gfedavg": 0.005}
     undeclared = specs(scale, "dynamics", methods={name: {"choose": None} for name in outcomes})
     stored = {name: {"choose": {"chosen": value}} for name, value in outcomes.items()}
     assert specs(scale, "dynamics") == specs(scale, "dynamics", methods=stored) == undeclared
