@@ -12,7 +12,7 @@ import pandas as pd
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "workflow"))
 
-from outagefl.analysis import runs
+from outagefl.analysis.measurements import runs
 
 REPOSITORY = Path(__file__).parents[1]
 

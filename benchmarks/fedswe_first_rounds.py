@@ -13,7 +13,7 @@ import pandas as pd
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "workflow"))
 
-from outagefl.analysis import runs
+from outagefl.analysis.measurements import runs
 
 RECORDED = Path(__file__).parents[1] / "recorded"
 PERIOD = 20  # of the sine dynamics, in rounds. Availability is above its mean in the first half

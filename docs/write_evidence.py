@@ -14,17 +14,17 @@ from pathlib import Path
 import pandas as pd
 
 from outagefl import packaged
-from outagefl.analysis.claims.answers import format_number, unit
 from outagefl.analysis.claims.outcomes import FAILS, HOLDS, SMALLER, UNDECIDED, describe_outcome, outcome
-from outagefl.analysis.claims.verdict_table import read_claims, sort_claims
 from outagefl.analysis.claims.verdicts import FINDING, ClaimResult, from_table
-from outagefl.analysis.named.contents import COMPLETE, CONTENTS, NOT_TRAINED, PARTIAL, Entry, read_contents
 from outagefl.analysis.report.combined import claims_of_scales
-from outagefl.analysis.stored.files import CLAIMS, SHIPPED, shipped_folders
-from outagefl.analysis.styles import label
-from outagefl.analysis.writers import DASH
+from outagefl.analysis.report.shipped import CLAIMS, SHIPPED, shipped_folders
+from outagefl.analysis.tables.engine.writers import DASH
+from outagefl.analysis.tables.standard.claims import read_claims, sort_claims
+from outagefl.analysis.tables.standard.contents import COMPLETE, CONTENTS, NOT_TRAINED, PARTIAL, Entry, read_contents
+from outagefl.analysis.wording.claims import format_number, unit
 from outagefl.errors import require_known
 from outagefl.study.config import read_study, read_yaml
+from outagefl.study.display import label
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.styles import styles_of, use_styles
 

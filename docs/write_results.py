@@ -9,8 +9,8 @@ from dataclasses import dataclass
 from tempfile import TemporaryDirectory
 
 from outagefl import packaged
-from outagefl.analysis.named.contents import CONTENTS, Entry, read_contents
-from outagefl.analysis.stored.files import shipped_folders
+from outagefl.analysis.report.shipped import shipped_folders
+from outagefl.analysis.tables.standard.contents import CONTENTS, Entry, read_contents
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.costs import rough_seconds
 from outagefl.execution.project import Project

@@ -102,7 +102,7 @@ def no_plugins(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture
 def theme() -> Iterator[None]:
     """The theme of all figures, in which they are drawn."""
-    from outagefl.analysis import drawing  # noqa: PLC0415 (most tests do without Matplotlib)
+    from outagefl.analysis.figures.engine import drawing  # noqa: PLC0415 (most tests do without Matplotlib)
 
     with drawing.theme():
         yield

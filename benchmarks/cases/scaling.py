@@ -11,7 +11,7 @@ from numpy.typing import NDArray
 
 from cases.inputs import even_partition, random_data
 from cases.runs import DIGITS, gossip_spec, online, quiet, regular
-from outagefl.analysis.drawing import panels, save, theme
+from outagefl.analysis.figures.engine.drawing import panels, save, theme
 from outagefl.conversion import as_model
 from outagefl.simulation.engines import gossip
 from outagefl.simulation.scenario.topology import complete, random_regular

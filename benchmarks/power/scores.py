@@ -9,7 +9,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from outagefl.analysis.claims.calibration import ROUNDS
-from outagefl.analysis.published import published_for, read_curves, read_published, stated
+from outagefl.analysis.measurements.published import published_for, read_curves, read_published, stated
 from outagefl.study.expand import ExperimentRun, canonical_json
 from outagefl.study.formats.study import Analysis
 from power.spreads import Spread

@@ -9,7 +9,7 @@ from scipy import stats
 
 from outagefl.analysis.claims import evidence
 from outagefl.analysis.claims.judgement import Analysis
-from outagefl.analysis.contrasts import Candidates, Contrasts
+from outagefl.analysis.stats.contrasts import Candidates, Contrasts
 from outagefl.analysis.stats.effects import Contrast
 from outagefl.study.formats.claim import EFFECT, WINS, Claim
 from outagefl.study.sequential import Design

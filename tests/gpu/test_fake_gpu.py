@@ -11,7 +11,7 @@ import pandas as pd
 import pytest
 import yaml
 
-from outagefl.analysis.interactive.compare import SHORT
+from outagefl.interactive.compare import SHORT
 from tests.gpu.build import build, files_on_gpu, obstacle
 from tests.gpu.faults import emulate_checks
 from tests.support.caches import own_cache

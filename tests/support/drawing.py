@@ -8,7 +8,7 @@ from matplotlib.backends.backend_agg import FigureCanvasAgg
 from matplotlib.figure import Figure
 from matplotlib.text import Text
 
-from outagefl.analysis import drawing
+from outagefl.analysis.figures.engine import drawing
 
 
 def assert_nothing_is_cut_off_or_overlaps(figure: Figure) -> None:

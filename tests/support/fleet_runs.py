@@ -8,7 +8,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from outagefl.analysis.runs import read_index
+from outagefl.analysis.measurements.runs import read_index
 from outagefl.files import checksum
 
 SPEC = {

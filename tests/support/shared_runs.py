@@ -10,7 +10,7 @@ from unittest.mock import patch
 import pandas as pd
 import yaml
 
-from outagefl.analysis.stored.record import record_scale
+from outagefl.analysis.steps.stored.record import record_scale
 from outagefl.execution.cache.fill import make_choices, make_inputs, train
 from outagefl.execution.cache.jobs import manifest, plan_jobs
 from outagefl.execution.cache.reuse import update_copies

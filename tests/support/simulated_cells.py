@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 
 from outagefl import packaged
-from outagefl.analysis.named.cells import Cell, CellFinder, Cells
+from outagefl.analysis.measurements.cells import Cell, CellFinder, Cells
 from outagefl.study.config import read_study
 from outagefl.study.expand import analysis_of
 from outagefl.study.formats.result import NamedResult

@@ -15,7 +15,10 @@ from outagefl.study.expand import experiment_runs
 from tests.paths import CONFIG, LIBRARY
 
 # Each may import those before it. The modules at the top of the package come first, and are called "" here.
-LAYERS = ["", "study", "data", "simulation", "execution", "analysis", "commands", "compat"]
+LAYERS = ["", "study", "data", "simulation", "execution", "analysis", "rank", "interactive", "commands", "compat"]
+# Likewise the parts of analysis/.
+PARTS = ["measurements", "stats", "claims", "wording", "tables", "figures", "theory", "report", "steps"]
+NUMERICAL_PARTS = PARTS[:3]
 ENTRY_POINTS = {"outagefl", "outagefl.__main__", "outagefl.api"}  # these put the layers together
 
 
@@ -56,6 +59,31 @@ def test_a_layer_imports_only_layers_before_it(layer):
     assert [(module, imported) for module, imported in edges if layer_of(imported) not in allowed] == []
 
 
+def part_of(module):
+    """The part of analysis/ that a module lies in, or None."""
+    _, layer, part, *_ = *module.split("."), "", ""
+    return part if layer == "analysis" and part else None
+
+
+def test_analysis_has_only_these_parts():
+    assert {part_of(module) for module in import_graph()} - {None} == set(PARTS)
+
+
+@pytest.mark.parametrize("part", PARTS)
+def test_a_part_of_analysis_imports_only_parts_before_it(part):
+    later = PARTS[PARTS.index(part) + 1 :]
+    edges = [edge for edge in import_graph().edges if part_of(edge[0]) == part]
+    assert edges
+    assert [(module, imported) for module, imported in edges if part_of(imported) in later] == []
+
+
+@pytest.mark.slow
+def test_statistics_and_claims_load_no_library_that_draws():
+    modules = sorted(module for module in import_graph() if part_of(module) in NUMERICAL_PARTS)
+    program = f"import sys, {', '.join(modules)}; sys.exit('matplotlib' in sys.modules)"
+    subprocess.run([sys.executable, "-c", program], cwd=LIBRARY.parent, check=True)
+
+
 def test_only_the_package_itself_imports_compat():
     importers = {module for module, imported in import_graph().edges if layer_of(imported) == "compat"}
     assert {module for module in importers if layer_of(module) != "compat"} == {"outagefl"}
@@ -67,7 +95,7 @@ def test_the_library_does_not_import_its_own_api():
 
 def test_there_is_no_import_circle():
     graph = import_graph().copy()
-    graph.remove_edge("outagefl", "outagefl.analysis.interactive.compare")  # imported when a user first asks for it
+    graph.remove_edge("outagefl", "outagefl.interactive.compare")  # imported when a user first asks for it
     assert [sorted(group) for group in nx.strongly_connected_components(graph) if len(group) > 1] == []
 
 

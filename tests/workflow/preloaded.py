@@ -57,7 +57,7 @@ def import_and_fill_caches(root: Path) -> None:
     from matplotlib.figure import Figure
 
     from outagefl import components
-    from outagefl.analysis import drawing
+    from outagefl.analysis.figures.engine import drawing
     from outagefl.data.catalog import sources
     from outagefl.errors import ConfigError
     from outagefl.execution.cache.fingerprint import closure

@@ -187,9 +187,9 @@ def upgrade_python(project: Project) -> dict[str, Any]:
 
 TABLE = [
     Row(
-        "the style of figures (`analysis/drawing.py`)",
+        "the style of figures (`analysis/figures/engine/drawing.py`)",
         "all figures, the theory checks (which draw figures too), and the claims",
-        in_code("analysis/drawing.py"),
+        in_code("analysis/figures/engine/drawing.py"),
         [*FIGURES, *THEORY, "claims"],
     ),
     Row(

@@ -17,7 +17,7 @@ MEASURE = """from outagefl.analysis import runs
 def evaluations(folder, tail):
     return len(runs.curve(folder, "accuracy"))
 """
-STATISTIC = """from outagefl.analysis.contrasts import value
+STATISTIC = """from outagefl.analysis.stats.contrasts import value
 
 def tripled(values, *, method):
     return value(values.assign(value=3 * values["value"]), method=method)

@@ -15,7 +15,7 @@ import pytest
 import yaml
 
 from outagefl import __version__
-from outagefl.analysis.stored.quote import recorded_findings
+from outagefl.analysis.report.summary.quote import recorded_findings
 from tests.support.caches import copy_digests
 from tests.workflow import warm, workspaces
 from tests.workflow.test_module import publish, run

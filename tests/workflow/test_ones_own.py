@@ -9,7 +9,7 @@ import pandas as pd
 import yaml
 from PIL import Image
 
-from outagefl.analysis.runs import diverged
+from outagefl.analysis.measurements.runs import diverged
 from tests.workflow.conftest import REPOSITORY, outagefl, two_runs
 
 

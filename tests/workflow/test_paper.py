@@ -6,8 +6,8 @@ import subprocess
 
 import pytest
 
-from outagefl.analysis.outputs import CLAIM_DETAILS
-from outagefl.analysis.stored.remake import remake
+from outagefl.analysis.steps.planning import CLAIM_DETAILS
+from outagefl.analysis.steps.stored.remake import remake
 from tests.latex import compile_paper
 from tests.paths import REPOSITORY
 from tests.workflow import warm

@@ -13,7 +13,7 @@ from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import Select, WebDriverWait
 
-from outagefl.analysis.drawing import PIXELS_PER_INCH
+from outagefl.analysis.figures.engine.drawing import PIXELS_PER_INCH
 from outagefl.analysis.report.page import write_results
 from outagefl.errors import OutageflError
 from tests.workflow.browser import chromium

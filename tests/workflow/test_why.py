@@ -57,9 +57,9 @@ def test_a_new_seed_and_a_damaged_run_are_told(finished):
 
 
 def test_code_of_a_figure_that_was_edited_is_named(finished):
-    append(finished, "analysis/drawing.py", "\nUNUSED = 1\n")
+    append(finished, "analysis/figures/engine/drawing.py", "\nUNUSED = 1\n")
     told = why(finished)
-    assert "4 × figure: made with different code: outagefl.analysis.drawing\n" in told
+    assert "4 × figure: made with different code: outagefl.analysis.figures.engine.drawing\n" in told
     assert "Runs to train: 0 of 8." in told
     shutil.rmtree(finished.root / "results/provenance/figure")
     assert "4 × figure: no record" in why(finished)

@@ -33,5 +33,5 @@ sys.meta_path.insert(0, OldModules())
 def __getattr__(name: str) -> Any:
     """``outagefl.compare``, imported when it is first used."""
     if name == "compare":
-        return import_module("outagefl.analysis.interactive.compare").compare
+        return import_module("outagefl.interactive.compare").compare
     raise AttributeError(f"module 'outagefl' has no attribute {name!r}")

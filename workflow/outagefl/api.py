@@ -13,20 +13,17 @@ from typing import TYPE_CHECKING
 from outagefl.plugins import api_exports
 
 if TYPE_CHECKING:
-    from outagefl.analysis import curves as curves
-    from outagefl.analysis import drawing as drawing
-    from outagefl.analysis import layout as layout
-    from outagefl.analysis import runs as runs
-    from outagefl.analysis import styles as styles
-    from outagefl.analysis.interactive.compare import compare as compare
-    from outagefl.analysis.interactive.result import CompareResult as CompareResult
-    from outagefl.analysis.measures import InsufficientDataError as InsufficientDataError
+    from outagefl.analysis.figures.engine import curves as curves
+    from outagefl.analysis.figures.engine import drawing as drawing
+    from outagefl.analysis.figures.engine.figure_text import literal as literal
+    from outagefl.analysis.measurements import runs as runs
+    from outagefl.analysis.measurements.measures import InsufficientDataError as InsufficientDataError
     from outagefl.analysis.stats import effects as effects
     from outagefl.analysis.stats.effects import Contrast as Contrast
-    from outagefl.analysis.text.figure_text import literal as literal
+    from outagefl.analysis.tables.engine import layout as layout
+    from outagefl.analysis.tables.engine.writers import Table as Table
     from outagefl.analysis.theory.result import Checked as Checked
     from outagefl.analysis.theory.result import Finding as Finding
-    from outagefl.analysis.writers import Table as Table
     from outagefl.data import readers as readers
     from outagefl.data import storage as storage
     from outagefl.data.image_data import DataSplits as DataSplits
@@ -47,6 +44,8 @@ if TYPE_CHECKING:
     from outagefl.errors import DataError as DataError
     from outagefl.errors import InputError as InputError
     from outagefl.errors import OutageflError as OutageflError
+    from outagefl.interactive.compare import compare as compare
+    from outagefl.interactive.result import CompareResult as CompareResult
     from outagefl.randomness import generator as generator
     from outagefl.simulation.fleet.cohort_view import CohortView as CohortView
     from outagefl.simulation.local.client_view import ClientView as ClientView
@@ -66,6 +65,7 @@ if TYPE_CHECKING:
     from outagefl.simulation.scenario.graphs import Edges as Edges
     from outagefl.simulation.scenario.partitions import Partition as Partition
     from outagefl.simulation.training.proximal import proximal_term as proximal_term
+    from outagefl.study import display as styles
 else:
     __all__ = list(api_exports())
 

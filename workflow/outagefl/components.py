@@ -49,8 +49,8 @@ FAMILIES: dict[str, tuple[str, str | None, int]] = {
     "server rule": ("simulation/rules/server", "step", 2),
     "events rule": ("simulation/rules/inbox", "weights", 2),
     "backbone": ("simulation/backbones", "local_training", 2),
-    "measure": ("analysis/measures", None, 2),
-    "statistic": ("analysis/contrasts", None, 1),
+    "measure": ("analysis/measurements/measures", None, 2),
+    "statistic": ("analysis/stats/contrasts", None, 1),
     "figure": ("analysis/figures", "draw", 2),
     "table": ("analysis/tables", "tabulate", 2),
     "theory check": ("analysis/theory", "check", 1),
@@ -260,7 +260,7 @@ def _plugin_functions(place: str, roots: tuple[Path, ...]) -> dict[str, Path]:
     if place not in [FAMILIES[family][0] for family in OF_CLAIMS]:
         return {}
     ours = PACKAGE / f"{place}.py"
-    theirs = [file for root in roots for file in sorted((root / place).parent.glob(f"*_{ours.name}"))]
+    theirs = [file for root in roots for file in sorted(root.glob(f"analysis/*_{ours.name}"))]
     owners: dict[str, Path] = {}
     for file in (ours, *theirs):
         for node in parse_module(file).body:

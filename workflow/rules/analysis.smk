@@ -1,6 +1,6 @@
 # Turns the runs of an experiment into paired tests, tables and figures. Each result gets a provenance record.
 #
-# workflow/outagefl/analysis/outputs.py plans a step for each of these jobs, with the options that the study sets. The
+# workflow/outagefl/analysis/steps/planning.py plans a step for each of these jobs, with the options that the study sets. The
 # script receives the step as the parameter `work`. That module also lists each step's output paths, because commands
 # need them without Snakemake. tests/workflow/test_rules.py checks that they equal the outputs of the rules.
 

@@ -12,7 +12,7 @@ from outagefl.execution.orchestration.results_lock import check_folders
 
 if workflow.is_main_process:  # a job on a cluster does not plan
     from outagefl.analysis.claims.baseline_cells import baseline_cells
-    from outagefl.analysis.outputs import CLAIM_DETAILS, refuse_removed_results, result_steps
+    from outagefl.analysis.steps.planning import CLAIM_DETAILS, refuse_removed_results, result_steps
     from outagefl.execution.costs import unshared_seconds
 
 patches.shorten_python_path()

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from outagefl.analysis.write.indexes import write_index
+from outagefl.analysis.steps.indexes import write_index
 from outagefl.execution.provenance.steps import script_step
 
 with script_step(snakemake) as step:

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from outagefl.analysis.claims.write import write_claims
+from outagefl.analysis.steps.claims import write_claims
 from outagefl.execution.provenance.steps import script_step
 
 with script_step(snakemake) as step:

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from outagefl.analysis.write.comparisons import write_comparisons
+from outagefl.analysis.steps.comparisons import write_comparisons
 from outagefl.execution.provenance.steps import script_step
 
 with script_step(snakemake) as step:

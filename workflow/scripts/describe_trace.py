@@ -1,6 +1,6 @@
 """Describe one trace in a table and a figure."""
 
-from outagefl.analysis.write.description import write_description
+from outagefl.analysis.steps.description import write_description
 from outagefl.execution.provenance.steps import script_step
 
 with script_step(snakemake) as step:

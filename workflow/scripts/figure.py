@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from outagefl.analysis.write.figure import write_figure
+from outagefl.analysis.steps.figure import write_figure
 from outagefl.execution.provenance.steps import script_step
 
 with script_step(snakemake) as step:

@@ -1,6 +1,6 @@
 """Collect the findings of all theory checks."""
 
-from outagefl.analysis.write.findings import write_findings
+from outagefl.analysis.steps.findings import write_findings
 from outagefl.execution.provenance.steps import script_step
 
 with script_step(snakemake) as step:

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from outagefl.analysis.paper.write import write_methods
+from outagefl.analysis.steps.methods import write_methods
 from outagefl.execution.provenance.steps import script_step
 
 with script_step(snakemake) as step:

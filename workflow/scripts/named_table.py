@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from outagefl.analysis.named.write import write_named_result
+from outagefl.analysis.steps.named import write_named_result
 from outagefl.execution.provenance.steps import script_step
 
 with script_step(snakemake) as step:

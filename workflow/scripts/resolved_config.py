@@ -1,6 +1,6 @@
 """Save the resolved configuration."""
 
-from outagefl.analysis.write.configuration import write_configuration
+from outagefl.analysis.steps.configuration import write_configuration
 from outagefl.execution.provenance.steps import script_step
 
 with script_step(snakemake) as step:

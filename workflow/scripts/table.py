@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from outagefl.analysis.write.table import write_table
+from outagefl.analysis.steps.table import write_table
 from outagefl.execution.provenance.steps import script_step
 
 with script_step(snakemake) as step:

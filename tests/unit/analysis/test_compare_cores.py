@@ -19,10 +19,10 @@ import pytest
 import torch
 
 import outagefl
-from outagefl.analysis.interactive import pool, sending
-from outagefl.analysis.interactive.objects import GivenObjects
 from outagefl.errors import ConfigError, TrainingError
 from outagefl.execution.thread_shares import ThreadShares
+from outagefl.interactive import pool, sending
+from outagefl.interactive.objects import GivenObjects
 from outagefl.simulation.training.threads import thread_count
 from tests.paths import REPOSITORY
 

@@ -10,9 +10,9 @@ from torch import nn
 from torch.utils.data import TensorDataset
 
 import outagefl
-from outagefl.analysis.interactive.objects import GivenObjects
 from outagefl.data.samples.torch_dataset import from_torch
 from outagefl.errors import ConfigError, DataError
+from outagefl.interactive.objects import GivenObjects
 from outagefl.simulation.training.initialisation import initial_model
 
 Y = torch.arange(600) % 3

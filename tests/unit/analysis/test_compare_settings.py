@@ -11,9 +11,9 @@ from threadpoolctl import threadpool_info
 from torch import backends, nn
 
 import outagefl
-from outagefl.analysis.interactive.torch_settings import as_in_a_job
 from outagefl.data.global_random import current_state
 from outagefl.errors import ConfigError
+from outagefl.interactive.torch_settings import as_in_a_job
 from outagefl.simulation.training.precision import full_precision
 
 SWITCHES = [backends, backends.cuda.matmul, backends.cudnn, backends.cudnn.conv, backends.mkldnn.matmul]

@@ -12,8 +12,8 @@ from hypothesis import strategies as st
 from hypothesis.extra.numpy import arrays as matrices
 from matplotlib.backends.backend_agg import FigureCanvasAgg
 
-from outagefl.analysis import drawing
-from outagefl.analysis.describe import datasets, traces
+from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.figures.standard import datasets, traces
 from outagefl.data.catalog import sources
 from outagefl.data.image_data import PreparedData
 from outagefl.data.trace import OFFLINE, ONLINE, UNKNOWN, Trace

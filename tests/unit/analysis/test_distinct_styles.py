@@ -7,9 +7,9 @@ import pytest
 from matplotlib.colors import to_rgb
 from PIL import ImageColor
 
-from outagefl.analysis.distinct_styles import distinct_looks
-from outagefl.analysis.styles import METHODS, label, line_style
+from outagefl.analysis.figures.engine.distinct_styles import distinct_looks
 from outagefl.study.config import read_yaml
+from outagefl.study.display import METHODS, label, line_style
 from outagefl.study.styles import use_styles
 from tests.paths import CONFIG
 

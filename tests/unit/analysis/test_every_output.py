@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from outagefl import components
-from outagefl.analysis.outputs import result_steps
+from outagefl.analysis.steps.planning import result_steps
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import RESULTS
 from outagefl.execution.training.train_job import make_inputs, train_missing

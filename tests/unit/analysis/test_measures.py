@@ -5,7 +5,7 @@ import pandas as pd
 import pytest
 
 from outagefl import components
-from outagefl.analysis import measures
+from outagefl.analysis.measurements import measures
 from outagefl.errors import DataError
 from tests.support.fleet_runs import write_run
 

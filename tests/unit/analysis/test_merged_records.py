@@ -7,9 +7,9 @@ from pathlib import Path
 import pandas as pd
 import pytest
 
-from outagefl.analysis.stored.experiments import Stored
-from outagefl.analysis.stored.record import record_scale
-from outagefl.analysis.stored.remake import remake
+from outagefl.analysis.steps.stored.experiments import Stored
+from outagefl.analysis.steps.stored.record import record_scale
+from outagefl.analysis.steps.stored.remake import remake
 from outagefl.commands import verify
 from outagefl.commands.results import selection_lines
 from outagefl.errors import DataError

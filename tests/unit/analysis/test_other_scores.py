@@ -6,18 +6,18 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis import measures, runs
 from outagefl.analysis.claims.calibration import matches_published_round
 from outagefl.analysis.claims.evaluation import Experiment, evaluate
 from outagefl.analysis.figures import accuracy_over_time, paired_differences, sensitivity
-from outagefl.analysis.score import Score
+from outagefl.analysis.measurements import measures, runs
+from outagefl.analysis.measurements.score import Score
+from outagefl.analysis.report.summary.methods import read_methods
 from outagefl.analysis.stats import advice, judge, ranking
-from outagefl.analysis.stored.agreement import Agreement
-from outagefl.analysis.summary.methods import read_methods
+from outagefl.analysis.steps.comparisons import write_comparisons
+from outagefl.analysis.steps.stored.agreement import Agreement
 from outagefl.analysis.tables import accuracy_table, outage_cost, tuned_values
 from outagefl.analysis.tables import ranking as ranking_table
-from outagefl.analysis.write.comparisons import write_comparisons
-from outagefl.analysis.writers import write_csv
+from outagefl.analysis.tables.engine.writers import write_csv
 from outagefl.errors import DataError
 from outagefl.files import checksum
 from outagefl.simulation.metric_info import MetricInfo

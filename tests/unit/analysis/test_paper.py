@@ -4,12 +4,12 @@ import pandas as pd
 import pytest
 
 from outagefl import components, plugins
-from outagefl.analysis.paper.citations import declared_entries
-from outagefl.analysis.paper.experiment import ExperimentText
-from outagefl.analysis.paper.markup import cite, to_latex, to_markdown
-from outagefl.analysis.paper.phrases import Phrases
-from outagefl.analysis.runs import read_index, read_record
-from outagefl.analysis.writers import write_latex
+from outagefl.analysis.measurements.runs import read_index, read_record
+from outagefl.analysis.report.methods import ExperimentText
+from outagefl.analysis.tables.engine.writers import write_latex
+from outagefl.analysis.wording.citations import declared_entries
+from outagefl.analysis.wording.markup import cite, to_latex, to_markdown
+from outagefl.analysis.wording.settings import Phrases
 from outagefl.conversion import as_model
 from outagefl.errors import ConfigError
 from outagefl.study.settings import ExperimentAnalysis

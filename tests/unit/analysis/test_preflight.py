@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from outagefl.analysis.outputs import result_steps
+from outagefl.analysis.steps.planning import result_steps
 from outagefl.errors import ConfigError
 from outagefl.execution.project import Project
 from tests.support import own_study

@@ -5,8 +5,8 @@ import re
 import pandas as pd
 import pytest
 
-from outagefl.analysis.published import published_beside, read_published
-from outagefl.analysis.runs import read_index
+from outagefl.analysis.measurements.published import published_beside, read_published
+from outagefl.analysis.measurements.runs import read_index
 from outagefl.errors import DataError
 from tests.paths import REPOSITORY
 from tests.support.synthetic_runs import server_spec, write_server_runs

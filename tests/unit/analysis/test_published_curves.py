@@ -4,7 +4,7 @@ import pandas as pd
 import pytest
 
 from outagefl.analysis.claims import evidence
-from outagefl.analysis.published import read_curves, read_published, stated
+from outagefl.analysis.measurements.published import read_curves, read_published, stated
 from outagefl.errors import DataError
 from outagefl.study.config import read_yaml
 from outagefl.study.formats.claim import Claim

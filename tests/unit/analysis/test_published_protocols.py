@@ -4,8 +4,8 @@ import pytest
 
 from outagefl.analysis.claims.calibration import compare
 from outagefl.analysis.claims.selection import Experiment
-from outagefl.analysis.published import published_for, read_curves, read_published
-from outagefl.analysis.runs import read_index
+from outagefl.analysis.measurements.published import published_for, read_curves, read_published
+from outagefl.analysis.measurements.runs import read_index
 from outagefl.study.config import merge, read_study
 from outagefl.study.resolve import resolve
 from outagefl.study.validation.published_values import published_notes

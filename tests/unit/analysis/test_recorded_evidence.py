@@ -11,14 +11,14 @@ from statsmodels.stats.weightstats import DescrStatsW
 
 from outagefl.__main__ import main
 from outagefl.analysis.claims.outcomes import FAILS, HOLDS, UNDECIDED, outcome
-from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, from_table
-from outagefl.analysis.stored import files
-from outagefl.analysis.stored.files import SHIPPED
-from outagefl.analysis.stored.listings import read_listings
-from outagefl.analysis.stored.merge import merge
-from outagefl.analysis.stored.quote import recorded_findings
-from outagefl.analysis.write import theory
+from outagefl.analysis.report import shipped as files
+from outagefl.analysis.report.shipped import SHIPPED
+from outagefl.analysis.report.summary.quote import recorded_findings
+from outagefl.analysis.steps import theory
+from outagefl.analysis.steps.stored.listings import read_listings
+from outagefl.analysis.steps.stored.merge import merge
+from outagefl.analysis.tables.standard.claims import read_claims
 from outagefl.commands.verify import check
 from outagefl.compat.answers import recorded_beside
 from outagefl.errors import ConfigError

@@ -9,10 +9,10 @@ import yaml
 
 import outagefl
 from outagefl import plugins
-from outagefl.analysis.outputs import result_steps
 from outagefl.analysis.stats import judge, ranking
-from outagefl.analysis.stored.record import record_scale
-from outagefl.analysis.stored.remake import remake
+from outagefl.analysis.steps.planning import result_steps
+from outagefl.analysis.steps.stored.record import record_scale
+from outagefl.analysis.steps.stored.remake import remake
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import RESULTS
 from outagefl.execution.orchestration.job_log import PROGRESS, logged_score, training_progress, training_scores

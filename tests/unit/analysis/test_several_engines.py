@@ -9,17 +9,17 @@ import pytest
 from matplotlib.text import Text
 
 import outagefl
-from outagefl.analysis import measures, runs
 from outagefl.analysis.claims.registry import check_measure
-from outagefl.analysis.interactive import compare
-from outagefl.analysis.paper.experiment import ExperimentText
-from outagefl.analysis.paper.phrases import Phrases
-from outagefl.analysis.scoring import describe_scoring, unequal_conditions
+from outagefl.analysis.measurements import measures, runs
+from outagefl.analysis.report.methods import ExperimentText
+from outagefl.analysis.report.summary.methods import read_methods
 from outagefl.analysis.stats import advice, judge
-from outagefl.analysis.summary.methods import read_methods
+from outagefl.analysis.steps.comparisons import write_comparisons
 from outagefl.analysis.tables import fleet, ranking
-from outagefl.analysis.write.comparisons import write_comparisons
+from outagefl.analysis.wording.scores import describe_scoring, unequal_conditions
+from outagefl.analysis.wording.settings import Phrases
 from outagefl.errors import ConfigError
+from outagefl.interactive import compare
 from outagefl.simulation.metric_info import BY_ACCURACY
 from outagefl.study.formats.claim import Claim
 from tests.support import tuned_runs

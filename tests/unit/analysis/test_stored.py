@@ -15,8 +15,8 @@ import yaml
 
 from outagefl import __version__
 from outagefl.__main__ import main
-from outagefl.analysis.claims.fidelity import AS_PUBLISHED
-from outagefl.analysis.outputs import result_steps
+from outagefl.analysis.measurements.fidelity import AS_PUBLISHED
+from outagefl.analysis.steps.planning import result_steps
 from outagefl.commands.common.arguments import load_config_and_plan
 from outagefl.commands.orphans import find, used_paths
 from outagefl.commands.verify import check
@@ -90,7 +90,7 @@ def test_a_report_that_is_ended_with_kill_leaves_nothing_behind(command, monkeyp
 
     unpack(FIRST)
     before, handler = set(Path().iterdir()), signal.getsignal(signal.SIGTERM)
-    monkeypatch.setattr("outagefl.analysis.stored.remake.remake", killed_while_writing)
+    monkeypatch.setattr("outagefl.analysis.steps.stored.remake.remake", killed_while_writing)
     assert command("report", ".") != 0
     assert "interrupted" in capsys.readouterr().err
     assert set(Path().iterdir()) == before

@@ -9,16 +9,17 @@ import pandas as pd
 import pytest
 import yaml
 
-from outagefl.analysis import runs
-from outagefl.analysis.claims import outcomes, verdict_table
-from outagefl.analysis.claims.answers import capitalised, format_number
+from outagefl.analysis.claims import outcomes
 from outagefl.analysis.claims.verdicts import VERDICTS, ClaimResult, to_table
+from outagefl.analysis.measurements import runs
+from outagefl.analysis.report.summary.finding import findings
+from outagefl.analysis.report.summary.studies import read_summaries
+from outagefl.analysis.report.summary.terminal import format_summaries
 from outagefl.analysis.stats.comparisons import comparisons
 from outagefl.analysis.stats.judge import NOT_TUNED
-from outagefl.analysis.summary.finding import findings
-from outagefl.analysis.summary.studies import read_summaries
-from outagefl.analysis.summary.terminal import format_summaries
-from outagefl.analysis.writers import write_csv
+from outagefl.analysis.tables.engine.writers import write_csv
+from outagefl.analysis.tables.standard import claims as verdict_table
+from outagefl.analysis.wording.claims import capitalised, format_number
 from outagefl.commands.results import show_results
 from outagefl.errors import DataError
 from outagefl.study.config import read_yaml
@@ -371,7 +372,7 @@ def test_every_baseline_gets_a_column(tmp_path):
 
 
 def test_baselines_that_do_not_fit_are_mentioned(tmp_path, monkeypatch):
-    monkeypatch.setattr("outagefl.analysis.summary.methods.MOST_BASELINES", 2)
+    monkeypatch.setattr("outagefl.analysis.report.summary.methods.MOST_BASELINES", 2)
     [study] = read_summaries(store(tmp_path, mine(), baselines="cab"))
     assert len(study.methods.headings[2:]) == 2
     assert "2 of 3 baselines are shown; comparisons.csv has all." in study.methods.notes

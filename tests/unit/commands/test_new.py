@@ -6,8 +6,8 @@ import yaml
 
 from outagefl.analysis.claims import outcomes
 from outagefl.analysis.claims.evaluation import Experiment, evaluate
-from outagefl.analysis.claims.fidelity import FullExperiment
 from outagefl.analysis.claims.verdicts import from_table
+from outagefl.analysis.measurements.fidelity import FullExperiment
 from outagefl.analysis.stats.judge import judged_comparisons
 from outagefl.commands.new import files_of
 from outagefl.execution.project import Project

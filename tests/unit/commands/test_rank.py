@@ -16,9 +16,9 @@ from outagefl.__main__ import command_line
 from outagefl.analysis.stats import ranking
 from outagefl.commands.rank import execute, project_of
 from outagefl.errors import OutageflError
-from outagefl.execution.rank.fleet_study import packaged_study
-from outagefl.execution.rank.replayed_trace import read_replayed_trace
+from outagefl.execution.replayed_trace import read_replayed_trace
 from outagefl.packaged import ROOT
+from outagefl.rank.fleet_study import packaged_study
 from outagefl.study import tuning
 from outagefl.study.styles import packaged_studies
 from tests.workflow import warm

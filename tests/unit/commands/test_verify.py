@@ -165,7 +165,11 @@ def test_a_job_whose_code_has_changed_since_it_was_planned_is_refused(project):
 
 def test_the_code_of_a_job_is_that_of_its_scripts_and_modules():
     found = planned_digests(step_code(["outagefl.analysis.figures.self_weight"], ["figure.py"]))
-    assert {"script:figure.py", "outagefl.analysis.figures.self_weight", "outagefl.analysis.drawing"} <= found.keys()
+    assert {
+        "script:figure.py",
+        "outagefl.analysis.figures.self_weight",
+        "outagefl.analysis.figures.engine.drawing",
+    } <= found.keys()
 
 
 def command(project: Path, *arguments: str, **environment: str) -> subprocess.CompletedProcess[str]:

@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 import torch
 
-from outagefl.analysis.claims.fidelity import REDUCED, FullExperiment
+from outagefl.analysis.measurements.fidelity import REDUCED, FullExperiment
 from outagefl.data import holdout, image_data
 from outagefl.errors import ConfigError, DataError
 from outagefl.simulation.training.batches import ImageLoader

@@ -9,7 +9,7 @@ import pytest
 
 from outagefl.analysis.claims.evidence import assess_evidence, comparisons, contrasts, in_unit
 from outagefl.analysis.claims.selection import Experiment, by_protocol, select_runs
-from outagefl.analysis.published import fits, read_published
+from outagefl.analysis.measurements.published import fits, read_published
 from outagefl.study.config import load, read_claims, read_yaml
 from outagefl.study.expand import experiment_runs
 from outagefl.study.formats.claim import Claim

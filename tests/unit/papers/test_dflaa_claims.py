@@ -7,7 +7,7 @@ import pandas as pd
 import pytest
 
 from outagefl.analysis.claims.evaluation import Experiment, evaluate
-from outagefl.analysis.runs import factors
+from outagefl.analysis.measurements.runs import factors
 from outagefl.study.config import read_claims
 from tests.paths import REPOSITORY
 

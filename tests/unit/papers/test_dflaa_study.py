@@ -3,8 +3,8 @@
 import pytest
 import yaml
 
-from outagefl.analysis.styles import describe_runs
 from outagefl.study.config import load
+from outagefl.study.display import describe_runs
 from outagefl.study.expand import check_declarations, experiment_runs
 from tests.paths import CONFIG
 

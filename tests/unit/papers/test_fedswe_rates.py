@@ -4,8 +4,8 @@ import pandas as pd
 import pytest
 import yaml
 
-from outagefl.analysis.runs import read_record
-from outagefl.analysis.stored.files import SHIPPED
+from outagefl.analysis.measurements.runs import read_record
+from outagefl.analysis.report.shipped import SHIPPED
 from outagefl.study.lookup import get_dotted
 
 REPOSITORY = SHIPPED.parents[1]

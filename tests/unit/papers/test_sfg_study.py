@@ -4,10 +4,10 @@ import pytest
 import yaml
 
 from outagefl import plugins
-from outagefl.analysis.named.cells import CellFinder
-from outagefl.analysis.named.contents import CONTENTS, Entry, write_contents
-from outagefl.analysis.outputs import describe_experiment
-from outagefl.analysis.published import published_for, read_published
+from outagefl.analysis.measurements.cells import CellFinder
+from outagefl.analysis.measurements.published import published_for, read_published
+from outagefl.analysis.steps.planning import describe_experiment
+from outagefl.analysis.tables.standard.contents import CONTENTS, Entry, write_contents
 from outagefl.commands.results import selection_lines
 from outagefl.data.catalog import sources
 from outagefl.errors import ConfigError

@@ -3,8 +3,8 @@
 import numpy as np
 import pytest
 
+from outagefl.analysis.measurements.runs import last_rounds
 from outagefl.analysis.report.sections import environment
-from outagefl.analysis.runs import last_rounds
 from outagefl.errors import ConfigError
 from outagefl.simulation.scores import final
 from outagefl.study.config import merge

@@ -9,12 +9,12 @@ import pytest
 
 from outagefl import components
 from outagefl.__main__ import command_line, main
-from outagefl.analysis import styles
 from outagefl.analysis.claims import selection
-from outagefl.analysis.outputs import result_steps
+from outagefl.analysis.steps.planning import result_steps
 from outagefl.commands.common.arguments import with_study_flags
 from outagefl.errors import ConfigError
 from outagefl.execution.project import Project, merge_layers
+from outagefl.study import display
 from outagefl.study.folders import name_of
 from outagefl.study.formats.claim import Claim
 from outagefl.study.styles import use_styles
@@ -139,10 +139,10 @@ def test_a_label_makes_figures_again_and_trains_nothing():
     assert other_plan.runs.keys() == plan.runs.keys()
     assert other_steps[figure].settings_digest != steps[figure].settings_digest
     with use_styles(other_steps[figure].params["styles"]):
-        assert styles.label("stale") == "Old"
-        assert styles.line_style("stale") == {"color": "#0173b2", "linestyle": (0, (4, 1))}
-        assert styles.label("fedvarp") == "FedVARP"
-        assert styles.label("only_mine") == "only mine"
+        assert display.label("stale") == "Old"
+        assert display.line_style("stale") == {"color": "#0173b2", "linestyle": (0, (4, 1))}
+        assert display.label("fedvarp") == "FedVARP"
+        assert display.label("only_mine") == "only mine"
 
 
 def test_a_folder_has_scales_of_its_own(outagefl, folder):

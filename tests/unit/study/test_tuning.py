@@ -6,14 +6,15 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis import runs
-from outagefl.analysis.claims import verdict_table, verdicts
+from outagefl.analysis.claims import verdicts
 from outagefl.analysis.claims.evaluation import Claim, Experiment, evaluate
-from outagefl.analysis.claims.fidelity import FullExperiment
 from outagefl.analysis.figures import sensitivity
-from outagefl.analysis.stats.searches import Search, searches
-from outagefl.analysis.summary.finding import findings
+from outagefl.analysis.measurements import runs
+from outagefl.analysis.measurements.fidelity import FullExperiment
+from outagefl.analysis.measurements.searches import Search, searches
+from outagefl.analysis.report.summary.finding import findings
 from outagefl.analysis.tables import tuned_values
+from outagefl.analysis.tables.standard import claims as verdict_table
 from outagefl.data import holdout, image_data
 from outagefl.data.catalog import sources
 from outagefl.data.datasets import digits

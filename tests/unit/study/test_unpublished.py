@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from outagefl.analysis.claims.fidelity import FullExperiment
-from outagefl.analysis.named.cells import CellFinder
+from outagefl.analysis.measurements.cells import CellFinder
+from outagefl.analysis.measurements.fidelity import FullExperiment
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.chosen_values import describe_choices
 from outagefl.execution.project import Project

@@ -1,8 +1,14 @@
-"""What came out: effects, verdicts, tables, figures, theory checks, and the report.
+"""From runs to answers. Numbers come first and presentation last, and a part imports only those listed before it.
 
-From runs to a verdict: ``runs`` reads them, ``measures`` makes one number of each, ``contrasts`` subtracts the numbers
-of runs that differ in one thing, ``evidence`` tests the differences, ``judgement`` decides. ``claims`` leads every
-claim along this way, ``comparisons`` every method. Both have their statistics from ``effects``.
-
-``outputs`` lists all files that are made here.
+================ ======================================================================================
+``measurements`` reads runs, scores and published values, and says what a result needs from its runs
+``stats``        paired tests and rankings: numbers in, typed values out
+``claims``       judges a published claim by runs, and gives the reasons for its verdict as fields
+``wording``      the words and number formats that tables, figures and the report share
+``tables``       every table
+``figures``      every figure
+``theory``       the checks that need no training
+``report``       summaries, the methods paragraph and the HTML page
+``steps``        one definition of each result file: its inputs, its outputs and the function that makes it
+================ ======================================================================================
 """

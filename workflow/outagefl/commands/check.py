@@ -12,9 +12,8 @@ from tempfile import TemporaryDirectory
 from typing import Any
 
 from outagefl import packaged, plugins
-from outagefl.analysis.outputs import result_steps
-from outagefl.analysis.published import read_curves, read_published
-from outagefl.analysis.styles import counted
+from outagefl.analysis.measurements.published import read_curves, read_published
+from outagefl.analysis.steps.planning import result_steps
 from outagefl.commands.common import file_options
 from outagefl.commands.common.arguments import CONFIG, RESULTS, add_config, given_settings, show
 from outagefl.commands.common.mistakes import Mistakes
@@ -25,9 +24,10 @@ from outagefl.execution.cache.plan import Plan
 from outagefl.execution.gpu.room import require_room
 from outagefl.execution.project import Project, main_settings
 from outagefl.execution.provenance import input_summaries
-from outagefl.execution.rank.replayed_trace import read_trace
+from outagefl.execution.replayed_trace import read_trace
 from outagefl.execution.training.scratch_inputs import ScratchInputs, line_in_plugin, quietly
 from outagefl.study.config import parse_scalars
+from outagefl.study.display import counted
 from outagefl.study.folders import FULL_SCALE, StudyLocator
 from outagefl.study.validation.checks import check
 

@@ -13,11 +13,11 @@ from collections.abc import Iterator, Sequence
 
 import pandas as pd
 
-from outagefl.analysis.claims.answers import calibration, describe_basis, describe_fidelity, notices
-from outagefl.analysis.claims.verdict_table import LEGEND, name, numbers, read_claims, short_outcome, sort_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, TUNING_INCOMPLETE, ClaimResult, from_table
-from outagefl.analysis.summary.finding import findings
-from outagefl.analysis.writers import DASH
+from outagefl.analysis.report.summary.finding import findings
+from outagefl.analysis.tables.engine.writers import DASH
+from outagefl.analysis.tables.standard.claims import LEGEND, name, numbers, read_claims, short_outcome, sort_claims
+from outagefl.analysis.wording.claims import calibration, describe_basis, describe_fidelity, notices
 from outagefl.commands.common.arguments import add_folder, show
 from outagefl.commands.results import stored_folder
 from outagefl.study.formats.claim import ERRATA

@@ -5,7 +5,7 @@ The command trains nothing. To include other data, set the key `describe`: `--co
 
 import argparse
 
-from outagefl.analysis.text.missing_fonts import note_on_figures
+from outagefl.analysis.figures.engine.missing_fonts import note_on_figures
 from outagefl.commands.common.arguments import show
 from outagefl.commands.common.launch import add_launch, prepare
 from outagefl.commands.results import DESCRIPTIONS, FILES

@@ -8,7 +8,7 @@ import argparse
 import tempfile
 from pathlib import Path
 
-from outagefl.analysis.stored.files import ORIGIN
+from outagefl.analysis.report.shipped import ORIGIN
 from outagefl.commands.common.arguments import add_folder, require_output_outside, results_folder, show
 from outagefl.commands.common.signals import sigterm_as_interrupt
 from outagefl.commands.verify import SHOWN, check, format_faults
@@ -31,7 +31,7 @@ def execute(arguments: argparse.Namespace) -> int:
     folder = results_folder(arguments)
     output = arguments.output.resolve()
     require_output_outside(arguments.output, folder.absolute().parent)
-    from outagefl.analysis.stored.evidence import write_evidence  # noqa: PLC0415 (Matplotlib takes a second)
+    from outagefl.analysis.steps.stored.evidence import write_evidence  # noqa: PLC0415 (Matplotlib takes a second)
 
     checked, faults = check(folder)
     if faults:

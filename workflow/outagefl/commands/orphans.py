@@ -16,7 +16,6 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from outagefl.analysis.styles import counted
 from outagefl.commands.common.arguments import (
     CONFIG,
     RESULTS,
@@ -35,6 +34,7 @@ from outagefl.execution.provenance.report_snapshots import snapshot_entries
 from outagefl.execution.training.search_job import progress
 from outagefl.files import SCRATCH
 from outagefl.study.config import parse_scalars
+from outagefl.study.display import counted
 from outagefl.study.folders import StudyLocator
 from outagefl.study.validation.checks import check
 

@@ -15,11 +15,11 @@ from typing import Any
 from anyascii import anyascii
 
 from outagefl import plugins
-from outagefl.analysis.claims.answers import WIDTH
-from outagefl.analysis.outputs import describe_experiment
 from outagefl.analysis.stats import advice, ranking
 from outagefl.analysis.stats.seeds_needed import too_few_seeds
+from outagefl.analysis.steps.planning import describe_experiment
 from outagefl.analysis.tables.ranking import for_readers
+from outagefl.analysis.wording.claims import WIDTH
 from outagefl.commands.common import file_options, rank_flags
 from outagefl.commands.common.arguments import RESULTS, add_cores, show
 from outagefl.commands.common.launch import Launch, default_options
@@ -32,13 +32,13 @@ from outagefl.execution.project import SNAPSHOTS, Project, main_settings
 from outagefl.execution.provenance import input_summaries
 from outagefl.execution.provenance.records import require_readable
 from outagefl.execution.provenance.warnings import closing_lines
-from outagefl.execution.rank import always_online
-from outagefl.execution.rank.description import describe_trace
-from outagefl.execution.rank.fleet_study import STUDY, fleet_study
-from outagefl.execution.rank.own_code import engines_of_rule, use_rule
-from outagefl.execution.rank.replayed_trace import read_replayed_trace
+from outagefl.execution.replayed_trace import read_replayed_trace
 from outagefl.execution.training.scratch_inputs import ScratchInputs
 from outagefl.files import replacing
+from outagefl.rank.description import describe_trace
+from outagefl.rank.fleet_study import STUDY, fleet_study
+from outagefl.rank.own_code import engines_of_rule, use_rule
+from outagefl.study import always_online
 from outagefl.study.config import merge, parse_scalars, read_yaml
 from outagefl.study.validation.checks import check
 from outagefl.study.yaml_text import dump

@@ -10,13 +10,13 @@ import argparse
 import logging
 from pathlib import Path
 
-from outagefl.analysis.styles import counted
 from outagefl.commands.common.arguments import RESULTS, add_config, given_settings, require_output_outside, show
 from outagefl.commands.common.signals import sigterm_as_interrupt
 from outagefl.errors import ConfigError
 from outagefl.execution.project import Project
 from outagefl.execution.provenance.records import require_readable
 from outagefl.execution.provenance.stored import is_recorded
+from outagefl.study.display import counted
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -33,7 +33,7 @@ def execute(arguments: argparse.Namespace) -> int:
     project = Project.resolve(given_settings(arguments))
     for folder in (RESULTS, output):
         require_readable(folder)
-    from outagefl.analysis.stored.record import record_scale  # noqa: PLC0415 (Matplotlib takes a second)
+    from outagefl.analysis.steps.stored.record import record_scale  # noqa: PLC0415 (Matplotlib takes a second)
 
     logging.getLogger("outagefl.execution.provenance.steps").setLevel(logging.WARNING)
     coverage = record_scale(project, output)

@@ -56,7 +56,7 @@ def execute(arguments: argparse.Namespace) -> int:
         )
     else:
         _train(plan, project, output)
-    from outagefl.analysis.stored.agreement import compare_runs  # noqa: PLC0415 (pandas takes a second)
+    from outagefl.analysis.steps.stored.agreement import compare_runs  # noqa: PLC0415 (pandas takes a second)
 
     inputs = plan.runs[path].inputs
     drawn_from_data = [what for what, file in inputs.items() if inputs["dataset"] in with_needs(plan, file)]

@@ -10,9 +10,9 @@ import argparse
 from itertools import chain, count
 from pathlib import Path
 
-from outagefl.analysis.stored.selection import scopes_by_folder
-from outagefl.analysis.summary.studies import read_summaries
-from outagefl.analysis.summary.terminal import format_summaries
+from outagefl.analysis.report.summary.studies import read_summaries
+from outagefl.analysis.report.summary.terminal import format_summaries
+from outagefl.analysis.steps.stored.selection import scopes_by_folder
 from outagefl.commands.common.arguments import add_only, require_output_outside, show
 from outagefl.commands.common.signals import sigterm_as_interrupt
 from outagefl.commands.results import REPORT, selection_lines
@@ -50,7 +50,7 @@ def execute(arguments: argparse.Namespace) -> int:
         only = getattr(arguments, "only", [])  # programs may build their own arguments
         scopes = scopes_by_folder(folders, only) if only else {}
         from outagefl.analysis.report.combined import write_combined  # noqa: PLC0415 (Matplotlib takes a second)
-        from outagefl.analysis.stored.remake import remake  # noqa: PLC0415 (imports torch, which takes seconds)
+        from outagefl.analysis.steps.stored.remake import remake  # noqa: PLC0415 (imports torch, which takes seconds)
 
         with replacing(output.resolve()) as new:
             notes = {folder.name: remake(folder, new, scopes.get(folder)) for folder in scopes or folders}

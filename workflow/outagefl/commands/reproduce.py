@@ -19,11 +19,10 @@ from outagefl.analysis.claims.early_calibration import EarlyCalibration
 from outagefl.analysis.claims.outcomes import describe_outcome
 from outagefl.analysis.claims.registry import declared_claims
 from outagefl.analysis.claims.selection import select_runs
-from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import from_table
-from outagefl.analysis.requirements import COSTS
-from outagefl.analysis.runs import elapsed_seconds, no_update_note
-from outagefl.analysis.styles import counted
+from outagefl.analysis.measurements.requirements import COSTS
+from outagefl.analysis.measurements.runs import elapsed_seconds, no_update_note
+from outagefl.analysis.tables.standard.claims import read_claims
 from outagefl.commands.common.arguments import RESULTS, show
 from outagefl.commands.common.data_first import prepare_data
 from outagefl.commands.common.further_seeds import affordable_seeds, next_interim_analysis
@@ -39,6 +38,7 @@ from outagefl.execution.provenance.steps import Step, write_record
 from outagefl.execution.provenance.warnings import closing_lines
 from outagefl.execution.selection.budget import hours_unit
 from outagefl.files import write_json
+from outagefl.study.display import counted
 from outagefl.study.formats.claim import HEADLINE, Claim
 from outagefl.study.sequential import WantedSeeds, interim_seed_counts, more_seeds_file
 from outagefl.study.settings import Settings

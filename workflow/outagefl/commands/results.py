@@ -8,16 +8,15 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 from outagefl.analysis.claims.outcomes import describe_outcome
-from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import from_table
-from outagefl.analysis.named.contents import COMPUTED, current_contents
+from outagefl.analysis.figures.engine.missing_fonts import note_on_figures
+from outagefl.analysis.measurements.runs import read_table
+from outagefl.analysis.report.shipped import CLAIMS
 from outagefl.analysis.report.sources import what_was_read
-from outagefl.analysis.runs import read_table
-from outagefl.analysis.stored.files import CLAIMS
-from outagefl.analysis.styles import label
-from outagefl.analysis.summary.studies import StudySummary, read_summaries
-from outagefl.analysis.summary.terminal import REHEARSED, WIDTH, format_summaries
-from outagefl.analysis.text.missing_fonts import note_on_figures
+from outagefl.analysis.report.summary.studies import StudySummary, read_summaries
+from outagefl.analysis.report.summary.terminal import REHEARSED, WIDTH, format_summaries
+from outagefl.analysis.tables.standard.claims import read_claims
+from outagefl.analysis.tables.standard.contents import COMPUTED, current_contents
 from outagefl.commands.common.arguments import add_folder, given_settings, results_folder, show
 from outagefl.conversion import as_model
 from outagefl.execution.project import main_settings
@@ -25,6 +24,7 @@ from outagefl.execution.provenance.records import Records
 from outagefl.execution.provenance.steps import describe_changes, listed
 from outagefl.study.added_methods import differences_name
 from outagefl.study.config import parse_scalars, read_yaml
+from outagefl.study.display import label
 from outagefl.study.folders import FULL_SCALE, REHEARSAL
 from outagefl.study.settings import RecordedSettings
 from outagefl.study.styles import styles_of, use_styles

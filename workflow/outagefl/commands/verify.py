@@ -9,13 +9,13 @@ import argparse
 from collections.abc import Collection, Iterator, Mapping
 from pathlib import Path
 
-from outagefl.analysis.styles import counted
 from outagefl.commands.common.arguments import add_folder, results_folder, show
 from outagefl.errors import ConfigError, DataError
 from outagefl.execution.cache.jobs import metrics_file
 from outagefl.execution.provenance.records import SHARED, InvalidRecordError, Record, Records, checksum, read_sealed
 from outagefl.execution.provenance.run_copies import conflict_among
 from outagefl.execution.provenance.stored import LISTINGS, is_recorded, manifest_faults, open_results, scale_folders
+from outagefl.study.display import counted
 
 MISSING = "missing: a record lists it as an output or an input"
 REMEDY = (

@@ -13,7 +13,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from outagefl.analysis.runs import curve
+from outagefl.analysis.measurements.runs import curve
 from outagefl.commands.common.arguments import RESULTS
 from outagefl.commands.common.signals import sigterm_as_interrupt
 from outagefl.errors import OutageflError

@@ -6,7 +6,7 @@ from collections.abc import Collection
 from pathlib import Path
 from typing import Any
 
-from outagefl.analysis.outputs import RULES, refuse_removed_results, result_steps
+from outagefl.analysis.steps.planning import RULES, refuse_removed_results, result_steps
 from outagefl.commands.common.arguments import RESULTS, add_config, given_settings, show
 from outagefl.commands.common.launch import pending
 from outagefl.errors import ConfigError, DataError, unknown

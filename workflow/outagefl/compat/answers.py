@@ -1,4 +1,4 @@
-"""The answers of releases 0.1.1 and 0.2.0, as paragraphs of text. Today ``analysis.summary`` presents the results."""
+"""The answers of releases 0.1.1 and 0.2.0, as paragraphs of text. Today ``report.summary`` presents the results."""
 
 import math
 import textwrap
@@ -7,8 +7,13 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
-from outagefl.analysis.claims import fidelity, verdicts
-from outagefl.analysis.claims.answers import (
+from outagefl.analysis.claims import verdicts
+from outagefl.analysis.claims.verdicts import ClaimResult
+from outagefl.analysis.measurements import fidelity
+from outagefl.analysis.report.shipped import CLAIMS, shipped_folders
+from outagefl.analysis.report.summary.quote import read_origins
+from outagefl.analysis.tables.standard.claims import read_claims
+from outagefl.analysis.wording.claims import (
     WIDTH,
     calibration,
     capitalised,
@@ -19,11 +24,7 @@ from outagefl.analysis.claims.answers import (
     headline_claims,
     notices,
 )
-from outagefl.analysis.claims.verdict_table import read_claims
-from outagefl.analysis.claims.verdicts import ClaimResult
-from outagefl.analysis.stored.files import CLAIMS, shipped_folders
-from outagefl.analysis.stored.quote import read_origins
-from outagefl.analysis.styles import counted
+from outagefl.study.display import counted
 from outagefl.study.formats.claim import EFFECT
 
 STYLES: dict[str, dict[str, Any]] = {  # Okabe and Ito's colours; the markers repeat what they encode

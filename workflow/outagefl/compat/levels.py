@@ -7,11 +7,11 @@ import pandas as pd
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-from outagefl.analysis.curves import draw_panels, levels_of
-from outagefl.analysis.layout import places, wide
-from outagefl.analysis.runs import level_names
-from outagefl.analysis.styles import symbol
-from outagefl.analysis.writers import DASH
+from outagefl.analysis.figures.engine.curves import draw_panels, levels_of
+from outagefl.analysis.measurements.runs import level_names
+from outagefl.analysis.tables.engine.layout import places, wide
+from outagefl.analysis.tables.engine.writers import DASH
+from outagefl.study.display import symbol
 
 
 def by_level(index: pd.DataFrame, level: str, values_of: Callable[[pd.DataFrame], pd.DataFrame]) -> pd.DataFrame:

@@ -1,7 +1,7 @@
 """Keep a margin of equivalence in percentage points from being applied to a score with another unit.
 
 Only an objective's code knows its unit. So this module restricts the margin to scores in % wherever a study may have
-another unit, and ``analysis.score_check`` asks for a new one if the unit is indeed not %.
+another unit, and ``analysis.steps.checks.scores`` asks for a new one if the unit is indeed not %.
 """
 
 from collections.abc import Iterator, Mapping

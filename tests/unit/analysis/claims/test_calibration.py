@@ -8,15 +8,16 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis.claims import calibration_table, registry
+from outagefl.analysis.claims import registry
 from outagefl.analysis.claims.calibration import matches_published_round
 from outagefl.analysis.claims.evaluation import Claim, Experiment, compare_with_published, evaluate
-from outagefl.analysis.claims.fidelity import FullExperiment
-from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import from_table, to_table
 from outagefl.analysis.figures import accuracy_over_time
-from outagefl.analysis.stored.files import SHIPPED
-from outagefl.analysis.writers import write_csv
+from outagefl.analysis.measurements.fidelity import FullExperiment
+from outagefl.analysis.report.shipped import SHIPPED
+from outagefl.analysis.tables.engine.writers import write_csv
+from outagefl.analysis.tables.standard import calibration as calibration_table
+from outagefl.analysis.tables.standard.claims import read_claims
 from outagefl.commands import claims as claims_command
 from outagefl.compat import answers
 from outagefl.errors import ConfigError

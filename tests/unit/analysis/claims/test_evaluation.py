@@ -12,7 +12,7 @@ import yaml
 from outagefl.analysis.claims.evaluation import COLUMNS, Claim, Experiment, evaluate
 from outagefl.analysis.claims.evidence import contrasts
 from outagefl.analysis.claims.verdicts import SIZE_OPEN
-from outagefl.analysis.runs import read_index
+from outagefl.analysis.measurements.runs import read_index
 from outagefl.errors import ConfigError
 from tests.paths import REPOSITORY
 from tests.support.synthetic_runs import write_runs

@@ -8,9 +8,9 @@ from functools import cache
 import numpy as np
 import pytest
 
-from outagefl.analysis.claims.fidelity import OWN_SETTINGS, FullExperiment, theory_check_fidelity
 from outagefl.analysis.claims.selection import Experiment
-from outagefl.analysis.runs import read_index, read_record
+from outagefl.analysis.measurements.fidelity import OWN_SETTINGS, FullExperiment, theory_check_fidelity
+from outagefl.analysis.measurements.runs import read_index, read_record
 from outagefl.data.notes import Note, NoteKind
 from outagefl.study.config import load, read_yaml
 from outagefl.study.expand import LAST_ROUND, analysis_of, experiment_runs

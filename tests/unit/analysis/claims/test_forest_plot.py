@@ -6,9 +6,9 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis.claims.verdict_figure import draw
 from outagefl.analysis.claims.verdicts import MISPRINT, NOT_RUN, VERDICTS
-from outagefl.analysis.drawing import save
+from outagefl.analysis.figures.engine.drawing import save
+from outagefl.analysis.figures.standard.claims import draw
 from tests.support.drawing import assert_nothing_is_cut_off_or_overlaps
 from tests.support.headlines import MIXED, RAN, results
 

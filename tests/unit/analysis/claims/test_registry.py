@@ -7,7 +7,7 @@ import yaml
 
 from outagefl import components
 from outagefl.analysis.claims.registry import declared_claims
-from outagefl.analysis.writers import LATEX
+from outagefl.analysis.tables.engine.writers import LATEX
 from outagefl.errors import ConfigError
 from outagefl.study.config import read_claims, read_yaml
 from tests.paths import CONFIG, REPOSITORY

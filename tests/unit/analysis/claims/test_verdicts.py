@@ -13,8 +13,8 @@ from scipy import stats
 from outagefl.analysis.claims import evaluation
 from outagefl.analysis.claims.judgement import seeds_needed
 from outagefl.analysis.claims.samples import Wins
-from outagefl.analysis.claims.verdict_figure import draw
 from outagefl.analysis.claims.verdicts import SIZE_OPEN, from_table, to_table
+from outagefl.analysis.figures.standard.claims import draw
 from outagefl.analysis.stats.effects import ALPHA
 from simulated_studies import FAMILIES, KINDS, SIZES, World, simulate
 

@@ -8,12 +8,12 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis import styles
 from outagefl.analysis.figures import accuracy_by_level, accuracy_over_time, consensus_over_time
-from outagefl.analysis.runs import read_index
+from outagefl.analysis.measurements.runs import read_index
 from outagefl.analysis.tables import accuracy_table, audit
 from outagefl.errors import ConfigError
 from outagefl.files import checksum
+from outagefl.study import display
 from tests.support.drawing import assert_nothing_is_cut_off_or_overlaps
 
 pytestmark = pytest.mark.usefixtures("theme")
@@ -103,7 +103,7 @@ def test_accuracy_stands_over_virtual_seconds_with_the_published_curve_of_its_se
     index, root, curves = paper
     here, elsewhere = accuracy_over_time.draw(index, root, score="test accuracy", curves=curves).axes
     assert (here.get_xlabel(), here.get_ylabel()) == ("virtual seconds", "test accuracy (%)")
-    colour = styles.line_style("dflaa")["color"]
+    colour = display.line_style("dflaa")["color"]
     ours, theirs = (line for line in here.get_lines() if line.get_color() == colour)
     assert ours.get_xydata() == pytest.approx(np.column_stack([TIMES, [35.5, 71, 71]]))
     assert theirs.get_xydata().tolist() == [[10, 60], [35, 70]]  # not beyond our own horizon

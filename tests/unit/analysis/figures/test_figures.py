@@ -16,13 +16,14 @@ from matplotlib.backends.backend_agg import FigureCanvasAgg
 from matplotlib.collections import LineCollection
 from scipy import stats
 
-from outagefl.analysis import curves, drawing, styles
 from outagefl.analysis.figures import accuracy_over_time, effective_lag, paired_differences, self_weight
-from outagefl.analysis.runs import collect, level_names, read_index
+from outagefl.analysis.figures.engine import curves, drawing
+from outagefl.analysis.measurements.runs import collect, level_names, read_index
 from outagefl.analysis.stats.effects import over_seeds
-from outagefl.analysis.write import figure as write
+from outagefl.analysis.steps import figure as write
 from outagefl.components import signatures
 from outagefl.files import checksum
+from outagefl.study import display
 from outagefl.study.config import read_yaml
 from tests.paths import REPOSITORY
 from tests.support.drawing import assert_nothing_is_cut_off_or_overlaps
@@ -31,7 +32,7 @@ from tests.support.synthetic_runs import write_runs
 pytestmark = pytest.mark.usefixtures("theme")
 
 TWO = {"dfedavg": 0.0, "sfg": 0.04}
-EVERY = {method: 0.0 for method in styles.METHODS if method in signatures("gossip rule")} | {"sfg_cut": 0.05}
+EVERY = {method: 0.0 for method in display.METHODS if method in signatures("gossip rule")} | {"sfg_cut": 0.05}
 SIX = [
     {"availability": name, "topology": "small_world"}
     for name in ("always", "markov", "bernoulli", "diurnal", "regional", "a trace of many phones")
@@ -235,7 +236,7 @@ def test_the_lag_leaves_out_the_rule_that_never_mixes_whatever_its_method_is_cal
     for run, method in zip(index["run"], index["method"], strict=True):
         (tmp_path / run / "run.json").write_text(json.dumps({"spec": {"rule": {"kind": rules[method]}}}))
     (legend,) = effective_lag.draw(index, tmp_path).legends
-    assert [text.get_text() for text in legend.get_texts()] == [styles.label("local"), "SFG-L"]
+    assert [text.get_text() for text in legend.get_texts()] == [display.label("local"), "SFG-L"]
 
 
 @pytest.mark.slow
@@ -263,34 +264,34 @@ def test_a_note_on_the_data_is_written_inside_the_figure(tmp_path):
 
 
 def test_named_methods_never_look_alike():
-    seen = [tuple(styles.line_style(method).values()) for method in styles.METHODS]
+    seen = [tuple(display.line_style(method).values()) for method in display.METHODS]
     assert len(set(seen)) == len(seen)
-    assert len({styles.label(method) for method in styles.METHODS}) == len(seen)
+    assert len({display.label(method) for method in display.METHODS}) == len(seen)
 
 
 @pytest.mark.slow
 @given(st.text(min_size=1))
 def test_an_unknown_method_has_a_look_of_no_named_one(method):
-    assume(method not in styles.METHODS)
-    assert tuple(styles.line_style(method).values()) not in [
-        tuple(styles.line_style(name).values()) for name in styles.METHODS
+    assume(method not in display.METHODS)
+    assert tuple(display.line_style(method).values()) not in [
+        tuple(display.line_style(name).values()) for name in display.METHODS
     ]
 
 
 def test_an_unknown_method_keeps_its_look_across_releases():
-    assert styles.line_style("my_rule") == {"color": "#999933", "linestyle": (0, (6, 1.5, 1.5, 1.5))}
+    assert display.line_style("my_rule") == {"color": "#999933", "linestyle": (0, (6, 1.5, 1.5, 1.5))}
 
 
 @pytest.mark.slow
 def test_looks_do_not_depend_on_the_process():
-    code = "from outagefl.analysis.styles import look; print(look('my_rule'), look('sfg'))"
+    code = "from outagefl.study.display import look; print(look('my_rule'), look('sfg'))"
     command = [sys.executable, "-c", code]
     environments = [{**os.environ, "PYTHONPATH": "workflow", "PYTHONHASHSEED": seed} for seed in ("1", "2")]
     root = REPOSITORY
     one, two = (
         subprocess.run(command, env=e, cwd=root, capture_output=True, text=True, check=True) for e in environments
     )
-    assert one.stdout == two.stdout == f"{styles.line_style('my_rule')} {styles.line_style('sfg')}\n"
+    assert one.stdout == two.stdout == f"{display.line_style('my_rule')} {display.line_style('sfg')}\n"
 
 
 def test_drawing_leaves_global_settings_alone(tmp_path):

@@ -3,8 +3,8 @@
 import numpy as np
 import pytest
 
-from outagefl.analysis import drawing
 from outagefl.analysis.figures import accuracy_by_client, accuracy_over_time
+from outagefl.analysis.figures.engine import drawing
 from outagefl.errors import DataError
 from tests.support.drawing import assert_nothing_is_cut_off_or_overlaps
 from tests.support.fleet_runs import write_experiment

@@ -5,7 +5,7 @@ from matplotlib.collections import LineCollection, PathCollection
 from scipy import stats
 
 from outagefl.analysis.figures import gain_by_level, gain_by_two_factors
-from outagefl.analysis.runs import read_index, scores
+from outagefl.analysis.measurements.runs import read_index, scores
 from outagefl.analysis.stats.effects import pair
 from tests.support.drawing import assert_nothing_is_cut_off_or_overlaps
 from tests.support.synthetic_runs import write_runs

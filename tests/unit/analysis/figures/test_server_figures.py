@@ -5,10 +5,10 @@ from functools import partial
 import numpy as np
 import pytest
 
-from outagefl.analysis import styles
 from outagefl.analysis.figures import accuracy_by_level, consensus_over_time, rounds_by_level, window_ends
-from outagefl.analysis.runs import read_index
+from outagefl.analysis.measurements.runs import read_index
 from outagefl.errors import DataError
+from outagefl.study import display
 from tests.support.drawing import assert_nothing_is_cut_off_or_overlaps
 from tests.support.synthetic_runs import server_spec, write_server_runs
 
@@ -85,7 +85,7 @@ def test_published_values_are_marks_on_their_method_and_level(runs):
     for axes, place, value in zip(figure.axes, (2, 0), (66.6, 55.5), strict=True):
         mark = axes.lines[2]
         assert mark.get_marker() == "D"
-        assert mark.get_color() == styles.line_style("fedswe_km")["color"]
+        assert mark.get_color() == display.line_style("fedswe_km")["color"]
         assert list(mark.get_ydata()) == [value]
         assert mark.get_xdata()[0] == pytest.approx(axes.lines[0].get_xdata()[place])
         assert axes.get_ylim()[0] < value < axes.get_ylim()[1]

@@ -12,13 +12,13 @@ from scipy import stats
 
 from outagefl import packaged
 from outagefl.analysis.claims.baseline_cells import baseline_cells
-from outagefl.analysis.named.added import extended_result, extended_study
-from outagefl.analysis.named.declared import check_listed
-from outagefl.analysis.named.table_check import _declared_cells
-from outagefl.analysis.named.table_grid import TableGrid
-from outagefl.analysis.named.write import write_named_result
-from outagefl.analysis.outputs import result_steps
 from outagefl.analysis.report.sections import read_legend, read_notes
+from outagefl.analysis.steps.added_methods import extended_result, extended_study
+from outagefl.analysis.steps.checks.named_results import check_listed
+from outagefl.analysis.steps.checks.table_layout import _declared_cells
+from outagefl.analysis.steps.named import write_named_result
+from outagefl.analysis.steps.planning import result_steps
+from outagefl.analysis.tables.engine.grid import TableGrid
 from outagefl.errors import ConfigError
 from outagefl.execution.project import Project
 from outagefl.study.config import read_study

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from outagefl.analysis.named.cells import CellFinder
+from outagefl.analysis.measurements.cells import CellFinder
 from outagefl.execution.project import Project
 from outagefl.study.config import read_study
 from tests.unit.study.test_config import CONFIG

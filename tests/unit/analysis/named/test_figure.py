@@ -8,9 +8,10 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis import drawing
-from outagefl.analysis.named import figure, figure_inputs
-from outagefl.analysis.named.figure_check import sample_specs
+from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.figures.engine import inputs as figure_inputs
+from outagefl.analysis.figures.engine import named as figure
+from outagefl.analysis.steps.checks.figure_layout import sample_specs
 from outagefl.data.image_data import PreparedData
 from outagefl.simulation.scenario import inputs
 from outagefl.study.formats.result import NamedResult

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from pydantic import ValidationError
 
-from outagefl.analysis.named.figure_check import check
+from outagefl.analysis.steps.checks.figure_layout import check
 from outagefl.errors import ConfigError
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.result_figure import FigureLayout

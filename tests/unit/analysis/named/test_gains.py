@@ -11,14 +11,14 @@ import pandas as pd
 import pytest
 from pydantic import ValidationError
 
-from outagefl.analysis import drawing
-from outagefl.analysis.named import figure
-from outagefl.analysis.named.cells import CellFinder, Cells
-from outagefl.analysis.named.declared import check_result
-from outagefl.analysis.named.table import tabulate
-from outagefl.analysis.named.table_grid import TableGrid
-from outagefl.analysis.named.table_values import entries
-from outagefl.analysis.writers import write_latex
+from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.figures.engine import named as figure
+from outagefl.analysis.measurements.cells import CellFinder, Cells
+from outagefl.analysis.steps.checks.named_results import check_result
+from outagefl.analysis.tables.engine.grid import TableGrid
+from outagefl.analysis.tables.engine.named import tabulate
+from outagefl.analysis.tables.engine.values import entries
+from outagefl.analysis.tables.engine.writers import write_latex
 from outagefl.conversion import as_model
 from outagefl.errors import ConfigError
 from outagefl.execution.provenance.records import WHOLE_METRICS

@@ -10,10 +10,10 @@ import pandas as pd
 import pytest
 from pydantic import ValidationError
 
-from outagefl.analysis.named.cells import CellFinder, Cells
-from outagefl.analysis.named.table import tabulate
-from outagefl.analysis.named.table_check import check
-from outagefl.analysis.writers import BOLD, UNDERLINE, write_csv, write_html, write_latex
+from outagefl.analysis.measurements.cells import CellFinder, Cells
+from outagefl.analysis.steps.checks.table_layout import check
+from outagefl.analysis.tables.engine.named import tabulate
+from outagefl.analysis.tables.engine.writers import BOLD, UNDERLINE, write_csv, write_html, write_latex
 from outagefl.conversion import as_model
 from outagefl.errors import ConfigError
 from outagefl.study.config import read_study, read_yaml
@@ -289,7 +289,7 @@ def test_a_layout_that_contradicts_itself_is_refused(changes, message):
 
 @pytest.mark.slow
 def test_the_check_imports_no_library_for_drawing_or_training():
-    code = "import sys, outagefl.analysis.named.table_check; print(*sys.modules)"
+    code = "import sys, outagefl.analysis.steps.checks.table_layout; print(*sys.modules)"
     loaded = subprocess.run(
         [sys.executable, "-c", code], capture_output=True, text=True, check=True, cwd=CONFIG.parent / "workflow"
     )

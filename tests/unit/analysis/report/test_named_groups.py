@@ -2,9 +2,9 @@
 
 import pytest
 
-from outagefl.analysis.named.contents import Entry
 from outagefl.analysis.report import sections
-from outagefl.analysis.stored.files import SHIPPED
+from outagefl.analysis.report.shipped import SHIPPED
+from outagefl.analysis.tables.standard.contents import Entry
 from outagefl.conversion import as_model
 from outagefl.execution.provenance.records import Records
 from outagefl.study.config import read_yaml

@@ -17,15 +17,15 @@ from matplotlib.lines import Line2D
 from PIL import Image
 
 from outagefl import components
-from outagefl.analysis import drawing
-from outagefl.analysis.claims import fidelity
 from outagefl.analysis.claims.outcomes import MEANINGS, OUTCOMES
-from outagefl.analysis.claims.verdict_table import page_rows
 from outagefl.analysis.claims.verdicts import NOT_RUN
+from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.measurements import fidelity
 from outagefl.analysis.report import page, sections
 from outagefl.analysis.report.repetitions import Shortener
 from outagefl.analysis.report.sections import Item, commit_name, environment
-from outagefl.analysis.writers import html_table, write_csv, write_html
+from outagefl.analysis.tables.engine.writers import html_table, write_csv, write_html
+from outagefl.analysis.tables.standard.claims import page_rows
 from outagefl.errors import DataError
 from outagefl.execution.provenance.records import Record
 from tests.support.recorded_results import REPOSITORY

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pandas as pd
 
-from outagefl.analysis.outputs import result_steps
 from outagefl.analysis.report.sections import AUDIT, of_studies
 from outagefl.analysis.report.sources import what_was_read
-from outagefl.analysis.writers import write_html
+from outagefl.analysis.steps.planning import result_steps
+from outagefl.analysis.tables.engine.writers import write_html
 from outagefl.execution.cache.fingerprint import step_code
 from outagefl.execution.project import Project
 from outagefl.execution.provenance.records import Record, Records

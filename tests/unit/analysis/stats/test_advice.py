@@ -7,7 +7,7 @@ import pandas as pd
 import pytest
 from scipy import stats
 
-from outagefl.analysis import runs
+from outagefl.analysis.measurements import runs
 from outagefl.analysis.stats import advice, outage_cost, ranking, seeds_needed
 from outagefl.analysis.tables import outage_cost as cost_table
 from outagefl.analysis.tables import ranking as ranking_table

@@ -7,20 +7,20 @@ import pandas as pd
 import pytest
 import yaml
 
-from outagefl.analysis import runs
 from outagefl.analysis.claims.evaluation import Claim, Experiment, evaluate
-from outagefl.analysis.claims.fidelity import AS_PUBLISHED, Fidelity, FullExperiment, theory_check_fidelity
-from outagefl.analysis.interactive.compare import _results
+from outagefl.analysis.measurements import runs
+from outagefl.analysis.measurements.fidelity import AS_PUBLISHED, Fidelity, FullExperiment, theory_check_fidelity
+from outagefl.analysis.report.summary.finding import findings
+from outagefl.analysis.report.summary.methods import read_methods
+from outagefl.analysis.report.summary.studies import read_summaries
+from outagefl.analysis.report.summary.terminal import format_summaries
 from outagefl.analysis.stats import advice, judge, ranking
-from outagefl.analysis.summary.finding import findings
-from outagefl.analysis.summary.methods import read_methods
-from outagefl.analysis.summary.studies import read_summaries
-from outagefl.analysis.summary.terminal import format_summaries
+from outagefl.analysis.steps.comparisons import write_comparisons
 from outagefl.analysis.tables import ranking as ranking_table
 from outagefl.analysis.tables import wins
-from outagefl.analysis.write.comparisons import write_comparisons
-from outagefl.analysis.writers import write_csv
+from outagefl.analysis.tables.engine.writers import write_csv
 from outagefl.conversion import as_model
+from outagefl.interactive.compare import _results
 from outagefl.study.settings import ExperimentAnalysis
 from tests.support.synthetic_runs import server_spec, write_server_runs
 from tests.support.tuned_runs import RATE, choice, write_experiment

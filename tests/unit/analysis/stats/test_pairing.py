@@ -4,7 +4,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis.runs import collect, read_index, scores, setting
+from outagefl.analysis.measurements.runs import collect, read_index, scores, setting
 from outagefl.analysis.stats.effects import pair
 from outagefl.errors import DataError
 from outagefl.files import checksum

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from scipy import stats
 from statsmodels.stats.multitest import multipletests
 
-from outagefl.analysis.runs import setting
+from outagefl.analysis.measurements.runs import setting
 from outagefl.analysis.stats import effects
 from outagefl.analysis.stats.comparisons import ALL, comparisons
 from outagefl.analysis.stats.comparisons import compare as compare_pairs
@@ -203,9 +203,9 @@ def test_holm_keeps_the_garbage_collector_away_from_the_objects_that_exist(monke
 
 @pytest.mark.slow
 def test_commands_and_planning_start_without_the_libraries_of_statistics():
-    code = "import sys, outagefl.__main__, outagefl.analysis.outputs; print(*sys.modules)"
+    code = "import sys, outagefl.__main__, outagefl.analysis.steps.planning; print(*sys.modules)"
     loaded = subprocess.check_output([sys.executable, "-c", code], cwd=DATA.parents[2] / "workflow", text=True).split()
-    assert "outagefl.analysis.outputs" in loaded
+    assert "outagefl.analysis.steps.planning" in loaded
     assert not {"statsmodels", "seaborn"} & set(loaded)
 
 

@@ -3,8 +3,8 @@
 import numpy as np
 import pytest
 
+from outagefl.analysis.tables.engine.writers import DASH, write_html, write_latex
 from outagefl.analysis.tables.fleet import tabulate
-from outagefl.analysis.writers import DASH, write_html, write_latex
 from outagefl.errors import DataError
 from tests.support.fleet_runs import write_experiment
 

@@ -4,10 +4,10 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis.runs import read_index, scores
+from outagefl.analysis.measurements.runs import read_index, scores
 from outagefl.analysis.stats.comparisons import ALL, comparison_table, comparisons
 from outagefl.analysis.tables import accuracy_table, rounds_to_target
-from outagefl.analysis.writers import write_html, write_latex
+from outagefl.analysis.tables.engine.writers import write_html, write_latex
 from outagefl.errors import DataError
 from tests.support.synthetic_runs import server_spec, write_runs, write_server_runs
 

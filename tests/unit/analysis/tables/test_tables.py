@@ -8,10 +8,10 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis.layout import signed, stars
-from outagefl.analysis.runs import data_note, read_index, scores
+from outagefl.analysis.measurements.runs import data_note, read_index, scores
 from outagefl.analysis.stats.comparisons import ALL, comparison_table, comparisons
-from outagefl.analysis.writers import write_csv, write_html, write_latex
+from outagefl.analysis.tables.engine.layout import signed, stars
+from outagefl.analysis.tables.engine.writers import write_csv, write_html, write_latex
 from outagefl.errors import DataError
 from tests.latex import compile_tables
 from tests.support.synthetic_runs import write_runs

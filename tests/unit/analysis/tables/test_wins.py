@@ -3,7 +3,7 @@
 import numpy as np
 import pytest
 
-from outagefl.analysis.runs import read_index
+from outagefl.analysis.measurements.runs import read_index
 from outagefl.analysis.stats.comparisons import ALL, decide
 from outagefl.analysis.stats.effects import count_wins_and_losses
 from outagefl.analysis.tables.wins import tabulate

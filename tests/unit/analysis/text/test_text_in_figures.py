@@ -13,13 +13,14 @@ from matplotlib.backends.backend_agg import RendererAgg
 from PIL import Image
 
 from outagefl import plugins
-from outagefl.analysis import drawing
-from outagefl.analysis.claims import stability_figure, verdict_figure
 from outagefl.analysis.claims.verdicts import REPRODUCED, ClaimResult, to_table
-from outagefl.analysis.describe import datasets
 from outagefl.analysis.figures import accuracy_over_time, gain_by_level, gain_by_two_factors, paired_differences
-from outagefl.analysis.runs import read_index
-from outagefl.analysis.text.figure_text import drawn_by
+from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.figures.engine.figure_text import drawn_by
+from outagefl.analysis.figures.standard import claims as verdict_figure
+from outagefl.analysis.figures.standard import datasets
+from outagefl.analysis.figures.standard import stability as stability_figure
+from outagefl.analysis.measurements.runs import read_index
 from outagefl.commands.results import show_results
 from outagefl.data.image_data import PreparedData
 from tests.support.drawing import assert_nothing_is_cut_off_or_overlaps

@@ -11,18 +11,18 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import REPRODUCED, ClaimResult, from_table, to_table
-from outagefl.analysis.layout import wide
+from outagefl.analysis.measurements.runs import level_names, read_index, read_table
 from outagefl.analysis.report.sections import read_csv
-from outagefl.analysis.runs import level_names, read_index, read_table
-from outagefl.analysis.styles import label
-from outagefl.analysis.text.latex import SPELLINGS, latex
+from outagefl.analysis.steps.indexes import merge_indexes
+from outagefl.analysis.tables.engine.layout import wide
+from outagefl.analysis.tables.engine.writers import html_table, write_csv, write_latex, write_long_latex
+from outagefl.analysis.tables.standard.claims import read_claims
 from outagefl.analysis.theory.result import Finding, read_findings, tabulate
-from outagefl.analysis.write.indexes import merge_indexes
-from outagefl.analysis.writers import html_table, write_csv, write_latex, write_long_latex
+from outagefl.analysis.wording.latex import SPELLINGS, latex
 from outagefl.commands.common.display import display
 from outagefl.study.config import read_study
+from outagefl.study.display import label
 from outagefl.study.styles import styles_of, use_styles
 from tests.conftest import REPOSITORY
 from tests.latex import compile_tables

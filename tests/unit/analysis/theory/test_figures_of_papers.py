@@ -7,7 +7,7 @@ from importlib import import_module
 import pytest
 
 from outagefl import components
-from outagefl.analysis import drawing
+from outagefl.analysis.figures.engine import drawing
 from tests.unit.analysis.theory.test_theory_checks import run
 
 pytestmark = pytest.mark.slow

@@ -5,8 +5,8 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from outagefl.analysis.named.theory_table import tabulate_check
-from outagefl.analysis.outputs import result_steps
+from outagefl.analysis.steps.planning import result_steps
+from outagefl.analysis.tables.standard.theory import tabulate_check
 from outagefl.analysis.theory.outage_replay import PUBLISHED_ROUNDING, measure, tolerance
 from outagefl.analysis.theory.result import run
 from outagefl.commands.common.missing_sources import Remaining

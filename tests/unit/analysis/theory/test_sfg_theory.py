@@ -7,13 +7,13 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from hypothesis.extra.numpy import arrays
 
-from outagefl.analysis.styles import label
 from outagefl.analysis.theory import aggregation_bound, fresh_candidates, scalar_toy, self_inclusion
 from outagefl.analysis.theory.aggregation import bound, error, floor, gossip_rules, receiver_weights
 from outagefl.analysis.theory.aggregation_bound import class_weights, random_lags
 from outagefl.analysis.theory.result import mean_interval
 from outagefl.randomness import generator
 from outagefl.simulation.engines.gossip import adjacency
+from outagefl.study.display import label
 from tests.paths import REPOSITORY
 
 STUDY = yaml.safe_load((REPOSITORY / "config" / "studies" / "sfg.yaml").read_text())

@@ -8,13 +8,13 @@ import pytest
 from matplotlib.backends.backend_agg import FigureCanvasAgg
 
 from outagefl import components
-from outagefl.analysis import drawing
-from outagefl.analysis.styles import label
+from outagefl.analysis.figures.engine import drawing
 from outagefl.analysis.theory import fedavg_bias, fedswe_errata, result
 from outagefl.analysis.theory.result import Finding, findings_table, mean_interval, tabulate
 from outagefl.data import trace
 from outagefl.errors import ConfigError, InputError
 from outagefl.randomness import generator
+from outagefl.study.display import label
 from outagefl.study.theory_checks import declared_checks, theory_modules
 from outagefl.study.trace_defaults import DEFAULTS
 from outagefl.study.validation.checks import check as check_file

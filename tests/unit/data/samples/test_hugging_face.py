@@ -8,11 +8,11 @@ import pandas as pd
 import pytest
 from PIL import Image
 
-from outagefl.analysis.interactive.objects import GivenObjects
 from outagefl.api import from_hugging_face
 from outagefl.compat.misread_statements import misread
 from outagefl.data.targets import NO_TARGET
 from outagefl.errors import DataError
+from outagefl.interactive.objects import GivenObjects
 from tests.support.own_data import assert_refused, prepared, sensors
 
 pytestmark = pytest.mark.slow  # importing the library takes seconds

@@ -9,10 +9,10 @@ import pytest
 from pyarrow import parquet
 
 from outagefl import components
-from outagefl.analysis.interactive.objects import GivenObjects
 from outagefl.data.samples.summary import summarise
 from outagefl.errors import DataError
 from outagefl.execution.provenance.input_summaries import summarise_source
+from outagefl.interactive.objects import GivenObjects
 from tests.support.own_data import prepared
 
 TABLE = pd.DataFrame(np.random.default_rng(0).normal(size=(80, 3)), columns=[*"abc"]).assign(label=np.arange(80) % 2)

@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 
 from outagefl import components
-from outagefl.analysis.describe import datasets
+from outagefl.analysis.figures.standard import datasets
 from outagefl.data import image_data
 from outagefl.data.image_data import DataSplits, Writers
 from outagefl.errors import DataError

@@ -11,13 +11,13 @@ import torch
 from sklearn.datasets import load_diabetes
 
 import outagefl
-from outagefl.analysis.interactive.objects import GivenObjects
-from outagefl.analysis.write.description import write_description
+from outagefl.analysis.steps.description import write_description
 from outagefl.api import DataSplits, from_torch
 from outagefl.data import holdout, image_data
 from outagefl.data.samples.summary import summarise
 from outagefl.data.targets import NO_TARGET
 from outagefl.errors import DataError
+from outagefl.interactive.objects import GivenObjects
 from outagefl.simulation.models import cnn, lstm, mlp
 from outagefl.study.objectives import with_objective
 from tests.support.own_data import assert_refused, prepared, sensors, written

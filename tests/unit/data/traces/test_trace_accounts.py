@@ -15,7 +15,7 @@ from outagefl.data.input_summary import KEY, InputSummary
 from outagefl.data.trace_summary import summarise
 from outagefl.errors import DataError
 from outagefl.execution.provenance.input_summaries import summarise_source
-from outagefl.execution.rank.replayed_trace import read_trace
+from outagefl.execution.replayed_trace import read_trace
 from outagefl.study.yaml_text import parse
 from tests.support.trace_files import zipped
 from tests.unit.data.traces.test_trace_tables import workbook

@@ -9,7 +9,7 @@ import pytest
 from outagefl.commands.common.file_options import trace_options
 from outagefl.compat.misread_traces import misread
 from outagefl.errors import DataError
-from outagefl.execution.rank.replayed_trace import read_trace
+from outagefl.execution.replayed_trace import read_trace
 
 HOURS = 8
 SETTINGS = {"kind": "custom", "slot_minutes": 60, "days": HOURS / 24}

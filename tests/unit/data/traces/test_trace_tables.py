@@ -17,7 +17,7 @@ from outagefl.data import trace as traces
 from outagefl.data.tables import grid
 from outagefl.data.trace_summary import summarise
 from outagefl.errors import DataError, OutageflError
-from outagefl.execution.rank.replayed_trace import read_trace
+from outagefl.execution.replayed_trace import read_trace
 from outagefl.packaged import ROOT
 from outagefl.study.yaml_text import parse
 from tests import capped

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from outagefl.analysis.describe.traces import runs, statistics
+from outagefl.analysis.figures.standard.traces import runs, statistics
 from outagefl.data import storage
 from outagefl.data import trace as traces
 from outagefl.data.trace import OFFLINE, ONLINE, UNKNOWN, Trace

@@ -9,7 +9,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis.runs import read_index
+from outagefl.analysis.measurements.runs import read_index
 from outagefl.analysis.tables import chosen_values
 from outagefl.commands.run import read_spec
 from outagefl.errors import ConfigError, DataError

@@ -19,7 +19,7 @@ from outagefl.data.traces import custom
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.cache.retrain_reasons import misreading
 from outagefl.execution.provenance import input_summaries
-from outagefl.execution.rank.replayed_trace import read_replayed_trace
+from outagefl.execution.replayed_trace import read_replayed_trace
 from outagefl.packaged import ROOT
 
 PLAIN = "device,start,end\nphone-1,0,14400\nphone-1,86400,93600\nphone-2,3600,7200\n"

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from outagefl.analysis.named.contents import Entry, read_contents, write_contents
-from outagefl.analysis.outputs import result_steps
+from outagefl.analysis.steps.planning import result_steps
+from outagefl.analysis.tables.standard.contents import Entry, read_contents, write_contents
 from outagefl.errors import ConfigError, DataError
 from outagefl.execution.cache.jobs import plan_jobs, require_sources
 from outagefl.execution.project import RESULTS, Project

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from outagefl.analysis.outputs import result_steps
+from outagefl.analysis.steps.planning import result_steps
 from outagefl.commands.common.missing_sources import without_missing_files
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.jobs import seconds_of_runs

@@ -5,7 +5,7 @@ import json
 import pandas as pd
 import pytest
 
-from outagefl.analysis.named.closing_age import closing_age
+from outagefl.analysis.measurements.closing_age import closing_age
 from outagefl.execution.cache.keys import Run, run_path, run_revision
 from tests import recorded
 from tests.paths import REPOSITORY

@@ -5,7 +5,7 @@ from __future__ import annotations
 import numpy as np
 import pytest
 
-from outagefl.analysis.describe.traces import hourly_share, runs, statistics
+from outagefl.analysis.figures.standard.traces import hourly_share, runs, statistics
 from outagefl.data.trace import OFFLINE, ONLINE, Trace
 from outagefl.errors import ConfigError
 from outagefl.simulation.scenario import inputs

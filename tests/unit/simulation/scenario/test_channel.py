@@ -5,7 +5,7 @@ from __future__ import annotations
 import numpy as np
 import pytest
 
-from outagefl.analysis.describe.traces import runs
+from outagefl.analysis.figures.standard.traces import runs
 from outagefl.components import load, signatures
 from outagefl.errors import InputError
 from outagefl.simulation.scenario.channel import bernoulli, gilbert_elliott

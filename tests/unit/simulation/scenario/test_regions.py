@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from outagefl.analysis.describe.traces import runs
+from outagefl.analysis.figures.standard.traces import runs
 from outagefl.data.trace import OFFLINE, ONLINE
 from outagefl.errors import InputError
 from outagefl.simulation.scenario import graphs, inputs

@@ -17,9 +17,9 @@ function takes each claim through these steps, once per protocol and once each f
    ``calibration.calibrate`` compares their baselines with the published values. If the runs are a different experiment,
    or their tuning is incomplete, the effect is still measured but the verdict is withheld.
 4. ``selection.Experiment.values`` reduces each run to one number with the claim's *measure*, a function of
-   ``analysis.measures``.
+   ``analysis.measurements.measures``.
 5. ``evidence.contrasts`` turns these numbers into paired differences with the claim's *statistic*, a function of
-   ``analysis.contrasts``. ``evidence.comparisons`` wraps each contrast in a ``samples.Sample``, which provides the
+   ``analysis.stats.contrasts``. ``evidence.comparisons`` wraps each contrast in a ``samples.Sample``, which provides the
    estimate, the confidence interval and one-sided tests.
 6. ``evidence.assess_evidence`` tests the direction and the size of the effect, at each interim analysis.
 7. ``judgement.decide`` corrects the p-values for the interim analyses and over the claim's family, and
@@ -33,10 +33,10 @@ The results are then presented:
 
 8. ``outcomes`` reduces the verdicts to the five outcomes that readers see, and ``answers`` has the phrases about a
    result. ``verdict_table`` lists all claims, and ``verdict_table.read_claims`` reads ``claims.csv`` back.
-   ``verdict_figure.draw`` plots the headline claims. ``analysis.summary`` condenses them to a finding for each study.
+   ``verdict_figure.draw`` plots the headline claims. ``analysis.report.summary`` condenses them to a finding for each study.
 9. ``calibration_table`` lists the published values beside ours. ``stability`` and ``stability_figure`` show how each
    headline effect depends on the length of training.
 
-To add a measure or a statistic, add a public function to ``analysis.measures`` or ``analysis.contrasts``. A claim then
+To add a measure or a statistic, add a public function to ``analysis.measurements.measures`` or ``analysis.stats.contrasts``. A claim then
 names it as its ``kind``.
 """

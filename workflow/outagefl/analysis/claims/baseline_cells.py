@@ -10,7 +10,7 @@ from itertools import chain, zip_longest
 from pathlib import Path
 
 from outagefl.analysis.claims.registry import declared_claims
-from outagefl.analysis.published import VALUE_COLUMNS, fits, read_published, stated
+from outagefl.analysis.measurements.published import VALUE_COLUMNS, fits, read_published, stated
 from outagefl.execution.cache.plan import Experiment, Plan
 from outagefl.study import tuning
 from outagefl.study.expand import ExperimentRun, canonical_json

@@ -12,15 +12,15 @@ from typing import Any
 
 import pandas as pd
 
-from outagefl.analysis import runs
-from outagefl.analysis.claims.fidelity import has_same_length, has_same_scenario
 from outagefl.analysis.claims.selection import Experiment
 from outagefl.analysis.claims.verdicts import CALIBRATED, MISSED, NOTHING_PUBLISHED
-from outagefl.analysis.published import published_for, read_published, stated
-from outagefl.analysis.score import ACCURACY, Score
+from outagefl.analysis.measurements import runs
+from outagefl.analysis.measurements.fidelity import has_same_length, has_same_scenario
+from outagefl.analysis.measurements.published import published_for, read_published, stated
+from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.stats.effects import Seeds
-from outagefl.analysis.styles import label
 from outagefl.study import tuning
+from outagefl.study.display import label
 from outagefl.study.expand import ExperimentRun, canonical_json
 from outagefl.study.formats.claim import PROTOCOL, Claim
 from outagefl.study.formats.study import Calibration

@@ -8,14 +8,14 @@ from dataclasses import replace
 
 import pandas as pd
 
-from outagefl.analysis import runs
 from outagefl.analysis.claims import selection
 from outagefl.analysis.claims.calibration import Comparison
 from outagefl.analysis.claims.selection import Experiment
 from outagefl.analysis.claims.verdicts import ClaimResult
-from outagefl.analysis.published import published_for, read_published
-from outagefl.analysis.styles import label
+from outagefl.analysis.measurements import runs
+from outagefl.analysis.measurements.published import published_for, read_published
 from outagefl.study import tuning
+from outagefl.study.display import label
 from outagefl.study.expand import ExperimentRun
 from outagefl.study.formats.claim import Claim
 

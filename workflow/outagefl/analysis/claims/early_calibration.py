@@ -10,10 +10,10 @@ import pandas as pd
 from outagefl.analysis.claims import calibration
 from outagefl.analysis.claims.baseline_cells import BaselineCell, baseline_cells
 from outagefl.analysis.claims.collapse import has_collapsed
-from outagefl.analysis.claims.fidelity import FullExperiment
 from outagefl.analysis.claims.registry import experiment_settings
 from outagefl.analysis.claims.selection import Experiment
 from outagefl.analysis.claims.verdicts import MISSED
+from outagefl.analysis.measurements.fidelity import FullExperiment
 from outagefl.execution.cache.plan import Plan, is_finished
 from outagefl.execution.orchestration.job_log import format_error
 from outagefl.execution.project import Project

@@ -14,7 +14,7 @@ from outagefl.analysis.claims import selection, verdicts
 from outagefl.analysis.claims.judgement import PValues
 from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.stats import judge
-from outagefl.analysis.styles import label
+from outagefl.study.display import label
 from outagefl.study.formats.claim import EFFECT, Claim
 
 _COSTS = ("total_time", "total_bytes", "wasted_share")  # measures that do not depend on the step sizes

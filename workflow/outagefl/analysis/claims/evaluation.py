@@ -13,18 +13,18 @@ import pandas as pd
 
 from outagefl import components
 from outagefl.analysis.claims import calibration, collapse, equal_tuning, evidence, own_cells, selection, verdicts
-from outagefl.analysis.claims.fidelity import AS_PUBLISHED, DEMONSTRATION, REDUCED, Fidelity
 from outagefl.analysis.claims.judgement import Analysis, Judgement, decide
 from outagefl.analysis.claims.samples import Sample
 from outagefl.analysis.claims.selection import Experiment
 from outagefl.analysis.claims.verdicts import COLUMNS, ClaimResult
-from outagefl.analysis.contrasts import Contrasts
-from outagefl.analysis.measures import InsufficientDataError
+from outagefl.analysis.measurements.fidelity import AS_PUBLISHED, DEMONSTRATION, REDUCED, Fidelity
+from outagefl.analysis.measurements.measures import InsufficientDataError
+from outagefl.analysis.measurements.searches import searches
 from outagefl.analysis.stats import censoring
+from outagefl.analysis.stats.contrasts import Contrasts
 from outagefl.analysis.stats.effects import ALPHA
-from outagefl.analysis.stats.searches import searches
-from outagefl.analysis.styles import label
 from outagefl.errors import ConfigError
+from outagefl.study.display import label
 from outagefl.study.folders import FULL_SCALE
 from outagefl.study.formats.claim import Claim
 from outagefl.study.sequential import Design

@@ -13,9 +13,9 @@ import pandas as pd
 from outagefl import components
 from outagefl.analysis.claims import samples
 from outagefl.analysis.claims.samples import Sample
-from outagefl.analysis.contrasts import Candidates, Contrasts
-from outagefl.analysis.runs import level_names
+from outagefl.analysis.measurements.runs import level_names
 from outagefl.analysis.stats import effects
+from outagefl.analysis.stats.contrasts import Candidates, Contrasts
 from outagefl.study.formats.claim import ABOUT, AT_LEAST, AT_MOST, EFFECT, POINTS, WINS, Claim
 
 

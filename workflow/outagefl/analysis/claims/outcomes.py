@@ -2,11 +2,12 @@
 
 import math
 
-from outagefl.analysis.claims import fidelity, verdicts
-from outagefl.analysis.claims.answers import has_verdict, lacks_tuning
+from outagefl.analysis.claims import verdicts
 from outagefl.analysis.claims.claimed_range import ClaimedRange
 from outagefl.analysis.claims.verdicts import ClaimResult
+from outagefl.analysis.measurements import fidelity
 from outagefl.analysis.stats import judge
+from outagefl.analysis.wording.claims import has_verdict, lacks_tuning
 
 HOLDS = "holds"
 SMALLER = "holds but smaller"

@@ -9,12 +9,12 @@ from dataclasses import replace
 
 import pandas as pd
 
-from outagefl.analysis import runs
 from outagefl.analysis.claims import evidence
 from outagefl.analysis.claims.selection import Experiment
 from outagefl.analysis.claims.verdicts import ClaimResult
-from outagefl.analysis.measures import InsufficientDataError
-from outagefl.analysis.published import published_for, read_published
+from outagefl.analysis.measurements import runs
+from outagefl.analysis.measurements.measures import InsufficientDataError
+from outagefl.analysis.measurements.published import published_for, read_published
 from outagefl.analysis.stats.effects import DECIMALS
 from outagefl.study.expand import ExperimentRun
 from outagefl.study.formats.claim import EFFECT, WINS, Claim

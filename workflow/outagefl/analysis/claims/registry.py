@@ -10,8 +10,8 @@ from typing import Any
 
 from outagefl import components, packaged
 from outagefl.analysis.claims.selection import has_score_unit
-from outagefl.analysis.requirements import TOTALS, recordable
-from outagefl.analysis.score import Score
+from outagefl.analysis.measurements.requirements import TOTALS, recordable
+from outagefl.analysis.measurements.score import Score
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.errors import ConfigError, require_known
 from outagefl.simulation.metric_info import BY_ACCURACY, SCORE, ObjectiveInfo

@@ -12,8 +12,8 @@ import numpy as np
 import pandas as pd
 
 from outagefl import components
-from outagefl.analysis.claims.fidelity import Fidelity, FullExperiment
-from outagefl.analysis.runs import (
+from outagefl.analysis.measurements.fidelity import Fidelity, FullExperiment
+from outagefl.analysis.measurements.runs import (
     cpu_seconds,
     data_note,
     data_notes,
@@ -25,11 +25,11 @@ from outagefl.analysis.runs import (
     score_of,
     with_diverged_last,
 )
-from outagefl.analysis.score import ACCURACY, Score
-from outagefl.analysis.styles import describe_runs
+from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.errors import DataError
 from outagefl.simulation.metric_info import PREFIXES, SCORE, stands_for_score
 from outagefl.study import tuning
+from outagefl.study.display import describe_runs
 from outagefl.study.expand import ExperimentRun
 from outagefl.study.formats.claim import POINTS, PROTOCOL, PROTOCOLS, WINS, Claim
 from outagefl.study.formats.study import Calibration

@@ -12,10 +12,10 @@ import pandas as pd
 
 from outagefl.analysis.claims import collapse, evidence, selection, verdicts
 from outagefl.analysis.claims.selection import Experiment
-from outagefl.analysis.claims.verdict_table import read_claims
 from outagefl.analysis.claims.verdicts import ClaimResult
-from outagefl.analysis.runs import curve, factors, read_table, with_diverged_last
+from outagefl.analysis.measurements.runs import curve, factors, read_table, with_diverged_last
 from outagefl.analysis.stats.effects import ALPHA
+from outagefl.analysis.tables.standard.claims import read_claims
 from outagefl.simulation.scores import final
 from outagefl.study.formats.claim import HEADLINE, Claim
 from outagefl.study.styles import use_styles

@@ -9,7 +9,7 @@ from math import isnan, nan
 
 import pandas as pd
 
-from outagefl.analysis.claims import fidelity
+from outagefl.analysis.measurements import fidelity
 from outagefl.study.tuning import TUNED
 
 REPRODUCED = "reproduced"

@@ -7,11 +7,11 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
-from outagefl.analysis import drawing
-from outagefl.analysis.curves import INTERVAL, side_by_side
-from outagefl.analysis.runs import client_metrics, collect, require_metric, score_of
+from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.figures.engine.curves import INTERVAL, side_by_side
+from outagefl.analysis.measurements.runs import client_metrics, collect, require_metric, score_of
 from outagefl.analysis.stats.effects import over_seeds
-from outagefl.analysis.styles import line_style
+from outagefl.study.display import line_style
 
 READS_CLIENTS = True
 METRICS = ["online_share", "client_score"]

@@ -5,9 +5,9 @@ from pathlib import Path
 import pandas as pd
 from matplotlib.figure import Figure
 
-from outagefl.analysis.named.figure_values import CONSENSUS
-from outagefl.analysis.named.of_experiment import draw_experiment
-from outagefl.analysis.runs import has_metric, over_time
+from outagefl.analysis.figures.engine.of_experiment import draw_experiment
+from outagefl.analysis.figures.engine.values import CONSENSUS
+from outagefl.analysis.measurements.runs import has_metric, over_time
 from outagefl.errors import DataError
 from outagefl.study.formats.result_figure import METHOD, FigureLayout
 

@@ -5,8 +5,8 @@ from pathlib import Path
 import pandas as pd
 from matplotlib.figure import Figure
 
-from outagefl.analysis.named.of_experiment import draw_experiment
-from outagefl.analysis.runs import read_record, with_metric
+from outagefl.analysis.figures.engine.of_experiment import draw_experiment
+from outagefl.analysis.measurements.runs import read_record, with_metric
 from outagefl.study.formats.result_figure import FigureLayout
 
 

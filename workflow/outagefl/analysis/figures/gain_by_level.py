@@ -6,7 +6,7 @@ from pathlib import Path
 import pandas as pd
 from matplotlib.figure import Figure
 
-from outagefl.analysis.named.of_experiment import draw_experiment
+from outagefl.analysis.figures.engine.of_experiment import draw_experiment
 from outagefl.study.formats.result_figure import FigureLayout
 
 

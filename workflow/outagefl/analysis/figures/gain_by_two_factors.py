@@ -10,12 +10,13 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
-from outagefl.analysis import drawing, styles
-from outagefl.analysis.curves import levels_of
-from outagefl.analysis.runs import factors, score_of, scores, setting
-from outagefl.analysis.score import Score
+from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.figures.engine.curves import levels_of
+from outagefl.analysis.measurements.runs import factors, score_of, scores, setting
+from outagefl.analysis.measurements.score import Score
 from outagefl.analysis.stats.effects import over_seeds, pair
-from outagefl.analysis.styles import SEPARATOR, symbol
+from outagefl.study import display
+from outagefl.study.display import SEPARATOR, symbol
 
 MOST_CELLS = 5  # side by side in one column of a paper
 STRIP = 0.44  # how far the strip of seeds reaches to either side of the middle of a cell, whose width is 1
@@ -54,7 +55,7 @@ def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: floa
         axes.set_xticks(np.arange(len(columns)) + 0.5, columns)
         axes.set_yticks(np.arange(len(rows)) + 0.5, rows, rotation=0)
     if panels:
-        gain = drawing.along(score.with_gain_unit(f"gain over {styles.label(baseline[0])}"), height)
+        gain = drawing.along(score.with_gain_unit(f"gain over {display.label(baseline[0])}"), height)
         figure.colorbar(panels[0].collections[0], ax=panels, label=gain)
         scale = f"{score.signed(-widest)} to {score.signed(widest)} {score.gain_unit}".rstrip() + ", with a tick at 0"
         strip = Line2D([], [], color="#777777", linewidth=0.6, marker="|", label=scale)
@@ -67,7 +68,7 @@ def _by_title(pairs: pd.DataFrame) -> dict[str, pd.DataFrame]:
     gains = pairs.groupby(["setting", "method", "seed"], sort=False)["value"]
     varies = gains.transform("nunique") > 1
     panels = {}
-    printed = styles.labels(pairs["method"])
+    printed = display.labels(pairs["method"])
     for (where, method), part in (pairs[varies] if varies.any() else pairs).groupby(["setting", "method"], sort=False):
         panels[SEPARATOR.join(filter(None, [str(where), printed[str(method)]]))] = part
     return panels

@@ -9,11 +9,12 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
-from outagefl.analysis import drawing, styles
-from outagefl.analysis.runs import score_of, scores
-from outagefl.analysis.score import ACCURACY, Score
+from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.measurements.runs import score_of, scores
+from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.stats.effects import over_seeds, pair
-from outagefl.analysis.writers import NO_BREAK
+from outagefl.analysis.tables.engine.writers import NO_BREAK
+from outagefl.study import display
 
 ROW = 0.2  # inches for a method
 UNBROKEN = 24  # characters of a name that fits into one line below any panel
@@ -29,10 +30,10 @@ def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: floa
     pairs = pair(runs, baseline[0], score)
     table = over_seeds(pairs, possible=score.possible_gain)
     methods, settings = (list(dict.fromkeys(names)) for names in (pairs["method"], runs["setting"]))
-    name = styles.label(baseline[0])
+    name = display.label(baseline[0])
     gain = "difference to" if score == ACCURACY else f"gain in {score.label} over"
     xlabel = score.with_gain_unit(f"{gain} {name.replace(' ', NO_BREAK) if len(name) <= UNBROKEN else name}")
-    names = styles.labels(methods).values()
+    names = display.labels(methods).values()
     figure, panels = drawing.panels(settings, xlabel, "", height=0.5 + ROW * len(methods), row_names=names)
     for axes, where in zip(panels, settings, strict=True):
         axes.axvline(0, color="#222222", linewidth=1)
@@ -57,7 +58,7 @@ def _panel(axes: Axes, pairs: pd.DataFrame, methods: Sequence[str], score: Score
         row = over_seeds(gains.to_frame("value").assign(setting="", method=""), possible=score.possible_gain).iloc[0]
         return row["low"], row["high"]
 
-    colours = {method: styles.line_style(method)["color"] for method in methods}
+    colours = {method: display.line_style(method)["color"] for method in methods}
     for place, method in enumerate(methods):
         own = pairs[pairs["method"] == method]
         drawing.seed_dots(axes, own["value"], place + 0.12 + 0.3 * drawing.lanes(own["seed"]), colours[method])

@@ -6,8 +6,8 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from outagefl.analysis.curves import draw_panels
-from outagefl.analysis.runs import client_metrics, collect, has_metric, setting, with_metric
+from outagefl.analysis.figures.engine.curves import draw_panels
+from outagefl.analysis.measurements.runs import client_metrics, collect, has_metric, setting, with_metric
 
 READS_CLIENTS = True
 OF_ONLINE = ("self_weight", "neighbours")

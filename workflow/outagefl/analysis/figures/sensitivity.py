@@ -8,10 +8,10 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
-from outagefl.analysis.drawing import legend, lines, log_if_wide, panels
-from outagefl.analysis.stats.searches import Search, distinct, key_name, searches, value_name
-from outagefl.analysis.styles import SEPARATOR, line_style
-from outagefl.analysis.text.figure_text import literal
+from outagefl.analysis.figures.engine.drawing import legend, lines, log_if_wide, panels
+from outagefl.analysis.figures.engine.figure_text import literal
+from outagefl.analysis.measurements.searches import Search, distinct, key_name, searches, value_name
+from outagefl.study.display import SEPARATOR, line_style
 from outagefl.study.tuning import are_numbers
 
 MOST_TICKS = 6  # on the axis of a search with ranges, which may have tried dozens of values

@@ -5,8 +5,8 @@ from pathlib import Path
 import pandas as pd
 from matplotlib.figure import Figure
 
-from outagefl.analysis.curves import draw_over_time, split_settings
-from outagefl.analysis.runs import collect, every_nth_round, read_record, score_of
+from outagefl.analysis.figures.engine.curves import draw_over_time, split_settings
+from outagefl.analysis.measurements.runs import collect, every_nth_round, read_record, score_of
 from outagefl.errors import DataError
 from outagefl.simulation.metric_info import SCORE
 from outagefl.simulation.scores import metrics

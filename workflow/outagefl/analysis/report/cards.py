@@ -5,9 +5,9 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from outagefl.analysis.report.sections import Group, Item, Section, read_image
-from outagefl.analysis.stored.files import CURVES
-from outagefl.analysis.summary.finding import Finding, Statement
-from outagefl.analysis.summary.studies import StudySummary
+from outagefl.analysis.report.shipped import CURVES
+from outagefl.analysis.report.summary.finding import Finding, Statement
+from outagefl.analysis.report.summary.studies import StudySummary
 from outagefl.study.formats.claim import HEADLINE
 
 

@@ -10,13 +10,13 @@ from pathlib import Path
 import pandas as pd
 from markupsafe import escape
 
-from outagefl.analysis.claims.answers import has_verdict
 from outagefl.analysis.claims.verdicts import NOT_RUN, ClaimResult, from_table
 from outagefl.analysis.report import sections
 from outagefl.analysis.report.cards import Card
 from outagefl.analysis.report.page import DATA_NOTES, Content, read_content, write_page
-from outagefl.analysis.summary.finding import findings
-from outagefl.analysis.summary.studies import StudySummary
+from outagefl.analysis.report.summary.finding import findings
+from outagefl.analysis.report.summary.studies import StudySummary
+from outagefl.analysis.wording.claims import has_verdict
 from outagefl.conversion import as_model
 from outagefl.execution.provenance.records import Records
 from outagefl.study.config import read_yaml

@@ -4,9 +4,9 @@ import re
 from collections.abc import Iterable
 from pathlib import Path, PurePosixPath
 
-from outagefl.analysis.drawing import PIXELS_PER_INCH, SINGLE
+from outagefl.analysis.figures.engine.drawing import PIXELS_PER_INCH, SINGLE
 from outagefl.analysis.report.sections import SHARPNESS, Item
-from outagefl.analysis.text.latex import latex
+from outagefl.analysis.wording.latex import latex
 from outagefl.files import replacing
 
 ENVIRONMENT = r"""\begin{%(name)s}[tp]

@@ -12,27 +12,28 @@ from typing import Any
 import pandas as pd
 from markupsafe import Markup
 
-from outagefl.analysis.claims import calibration_table, outcomes
-from outagefl.analysis.claims.answers import headline_claims, notices
-from outagefl.analysis.claims.verdict_figure import MARKS
-from outagefl.analysis.claims.verdict_table import page_rows, read_claims
+from outagefl.analysis.claims import outcomes
 from outagefl.analysis.claims.verdicts import NOT_RUN
+from outagefl.analysis.figures.standard.claims import MARKS
+from outagefl.analysis.measurements.runs import read_index
 from outagefl.analysis.report import TEMPLATES, sections
 from outagefl.analysis.report.cards import Card, cards, curves_of
 from outagefl.analysis.report.latex_figures import write_figures
 from outagefl.analysis.report.repetitions import Shortener
 from outagefl.analysis.report.sources import what_was_read
-from outagefl.analysis.runs import read_index
+from outagefl.analysis.report.summary.studies import read_summaries
+from outagefl.analysis.report.summary.terminal import NO_EVIDENCE, REHEARSED
 from outagefl.analysis.stats import advice, ranking
-from outagefl.analysis.styles import counted, label
-from outagefl.analysis.summary.studies import read_summaries
-from outagefl.analysis.summary.terminal import NO_EVIDENCE, REHEARSED
+from outagefl.analysis.tables.standard import calibration as calibration_table
+from outagefl.analysis.tables.standard.claims import page_rows, read_claims
+from outagefl.analysis.wording.claims import headline_claims, notices
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.execution.provenance.lineage import CHOICES
 from outagefl.execution.provenance.records import RUNS, Record, Records
-from outagefl.execution.rank import always_online
 from outagefl.files import replacing
+from outagefl.study import always_online
 from outagefl.study.config import read_yaml
+from outagefl.study.display import counted, label
 from outagefl.study.formats.claim import ERRATA
 from outagefl.study.settings import RecordedSettings
 

@@ -21,20 +21,20 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markupsafe import Markup, escape
 from PIL import Image
 
-from outagefl.analysis import runs
-from outagefl.analysis.drawing import CAPTION_KEY, LEGEND_KEY, PIXELS_PER_INCH
-from outagefl.analysis.named.contents import CONTENTS, NOT_TRAINED, OMITTED, Entry, read_contents
+from outagefl.analysis.figures.engine.drawing import CAPTION_KEY, LEGEND_KEY, PIXELS_PER_INCH
+from outagefl.analysis.measurements import runs
+from outagefl.analysis.measurements.runs import read_index, read_table
+from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.report import TEMPLATES
-from outagefl.analysis.runs import read_index, read_table
-from outagefl.analysis.score import ACCURACY, Score
-from outagefl.analysis.styles import label, symbol
 from outagefl.analysis.tables.audit import SWITCH
+from outagefl.analysis.tables.engine.writers import DASH, html_table
+from outagefl.analysis.tables.standard.contents import CONTENTS, NOT_TRAINED, OMITTED, Entry, read_contents
 from outagefl.analysis.theory.result import findings_table, read_findings
-from outagefl.analysis.writers import DASH, html_table
 from outagefl.conversion import accepts_mappings
 from outagefl.errors import ConfigError, DataError
 from outagefl.execution.cache.fingerprint import SCRIPT
 from outagefl.execution.provenance.records import RUNS, Record, Records, cache_entry
+from outagefl.study.display import label, symbol
 from outagefl.study.folders import FULL_SCALE, REHEARSAL, name_of
 from outagefl.study.settings import RecordedSettings
 from outagefl.study.styles import packaged_studies

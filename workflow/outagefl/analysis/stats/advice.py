@@ -7,11 +7,12 @@ from pathlib import Path
 
 import pandas as pd
 
-from outagefl.analysis.score import ACCURACY
-from outagefl.analysis.stats import effects, outage_cost, ranking, seeds_needed, spending
-from outagefl.analysis.styles import counted
+from outagefl.analysis.measurements import spending
+from outagefl.analysis.measurements.score import ACCURACY
+from outagefl.analysis.stats import effects, outage_cost, ranking, seeds_needed
 from outagefl.data.input_summary import format_duration
 from outagefl.data.trace import DAY
+from outagefl.study.display import counted
 
 # A rule is simpler if it has the smaller value in the first of these columns in which two rules differ.
 SIMPLICITY = ["changes_training", "client_bytes", "server_bytes", "options"]

@@ -11,13 +11,13 @@ from dataclasses import replace
 import numpy as np
 import pandas as pd
 
-from outagefl.analysis.layout import stars, wide
-from outagefl.analysis.score import ACCURACY, Score
+from outagefl.analysis.measurements.score import ACCURACY, Score
+from outagefl.analysis.measurements.spending import spending_columns
 from outagefl.analysis.stats import effects
-from outagefl.analysis.stats.spending import spending_columns
-from outagefl.analysis.styles import labels
-from outagefl.analysis.writers import DASH
+from outagefl.analysis.tables.engine.layout import stars, wide
+from outagefl.analysis.tables.engine.writers import DASH
 from outagefl.study import tuning
+from outagefl.study.display import labels
 
 ALL = "all settings"
 BETTER = "better"

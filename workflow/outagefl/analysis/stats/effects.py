@@ -29,8 +29,8 @@ import numpy as np
 import pandas as pd
 from numpy.typing import ArrayLike, NDArray
 
-from outagefl.analysis.runs import factors
-from outagefl.analysis.score import ACCURACY, Score
+from outagefl.analysis.measurements.runs import factors
+from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.errors import DataError
 
 Contrast: TypeAlias = "pd.Series[float]"  # its index has the levels ``seed`` and the factors

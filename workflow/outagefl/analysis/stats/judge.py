@@ -12,11 +12,11 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
-from outagefl.analysis import runs
-from outagefl.analysis.score import ACCURACY, Score
+from outagefl.analysis.measurements import runs
+from outagefl.analysis.measurements.score import ACCURACY, Score
+from outagefl.analysis.measurements.searches import Search, key_name, searches
+from outagefl.analysis.measurements.spending import spending_by_method
 from outagefl.analysis.stats.comparisons import EQUIVALENT, SIGNIFICANT, UNRESOLVED, comparisons, decision_label, pools
-from outagefl.analysis.stats.searches import Search, key_name, searches
-from outagefl.analysis.stats.spending import spending_by_method
 from outagefl.study import tuning
 from outagefl.study.spec import RUNS
 

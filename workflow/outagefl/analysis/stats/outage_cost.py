@@ -7,15 +7,15 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from outagefl.analysis import runs
-from outagefl.analysis.score import ACCURACY, Score
+from outagefl.analysis.measurements import runs
+from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.stats import ranking
 from outagefl.analysis.stats.effects import t_interval
-from outagefl.analysis.styles import counted, label
 from outagefl.data.input_summary import format_duration
 from outagefl.errors import DataError
-from outagefl.execution.rank.always_online import ALWAYS_ONLINE
 from outagefl.simulation.metric_info import SCORE
+from outagefl.study.always_online import ALWAYS_ONLINE
+from outagefl.study.display import counted, label
 
 TEXTS = ("setting", "method", "label", "unit")  # the columns that hold no numbers
 SECONDS = "seconds"

@@ -9,20 +9,20 @@ import numpy as np
 import pandas as pd
 
 from outagefl import components
-from outagefl.analysis import runs
-from outagefl.analysis.score import ACCURACY, Score
-from outagefl.analysis.scoring import unequal_conditions
+from outagefl.analysis.measurements import runs
+from outagefl.analysis.measurements.score import ACCURACY, Score
+from outagefl.analysis.measurements.searches import key_name, searches, value_name
+from outagefl.analysis.measurements.spending import spending_by_method
 from outagefl.analysis.stats import judge
 from outagefl.analysis.stats.comparisons import EQUIVALENT, UNRESOLVED, WORSE, decide, decision_label
 from outagefl.analysis.stats.effects import ALPHA, p_above, p_between, p_nonzero, t_interval
-from outagefl.analysis.stats.searches import key_name, searches, value_name
 from outagefl.analysis.stats.seeds_needed import fewest_seeds, simultaneous_level
-from outagefl.analysis.stats.spending import spending_by_method
-from outagefl.analysis.styles import counted, label
-from outagefl.execution.rank.always_online import ALWAYS_ONLINE
+from outagefl.analysis.wording.scores import unequal_conditions
 from outagefl.simulation.metric_info import SCORE
 from outagefl.simulation.scores import merit
 from outagefl.study import tuning
+from outagefl.study.always_online import ALWAYS_ONLINE
+from outagefl.study.display import counted, label
 from outagefl.study.margins import DEFAULT_MARGIN
 
 TARGET = 0.9  # the default target, as a share of the best final accuracy

@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pandas as pd
 
-from outagefl.analysis.named.experiment_table import Measured, show_experiment
-from outagefl.analysis.named.table_values import Number, Value
-from outagefl.analysis.published import published_beside
-from outagefl.analysis.runs import finals
-from outagefl.analysis.writers import Table
+from outagefl.analysis.measurements.published import published_beside
+from outagefl.analysis.measurements.runs import finals
+from outagefl.analysis.tables.engine.of_experiment import Measured, show_experiment
+from outagefl.analysis.tables.engine.values import Number, Value
+from outagefl.analysis.tables.engine.writers import Table
 from outagefl.errors import DataError
 from outagefl.study.validation.published_rows import READ_FROM
 

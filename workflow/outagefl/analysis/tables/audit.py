@@ -15,13 +15,13 @@ from pathlib import Path
 
 import pandas as pd
 
-from outagefl.analysis.layout import stars, wide
-from outagefl.analysis.runs import last_rounds, score_of, scores, setting
-from outagefl.analysis.score import Score
+from outagefl.analysis.measurements.runs import last_rounds, score_of, scores, setting
+from outagefl.analysis.measurements.score import Score
 from outagefl.analysis.stats.effects import DECIMALS, holm, over_seeds, p_nonzero, pair
-from outagefl.analysis.styles import label
-from outagefl.analysis.writers import NO_BREAK, Table
+from outagefl.analysis.tables.engine.layout import stars, wide
+from outagefl.analysis.tables.engine.writers import NO_BREAK, Table
 from outagefl.errors import ConfigError
+from outagefl.study.display import label
 
 SWITCH, PAPER, RELEASED = "protocol", "paper", "released"
 RULE, SELF, REST = "rule", "self weight", "rest"

@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pandas as pd
 
-from outagefl.analysis.layout import wide
-from outagefl.analysis.runs import read_record, score_of, setting
-from outagefl.analysis.score import Score
-from outagefl.analysis.writers import BOLD, Table
+from outagefl.analysis.measurements.runs import read_record, score_of, setting
+from outagefl.analysis.measurements.score import Score
+from outagefl.analysis.tables.engine.layout import wide
+from outagefl.analysis.tables.engine.writers import BOLD, Table
 from outagefl.errors import DataError
 from outagefl.study.resolve import chosen_option
 

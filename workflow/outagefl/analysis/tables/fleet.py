@@ -8,19 +8,19 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from outagefl.analysis import measures, requirements, runs
 from outagefl.analysis.claims.samples import Median, Sample, sample_from_contrast
-from outagefl.analysis.layout import stars
-from outagefl.analysis.measures import InsufficientDataError
-from outagefl.analysis.score import ACCURACY, Score
+from outagefl.analysis.measurements import measures, requirements, runs
+from outagefl.analysis.measurements.measures import InsufficientDataError
+from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.stats import censoring, effects
 from outagefl.analysis.stats.effects import Contrast
-from outagefl.analysis.styles import labels
-from outagefl.analysis.text.units import BYTE_UNITS, TIME_UNITS, readable_unit
-from outagefl.analysis.writers import DASH, NO_BREAK, Table
+from outagefl.analysis.tables.engine.layout import stars
+from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK, Table
+from outagefl.analysis.wording.units import BYTE_UNITS, TIME_UNITS, readable_unit
 from outagefl.errors import DataError
 from outagefl.simulation.metric_info import MetricInfo
 from outagefl.simulation.scores import means
+from outagefl.study.display import labels
 from outagefl.study.typed_run import Spec
 
 INTERVAL_SEEDS = 3  # with two seeds, an interval would extend twelve standard errors to either side

@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pandas as pd
 
-from outagefl.analysis.runs import setting
-from outagefl.analysis.score import ACCURACY, Score
+from outagefl.analysis.measurements.runs import setting
+from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.stats.outage_cost import cost_interval, delay_interval, format_time, outage_cost
 from outagefl.analysis.stats.ranking import score_of
+from outagefl.analysis.tables.engine.writers import DASH, Table
 from outagefl.analysis.tables.ranking import row_names
-from outagefl.analysis.writers import DASH, Table
-from outagefl.execution.rank.always_online import ALWAYS_ONLINE
+from outagefl.study.always_online import ALWAYS_ONLINE
 
 
 def tabulate(index: pd.DataFrame, root: Path, *, tail: float, target: float | None = None) -> Table:

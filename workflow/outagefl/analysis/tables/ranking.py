@@ -6,12 +6,13 @@ from pathlib import Path
 
 import pandas as pd
 
-from outagefl.analysis.runs import cell_specs, last_rounds, setting
-from outagefl.analysis.score import Score
-from outagefl.analysis.scoring import describe_scoring
-from outagefl.analysis.stats import advice, judge, ranking, spending
-from outagefl.analysis.styles import label
-from outagefl.analysis.writers import BOLD, DASH, NEVER, Table
+from outagefl.analysis.measurements import spending
+from outagefl.analysis.measurements.runs import cell_specs, last_rounds, setting
+from outagefl.analysis.measurements.score import Score
+from outagefl.analysis.stats import advice, judge, ranking
+from outagefl.analysis.tables.engine.writers import BOLD, DASH, NEVER, Table
+from outagefl.analysis.wording.scores import describe_scoring
+from outagefl.study.display import label
 
 
 def tabulate(

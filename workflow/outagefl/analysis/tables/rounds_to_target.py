@@ -10,11 +10,11 @@ from typing import Any
 
 import pandas as pd
 
-from outagefl.analysis.named.experiment_table import Measured, show_experiment
-from outagefl.analysis.named.table_values import OTHERS, Number, Value, round_at_target
-from outagefl.analysis.published import published_beside
-from outagefl.analysis.runs import every_nth_round, mean_accuracy, read_record, score_of, setting
-from outagefl.analysis.writers import Table
+from outagefl.analysis.measurements.published import published_beside
+from outagefl.analysis.measurements.runs import every_nth_round, mean_accuracy, read_record, score_of, setting
+from outagefl.analysis.tables.engine.of_experiment import Measured, show_experiment
+from outagefl.analysis.tables.engine.values import OTHERS, Number, Value, round_at_target
+from outagefl.analysis.tables.engine.writers import Table
 from outagefl.errors import DataError
 
 KEYS = ["setting", "method", "target"]

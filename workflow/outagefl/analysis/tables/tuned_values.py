@@ -6,10 +6,10 @@ from statistics import median
 
 import pandas as pd
 
-from outagefl.analysis.layout import wide
-from outagefl.analysis.stats.searches import Search, key_name, searches, value_name
-from outagefl.analysis.styles import counted, label
-from outagefl.analysis.writers import DASH, Table
+from outagefl.analysis.measurements.searches import Search, key_name, searches, value_name
+from outagefl.analysis.tables.engine.layout import wide
+from outagefl.analysis.tables.engine.writers import DASH, Table
+from outagefl.study.display import counted, label
 
 
 def tabulate(index: pd.DataFrame, root: Path) -> Table:

@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pandas as pd
 
-from outagefl.analysis.runs import last_rounds, score_of
-from outagefl.analysis.score import ACCURACY, Score
+from outagefl.analysis.measurements.runs import last_rounds, score_of
+from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.stats.comparisons import ALL
 from outagefl.analysis.stats.judge import Verdict, judged_comparisons
-from outagefl.analysis.styles import label, labels
-from outagefl.analysis.summary.variants import without_pooled_variants
-from outagefl.analysis.writers import DASH, NO_BREAK, Table, p_value
+from outagefl.analysis.stats.variants import without_pooled_variants
+from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK, Table, p_value
+from outagefl.study.display import label, labels
 
 POOLED = (
     f" Pairs with the same seed are not independent, so in the rows {ALL} all tests count seeds, and the sign test "

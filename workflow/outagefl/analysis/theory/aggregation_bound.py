@@ -11,11 +11,11 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from outagefl.analysis import styles
 from outagefl.analysis.theory.aggregation import Rule, bound, error, floor, gossip_rules, receiver_weights
 from outagefl.analysis.theory.panels import curves
 from outagefl.analysis.theory.random_aggregates import class_weights, random_lags
 from outagefl.analysis.theory.result import ROUNDING, Array, Checked, Finding, Several, TwoOrMore
+from outagefl.study import display
 from outagefl.study.spec import Count, Index, Positive
 
 FAR = 1_000_000  # rounds
@@ -93,7 +93,7 @@ def _growth(name: str, rule: Rule, neighbours: int, model: tuple[float, float]) 
         statement = "The error stays bounded as the outage grows and tends to that of the neighbours alone, σ² / n"
         note = f"error after {FAR:g} missed rounds, {neighbours} fresh neighbours; this rule discounts the receiver"
     source = "Assumption 1; Theorems 2 and 3"
-    return Finding(f"{statement}: {styles.label(name)}", source, expected, computed, holds, note)
+    return Finding(f"{statement}: {display.label(name)}", source, expected, computed, holds, note)
 
 
 # Error against the outage, a line for each rule; dotted: the bound for the class.

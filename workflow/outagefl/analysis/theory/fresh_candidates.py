@@ -14,7 +14,6 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from outagefl import components
-from outagefl.analysis import styles
 from outagefl.analysis.stats.effects import p_nonzero
 from outagefl.analysis.theory.aggregation import gossip_rules
 from outagefl.analysis.theory.panels import curves
@@ -27,6 +26,7 @@ from outagefl.simulation.rules.gossip_view import ROUNDING
 from outagefl.simulation.scenario.availability.regional import of_communities
 from outagefl.simulation.scenario.communities import fluid
 from outagefl.simulation.scenario.topology import ring
+from outagefl.study import display
 from outagefl.study.spec import Count, PositiveShare, Rounds
 
 RING = "ring"
@@ -93,7 +93,7 @@ def check(
             ("with more neighbours", "topology", graph, RING, graphs_compared),
         ):
             shares = values[values["method"] == name].pivot_table(index="draw", columns=column, values="share")
-            statement = f"Returning clients find a fresher candidate more often {when}: {styles.label(name)}"
+            statement = f"Returning clients find a fresher candidate more often {when}: {display.label(name)}"
             findings.append(_more(statement, shares[more], shares[less], compared))
     return Checked(values, findings)
 

@@ -13,7 +13,7 @@ from matplotlib.figure import Figure
 from numpy.typing import NDArray
 from pydantic import Field
 
-from outagefl.analysis import drawing
+from outagefl.analysis.figures.engine import drawing
 from outagefl.analysis.theory import speed_up
 from outagefl.analysis.theory.result import Array, Checked, Finding
 from outagefl.study.spec import Count

@@ -10,11 +10,11 @@ import pandas as pd
 import torch
 
 from outagefl import components
-from outagefl.analysis import styles
 from outagefl.analysis.theory.panels import curves
 from outagefl.analysis.theory.result import Checked, Finding, Several
 from outagefl.data import checks
 from outagefl.simulation.engines import server
+from outagefl.study import display
 from outagefl.study.spec import Count
 
 SMALL = 0.1  # our choice: counters, a number for each client, may add so much of a model
@@ -52,7 +52,7 @@ def check(
 def _finding(name: str, clients: int, at_server: float, at_client: float, expected: int) -> Finding:
     size = "one model, O(d)" if expected == 1 else "a model for every client, O(md)"
     beside = f"; each client keeps {at_client:g} × the model beside its data" if at_client else ""
-    statement = f"The server keeps {size}: {styles.label(name)}"
+    statement = f"The server keeps {size}: {display.label(name)}"
     note = f"in models, by the rule that the runs use, with {clients} clients{beside}"
     return Finding(statement, "Section 7.1", expected, at_server, abs(at_server / expected - 1) < SMALL, note)
 

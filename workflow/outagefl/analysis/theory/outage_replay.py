@@ -13,7 +13,7 @@ import torch
 from numpy.typing import NDArray
 
 from outagefl import components
-from outagefl.analysis.runs import read_table
+from outagefl.analysis.measurements.runs import read_table
 from outagefl.analysis.stats.effects import LEVEL, t_half_width
 from outagefl.analysis.theory.result import Array
 from outagefl.analysis.theory.scalar_toy import OneStep

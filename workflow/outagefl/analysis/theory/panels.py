@@ -6,8 +6,9 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
-from outagefl.analysis import drawing, styles
-from outagefl.analysis.runs import level_names
+from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.measurements.runs import level_names
+from outagefl.study import display
 
 DOTTED: dict[str, Any] = {"color": "#222222", "linewidth": 1, "linestyle": ":"}
 ONLY_LINE: dict[str, Any] = {"color": "#4477aa", "linestyle": "-"}  # light enough to show the dotted line on it
@@ -39,7 +40,7 @@ def curves(
     if by == "method":
         names = values[by]
     entries = list(names.unique())
-    look = styles.line_style if by == "method" else drawing.level_styles(entries).__getitem__
+    look = display.line_style if by == "method" else drawing.level_styles(entries).__getitem__
     figure, panels = drawing.panels(list(titles.unique()), *labels, height=2.0, sharex=False, sharey=sharey)
     for axes, (_, shown) in zip(panels, values.groupby(titles, sort=False), strict=True):
         for place, (entry, line) in enumerate(shown.groupby(names, sort=False)):

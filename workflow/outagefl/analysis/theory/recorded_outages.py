@@ -7,13 +7,13 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from outagefl.analysis import drawing
-from outagefl.analysis.describe.traces import device_means, hourly_share, runs
-from outagefl.analysis.styles import label
+from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.figures.standard.traces import device_means, hourly_share, runs
 from outagefl.analysis.theory.outage_replay import Component, read_published, replay, tolerance
 from outagefl.analysis.theory.result import Array, Checked, Finding, TwoOrMore
 from outagefl.data.trace import OFFLINE, ONLINE, Trace, load
 from outagefl.errors import InputError
+from outagefl.study.display import label
 
 REPLAYS_OUTAGES = True
 

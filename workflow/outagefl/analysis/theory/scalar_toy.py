@@ -15,7 +15,6 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from outagefl import components
-from outagefl.analysis import styles
 from outagefl.analysis.theory.aggregation import Rule, gossip_rules, receiver_weights
 from outagefl.analysis.theory.panels import curves
 from outagefl.analysis.theory.result import Array, Checked, Finding, TwoOrMore
@@ -24,6 +23,7 @@ from outagefl.errors import InputError
 from outagefl.simulation.engines import gossip
 from outagefl.simulation.rules.gossip import sfg
 from outagefl.simulation.training.local_trainer import LocalTrainer
+from outagefl.study import display
 from outagefl.study.spec import Count
 
 
@@ -125,7 +125,7 @@ def _opening(rules: Mapping[str, Rule], baseline: str, received: str, missed: in
             1 / 3,
             third,
             np.isclose(third, 1 / 3),
-            f"its own weight under {styles.label(baseline)}; the error after mixing is {missed * third:.3g}",
+            f"its own weight under {display.label(baseline)}; the error after mixing is {missed * third:.3g}",
         ),
         Finding(
             "A rule that discounts only received models can give it more",
@@ -133,7 +133,7 @@ def _opening(rules: Mapping[str, Rule], baseline: str, received: str, missed: in
             third,
             protected,
             protected > third,
-            f"its own weight under {styles.label(received)} when both neighbours are 1 round behind (our example); "
+            f"its own weight under {display.label(received)} when both neighbours are 1 round behind (our example); "
             f"with fresh ones it is {with_fresh:.3g}",
         ),
     )

@@ -6,12 +6,12 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from outagefl.analysis import drawing
-from outagefl.analysis.styles import label
+from outagefl.analysis.figures.engine import drawing
 from outagefl.analysis.theory.outage_replay import Component, read_published, replay, tolerance
 from outagefl.analysis.theory.panels import DOTTED, ONLY_LINE
 from outagefl.analysis.theory.result import Checked, Finding, TwoOrMore
 from outagefl.errors import InputError
+from outagefl.study.display import label
 
 REPLAYS_OUTAGES = True
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from outagefl.analysis.claims.verdicts import SIZE_OPEN, ClaimResult
-from outagefl.analysis.runs import elapsed_seconds
+from outagefl.analysis.measurements.runs import elapsed_seconds
 from outagefl.execution.cache.jobs import seconds_of_runs
 from outagefl.execution.cache.plan import RESULTS, Plan
 from outagefl.study.formats.claim import Claim

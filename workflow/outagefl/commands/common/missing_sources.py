@@ -3,13 +3,13 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from outagefl.analysis.styles import counted
 from outagefl.commands.common.arguments import RESULTS
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.cache.source_needs import SourceNeeds
 from outagefl.execution.project import Project
 from outagefl.study.config import load
+from outagefl.study.display import counted
 
 
 @dataclass(frozen=True)

@@ -10,9 +10,9 @@ from typing import Any
 from outagefl import components
 from outagefl.commands.common import file_options
 from outagefl.errors import ConfigError
-from outagefl.execution.rank.fleet_study import packaged_study
-from outagefl.execution.rank.own_code import use_network
-from outagefl.execution.rank.own_data import setting_for
+from outagefl.rank.fleet_study import packaged_study
+from outagefl.rank.own_code import use_network
+from outagefl.rank.own_data import setting_for
 from outagefl.study.resolve import component
 from outagefl.study.validation.checks import check
 

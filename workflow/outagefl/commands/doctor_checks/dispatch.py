@@ -8,7 +8,6 @@ from dataclasses import replace
 from pathlib import Path
 
 from outagefl import packaged, plugins
-from outagefl.analysis.styles import counted
 from outagefl.commands.common.launch import Launch, terminate_with_jobs
 from outagefl.commands.doctor_checks.protocol import Finding
 from outagefl.execution.cache.plan import Plan
@@ -17,6 +16,7 @@ from outagefl.execution.orchestration.job_log import last_lines
 from outagefl.execution.project import Project
 from outagefl.live import View, follow
 from outagefl.study.config import load
+from outagefl.study.display import counted
 from outagefl.study.folders import replace_paths_by_names
 
 STUDIES = packaged.ROOT / "workflow" / "doctor"

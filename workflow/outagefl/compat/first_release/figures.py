@@ -10,10 +10,11 @@ from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-from outagefl.analysis import curves, drawing, styles
-from outagefl.analysis.runs import setting
-from outagefl.analysis.styles import line_style
+from outagefl.analysis.figures.engine import curves, drawing
+from outagefl.analysis.measurements.runs import setting
 from outagefl.compat import levels
+from outagefl.study import display
+from outagefl.study.display import line_style
 
 Styles = Callable[[str], Mapping[str, Any]]
 UNBOUNDED = (-inf, inf)
@@ -21,7 +22,7 @@ UNBOUNDED = (-inf, inf)
 
 def label(method: str) -> str:
     """Return the display name of a method."""
-    return styles.label(method)
+    return display.label(method)
 
 
 def panels(

@@ -7,8 +7,8 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from outagefl.analysis import runs
-from outagefl.analysis.published import curves_beside
+from outagefl.analysis.measurements import runs
+from outagefl.analysis.measurements.published import curves_beside
 from outagefl.analysis.stats import comparisons, effects
 from outagefl.analysis.tables import audit
 from outagefl.compat.calls import removed_call

@@ -38,6 +38,7 @@ HELPERS = (
     "compat.aliases",
     "compat.calls",
     "compat.imports",
+    "compat.moved_modules",
     "compat.support",
     "components",
     "conversion",

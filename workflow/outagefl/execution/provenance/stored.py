@@ -12,7 +12,7 @@ from outagefl.errors import ConfigError, DataError, OutageflError, faults_named,
 from outagefl.execution.provenance.records import SHARED
 from outagefl.files import checksum, replacing
 
-LISTINGS = "listings"  # in the folder of a recorded scale, see ``analysis.stored.listings``
+LISTINGS = "listings"  # in the folder of a recorded scale, see ``analysis.steps.stored.listings``
 MANIFEST = "SHA256SUMS"
 UNLISTED = (MANIFEST, "ro-crate-metadata.json")
 RECORDED_MARK = "# Written by `outagefl record`. Git must not convert line ends, which would change the checksums."

@@ -32,7 +32,7 @@ class TextTable:
 
     @classmethod
     def read(cls, file: Path) -> Self:
-        """Read a file. The table is empty if that fails; ``analysis.published`` reports the error.
+        """Read a file. The table is empty if that fails; ``analysis.measurements.published`` reports the error.
 
         The reader of that module is in a later layer and needs pandas, which would slow down the start of each command.
         """

@@ -1,0 +1,53 @@
+"""Place the cells of a named result in the panels of its figure."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import product
+
+from outagefl.analysis.measurements.cells import Cell
+from outagefl.study.formats.result_figure import EXPERIMENT, METHOD, METRIC, FigureLayout
+
+
+@dataclass(frozen=True)
+class Panel:
+    """One panel of a figure.
+
+    Attributes:
+        levels: Its level of each name in the layout's rows and columns.
+        metric: The metric on its y axis.
+        cells: The cells that it is drawn from. Empty if the experiments lack this combination of levels.
+    """
+
+    levels: dict[str, str]
+    metric: str
+    cells: Sequence[Cell]
+
+
+def level_of(cell: Cell, name: str) -> str:
+    """Return a cell's method, its experiment or its level of a factor. Empty for a factor that its experiment lacks."""
+    return {**cell.levels, METHOD: cell.method, EXPERIMENT: cell.experiment}.get(name, "")
+
+
+def grid(layout: FigureLayout, cells: Sequence[Cell]) -> list[list[Panel]]:
+    """Return the panels row by row, in the order of the cells, before rows are wrapped."""
+    everywhere = [*layout.in_every_panel, layout.baseline]
+    own = [cell for cell in cells if cell.method not in everywhere]
+
+    def combinations(names: Sequence[str]) -> list[dict[str, str]]:
+        found = [
+            tuple(metric if name == METRIC else level_of(cell, name) for name in names)
+            for metric, cell in product(layout.metrics, own)
+        ]
+        first = {(place, level): None for levels in found for place, level in enumerate(levels)}
+        rank = {key: number for number, key in enumerate(first)}
+        ordered = sorted(set(found), key=lambda levels: [rank[key] for key in enumerate(levels)])
+        return [dict(zip(names, levels, strict=True)) for levels in ordered]
+
+    def has_level(cell: Cell, name: str, level: str) -> bool:
+        return name == METRIC or level_of(cell, name) == level or (name == METHOD and cell.method in everywhere)
+
+    def panel(levels: dict[str, str]) -> Panel:
+        shown = [cell for cell in cells if all(has_level(cell, *item) for item in levels.items())]
+        return Panel(levels, levels.get(METRIC, layout.metrics[0]), shown)
+
+    return [[panel(row | column) for column in combinations(layout.columns)] for row in combinations(layout.rows)]

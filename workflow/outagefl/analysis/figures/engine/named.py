@@ -1,0 +1,394 @@
+"""Draw a paper's figure with its panels and axes, from the runs that are trained and the published values."""
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
+from functools import cached_property
+from typing import Any
+
+import numpy as np
+import pandas as pd
+from matplotlib.artist import Artist
+from matplotlib.axes import Axes
+from matplotlib.figure import Figure
+from matplotlib.lines import Line2D
+from matplotlib.ticker import MaxNLocator
+
+from outagefl.analysis.figures.engine import bars as figure_bars
+from outagefl.analysis.figures.engine import curves, drawing
+from outagefl.analysis.figures.engine import inputs as figure_inputs
+from outagefl.analysis.figures.engine.distinct_styles import distinct_looks
+from outagefl.analysis.figures.engine.figure_text import literal
+from outagefl.analysis.figures.engine.grid import Panel, grid, level_of
+from outagefl.analysis.figures.engine.values import PanelValues
+from outagefl.analysis.measurements import runs
+from outagefl.analysis.measurements.cells import Cell, Cells
+from outagefl.analysis.measurements.score import Score
+from outagefl.analysis.stats.effects import over_seeds
+from outagefl.analysis.tables.engine.writers import NO_BREAK
+from outagefl.analysis.wording.units import TIME_UNITS, readable_unit
+from outagefl.simulation.metric_info import MetricInfo
+from outagefl.study import display
+from outagefl.study.formats.result import NamedResult
+from outagefl.study.formats.result_figure import EXPERIMENT, METHOD, METRIC, TIME, FigureLayout
+
+NOT_TRAINED = "not trained"
+NOTE: dict[str, Any] = {"color": "#555555", "bbox": {"color": "white", "pad": 0.5}, "in_layout": False}
+LOW_PANEL, HIGH_PANEL = 1.7, 1.9  # inches, with more than two rows or three columns, and with fewer
+TICK_CHARACTERS = 13  # that fit into an inch of the figure's width
+
+
+def draw(result: NamedResult, cells: Cells) -> Figure:
+    """Draw a result that has a figure. The caller sets ``drawing.theme`` and the study's styles.
+
+    Lines are means over seeds, as in ``curves.draw_curves``. Published curves are thin lines with hollow dots, and
+    published values are hollow diamonds. A line without any run is marked in the legend. Rows and columns of panels
+    without any run are left out, unless nothing is trained. The caption names them and all other gaps.
+    """
+    layout = result.figure or FigureLayout()
+    if layout.inputs:
+        return figure_inputs.draw(layout.inputs, cells.settings)
+    if not cells.cells:
+        figure, (axes,) = drawing.panels([""], "", "")
+        _mark_as_empty(axes)
+        return figure
+    with distinct_looks(list(dict.fromkeys(cell.method for cell in cells.cells))):
+        if layout.bars:
+            return figure_bars.draw(layout.bars, cells, result.methods)
+        return draw_lines(layout, cells)
+
+
+def draw_lines(layout: FigureLayout, cells: Cells) -> Figure:
+    """Draw a layout that has neither bars nor inputs."""
+    return _Drawing(layout, cells).figure()
+
+
+class _Drawing:
+    """Draws one figure of runs, and collects the marks that its legend must explain."""
+
+    def __init__(self, layout: FigureLayout, cells: Cells) -> None:
+        self._layout = layout
+        self._cells = cells
+        self._values = PanelValues(layout, cells)
+        rows = grid(layout, cells.cells)
+        self._columns = min(layout.wrap or len(rows[0]), len(rows[0]))
+        self._rows = [row[start : start + self._columns] for row in rows for start in range(0, len(row), self._columns)]
+        self._remarks: dict[str, list[str]] = {}  # the beginning of a sentence of the caption → what it lists
+        self._leave_out_untrained()
+        self._height = LOW_PANEL if len(self._rows) > 2 or self._columns > 3 else HIGH_PANEL
+        shown = [cell for cell in cells.cells if cell.method != layout.baseline]
+        self._lines = list(dict.fromkeys(level_of(cell, layout.lines) for cell in shown))
+        self._style = display.line_style if layout.lines == METHOD else drawing.level_styles(self._lines).__getitem__
+        self._trained = {
+            level_of(cell, layout.lines)
+            for row in rows
+            for panel in row
+            for cell in self._values.drawn(panel)
+            if self._values.is_trained(cell, panel)
+        }
+        self._marks: dict[str, Artist] = {}
+
+    def figure(self) -> Figure:
+        """Draw all panels and the legend."""
+        filler = Panel({}, "", [])
+        panels = [panel for row in self._rows for panel in [*row, *[filler] * (self._columns - len(row))]]
+        titles = [self._title(panel) for panel in panels]
+        figure, all_axes = drawing.panels(
+            titles, self._x_label(), "", self._height, self._columns, sharex=False, sharey=False
+        )
+        # Neighbours with the same metric are compared, so they share their y axis.
+        groups: list[list[tuple[Axes, Panel]]] = []
+        for place, (axes, panel) in enumerate(zip(all_axes, panels, strict=True)):
+            if not panel.cells:
+                axes.remove()
+            elif place % self._columns and panels[place - 1].cells and panels[place - 1].metric == panel.metric:
+                axes.sharey(groups[-1][0][0])
+                axes.tick_params(labelleft=False)
+                groups[-1].append((axes, panel))
+            else:
+                axes.set_ylabel(drawing.along(self._y_label(panel.metric), self._height))
+                if groups and not self._cells.is_of_paper:  # all settings of an experiment are compared
+                    axes.sharey(groups[0][0][0])
+                    groups[0].append((axes, panel))
+                else:
+                    groups.append([(axes, panel)])
+        for group in groups:
+            self._draw_group(group)
+        entries = [
+            Line2D([], [], linewidth=1.5, label=self._legend_text(line), **self._style(line)) for line in self._lines
+        ]
+        drawing.legend(figure, [*entries, *self._marks.values()])
+        for beginning, items in self._remarks.items():
+            drawing.add_to_caption(figure, f"{beginning}: {'; '.join(dict.fromkeys(items))}.")
+        return figure
+
+    def _leave_out_untrained(self) -> None:
+        """Remove the rows and columns of panels that have no run, unless that would remove all."""
+        columns = {place for row in self._rows for place, panel in enumerate(row) if self._has_runs(panel)}
+        if not columns:
+            return
+        every = [panel for row in self._rows for panel in row if panel.cells]
+        rows = [row for row in self._rows if any(map(self._has_runs, row))]
+        self._rows = [[panel for place, panel in enumerate(row) if place in columns] for row in rows]
+        self._columns = len(columns)
+        kept = [panel for row in self._rows for panel in row]
+        for panel in every:
+            if panel not in kept:
+                self._remark("Not trained, and left out", self._difference(panel, kept))
+
+    def _has_runs(self, panel: Panel) -> bool:
+        return any(self._values.is_trained(cell, panel) for cell in self._values.drawn(panel))
+
+    def _remark(self, beginning: str, item: str) -> None:
+        self._remarks.setdefault(beginning, []).append(item)
+
+    def _difference(self, panel: Panel, others: Sequence[Panel]) -> str:
+        """Name a panel by a level that none of the others has, or else by all its levels."""
+        for name, level in panel.levels.items():
+            if level and all(other.levels[name] != level for other in others):
+                return self._place(replace(panel, levels={name: level}))
+        return self._place(panel)
+
+    def _place(self, panel: Panel) -> str:
+        """Name a panel in one line. Empty for the only panel of a figure."""
+        return self._title(panel).replace("\n", display.SEPARATOR)
+
+    def _draw_group(self, group: Sequence[tuple[Axes, Panel]]) -> None:
+        """Draw the panels that share a y axis, and then scale it."""
+        for axes, panel in group:
+            self._draw_panel(axes, panel)
+        axes, panel = group[0]
+        heights = np.array([each.dataLim.y1 for each, _ in group])
+        if not np.isfinite(heights).any():
+            axes.set_yticks([])
+        elif panel.metric in self._layout.log and (heights > 0).any():
+            axes.set_yscale("log")
+            drawing.plain_numbers(axes.yaxis)
+            for each, _ in group:
+                each.tick_params(which="minor", labelleft=bool(each.get_ylabel()))
+        elif self._layout.target is not None:
+            axes.set_ylim(0, 1.2 * max(heights.max(), 1))
+        elif self._layout.x == TIME and not self._cells.is_of_paper and not self._cells.score.is_share:
+            drawing.log_if_wide(each for each, _ in group)
+
+    def _draw_panel(self, axes: Axes, panel: Panel) -> None:
+        """Draw a panel's lines, marks and x axis, and note for the caption what it lacks."""
+        values = self._values.ours(panel)
+        last = values["x"].max() if len(values) else 0
+        if self._cells.is_of_paper:
+            last = max(last, self._draw_published(axes, panel))
+        place = self._place(panel)
+        if len(values):
+            self._draw_ours(axes, panel, values, last)
+            if not self._cells.is_of_paper:
+                self._draw_published(axes, panel, until=last)
+            for what, lines in {"Not trained": self._gaps(panel), "Diverged": self._diverged(panel)}.items():
+                for name in lines:
+                    self._remark(f"{what} ({place})" if place else what, name)
+        elif axes.has_data():
+            self._remark("Not trained, and shown only as published", place or "the whole figure")
+        else:
+            _mark_as_empty(axes)
+        if self._values.has_device_time and not last:  # how long the runs take is known only afterwards
+            axes.set_xticks([])
+        elif self._layout.x == TIME:
+            _time_axis(axes, last or max(map(_length, panel.cells)), 3 if self._columns > 3 else 4, self._unit[1])
+        else:
+            levels = self._values.levels
+            names = self._names(self._layout.x, levels, with_symbol=False)
+            inches = drawing.WIDTH if self._columns > 1 else drawing.SINGLE
+            width = max(6, int(TICK_CHARACTERS * inches) // (self._columns * len(levels) + 1))
+            axes.set_xticks(range(len(levels)), [literal(names[level], width) for level in levels])
+            axes.set_xlim(-0.5, len(levels) - 0.5)
+
+    def _draw_ours(self, axes: Axes, panel: Panel, values: pd.DataFrame, last: float) -> None:
+        by_level = self._layout.x != TIME
+        if self._layout.target is not None:
+            values = self._mark_never(axes, values)
+        table = over_seeds(values, "x", possible=self._possible(panel.metric))
+        if by_level:  # a line breaks at a level that is not trained
+            places = pd.MultiIndex.from_product([self._lines, range(len(self._values.levels))], names=["method", "x"])
+            table = table.set_index(["method", "x"]).reindex(places).reset_index()
+        curves.draw_curves(
+            axes,
+            table.sort_values("x", kind="stable"),
+            "x",
+            self._lines,
+            last,
+            self._style,
+            classes=by_level,
+            seeds=values if self._layout.baseline else None,
+            at_ends=self._values.has_device_time,
+        )
+        if self._layout.baseline:
+            axes.axhline(0, color="#222222", linewidth=1, zorder=1)
+            self._marks["seed"] = drawing.SEED
+        if table["low"].notna().any():
+            self._marks["interval"] = curves.INTERVAL
+
+    def _mark_never(self, axes: Axes, values: pd.DataFrame) -> pd.DataFrame:
+        """Draw a cross at the top for each cell that never reaches the target, and return the values without them."""
+        is_never = np.isinf(values["value"])
+        for line, place in zip(values["method"][is_never], values["x"][is_never], strict=True):
+            shift, colour = curves.side_by_side(self._lines)[line], self._style(line)["color"]
+            axes.plot(place + shift, 0.94, "x", color=colour, transform=axes.get_xaxis_transform(), scaley=False)
+            self._marks["never"] = Line2D([], [], linestyle="", marker="x", color="#777777", label="never reached")
+        return values.assign(value=values["value"].mask(is_never))
+
+    def _draw_published(self, axes: Axes, panel: Panel, until: float | None = None) -> float:
+        """Draw each cell's published curve, or else its published value. Return the latest time of these, or 0.
+
+        Curves that go only ``until`` some time get the published first rounds at targets, in place of a final value.
+        """
+        last = 0.0
+        for cell in self._values.drawn(panel):
+            line = level_of(cell, self._layout.lines)
+            colour = self._style(line)["color"]
+            curve = self._values.published_curve(cell, panel.metric)
+            is_cut = until is not None and self._layout.x == TIME
+            if is_cut:
+                curve = curve[curve["time"] <= until]
+                self._draw_first_rounds(axes, self._values.published_first_rounds(cell, panel.metric), colour)
+            if len(curve):
+                last = max(last, curve["time"].max())
+                # Dots at a fixed distance on the page, or those of a narrow panel would merge into a thick line.
+                axes.plot(
+                    curve["time"], curve["accuracy"], markevery=0.07, **self._style(line), **curves.PUBLISHED_CURVE
+                )
+                self._marks["curve"] = Line2D([], [], label="published", color="#777777", **curves.PUBLISHED_CURVE)
+            elif not is_cut and np.isfinite(value := self._values.published_value(cell, panel.metric)):
+                if self._layout.x != TIME:
+                    place = self._values.levels.index(level_of(cell, self._layout.x))
+                    x = place + curves.side_by_side(self._lines)[line]
+                elif self._values.has_device_time:  # the time at which the published run ended is unknown
+                    continue
+                else:
+                    x = _length(cell)
+                    last = max(last, x)
+                axes.plot(x, value, color=colour, **curves.PUBLISHED_VALUE)
+                self._marks["value"] = Line2D(
+                    [], [], label="published value", color="#777777", **curves.PUBLISHED_VALUE
+                )
+        return last
+
+    def _draw_first_rounds(self, axes: Axes, marks: pd.DataFrame, colour: str) -> None:
+        if len(marks):
+            axes.plot(marks["time"], marks["target"], color=colour, **curves.PUBLISHED_VALUE)
+            self._marks["round"] = Line2D(
+                [], [], label="published first round", color="#777777", **curves.PUBLISHED_VALUE
+            )
+
+    @cached_property
+    def _unit(self) -> tuple[str, float]:
+        """The name and the seconds of the unit in which the times of simulated devices are labelled."""
+        if not self._values.has_device_time:
+            return "", 1
+        folders = (self._cells.root / run for cell in self._cells.cells for _, run in cell.runs)
+        ends = (runs.curve(folder, self._cells.score.name)["time"].max() for folder in folders)
+        return readable_unit(max(ends, default=1), TIME_UNITS)
+
+    def _gaps(self, panel: Panel) -> list[str]:
+        """Name the lines and points that a panel lacks, except the lines that the legend marks as not trained."""
+        x, lines = self._layout.x, self._layout.lines
+        drawn = [cell for cell in self._values.drawn(panel) if level_of(cell, lines) in self._trained]
+        trained = [cell for cell in drawn if self._values.is_trained(cell, panel)]
+        missing = [cell for cell in drawn if not self._values.is_trained(cell, panel)]
+        empty_levels = {level_of(cell, x) for cell in missing} - {level_of(cell, x) for cell in trained}
+        gaps = [self._some_levels(empty_levels)] if empty_levels else []
+        for line, name in self._names(lines, self._lines).items():
+            levels = {level_of(cell, x) for cell in missing if level_of(cell, lines) == line} - empty_levels
+            if levels:
+                has_points = any(level_of(cell, lines) == line for cell in trained)
+                gaps.append(f"{name} at {self._some_levels(levels)}" if has_points else name)
+        return gaps
+
+    def _diverged(self, panel: Panel) -> list[str]:
+        """Name the lines of a panel that have a diverged run, which counts as guessing and has no consensus."""
+        lines = [
+            level_of(cell, self._layout.lines)
+            for cell in panel.cells
+            if any(runs.diverged(self._cells.root / run) for _, run in cell.runs)
+        ]
+        return list(self._names(self._layout.lines, lines).values())
+
+    def _some_levels(self, levels: Collection[str]) -> str:
+        """Name some places on the x axis, such as ``k = 10, 50``."""
+        names = self._names(self._layout.x, filter(levels.__contains__, self._values.levels), with_symbol=False)
+        return f"{display.symbol(self._layout.x)}{NO_BREAK}={NO_BREAK}{', '.join(names.values())}"
+
+    def _names(self, dimension: str, levels: Iterable[str], *, with_symbol: bool = True) -> dict[str, str]:
+        """Map the levels of a factor, or methods or experiments, to their printed names."""
+        levels = list(dict.fromkeys(levels))
+        if dimension == EXPERIMENT:
+            names = {name: self._cells.settings["experiments"][name]["title"] for name in levels}
+        elif dimension == METHOD:
+            names = display.labels(levels)
+        elif with_symbol:
+            names = dict(zip(levels, runs.level_names(pd.DataFrame({dimension: levels}), [dimension]), strict=True))
+        else:
+            names = display.labels(levels, dimension)
+        return {level: self._layout.labels.get(level, name) for level, name in names.items()}
+
+    def _title(self, panel: Panel) -> str:
+        """Name a panel by its levels. Its metric is on the y axis, and is the title only if it has no other level."""
+        if list(panel.levels) == [METRIC]:
+            return self._y_label(panel.metric).removesuffix(f" ({self._metric(panel.metric).unit})")
+        levels = {name: level for name, level in panel.levels.items() if level and name != METRIC}
+        names = [self._names(name, [level])[level] for name, level in levels.items()]
+        return ("\n" if self._columns > 2 else display.SEPARATOR).join(names)
+
+    def _legend_text(self, line: str) -> str:
+        name = self._names(self._layout.lines, self._lines)[line]
+        return name if line in self._trained else f"{name}: {NOT_TRAINED}"
+
+    def _x_label(self) -> str:
+        if self._layout.x != TIME:
+            return display.symbol(self._layout.x)
+        if self._values.has_device_time:
+            return f"simulated time ({self._unit[0]})"
+        return "virtual seconds" if self._values.has_seconds else "round"
+
+    def _y_label(self, metric: str) -> str:
+        layout, shown = self._layout, self._metric(metric)
+        if metric in layout.labels:
+            return layout.labels[metric]
+        if layout.baseline:
+            return shown.with_gain_unit(f"gain over {self._names(METHOD, [layout.baseline])[layout.baseline]}")
+        recorded = self._values.recorded(metric)
+        name = (recorded.removesuffix(shown.name) + shown.label).replace("_", " ")
+        if recorded == self._cells.score.name and self._cells.analysis.score:
+            name = shown.worded(self._cells.analysis.score)
+        if layout.target is not None:
+            return f"rounds until {shown.amount(layout.target)} {name}"
+        return shown.with_unit(name)
+
+    def _metric(self, metric: str) -> Score:
+        """Return the name and unit of one of the layout's metrics."""
+        objective, recorded = self._cells.objective, self._values.recorded(metric)
+        of_engine = MetricInfo() if objective.is_percent(recorded) else MetricInfo(recorded, "")
+        return Score.of(objective.metric(recorded) or of_engine)
+
+    def _possible(self, metric: str) -> tuple[float, float]:
+        """Return the range of the values on a y axis."""
+        if self._layout.baseline:
+            return self._cells.score.possible_gain
+        shown = self._metric(metric)
+        is_score = shown.is_percent or shown == self._cells.score
+        return shown.possible if is_score and self._layout.target is None else (0, np.inf)
+
+
+def _length(cell: Cell) -> float:
+    """Return how long the paper's run is, in virtual seconds or in rounds."""
+    return float(cell.spec.get("horizon") or cell.spec["rounds"])
+
+
+def _time_axis(axes: Axes, last: float, steps: int, unit: float) -> None:
+    """Span the times up to ``last`` in at most so many steps, with room beyond it for the intervals."""
+    end = 1.03 * last  # a run that ends just before a round number still gets that tick
+    ticks = MaxNLocator(steps, steps=[1, 2, 5, 10]).tick_values(0, last / unit / 1.03)
+    shown = [tick for tick in ticks if 0 <= tick * unit <= end]
+    axes.set_xticks([tick * unit for tick in shown], None if unit == 1 else [f"{tick:g}" for tick in shown])
+    axes.set_xlim(-0.03 * last, 1.21 * last)
+
+
+def _mark_as_empty(axes: Axes) -> None:
+    axes.text(0.5, 0.5, NOT_TRAINED, ha="center", va="center", transform=axes.transAxes, **NOTE)

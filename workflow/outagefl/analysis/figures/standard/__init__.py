@@ -1,0 +1,1 @@
+"""The figures that the workflow always offers, and that no study therefore lists by kind."""

@@ -1,0 +1,195 @@
+"""The cells of a named result, and the runs that fill them.
+
+A cell is one method in one setting. The study's own file defines the cells, so a result has the paper's shape at every
+scale and under every selection. Cells without runs are shown as not trained.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from pathlib import Path
+
+import pandas as pd
+
+from outagefl.analysis.measurements.fidelity import FullExperiment
+from outagefl.analysis.measurements.runs import score_of
+from outagefl.analysis.measurements.score import Score
+from outagefl.execution.cache.plan import Experiment
+from outagefl.files import checksum
+from outagefl.simulation.metric_info import BY_ACCURACY, SCORE, MetricInfo, ObjectiveInfo, read_objective
+from outagefl.study.expand import ExperimentRun, StudyContent, canonical_json
+from outagefl.study.formats.result import NamedResult
+from outagefl.study.lookup import without_option
+from outagefl.study.resolve import DRAWS, NORMALISATION, TUNING, shared_setting, with_value
+from outagefl.study.settings import ExperimentAnalysis
+from outagefl.study.typed_run import Spec
+from outagefl.study.unpublished import Unpublished, without_mark
+
+
+@dataclass(frozen=True)
+class Cell:
+    """One method in one setting of the paper.
+
+    Attributes:
+        experiment: The experiment that has this setting.
+        levels: The level of each of the experiment's factors.
+        method: The method.
+        spec: The spec of the paper's run. Published values are matched with it, so an untrained cell has them too.
+        runs: The seed and the path of each run that fills the cell. Empty if the cell is not trained.
+        is_added: Whether ``add_to`` has added its method, so that the paper lacks this cell.
+    """
+
+    experiment: str
+    levels: dict[str, str]
+    method: str
+    spec: Spec
+    runs: Sequence[tuple[int, str]] = ()
+    is_added: bool = False
+
+    @property
+    def setting(self) -> tuple[str, ...]:
+        """Its experiment and levels, which it shares with the cells that it can be paired with."""
+        return (self.experiment, *self.levels.values())
+
+
+@dataclass(frozen=True)
+class Cells:
+    """Everything that a table or figure of the paper is made from.
+
+    Attributes:
+        study: The study's name.
+        settings: The content of the study's file.
+        analysis: The analysis of the result's first experiment, or else the study's. It has the rounds that are scored
+            and the paths of the published values.
+        cells: All cells, trained or not, in the order of the study's factors and of the result's methods.
+        root: The folder that the runs' paths are relative to.
+        is_of_paper: False for the cells of an experiment's own figure. Its runs may be shorter than the paper's, so
+            published values are shown only as far as they go.
+    """
+
+    study: str
+    settings: StudyContent
+    analysis: ExperimentAnalysis
+    cells: Sequence[Cell]
+    root: Path
+    is_of_paper: bool = True
+
+    @cached_property
+    def factors(self) -> list[str]:
+        """The factors of all the result's experiments."""
+        return list(dict.fromkeys(factor for cell in self.cells for factor in cell.levels))
+
+    @cached_property
+    def objective(self) -> ObjectiveInfo:
+        """The objective of its runs. Without any run, only the default objective's score has a name and a unit."""
+        for _, run in (each for cell in self.cells for each in cell.runs):
+            return read_objective(self.root / run)
+        unnamed = MetricInfo(SCORE, "")
+        is_default = not any(cell.spec.get("objective") for cell in self.cells)
+        return BY_ACCURACY if is_default else ObjectiveInfo(unnamed, {SCORE: unnamed})
+
+    @cached_property
+    def score(self) -> Score:
+        """The score of its runs. Raises DataError if they have different scores."""
+        paths = [run for cell in self.cells for _, run in cell.runs]
+        return score_of(pd.DataFrame({"run": paths}), self.root) if paths else Score.of(self.objective.score)
+
+    def index(self, cells: Iterable[Cell] | None = None) -> pd.DataFrame:
+        """Return the runs of some cells, by default all, in the form of ``runs.read_index``. It may have no rows."""
+        rows = [
+            [
+                *(self.study, cell.experiment),
+                *(cell.levels.get(factor, "") for factor in self.factors),
+                *(cell.method, seed, run, checksum(self.root / run / "metrics.parquet")),
+            ]
+            for cell in (self.cells if cells is None else cells)
+            for seed, run in cell.runs
+        ]
+        return pd.DataFrame(rows, columns=["study", "experiment", *self.factors, "method", "seed", "run", "checksum"])
+
+
+class CellFinder:
+    """Finds the cells of a study's results, and fills them with the runs of a plan.
+
+    A cell takes every run that trains as the paper's does, from whichever experiment. If there is none, it takes the
+    runs at its place in its own experiment, which a scale or an override has then changed.
+
+    Seeds beyond those of its own experiment count only if all of that experiment's trained cells in the result have
+    them. Otherwise a difference between two cells could come from their seeds.
+
+    Args:
+        study: The study's name.
+        full: The content of the study's file.
+        experiments: The planned experiments of the study.
+    """
+
+    def __init__(self, study: str, full: StudyContent, experiments: Iterable[Experiment] = ()) -> None:
+        self._full = {name: FullExperiment(study, name, full) for name in full["experiments"]}
+        self._by_training: dict[str, dict[int, str]] = {}
+        self._by_place: dict[str, dict[int, str]] = {}
+        self._own_seeds: dict[str, set[int]] = {}
+        for experiment in experiments:
+            self._own_seeds[experiment.name] = {run.seed for _, run in experiment.members}
+            for path, run in (*experiment.members, *experiment.more):
+                self._by_training.setdefault(_training(run.spec), {}).setdefault(run.seed, path)
+                self._by_place.setdefault(_place(experiment.name, run.factors, run.method), {})[run.seed] = path
+
+    def cells(self, result: NamedResult) -> list[Cell]:
+        """Return the cells of a result, each with its runs in the order of their seeds."""
+        cells: list[Cell] = []
+        for name in result.experiments:
+            members = [each for each in self._full[name].members if result.shows(each.factors, each.method)]
+            if order := result.methods:
+                settings = list(dict.fromkeys(tuple(each.factors.values()) for each in members))
+                members.sort(key=lambda each: (settings.index(tuple(each.factors.values())), order.index(each.method)))
+            found = [self._cell(name, member) for member in members]
+            cells += _with_comparable_seeds(found, self._own_seeds.get(name, set()))
+        return cells
+
+    def _cell(self, experiment: str, member: ExperimentRun) -> Cell:
+        in_place = self._by_place.get(_place(experiment, member.factors, member.method), {})
+        measured = without_option(member.spec, NORMALISATION)  # as in the runs of earlier releases
+        runs = self._alike(member.spec) or self._alike(measured) or in_place
+        return Cell(experiment, member.factors, member.method, member.spec, sorted(runs.items()))
+
+    def _alike(self, spec: Spec) -> dict[int, str]:
+        """Return the runs that train as this spec does, by seed."""
+        found = (self._by_training.get(training) for training in _trainings_of_paper(spec))
+        return next(filter(None, found), {})
+
+
+def _with_comparable_seeds(cells: Sequence[Cell], own_seeds: set[int]) -> Iterator[Cell]:
+    """Keep the experiment's own seeds and those that all trained cells share. A cell with neither keeps its runs."""
+    of_trained = [{seed for seed, _ in cell.runs} for cell in cells if cell.runs]
+    shared = set.intersection(*of_trained) if of_trained else set()
+    for cell in cells:
+        kept = [(seed, run) for seed, run in cell.runs if seed in own_seeds or seed in shared]
+        yield replace(cell, runs=kept or cell.runs)
+
+
+def _place(experiment: str, levels: dict[str, str], method: str) -> str:
+    return canonical_json([experiment, levels, method])
+
+
+def _trainings_of_paper(spec: Spec) -> Iterator[str]:
+    """Identify the runs that train as the paper's does.
+
+    Where the paper leaves a value open, these are the runs with the stored outcome, then those that wait for the
+    choice, and then those with the value of the setting.
+    """
+    plain = without_mark(spec)
+    if value := Unpublished.of_spec(spec):
+        if value.chosen is not None:
+            yield _training(with_value(plain, {value.key: value.chosen}))
+        yield _training({**plain, TUNING: {"trials": [{value.key: candidate} for candidate in value.candidates]}})
+    yield _training(plain)
+
+
+def _training(spec: Spec) -> str:
+    """Identify what a run trains: its spec without its draws, the precision and the number of evaluated images."""
+    spec = without_option(spec, DRAWS)
+    training = {key: value for key, value in spec["training"].items() if key != "precision"}
+    evaluation = {key: value for key, value in spec["evaluation"].items() if not key.endswith("images")}
+    if shared_setting(spec):
+        spec = {**spec, TUNING: {"trials": spec[TUNING]["trials"]}}
+    return canonical_json({**spec, "seed": None, "training": training, "evaluation": evaluation})

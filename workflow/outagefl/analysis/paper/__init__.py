@@ -1,1 +1,0 @@
-"""Text for a paper: the methods paragraph of a study, and the references that it cites."""

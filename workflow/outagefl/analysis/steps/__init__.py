@@ -1,0 +1,1 @@
+"""The steps that write the results of a scale."""

@@ -1,0 +1,215 @@
+"""Combine the listings of a scale into one configuration, and one index for each experiment."""
+
+import json
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import reduce
+from pathlib import Path
+from typing import Any
+
+from outagefl.analysis.steps.planning import PARTIAL
+from outagefl.analysis.steps.stored.earlier_indexes import earlier_listings
+from outagefl.analysis.steps.stored.listings import Listing, Row, Setup, joined, read_listings
+from outagefl.data.notes import format_count, format_names
+from outagefl.execution.provenance.records import Records
+from outagefl.execution.selection.levels import study_or_group_of
+from outagefl.study.expand import SHOWN, StudyContent, analysis_of
+
+
+@dataclass(frozen=True)
+class MergedScale:
+    """All that is recorded of a scale, as if one project had trained it.
+
+    Attributes:
+        settings: The resolved configuration.
+        claims: The claims by study and id.
+        full: The studies as their files declare them.
+        indexes: The rows of each index, as from ``Experiment.rows``, by its folder below that of the scale.
+        notes: Which listed runs are left out, and why.
+    """
+
+    settings: dict[str, Any]
+    claims: dict[str, Any]
+    full: dict[str, Any]
+    indexes: dict[str, list[dict[str, str]]]
+    notes: list[str]
+
+
+@dataclass(frozen=True)
+class _Experiment:
+    """The cells of an experiment that have the same ``seeds``. The ``further`` runs have those of interim analyses."""
+
+    listings: list[Listing]
+    seeds: list[int]
+    members: list[Row]
+    further: list[Row]
+    is_whole: bool
+
+    def index(self, rows: Iterable[Row]) -> list[dict[str, str]]:
+        first = {"study": self.listings[0].setup.study, "experiment": self.listings[0].experiment}
+        return [{**first, **json.loads(row.cell), "seed": str(row.seed), "run": row.run} for row in rows]
+
+
+def listings_of(records: Records, scale: str) -> list[Listing]:
+    """Return all listings of a scale in a folder of recorded runs, whichever release has written them."""
+    return [*earlier_listings(records, scale), *read_listings(records.results / scale)]
+
+
+def merge(listings: Sequence[Listing], results: Path) -> MergedScale:
+    """Combine a folder's listings. Of those that disagree, the ones with most runs count, and then the newest."""
+    removed = {row.run for each in listings for row in each.rows if not (results / row.run).exists()}
+    notes = [f"Listed, but missing from the folder: {format_names(sorted(removed), 3)}."] if removed else []
+    by_name: dict[str, list[Listing]] = {}
+    for listing in sorted(listings, key=lambda each: (each.written, each.file), reverse=True):
+        by_name.setdefault(listing.name, []).append(listing)
+    experiments = {name: _largest_experiment(own, removed, notes) for name, own in by_name.items()}
+    notes += _notes_on_unpaired_runs(experiments)
+    used = [listing for each in experiments.values() for listing in each.listings]
+    # A listing that fills no cell yet does not change how the finished runs are analysed.
+    used.sort(key=lambda each: (bool(experiments[each.name].members), each.written), reverse=True)
+    setups = list({each.setup.file: each.setup for each in used}.values())
+    settings = _configuration(setups)
+    if only := joined(_selection(each, setups) for each in reversed(used)):
+        settings["only"] = only
+    indexes, further, left_out = {}, [], []
+    for study in settings["studies"]:
+        own = [each for each in experiments.values() if each.listings[0].setup.study == study and each.members]
+        content = settings["study_settings"][study] = _study([each for each in setups if each.study == study], own)
+        for name in (f"{study}/{key}" for key, each in content["experiments"].items() if not each.get("skip")):
+            experiment = experiments.get(name)
+            if experiment and experiment.members:
+                indexes[name if experiment.is_whole else f"{name}/{PARTIAL}"] = experiment.index(experiment.members)
+                further += experiment.index(experiment.further)
+            if name not in indexes and (only or f"{name}/{PARTIAL}" in indexes):
+                left_out.append(name)
+    if further:
+        indexes["more_seeds"] = further
+    if left_out:
+        settings["left_out"] = left_out
+    claims = {each.study: each.claims for each in reversed(setups)}
+    full = {study: _full_study([each for each in setups if each.study == study]) for study in claims}
+    return MergedScale(json.loads(json.dumps(settings)), claims, full, indexes, notes)
+
+
+def _selection(listing: Listing, setups: Iterable[Setup]) -> list[str]:
+    """Return a listing's ``--only``, without the entries for other studies, whose own listings say what they have."""
+    others = {each.study for each in setups} - {listing.setup.study}
+    return [entry for entry in listing.only if study_or_group_of(entry) not in others]
+
+
+def _largest_experiment(listings: Sequence[Listing], removed: set[str], notes: list[str]) -> _Experiment:
+    groups: list[list[Listing]] = []
+    for listing in listings:
+        if group := next((each for each in groups if all(map(listing.agrees_with, each))), None):
+            group.append(listing)
+        else:
+            groups.append([listing])
+    largest = max((_experiment(each, removed) for each in groups), key=lambda each: len(each.members))
+    shown = {row.run for row in (*largest.members, *largest.further)}
+    name = listings[0].name
+    for listing in (each for group in groups if group is not largest.listings for each in group):
+        count = format_count(len({row.run for row in listing.rows} - shown), "run")
+        notes.append(f"Left out of {name}, for other settings, code or data than the rest: {count} of {listing.file}.")
+    return largest
+
+
+def _notes_on_unpaired_runs(experiments: Mapping[str, _Experiment]) -> Iterator[str]:
+    """Count the runs that wait for further seeds. A shared run counts once, and not if another experiment shows it."""
+    shown = {row.run for each in experiments.values() for row in (*each.members, *each.further)}
+    for name, experiment in experiments.items():
+        places = {(row.cell, row.seed) for row in (*experiment.members, *experiment.further)}
+        listed = {(row.cell, row.seed): row.run for each in experiment.listings for row in each.rows}
+        if unpaired := {run for place, run in listed.items() if place not in places} - shown:
+            yield f"Left out of {name}, until all cells have the same seeds: {format_count(len(unpaired), 'run')}."
+
+
+def _experiment(listings: list[Listing], removed: set[str]) -> _Experiment:
+    """Choose the seeds with which the most runs can be paired, and keep the cells that have them all."""
+    cells = joined(each.cells for each in sorted(listings, key=lambda each: (-len(each.cells), each.written)))
+    rows = {(row.cell, row.seed): row for each in reversed(listings) for row in each.rows if row.run not in removed}
+
+    def members(seeds: Sequence[int]) -> list[Row]:
+        return [rows[cell, seed] for cell in cells if all((cell, seed) in rows for seed in seeds) for seed in seeds]
+
+    candidates = [*(each.seeds for each in listings), sorted({seed for each in listings for seed in each.seeds})]
+    seeds = max(candidates, key=lambda each: len(members(each)))
+    kept = {row.cell for row in members(seeds)}
+    of_analyses = joined([(row.cell, row.seed) for row in each.rows if row.seed not in each.seeds] for each in listings)
+    further = [row for row in map(rows.get, of_analyses) if row and row.cell in kept and row.seed not in seeds]
+    is_whole = any(each.has_all_cells and kept in (set(cells), set(each.cells)) for each in listings)
+    is_whole = is_whole and (len(listings) == 1 or _has_all_methods_everywhere(kept))
+    return _Experiment(listings, seeds, members(seeds), further, is_whole)
+
+
+def _has_all_methods_everywhere(cells: Iterable[str]) -> bool:
+    by_setting: dict[tuple[str, ...], set[str]] = {}
+    for cell in cells:
+        *levels, method = json.loads(cell).values()
+        by_setting.setdefault(tuple(levels), set()).add(method)
+    return len(set(map(frozenset, by_setting.values()))) == 1
+
+
+def _with_missing(first: Mapping[str, Any], second: Mapping[str, Any]) -> dict[str, Any]:
+    return {**first, **{key: value for key, value in second.items() if key not in first}}
+
+
+def _gathered(contents: Sequence[Mapping[str, Any]], keys: Iterable[str]) -> dict[str, Any]:
+    """Return the first content, whose mappings under these keys get the entries that only the others have."""
+    gathered = dict(contents[0])
+    for key in keys:
+        if mappings := [each[key] for each in contents if each.get(key)]:
+            gathered[key] = reduce(_with_missing, mappings, dict[str, Any]())
+    return gathered
+
+
+def _configuration(setups: Sequence[Setup]) -> dict[str, Any]:
+    settings = _gathered([each.settings for each in setups], ("overrides", "local", "local_names"))
+    for key in ("studies", "plugins", "warnings"):
+        if entries := joined(each.settings.get(key, ()) for each in reversed(setups)):
+            settings[key] = entries
+    studies = [study for study in settings["studies"] if any(each.study == study for each in setups)]
+    return settings | {"studies": studies, "study_settings": {}}
+
+
+def _full_study(setups: Sequence[Setup]) -> dict[str, Any] | None:
+    return _gathered([each.full for each in setups], ("methods", "experiments")) or None
+
+
+def _study(setups: Sequence[Setup], experiments: Iterable[_Experiment]) -> dict[str, Any]:
+    """Return the first of a study's setups, with the experiments, methods and added rows of all."""
+    contents = [each.content for each in setups]
+    study = _gathered(contents, ("methods", "styles", "results", "add_to"))
+    for result in study.get("add_to", ()):
+        study["add_to"][result] = joined(each.get("add_to", {}).get(result, ()) for each in reversed(contents))
+    for name, result in study.get("results", {}).items():
+        versions = (each.get("results", {}).get(name, {}) for each in reversed(contents))
+        if compared := joined(each.get("differences", ()) for each in versions):
+            study["results"][name] = result | {"differences": compared}
+    declared = {each.listings[0].experiment: _declaration(each, study) for each in experiments}
+    return study | {"experiments": study["experiments"] | declared}
+
+
+def _declaration(experiment: _Experiment, study: Mapping[str, Any]) -> dict[str, Any]:
+    """Declare an experiment so that it keeps its own seeds and analysis in the merged study."""
+    newest = experiment.listings[0]
+    declared, own = newest.declared, newest.setup.content
+    others = [each.declared for each in reversed(experiment.listings)]
+    declared["methods"] = joined(each["methods"] for each in others)
+    if factors := declared.get("factors"):
+        declared["factors"] = {name: joined(each["factors"][name] for each in others) for name in factors}
+    if experiment.seeds != newest.seeds or own["seeds"] != study["seeds"]:
+        declared["seeds"] = experiment.seeds
+    if own["analysis"] != study["analysis"]:
+        scored = analysis_of(newest.setup.study, without_outputs(own), newest.experiment)
+        shown = own["analysis"] | declared.get("analysis", {})
+        declared["analysis"] = scored | {key: shown.get(key, []) for key in SHOWN}
+    return declared
+
+
+def without_outputs(study: StudyContent) -> StudyContent:
+    """Return the study without its experiments' tables and figures, so that it resolves even if some are unknown."""
+    experiments = {
+        name: {**declared, "analysis": {**declared.get("analysis", {}), "figures": [], "tables": []}}
+        for name, declared in study["experiments"].items()
+    }
+    return {**study, "experiments": experiments}

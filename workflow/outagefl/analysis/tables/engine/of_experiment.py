@@ -1,0 +1,83 @@
+"""Show an experiment's values as a named table does, with its settings in columns and in blocks of rows."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+
+from outagefl.analysis.measurements.cells import Cell, Cells
+from outagefl.analysis.tables.engine.grid import Levels
+from outagefl.analysis.tables.engine.layout import places
+from outagefl.analysis.tables.engine.named import Sheet, show
+from outagefl.analysis.tables.engine.values import Entry, Value
+from outagefl.analysis.tables.engine.writers import Table
+from outagefl.conversion import as_model
+from outagefl.study.formats.result_table import METHOD, TableLayout
+from outagefl.study.settings import ExperimentAnalysis
+
+
+@dataclass(frozen=True)
+class Measured:
+    """One value of a method in a setting, with the number of its seeds and whether one of its runs diverged."""
+
+    setting: str
+    method: str
+    value: Value
+    seeds: int
+    diverged: bool = False
+
+
+class _ExperimentSheet(Sheet):
+    """A sheet with the headings by which programs look up the fields of an experiment's table."""
+
+    always_names_source = True
+
+    def _heading(self, value: Value) -> str:
+        return value.name if value.target is None else super()._heading(value)
+
+    def _names(self, factors: Sequence[str], levels: Levels) -> Levels:
+        printed = zip(factors, levels, super()._names(factors, levels), strict=True)
+        return tuple(name if factor == METHOD else level for factor, level, name in printed)
+
+
+def show_experiment(
+    tidy: pd.DataFrame, values: Sequence[Measured], index: pd.DataFrame, root: Path, **analysis: Any
+) -> Table:
+    """Format, mark and explain the values of an experiment.
+
+    Args:
+        tidy: The content of the table's CSV file, to which the name of the score is added.
+        values: The values to show, in order.
+        index: The runs of the experiment.
+        root: The results folder.
+        **analysis: The keys of the experiment's analysis that the table reads: ``tail``, and perhaps ``aided``.
+    """
+    placed = places(index)
+    layout = TableLayout.model_validate(
+        {
+            "rows": ["block", METHOD] if placed["block"].any() else [METHOD],
+            "columns": ["column"],
+            "metrics": list(dict.fromkeys(each.value.name for each in values)),
+        }
+    )
+    of_methods = [
+        Cell("", {}, str(method), {}, list(zip(own["seed"], own["run"], strict=True)))
+        for method, own in index.groupby("method", sort=False)
+    ]
+    cells = Cells("", {}, as_model(ExperimentAnalysis, analysis), of_methods, Path(root), is_of_paper=False)
+    columns = [(name,) for name in placed["column"].unique()]
+    sheet = _ExperimentSheet(layout, list(_entries(values, placed)), columns, cells.analysis.aided, cells.score)
+    shown, caption, marks = show(layout, [sheet], cells)
+    if any(each.value.published for each in values):
+        caption += " The published values come from the full-size study."
+    return Table(tidy.assign(**cells.score.columns), shown, caption, marks)
+
+
+def _entries(values: Iterable[Measured], placed: pd.DataFrame) -> Iterator[Entry]:
+    by_setting = {setting: (column, block) for setting, column, block in placed.to_numpy()}
+    for each in values:
+        column, block = by_setting[each.setting]
+        row = (block, each.method) if block else (each.method,)
+        yield Entry(row, (column,), [each.value], each.seeds, trained=1, cells=1, diverged=each.diverged)

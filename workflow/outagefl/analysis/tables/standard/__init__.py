@@ -1,0 +1,1 @@
+"""The tables that the workflow always makes, and that no study therefore lists by kind."""

@@ -1,0 +1,247 @@
+"""Read ``claims.csv`` and format the claims with their verdicts, for the report and the command line."""
+
+import math
+from collections.abc import Collection
+from dataclasses import asdict
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+
+from outagefl.analysis.claims import outcomes, verdicts
+from outagefl.analysis.claims.verdicts import COLUMNS, THEORY, ClaimResult
+from outagefl.analysis.measurements.fidelity import AS_PUBLISHED, NOT_RECORDED, REDUCED
+from outagefl.analysis.measurements.runs import read_table
+from outagefl.analysis.stats.judge import CORRECTED, TUNING_ERROR
+from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK, p_value
+from outagefl.analysis.wording.claims import calibration, describe_basis, notices
+from outagefl.data.notes import marks_stand_in, phrases
+from outagefl.errors import ConfigError
+from outagefl.study.formats.claim import ABOUT, AT_LEAST, AT_MOST, ERRATA, HEADLINE
+
+BY_RUNS, BY_COMPUTATION = "by runs", "by computation"  # how a claim is decided
+SIGNS = {AT_LEAST: "≥", AT_MOST: "≤", ABOUT: "≈"}
+NUMBERS = {  # heading → the column that is shown there
+    **{"published": "published", "ours": "ours", "interval": "low"},
+    **{"p": "p", "p against": "p_against", "p size": "p_size", "seeds": "n"},
+}
+LEGEND = (
+    "Confidence levels are 95 % or more, to allow for a claim's interim analyses and comparisons. The p-values are "
+    "also corrected for the number of claims, so the interval of an undecided result may exclude its bound."
+)
+REQUIRED = ("id", "study", "verdict", "text", "says", "published", "unit", "ours", "n")  # written by all releases
+# The columns that fit on a printed page. WIDTHS are shares of the line: first the claims' names, then these columns.
+PRINTED = ("what is claimed", "outcome", "published", "ours", "interval", "seeds")
+WIDTHS = (0.12, 0.27, 0.16, 0.12, 0.13, 0.13, 0.07)
+
+
+def read_claims(path: Path) -> pd.DataFrame:
+    """Read a ``claims.csv`` of this or any earlier release, and add the columns that it lacks.
+
+    Raises:
+        ConfigError: If the file does not exist.
+        DataError: If the file is not a table of claims.
+    """
+    if not path.is_file():
+        raise ConfigError(f"{path}: no such file; `outagefl reproduce --scale {path.parent.name}` writes it")
+    table = read_table(path, "a table of claims", REQUIRED, texts=verdicts.TEXTS)
+    if "fidelity" not in table:
+        table["fidelity"] = [NOT_RECORDED if seeds else "" for seeds in table["n"]]
+    if "calibration" not in table:
+        had_verdict = (table["n"] > 0) & (table["verdict"] != verdicts.DEMONSTRATION)
+        table["calibration"] = [NOT_RECORDED if each else "" for each in had_verdict]
+    if "own_settings" not in table and "differences" in table:
+        table = _with_fields_from_old_differences(table)
+    if "stand_in" not in table:
+        texts = table.reindex(columns=["fidelity", "data", "differences"]).astype("string").fillna("")
+        table["stand_in"] = [_was_stand_in(*row) for row in texts.itertuples(index=False)]
+    return table.reindex(columns=COLUMNS)
+
+
+def _was_stand_in(level: str, data: str, differences: str) -> bool:
+    """Infer whether the data of a row were a stand-in, for releases that stored the notes without their kinds."""
+    return level != AS_PUBLISHED and any(marks_stand_in(note) and note in differences for note in phrases(data))
+
+
+def _with_fields_from_old_differences(table: pd.DataFrame) -> pd.DataFrame:
+    """Add the columns that earlier releases stored only as phrases in the column ``differences``.
+
+    The phrases here are those of the stored files. They must not follow a rewording in ``fidelity``.
+    """
+    differences = table["differences"].fillna("").astype(str)
+    coverage = differences.str.extract(r"(\d+) of the claim's (\d+) settings").astype(float)
+    return table.assign(
+        settings_run=coverage[0],
+        settings_claimed=coverage[1],
+        own_settings=differences.str.endswith("the source gives no settings, so the full ones are our own"),
+    )
+
+
+def sort_claims(evaluated: pd.DataFrame) -> pd.DataFrame:
+    """Sort the rows for display: decided claims, undecided claims, claims that were not run, then errata.
+
+    Within each group, headline claims come first, and claims that are tested on runs come before claims of theory.
+    """
+    sort_key = 16 * (evaluated["family"] == ERRATA) + 8 * (evaluated["verdict"] == verdicts.NOT_RUN)
+    sort_key += 4 * evaluated["verdict"].isin([verdicts.UNRESOLVED, verdicts.TOO_CLOSE, *verdicts.WITHHELD])
+    sort_key += 2 * (evaluated["family"] != HEADLINE) + (evaluated["says"] == verdicts.FINDING)
+    if "hyperparameters" in evaluated:  # a claim's tuned row stays beside its untuned one
+        claim = [evaluated[column].to_numpy() for column in ("study", "id", "protocol")]
+        sort_key = sort_key.groupby(claim, dropna=False).transform("min")
+    return evaluated.iloc[sort_key.argsort(kind="stable")]
+
+
+# Formatting one claim
+
+
+def name(row: ClaimResult) -> str:
+    """Return a claim's id, followed by its protocol if that is not the paper's, and by a mark if it was tuned."""
+    return " ".join([row.id, *(f"({variant})" for variant in _variants(row))])
+
+
+def _variants(row: ClaimResult) -> list[str]:
+    """Return what distinguishes a row from the claim's untuned row under the paper's protocol."""
+    variants = [] if row.protocol in ("", "paper") else [row.protocol]
+    return [*variants, "tuned"] if row.is_tuned else variants
+
+
+def qualified_verdict(row: ClaimResult) -> str:
+    """Return the stored verdict with its limits, such as reduced runs, and with its reason if it is surprising."""
+    return _with_short_limits(row.verdict, row)
+
+
+def short_outcome(row: ClaimResult) -> str:
+    """Return the outcome with its limits, in few enough words for a column of a terminal."""
+    if outcomes.outcome(row) == outcomes.UNDECIDED:
+        return _with_short_limits(outcomes.UNDECIDED, row)
+    return outcomes.describe_outcome(row, _verdict_limits(row))
+
+
+def _with_short_limits(word: str, row: ClaimResult) -> str:
+    reason = outcomes.undecided_reason(row)
+    limits = [reason if reason in ("", TUNING_ERROR) else CORRECTED, _verdict_limits(row)]
+    if row.is_partial and row.fidelity == REDUCED:
+        limits.append(f"{row.settings_run:.0f} of {row.settings_claimed:.0f} settings")
+    return f"{word} ({', '.join(filter(None, limits))})" if any(limits) else word
+
+
+def _verdict_limits(row: ClaimResult) -> str:
+    """Say whether a verdict rests on a computation, and whether on reduced runs. The text may be empty."""
+    limits = ["theory"] if row.is_theory else []
+    if row.fidelity == REDUCED:
+        limits.append(REDUCED)
+    return ", ".join(limits)
+
+
+def numbers(row: ClaimResult, unit: str) -> dict[str, str]:
+    """Format the numbers of a claim.
+
+    Args:
+        row: The result of the claim.
+        unit: The unit to append to the published value and to ours. It may be empty.
+
+    Returns:
+        The texts by the headings in ``NUMBERS``.
+    """
+    sign = SIGNS[row.says] + NO_BREAK if row.says in SIGNS else ""
+    ends = f"[{number(row.low)}, {number(row.high)}]"
+    return {
+        "published": sign + number(row.published, unit),
+        "ours": number(row.ours, unit),
+        "interval": DASH if pd.isna(row.low) else ends,
+        "p": p_value(row.p),
+        "p against": p_value(row.p_against),
+        "p size": p_value(row.p_size),
+        "seeds": f"{row.n:.0f}" if row.n else DASH,
+    }
+
+
+def number(value: float, unit: str = "") -> str:
+    """Format a value with three significant digits, a typographic minus and the unit. NaN becomes a dash."""
+    if math.isnan(value):
+        return DASH
+    if abs(value) >= 100:
+        text = f"{value:,.0f}".replace("inf", "∞")
+    else:
+        text = f"{value:.3g}" if abs(value) < 1e-3 else f"{value:#.3g}".rstrip(".")
+    return text.replace("-", "−") + (NO_BREAK + unit if unit else "")
+
+
+def remarks(row: ClaimResult) -> str:
+    """Join a claim's protocol, the description of its runs and all its notes."""
+    protocol = f"protocol: {row.protocol}" if row.protocol else ""
+    return "; ".join(filter(None, [protocol, row.ran, row.data, row.diverged, row.note]))
+
+
+# Formatting all claims
+
+
+def page_rows(evaluated: pd.DataFrame, places: Collection[str]) -> list[dict[Any, Any]]:
+    """Prepare the claims as rows of the report's page.
+
+    Args:
+        evaluated: The table of results from ``evaluation.evaluate``.
+        places: The anchors of the experiments and theory checks that the page shows.
+
+    Returns:
+        One dictionary per claim, with the fields of ``ClaimResult`` and these keys:
+
+        name: The claim's name for display.
+        anchor: The anchor of the row.
+        outcome: One of ``outcomes.OUTCOMES``.
+        rank: The position of the outcome among these.
+        is_run: Whether the claim was measured or computed at this scale.
+        kind: Whether runs or a computation decide the claim.
+        limits: The qualifier and the limits of the outcome.
+        remarks: The result of ``remarks``.
+        calibration_note: The outcome of the calibration as a sentence.
+        group: The anchor of the claim's experiment, or of its study's theory section.
+        place: The anchor of its experiment or theory check. Empty if the page does not show it.
+        numbers: Maps a heading to its text and to the number to sort by, which is empty if there is none.
+    """
+    rows = []
+    for row in verdicts.from_table(sort_claims(evaluated)):
+        group = f"{row.study}/{'theory' if row.is_theory else row.experiment}"
+        place = f"{group}/{row.experiment.removeprefix(THEORY)}" if row.is_theory else group
+        texts = numbers(row, unit="")
+        shown = {
+            "name": name(row),
+            "anchor": "-".join([row.study, row.id, *_variants(row)]),
+            "outcome": outcomes.outcome(row),
+            "rank": outcomes.OUTCOMES.index(outcomes.outcome(row)),
+            "is_run": row.verdict != verdicts.NOT_RUN,
+            "kind": BY_COMPUTATION if row.is_theory else BY_RUNS,
+            "limits": ", ".join(filter(None, [outcomes.qualifier(row), _verdict_limits(row)])),
+            "remarks": remarks(row),
+            "calibration_note": calibration(row),
+            "group": group,
+            "place": place if place in places else "",
+            "numbers": {key: (text, "" if text == DASH else getattr(row, NUMBERS[key])) for key, text in texts.items()},
+        }
+        rows.append(asdict(row) | shown)
+    return rows
+
+
+def claims_table(evaluated: pd.DataFrame) -> pd.DataFrame:
+    """Format all claims as a table of texts, for ``claims.html`` and ``claims.tex``."""
+    results = verdicts.from_table(sort_claims(evaluated))
+    columns = ["study", "what is claimed", "outcome", "fidelity", *NUMBERS]
+    rows = []
+    for row in results:
+        claimed = f"{row.text} ({row.source}; unit: {row.unit})"
+        values = numbers(row, unit="").values()
+        outcome = outcomes.describe_outcome(row, _verdict_limits(row))
+        rows.append([row.study, claimed, outcome, row.fidelity or DASH, *values])
+    return pd.DataFrame(rows, index=[name(row) for row in results], columns=columns)
+
+
+def caption(evaluated: pd.DataFrame) -> str:
+    """Write the caption of ``claims_table``, with the legend, the caveats and what was run."""
+    if evaluated.empty:
+        return "These studies make no claims."
+    what = f"Published claims beside our values at scale {evaluated['scale'].iloc[0]}."
+    studies = {
+        str(study): describe_basis(verdicts.from_table(rows)) for study, rows in evaluated.groupby("study", sort=False)
+    }
+    ran = [f"Runs of {study}: {facts}." for study, facts in studies.items() if facts]
+    return " ".join([what, LEGEND, *notices(evaluated), *ran, "claims.csv names every difference from the papers."])

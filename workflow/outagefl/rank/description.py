@@ -1,0 +1,60 @@
+"""Describe the setting of a ranking, and what in it may mislead."""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from outagefl.execution.replayed_trace import ReplayedTrace
+from outagefl.study.lookup import get_dotted
+
+ONLINE_FACTOR = 2  # a run whose online share differs from the trace's by a larger factor gets a warning
+
+
+def describe_trace(fleet: ReplayedTrace) -> str:
+    """Summarise the replayed part of the trace, such as ``500 of 723 devices, online in 10.5 % of 193 slots``."""
+    devices = f"{fleet.devices:,}" + (f" of {fleet.all_devices:,}" if fleet.all_devices > fleet.devices else "")
+    return f"{devices} devices, online in {100 * fleet.online:.1f} % of {fleet.slots:,} slots"
+
+
+def describe_setting(fleet: ReplayedTrace, setting: Mapping[str, Any]) -> str:
+    """Explain in a paragraph which devices the runs follow, and how many clients take part in a round."""
+    return " ".join([*_followed_devices(fleet), *_rounds(fleet, setting)])
+
+
+def short_run_warning(fleet: ReplayedTrace, rounds: int) -> str:
+    """Return a warning if a run is too short to meet the outages of the trace, or else ""."""
+    share = fleet.online_in(rounds)
+    if fleet.online / ONLINE_FACTOR <= share <= fleet.online * ONLINE_FACTOR and (share < 1 or fleet.online == 1):
+        return ""
+    return (
+        f"the runs see only the first {rounds:,} of the trace's {fleet.slots:,} slots, and the devices that are online "
+        f"in them. So their clients are online {100 * share:.0f} % of the time, and not {100 * fleet.online:.0f} %"
+    )
+
+
+def _followed_devices(fleet: ReplayedTrace) -> Iterator[str]:
+    if fleet.all_devices > fleet.devices or fleet.all_slots > fleet.slots:
+        first = fleet.availability["start_slot"]
+        yield (
+            f"The whole trace has {fleet.all_devices:,} devices and {fleet.all_slots:,} slots. The ranking keeps slots "
+            f"{first:,} to {first + fleet.slots - 1:,} and the {fleet.devices:,} devices that are ever online in them, "
+            "so its online share differs from that of the whole trace."
+        )
+
+
+def _rounds(fleet: ReplayedTrace, setting: Mapping[str, Any]) -> Iterator[str]:
+    if setting.get("availability") != fleet.availability:
+        return
+    share = fleet.online if "devices" in setting else fleet.online_in(setting["rounds"])
+    online = share * setting["clients"]
+    yield f"On average {online:,.1f} of the {setting['clients']:,} clients are online."
+    cohort = setting.get("cohort")
+    size = cohort.get("size") if isinstance(cohort, Mapping) else None
+    if size and size > online:
+        yield f"That is fewer than the cohort of {size:,}, so the server often selects them all; raise --clients."
+    if "devices" in setting:
+        if interval := get_dotted(setting, "clock.interval"):
+            yield f"The trace is followed in simulated seconds, and a round starts at most every {interval:,g} s."
+        else:
+            yield "The trace is followed in simulated seconds, so short rounds see only its first slots."
+    elif setting["rounds"] < fleet.slots:
+        yield f"The {setting['rounds']:,} rounds see only the start of the {fleet.slots:,} slots; raise --rounds."
