@@ -19,6 +19,8 @@ LAYERS = ["", "study", "data", "simulation", "execution", "analysis", "rank", "i
 # Likewise the parts of analysis/.
 PARTS = ["measurements", "stats", "claims", "wording", "tables", "figures", "theory", "report", "steps"]
 NUMERICAL_PARTS = PARTS[:3]
+READERS = tuple(f"outagefl.data.{name}." for name in ("images", "samples", "tables", "trace_tables"))
+KERNELS = "outagefl.simulation.training.kernels"
 ENTRY_POINTS = {"outagefl", "outagefl.__main__", "outagefl.api"}  # these put the layers together
 
 
@@ -82,6 +84,25 @@ def test_statistics_and_claims_load_no_library_that_draws():
     modules = sorted(module for module in import_graph() if part_of(module) in NUMERICAL_PARTS)
     program = f"import sys, {', '.join(modules)}; sys.exit('matplotlib' in sys.modules)"
     subprocess.run([sys.executable, "-c", program], cwd=LIBRARY.parent, check=True)
+
+
+def test_compare_and_rank_do_not_import_each_other():
+    assert not [edge for edge in import_graph().edges if set(map(layer_of, edge)) == {"rank", "interactive"}]
+
+
+def test_the_layers_above_data_reach_the_readers_of_users_files_through_one_module():
+    importers = {module for module, imported in import_graph().edges if f"{imported}.".startswith(READERS)}
+    assert "outagefl.data.own_files" in importers
+    assert {module for module in importers - ENTRY_POINTS if layer_of(module) not in ("data", "compat")} == set()
+
+
+def test_the_kernels_are_reached_only_through_their_package():
+    offered = {KERNELS, *(f"{KERNELS}.{name}" for name in ("layouts", "machine_code"))}
+    edges = [edge for edge in import_graph().edges if edge[1].startswith(KERNELS) and not edge[0].startswith(KERNELS)]
+    assert {imported for _, imported in edges} == offered
+    assert {module.rpartition(".")[0] for module, _ in edges} == {"outagefl.simulation.training.backends"}
+    for file in (LIBRARY / "simulation/training/backends").glob("*.py"):
+        assert f"from {KERNELS}." not in file.read_text(encoding="utf-8"), file
 
 
 def test_only_the_package_itself_imports_compat():

@@ -11,8 +11,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from outagefl import components
+from outagefl.data.own_files import unpacked
 from outagefl.data.recipes import unread_folder
-from outagefl.data.tables.unpacking import unpacked
 from outagefl.data.trace import DAY, ONLINE, Trace, is_parquet_folder, read_checked
 from outagefl.data.traces import extrasensory, flash_matrix
 from outagefl.errors import ConfigError, DataError, faults_named

@@ -16,8 +16,7 @@ from torch.utils.data import Dataset, IterableDataset
 from outagefl import components
 from outagefl.data.image_data import DataSplits, SampleShape
 from outagefl.data.notes import format_names
-from outagefl.data.samples.hugging_face import from_hugging_face, is_hugging_face
-from outagefl.data.samples.torch_dataset import from_torch
+from outagefl.data.own_files import from_hugging_face, from_torch, is_hugging_face
 from outagefl.data.targets import Targets
 from outagefl.errors import ConfigError, DataError
 from outagefl.interactive.own_objective import as_objective

@@ -24,11 +24,11 @@ def summarise_prepared(what: str, path: Path) -> InputSummary:
         path: The prepared folder or file.
     """
     from outagefl.data import device_table, trace, trace_summary  # noqa: PLC0415 (keeps NumPy out of planning)
-    from outagefl.data.samples import summary  # noqa: PLC0415
+    from outagefl.data.own_files import summarise  # noqa: PLC0415
 
     if what == "device_table":
         return device_table.summarise(path)
-    return trace_summary.summarise(trace.load(path)) if what == "trace" else summary.summarise(path)
+    return trace_summary.summarise(trace.load(path)) if what == "trace" else summarise(path)
 
 
 def summary_from_record(path: str, root: Path) -> InputSummary | None:

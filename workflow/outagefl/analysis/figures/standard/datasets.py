@@ -12,7 +12,7 @@ from numpy.typing import NDArray
 
 from outagefl.analysis.figures.engine import drawing
 from outagefl.data.image_data import PreparedData
-from outagefl.data.samples.summary import summarise
+from outagefl.data.own_files import summarise
 from outagefl.randomness import generator
 from outagefl.simulation.scenario.groups import QUANTILES, grouped, labelled
 from outagefl.simulation.scenario.partitions import Partition, label_counts

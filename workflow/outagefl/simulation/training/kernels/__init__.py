@@ -1,6 +1,40 @@
 """The arithmetic of the compiled back end, written in the subset of Python that numba compiles.
 
-Kernels get raw pointers and check nothing. Their callers in ``backends`` check every size and index first. Other
-packages should import only ``layouts`` and ``machine_code``, because importing any other module compiles it.
-``layouts`` also defines the terms that the kernels use.
+Kernels get raw pointers and check nothing. Their callers in ``backends`` check every size and index first.
+
+Other packages import only from this module, because importing a kernel's own module compiles it. ``machine_code``
+returns a compiled kernel by its name. ``layouts`` has the structures that kernels read, and defines their terms.
 """
+
+from outagefl.simulation.training.kernels import layouts, machine_code
+from outagefl.simulation.training.kernels.layouts import (
+    ABSENT,
+    BAND,
+    GROUP,
+    LANES,
+    STRIPE,
+    TILE,
+    TILE_POINTS,
+    Chunked,
+    Convolution,
+    Dense,
+    FeatureMap,
+    Layer,
+)
+
+__all__ = [
+    "ABSENT",
+    "BAND",
+    "GROUP",
+    "LANES",
+    "STRIPE",
+    "TILE",
+    "TILE_POINTS",
+    "Chunked",
+    "Convolution",
+    "Dense",
+    "FeatureMap",
+    "Layer",
+    "layouts",
+    "machine_code",
+]
