@@ -408,8 +408,8 @@ def short_theory(monkeypatch):
     monkeypatch.setattr(theory, "run", shortened)
 
 
-def test_the_recorded_report_has_the_results_of_all_scales_and_says_each_thing_once():
-    page = (SHIPPED / "report.html").read_text(encoding="utf-8")
+def assert_all_scales_and_each_thing_once(report):
+    page = report.read_text(encoding="utf-8")
     ids = re.findall(r' id="([^"]+)"', page)
     assert len(ids) == len(set(ids))
     assert set(re.findall(r'href="#([^"]+)"', page)) <= set(ids)
@@ -443,6 +443,7 @@ def test_the_recorded_runs_give_the_evidence(tmp_path, monkeypatch):
     for scale, shipped in (("paper", SHIPPED), ("full_cpu", FULL_CPU)):
         outagefl("evidence", remade / "results" / scale, "--output", tmp_path / scale)
         assert_same_evidence(remade, scale, tmp_path / scale, shipped)
+    assert_all_scales_and_each_thing_once(remade / "report.html")
     assert parts_from_runs(remade / "report.html") == parts_from_runs(SHIPPED / "report.html"), "run `make evidence`"
     assert_fleet_table_as_printed(remade / "results/emnist/one_fleet/main")
 

@@ -1,7 +1,8 @@
 """Fill in what a study may omit. Defaults are written into the specs, so that cache keys depend on their values.
 
-Those of the study's own engine go into its setting, and so reach every engine that has the key. The others depend on
-the experiment or the method, and are added to each run.
+The defaults of the study's own engine are written into the study's setting. A method with another engine takes them
+from there too, if that engine has the same key. All other defaults depend on the experiment or the method, and are
+added to each run.
 """
 
 from collections.abc import Mapping

@@ -112,9 +112,13 @@ def describe_runs(specs: Iterable[Mapping[str, Any]]) -> str:
     training = [spec["training"] for spec in specs if "horizon" in spec]
     work = dict.fromkeys(f"{each['steps']} {each['unit']} at a time" for each in training)
     data = ", ".join(dict.fromkeys(label(spec["dataset"]["kind"]) for spec in specs))
-    values = {key: ", ".join(dict.fromkeys(str(spec[key]) for spec in specs if key in spec)) for key in UNITS}
-    sizes = {key: counted(values[key], unit) for key, unit in UNITS.items() if values[key]}
-    if seconds := dict.fromkeys(f"{spec['round_seconds']:g}" for spec in specs if spec.get("round_seconds")):
+    sizes = {}
+    for key, unit in UNITS.items():
+        values = dict.fromkeys(str(spec[key]) for spec in specs if key in spec)
+        if values:
+            sizes[key] = counted(", ".join(values), unit)
+    seconds = dict.fromkeys(f"{spec['round_seconds']:g}" for spec in specs if spec.get("round_seconds"))
+    if seconds:
         sizes["rounds"] = f"{sizes.get('rounds', 'rounds')} of {', '.join(seconds)} s"
     return "; ".join([data, *sizes.values(), *work, *_describe_fleet(specs)])
 
@@ -123,7 +127,8 @@ def _describe_fleet(specs: list[Mapping[str, Any]]) -> Iterator[str]:
     """Yield phrases for the cohorts, clocks and devices of some runs, if they have any."""
     for key, phrase in FLEET_PHRASES.items():
         values = [get_dotted(spec, key) for spec in specs]
-        if numbers := dict.fromkeys(str(value) for value in values if isinstance(value, int | float)):
+        numbers = dict.fromkeys(str(value) for value in values if isinstance(value, int | float))
+        if numbers:
             yield phrase.format(", ".join(numbers))
     if any(spec.get("devices") for spec in specs):
         yield "simulated devices"

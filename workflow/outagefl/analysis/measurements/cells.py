@@ -4,10 +4,11 @@ A cell is one method in one setting. The study's own file defines the cells, so 
 scale and under every selection. Cells without runs are shown as not trained.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
+from typing import Self
 
 import pandas as pd
 
@@ -51,6 +52,15 @@ class Cell:
         """Its experiment and levels, which it shares with the cells that it can be paired with."""
         return (self.experiment, *self.levels.values())
 
+    @property
+    def seeds(self) -> set[int]:
+        """The seeds of its runs."""
+        return {seed for seed, _ in self.runs}
+
+    def with_seeds(self, seeds: Container[int]) -> Self:
+        """Return the cell with only the runs of these seeds."""
+        return replace(self, runs=[(seed, run) for seed, run in self.runs if seed in seeds])
+
 
 @dataclass(frozen=True)
 class Cells:
@@ -63,8 +73,6 @@ class Cells:
             and the paths of the published values.
         cells: All cells, trained or not, in the order of the study's factors and of the result's methods.
         root: The folder that the runs' paths are relative to.
-        is_of_paper: False for the cells of an experiment's own figure. Its runs may be shorter than the paper's, so
-            published values are shown only as far as they go.
     """
 
     study: str
@@ -72,7 +80,11 @@ class Cells:
     analysis: ExperimentAnalysis
     cells: Sequence[Cell]
     root: Path
-    is_of_paper: bool = True
+
+    @classmethod
+    def without_study(cls, analysis: ExperimentAnalysis, cells: Sequence[Cell], root: Path) -> Self:
+        """Return the cells of an experiment's own table or figure, which has only the runs and knows no study."""
+        return cls(study="", settings={}, analysis=analysis, cells=cells, root=root)
 
     @cached_property
     def factors(self) -> list[str]:
@@ -96,15 +108,11 @@ class Cells:
 
     def index(self, cells: Iterable[Cell] | None = None) -> pd.DataFrame:
         """Return the runs of some cells, by default all, in the form of ``runs.read_index``. It may have no rows."""
-        rows = [
-            [
-                *(self.study, cell.experiment),
-                *(cell.levels.get(factor, "") for factor in self.factors),
-                *(cell.method, seed, run, checksum(self.root / run / "metrics.parquet")),
-            ]
-            for cell in (self.cells if cells is None else cells)
-            for seed, run in cell.runs
-        ]
+        rows = []
+        for cell in self.cells if cells is None else cells:
+            place = [self.study, cell.experiment, *(cell.levels.get(factor, "") for factor in self.factors)]
+            for seed, run in cell.runs:
+                rows.append([*place, cell.method, seed, run, checksum(self.root / run / "metrics.parquet")])
         return pd.DataFrame(rows, columns=["study", "experiment", *self.factors, "method", "seed", "run", "checksum"])
 
 
@@ -160,11 +168,11 @@ class CellFinder:
 
 def _with_comparable_seeds(cells: Sequence[Cell], own_seeds: set[int]) -> Iterator[Cell]:
     """Keep the experiment's own seeds and those that all trained cells share. A cell with neither keeps its runs."""
-    of_trained = [{seed for seed, _ in cell.runs} for cell in cells if cell.runs]
+    of_trained = [cell.seeds for cell in cells if cell.runs]
     shared = set.intersection(*of_trained) if of_trained else set()
     for cell in cells:
-        kept = [(seed, run) for seed, run in cell.runs if seed in own_seeds or seed in shared]
-        yield replace(cell, runs=kept or cell.runs)
+        kept = cell.with_seeds(own_seeds | shared)
+        yield kept if kept.runs else cell
 
 
 def _place(experiment: str, levels: dict[str, str], method: str) -> str:

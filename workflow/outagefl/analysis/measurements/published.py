@@ -111,7 +111,9 @@ def published_for(facts: pd.DataFrame, spec: Mapping[str, Any], method: str) -> 
     columns = list(facts)
     rows = (dict(zip(columns, row, strict=True)) for row in of_method.to_numpy(dtype=object))  # `to_dict` is slow
     fitting = of_method.loc[[fits(fact, keys, spec) for fact in rows]]
-    return fitting.drop_duplicates([column for column in fitting if column != "table"]) if len(fitting) > 1 else fitting
+    if len(fitting) < 2:
+        return fitting
+    return fitting.drop_duplicates([column for column in fitting if column != "table"])
 
 
 def _beside(index: pd.DataFrame, root: Path, facts: pd.DataFrame) -> pd.DataFrame:
@@ -144,5 +146,6 @@ def _read_facts(
 
 def _require_different(facts: pd.DataFrame, values: Collection[str], path: Path | str) -> None:
     """Raise DataError for two lines that differ in their ``values`` alone."""
-    if (repeated := facts.duplicated([column for column in facts if column not in values])).any():
+    repeated = facts.duplicated([column for column in facts if column not in values])
+    if repeated.any():
         raise DataError(f"{path}: line {facts.index[repeated][0] + 2}: repeats an earlier line with a different value")

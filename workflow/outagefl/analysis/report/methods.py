@@ -1,6 +1,6 @@
 """Describe in sentences what the runs of one experiment did. All settings come from the runs' records."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
@@ -87,14 +87,7 @@ class ExperimentText:
             **{field: self._with_engines(field, sentence) for field, sentence in self._field_sentences()},
             "training": self._training(),
         }
-        rest = [
-            {
-                key: value
-                for key, value in each.items()
-                if value is not None and key not in WORDED and not key.startswith(TRAINING)
-            }
-            for each in self._common
-        ]
+        rest = [_without_own_sentence(fields) for fields in self._common]
         if any(rest):
             sentences["rest"] = f"Further settings were {self.phrases.options(rest)}."
         sentences |= {
@@ -167,13 +160,13 @@ class ExperimentText:
         """For each setting, the value of each field that is most common among the methods that it applies to."""
         common = []
         for methods in self._settings:
-            keys = dict.fromkeys(key for fields in methods.values() for key in fields if key != "rule")
-            values = {
-                key: [fields.get(key) for fields in methods.values() if self._applies(key, fields["engine"])]
-                for key in keys
-            }
-            common.append({key: max(each, key=each.count, default=None) for key, each in values.items()})
+            keys = dict.fromkeys(key for fields in methods.values() for key in fields)
+            common.append({key: self._most_common(key, methods.values()) for key in keys if key != "rule"})
         return common
+
+    def _most_common(self, key: str, methods: Iterable[Fields]) -> Any:
+        values = [fields.get(key) for fields in methods if self._applies(key, fields["engine"])]
+        return max(values, key=values.count, default=None)
 
     def _applies(self, field: str, engine: str) -> bool:
         """Return whether any run of an engine has a field."""
@@ -181,8 +174,11 @@ class ExperimentText:
 
     @cached_property
     def _fields_of_engines(self) -> dict[str, set[str]]:
-        cells = [fields for methods in self._settings for fields in methods.values()]
-        return {engine: {key for each in cells if each["engine"] == engine for key in each} for engine in self._engines}
+        keys: dict[str, set[str]] = {engine: set() for engine in self._engines}
+        for methods in self._settings:
+            for fields in methods.values():
+                keys[fields["engine"]].update(fields)
+        return keys
 
     def _field_sentences(self) -> Iterator[tuple[str, str]]:
         """Yield each field that has a sentence of its own, with that sentence."""
@@ -220,15 +216,14 @@ class ExperimentText:
         amounts = [f"{each['training.steps']} {each['training.unit']}" for each in self._common]
         amounts = [{"1 batches": "1 batch", "1 epochs": "1 epoch"}.get(each, each) for each in amounts]
         names = [key.removeprefix(TRAINING) for key in self._common[0] if key.startswith(TRAINING)]
-        stated = [
-            name
-            for name in names
-            if name not in ("steps", "unit", "optimiser")
-            and any(each.get(TRAINING + name) != DEFAULTS.get(name) for each in self._common)
-        ]
+        changed = [name for name in names if self._differs_from_default(name)]
+        stated = [name for name in changed if name not in ("steps", "unit", "optimiser")]
         options = self.phrases.options([{name: each.get(TRAINING + name) for name in stated} for each in self._common])
         optimiser = self._values("training.optimiser")
         return f"A client trained for {listing(amounts, 'or')} at a time with {optimiser} ({options})."
+
+    def _differs_from_default(self, option: str) -> bool:
+        return any(each.get(TRAINING + option) != DEFAULTS.get(option) for each in self._common)
 
     def _methods(self) -> Iterator[str]:
         """Yield a sentence on the methods of each engine."""
@@ -257,12 +252,10 @@ class ExperimentText:
         pairs = [
             (each[method], common) for each, common in zip(self._settings, self._common, strict=True) if method in each
         ]
-        differing = dict.fromkeys(
-            key
-            for own, common in pairs
-            for key in common
-            if key != "engine" and self._applies(key, own["engine"]) and own.get(key) != common[key]
-        )
+        differing: dict[str, None] = {}
+        for own, common in pairs:
+            applicable = [key for key in common if key != "engine" and self._applies(key, own["engine"])]
+            differing |= dict.fromkeys(key for key in applicable if own.get(key) != common[key])
         rules = [own["rule"] for own, _ in pairs]
         # A label such as FedAvg does not say which variant of the rule ran.
         kinds = [{"rule": rule["kind"]} for rule in rules if not method.startswith(rule["kind"])]
@@ -286,8 +279,11 @@ class ExperimentText:
             spent = counted(span(count for each in alike.values() for _, count in each), "trials")
             yield f"We tuned {what}. Each search made {spent}{procedure}."
         is_tuned = tuning.FACTOR in self.index and (self.index[tuning.FACTOR] == tuning.TUNED).any()
-        if is_tuned and (names := [label(each.method) for each in searches(self.index, self.root) if each.edges]):
-            yield f"For {listing(names)}, a best value lay at the edge of the search, so a better one may exist."
+        if not is_tuned:
+            return
+        at_edge = [label(each.method) for each in searches(self.index, self.root) if each.edges]
+        if at_edge:
+            yield f"For {listing(at_edge)}, a best value lay at the edge of the search, so a better one may exist."
 
     def _evaluation(self, unit: str) -> str:
         schedules = listing((_schedule(spec["evaluation"], unit) for spec in self._specs), "or")
@@ -351,3 +347,9 @@ def _procedure(spec: Spec) -> str:
     holdout = search.get(resolve.HOLDOUT)
     samples = f"a held-out {100 * holdout:g} % of the training samples" if holdout else "the test samples"
     return f"{text}, run with {counted(str(len(search['seeds'])), 'separate seeds')} and scored on {samples}"
+
+
+def _without_own_sentence(fields: Fields) -> Fields:
+    """Return the fields that have a value, and that no other sentence describes."""
+    others = [key for key in fields if key not in WORDED and not key.startswith(TRAINING)]
+    return {key: fields[key] for key in others if fields[key] is not None}

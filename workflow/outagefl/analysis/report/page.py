@@ -86,16 +86,13 @@ def write_results(
     ``is_stored``: whether the runs come from stored results, and not from the reader's own workflow.
     """
     content = read_content(results, scale, shown, checks, notes)
-    rankings = [
-        _take_ranking(study, group, results / scale / group.anchor / "tables")
-        for study in content.studies
-        for group in study.groups
-        if "ranking" in shown.get(group.anchor, {}).get("tables", ())
-    ]
+    groups = [(study, group) for study in content.studies for group in study.groups]
+    ranked = [(study, group) for study, group in groups if "ranking" in shown.get(group.anchor, {}).get("tables", ())]
+    rankings = [_take_ranking(study, group, results / scale / group.anchor / "tables") for study, group in ranked]
     write_page(target, content, is_stored=is_stored, rankings=rankings)
     if figures:
         items = [(each.title, each) for each in content.plots]
-        for group in (group for study in content.studies for group in study.groups):
+        for _, group in groups:
             items += [(group.title if group.anchor in shown else each.title, each) for each in group.items]
         write_figures(figures, items)
 
@@ -114,7 +111,8 @@ def read_content(
     table, index, resolved = (f"{folder}/{name}" for name in ("claims.csv", "runs.csv", "config.yaml"))
     claims = read_claims(tree.at(table))
     sections.require_record(tree, table)
-    files = [file for study in studies for each in study.items for file in each.origin["files"]]
+    items = [each for study in studies for each in study.items]
+    files = [file for each in items for file in each.origin["files"]]
     behind = tree.behind([table, index, resolved, *files])
     compared = {f"results/{run}/metrics.parquet" for run in read_index(tree.at(index))["run"]}
     ran = facts({path: record for path, record in sorted(behind.items()) if record}, compared, configuration)
@@ -126,14 +124,17 @@ def read_content(
             sections.item(tree, f"{folder}/claims.png", "picture", "claims_figure", "Headline claims"),
             sections.item(tree, f"{folder}/stability.png", "stability", "stability", "By length of training"),
         ]
+    if read:
+        ran["What was read"] = read
+    of_rehearsal = [REHEARSED] if configuration.is_rehearsal else []
     return Content(
         scales=[scale],
         studies=studies,
         cards=cards(read_summaries(results / scale), studies),
         claims=claims,
         calibration=calibration_table.page_rows(calibration) if calibration.is_file() else [],
-        facts=ran | {"What was read": read} if read else ran,
-        warnings=[*([REHEARSED] if configuration.is_rehearsal else []), *notes, *warnings],
+        facts=ran,
+        warnings=[*of_rehearsal, *notes, *warnings],
         plots=plots,
     )
 
@@ -144,6 +145,7 @@ def write_page(target: Path, content: Content, *, is_stored: bool, rankings: Seq
     places = {group.anchor for study in content.studies for group in study.groups}
     places |= {item.anchor for study in content.studies for item in study.items}
     is_erratum = content.claims["family"] == ERRATA
+    unranked = {card.summary.name: card for card in content.cards if card.summary.name not in ranked}
     _write(
         target,
         _title(content, is_stored=is_stored, is_ranking=bool(ranked)),
@@ -152,7 +154,7 @@ def write_page(target: Path, content: Content, *, is_stored: bool, rankings: Seq
         sections=content.studies,
         content=content,
         rankings=rankings,
-        cards={card.summary.name: card for card in content.cards if card.summary.name not in ranked},
+        cards=unranked,
         source="These runs" if is_stored else "This run",
         rows=page_rows(content.claims[~is_erratum], places),
         errata=page_rows(content.claims[is_erratum], places),
@@ -177,7 +179,8 @@ def _title(content: Content, *, is_stored: bool, is_ranking: bool) -> str:
 def _take_ranking(study: sections.Section, group: sections.Group, tables: Path) -> dict[str, Any]:
     """Return what the top of the page shows of a ranked experiment, and remove these tables from its group."""
     anchors = [f"{group.anchor}/tables/{kind}" for kind in ("ranking", always_online.TABLE)]
-    items = [each for anchor in anchors for each in group.items if each.anchor == anchor]
+    by_anchor = {each.anchor: each for each in group.items}
+    items = [by_anchor[anchor] for anchor in anchors if anchor in by_anchor]
     group.items[:] = [each for each in group.items if each.anchor not in anchors]
     return {
         "study": study,
@@ -225,7 +228,8 @@ def facts(records: Mapping[str, Record], compared: set[str], configuration: Reco
     experiments have. ``configuration``: the resolved one, as it is among the results.
     """
     runs = {path: record.content for path, record in records.items() if path.startswith(RUNS)}
-    tried = {path for made, record in records.items() if made.startswith(CHOICES) for path in record.inputs}
+    choices = [record for made, record in records.items() if made.startswith(CHOICES)]
+    tried = {path for record in choices for path in record.inputs}
     contents = [record.content for record in records.values()]
     begins = [datetime.fromisoformat(each["started"]) for each in contents]
     ends = [begin + timedelta(seconds=each["seconds"]) for begin, each in zip(begins, contents, strict=True)]

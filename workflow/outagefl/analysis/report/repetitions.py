@@ -22,7 +22,8 @@ class Shortener:
 
     def __init__(self, notes: Iterable[str]) -> None:
         # Tables and templates escape quotation marks differently.
-        texts = {form for note in notes for text in phrases(note) for form in (html.escape(text), str(escape(text)))}
+        plain = [text for note in notes for text in phrases(note)]
+        texts = {form for text in plain for form in (html.escape(text), str(escape(text)))}
         one = f"(?:{'|'.join(map(re.escape, sorted(texts, key=len, reverse=True)))})"
         self._notes = re.compile(rf"(?<=[:;] ){one}(?:{SEPARATOR}{one})*(?=[.;)<]|$)") if texts else None
         self._first_with_caption: dict[str, str] = {}

@@ -127,12 +127,15 @@ def origin(tree: Records, path: str) -> dict[str, Any]:
     content = record.content
     indexes = [source for source in record.inputs if source.endswith(INDEX)]
     runs = {cache_entry(source) for source in record.inputs if source.startswith(RUNS)}
+    indexed = [read_index(tree.at(index))["run"] for index in indexes]
+    others = [source for source in record.inputs if source not in indexes and not source.startswith(RUNS)]
+    options = {key: value for name in OPTIONS for key, value in content["settings"].get(name, {}).items()}
     return {
         "files": list(record.made),
         "indexes": indexes,
-        "runs": len(runs.union(*(read_index(tree.at(index))["run"] for index in indexes))),
-        "inputs": [source for source in record.inputs if source not in indexes and not source.startswith(RUNS)],
-        "options": {key: value for name in OPTIONS for key, value in content["settings"].get(name, {}).items()},
+        "runs": len(runs.union(*indexed)),
+        "inputs": others,
+        "options": options,
         "code": hashlib.sha256(repr(sorted(record.code.items())).encode()).hexdigest()[:DIGITS],
         "modules": [name.replace(SCRIPT, "workflow/scripts/") for name in record.code],
         "commit": commit_name(content["commit"]),

@@ -10,7 +10,7 @@ import pandas as pd
 
 from outagefl.analysis.measurements.published import published_beside
 from outagefl.analysis.measurements.runs import finals
-from outagefl.analysis.tables.engine.of_experiment import Measured, show_experiment
+from outagefl.analysis.tables.engine.of_experiment import ExperimentValue, show_experiment
 from outagefl.analysis.tables.engine.values import Number, Value
 from outagefl.analysis.tables.engine.writers import Table
 from outagefl.errors import DataError
@@ -45,8 +45,8 @@ def tabulate(
     return show_experiment(tidy, list(_values(tidy)), index, root, tail=tail, aided=list(aided))
 
 
-def _values(tidy: pd.DataFrame) -> Iterator[Measured]:
+def _values(tidy: pd.DataFrame) -> Iterator[ExperimentValue]:
     for row in tidy.fillna({READ_FROM: ""}).to_dict("records"):
         paper = Number(row["published_mean"], row["published_sd"], read_from=row.get(READ_FROM, ""))
         value = Value(row["metric"], Number(row["mean"], row["sd"]), paper if pd.notna(paper.mean) else None)
-        yield Measured(row["setting"], row["method"], value, row["n"], diverged=row["diverged"] > 0)
+        yield ExperimentValue(row["setting"], row["method"], value, row["n"], diverged=row["diverged"] > 0)

@@ -189,11 +189,10 @@ def _shown(tidy: pd.DataFrame, methods: Sequence[str]) -> pd.DataFrame:
         method = printed[entry["method"]]
         cells[method, "value"] = _value_text(entry, size, shown)
         cells[method, f"Δ to {printed[entry['baseline']]}"] = _difference_text(entry, size, shown)
-    columns = [
-        (printed[method], heading)
-        for method in methods
-        for heading in ("value", *(f"Δ to {printed[each]}" for each in baselines if each != method))
-    ]
+    columns = []
+    for method in methods:
+        differences = [f"Δ to {printed[each]}" for each in baselines if each != method]
+        columns += [(printed[method], heading) for heading in ("value", *differences)]
     texts = [[cells.get(column, DASH) for column in columns] for cells in rows.values()]
     table = pd.DataFrame(texts, pd.MultiIndex.from_tuples(list(rows)), pd.MultiIndex.from_tuples(columns))
     return table if tidy["setting"].nunique() > 1 else table.droplevel(0)

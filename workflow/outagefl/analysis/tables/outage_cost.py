@@ -33,15 +33,18 @@ def tabulate(index: pd.DataFrame, root: Path, *, tail: float, target: float | No
 
 
 def _cells(row: pd.Series, score: Score) -> dict[str, str]:
-    is_reference = row["method"] == ALWAYS_ONLINE
-    has_delay = not is_reference and not math.isnan(row["delay"])
     missed = f"missed in {row['n'] - row['reached']} of {row['n']}"
     lost = "points lost" if score.is_percent else score.with_gain_unit("cost")
     time = missed if math.isnan(row["time"]) else format_time(row["time"], row["unit"])
+    cost = of_cost = delay = of_delay = DASH
+    if row["method"] != ALWAYS_ONLINE:
+        cost, of_cost = score.signed(row["cost"]), cost_interval(row, score)
+        if not math.isnan(row["delay"]):
+            delay, of_delay = format_time(row["delay"], row["unit"]), delay_interval(row)
     return {
-        lost: DASH if is_reference else score.signed(row["cost"]),
-        "95 % interval": DASH if is_reference else cost_interval(row, score),
+        lost: cost,
+        "95 % interval": of_cost,
         f"time to {score.amount(row['target'])}": time,
-        "delay": format_time(row["delay"], row["unit"]) if has_delay else DASH,
-        "its 95 % interval": delay_interval(row) if has_delay else DASH,
+        "delay": delay,
+        "its 95 % interval": of_delay,
     }

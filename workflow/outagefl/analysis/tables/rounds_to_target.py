@@ -12,7 +12,7 @@ import pandas as pd
 
 from outagefl.analysis.measurements.published import published_beside
 from outagefl.analysis.measurements.runs import every_nth_round, mean_accuracy, read_record, score_of, setting
-from outagefl.analysis.tables.engine.of_experiment import Measured, show_experiment
+from outagefl.analysis.tables.engine.of_experiment import ExperimentValue, show_experiment
 from outagefl.analysis.tables.engine.values import OTHERS, Number, Value, round_at_target
 from outagefl.analysis.tables.engine.writers import Table
 from outagefl.errors import DataError
@@ -53,14 +53,16 @@ def tabulate(
     tidy = tidy.merge(paper.astype({"target": float}), on=KEYS, how="left", validate="one_to_one")
     table = show_experiment(tidy, list(_values(tidy, index)), index, root, tail=1.0)
     caption = f"{table.caption} Chance level is {score.amount(chance)}."
-    if declared := [f"{targets[name]['every']} ({name})" for name in tidy["dataset"].unique() if name in targets]:
-        caption += f" {score.title} is checked every {', '.join(declared)} rounds."
+    with_targets = [name for name in tidy["dataset"].unique() if name in targets]
+    if with_targets:
+        intervals = [f"{targets[name]['every']} ({name})" for name in with_targets]
+        caption += f" {score.title} is checked every {', '.join(intervals)} rounds."
     return replace(table, caption=caption)
 
 
-def _values(tidy: pd.DataFrame, index: pd.DataFrame) -> Iterator[Measured]:
+def _values(tidy: pd.DataFrame, index: pd.DataFrame) -> Iterator[ExperimentValue]:
     seeds = index.groupby([setting(index), "method"])["seed"].nunique().to_dict()
     for row in tidy.to_dict("records"):
         paper = Number(row["published_rounds"]) if pd.notna(row["published_rounds"]) else None
         value = Value("rounds", Number(row["rounds"]), paper, row["target"])
-        yield Measured(row["setting"], row["method"], value, seeds[row["setting"], row["method"]])
+        yield ExperimentValue(row["setting"], row["method"], value, seeds[row["setting"], row["method"]])

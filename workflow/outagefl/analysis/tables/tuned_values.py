@@ -1,6 +1,7 @@
 """Table: the values that tuning chose for each method, and how much the choice matters."""
 
 import math
+from collections.abc import Iterator
 from pathlib import Path
 from statistics import median
 
@@ -19,26 +20,7 @@ def tabulate(index: pd.DataFrame, root: Path) -> Table:
     (why the chosen value is not enclosed), and of the whole search trials, budget and enclosed.
     """
     found = searches(index, root)
-    tidy = pd.DataFrame(
-        {
-            "setting": search.setting,
-            "method": search.method,
-            "trial": number,
-            "key": key,
-            "value": value_name(value),
-            "mean": trial["mean"],
-            "n": len(trial["scores"]),
-            "chosen": trial["value"] == search.chosen,
-            "edge": search.edge(key) if trial["value"] == search.chosen else "",
-            "trials": search.spent,
-            "budget": search.budget or len(search.trials),
-            "enclosed": not search.edges,
-            **search.score.columns,
-        }
-        for search in found
-        for number, trial in enumerate(search.trials, 1)
-        for key, value in trial["value"].items()
-    )
+    tidy = pd.DataFrame(row for search in found for row in _tidy_rows(search))
     keys = list(tidy["key"].unique())
     cells = pd.DataFrame(
         {"setting": search.setting, "method": search.method, "column": column, "text": text}
@@ -58,6 +40,28 @@ def _cells(search: Search, keys: list[str]) -> dict[str, str]:
         "trials": search.used,
         "at the edge": search.edges or "no",
     }
+
+
+def _tidy_rows(search: Search) -> Iterator[dict[str, object]]:
+    """Yield a row for each key of each trial."""
+    for number, trial in enumerate(search.trials, 1):
+        is_chosen = trial["value"] == search.chosen
+        for key, value in trial["value"].items():
+            yield {
+                "setting": search.setting,
+                "method": search.method,
+                "trial": number,
+                "key": key,
+                "value": value_name(value),
+                "mean": trial["mean"],
+                "n": len(trial["scores"]),
+                "chosen": is_chosen,
+                "edge": search.edge(key) if is_chosen else "",
+                "trials": search.spent,
+                "budget": search.budget or len(search.trials),
+                "enclosed": not search.edges,
+                **search.score.columns,
+            }
 
 
 def _caption(found: list[Search]) -> str:
@@ -80,7 +84,8 @@ def _caption(found: list[Search]) -> str:
         return text
     text += f" Each method had {counted(str(len(trials)), 'trials')} of {seeds}."
     grids = {label(search.method): math.prod(len(search.tried(key)) for key in search.chosen) for search in found}
-    if thin := [f"{name} ({len(trials)} of {size})" for name, size in grids.items() if size > len(trials)]:
+    thin = [f"{name} ({len(trials)} of {size})" for name, size in grids.items() if size > len(trials)]
+    if thin:
         text += f" Only some combinations of these values were tried for {', '.join(thin)}; more trials may do better."
     if at_edge:
         text += f" Warning: a best value lies at the edge of the grid for {at_edge}. Widen the grid, or give a range."

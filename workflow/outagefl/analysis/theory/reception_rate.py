@@ -51,12 +51,10 @@ def check(
     """
     complete = rng.binomial(chunks, rate, (messages, repetitions)) / chunks
     by_beta = {beta: estimates(complete, beta) for beta in betas}
-    rows = [
-        (beta, message, link, estimate, rate)
-        for beta, estimated in by_beta.items()
-        for message, links in enumerate(estimated[:, :SHOWN], 1)
-        for link, estimate in enumerate(links)
-    ]
+    rows = []
+    for beta, of_beta in by_beta.items():
+        for message, links in enumerate(of_beta[:, :SHOWN], 1):
+            rows += [(beta, message, link, estimate, rate) for link, estimate in enumerate(links)]
     values = pd.DataFrame(rows, columns=["beta", "message", "link", "estimate", "rate"])
     late = {beta: rates[messages // 2 :] for beta, rates in by_beta.items()}
     means = [{"beta": beta, **estimated(rate, rates.mean(axis=0), len(late))} for beta, rates in late.items()]

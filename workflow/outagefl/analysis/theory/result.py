@@ -80,7 +80,8 @@ def run(settings: Mapping[str, Any], rng: np.random.Generator) -> Checked:
 def mean_interval(samples: ArrayLike, intervals: int = 1) -> tuple[Any, Any, Any]:
     """Means over the last axis of samples (…, n), n ≥ 2, and the ends of their t intervals, each (…).
 
-    Their level is 95 % for ``intervals`` of them at once (Bonferroni): all of so many hold with that chance or more.
+    The intervals are Bonferroni-corrected for their number, ``intervals``. So the probability that all of them contain
+    their true means is at least 95 %.
     """
     samples = np.asarray(samples, dtype=float)
     level = 1 - (1 - LEVEL) / intervals

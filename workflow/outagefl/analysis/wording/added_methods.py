@@ -33,8 +33,10 @@ def added_notes(cells: Cells) -> Iterator[str]:
     if any(cell.runs for cell in added):
         yield from _own_settings(cells)
         yield from _learning_rates(cells)
-        if reused := [cell for cell in cells.cells if any(is_reused(cells.root / run) for _, run in cell.runs)]:
-            yield f"Stored runs were reused for {listing(label(cell.method) for cell in reused)}."
+        runs = [(cell.method, run) for cell in cells.cells for _, run in cell.runs]
+        reused = [label(method) for method, run in runs if is_reused(cells.root / run)]
+        if reused:
+            yield f"Stored runs were reused for {listing(reused)}."
         yield PROCESSORS
 
 

@@ -113,7 +113,9 @@ class Phrases:
     def options(self, settings: Sequence[Mapping[str, Any]]) -> str:
         """List all keys of some settings, except their kind, with their values: ``γ = 0.5, margin = 1 or 3``."""
         texts = []
-        for key in dict.fromkeys(key for each in settings for key in each if key != "kind"):
+        keys = dict.fromkeys(key for each in settings for key in each)
+        keys.pop("kind", None)
+        for key in keys:
             values = [each.get(key, "default") for each in settings]
             if all(value == [] for value in values):  # such as the channels of a network without convolutions
                 continue

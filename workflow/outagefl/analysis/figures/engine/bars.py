@@ -15,11 +15,11 @@ from matplotlib.patheffects import withStroke
 from outagefl.analysis.figures.engine import curves, drawing
 from outagefl.analysis.figures.engine.figure_text import literal
 from outagefl.analysis.measurements.cells import Cells
-from outagefl.analysis.tables.engine import caption as table_caption
+from outagefl.analysis.tables.engine import caption
 from outagefl.analysis.tables.engine.grid import TableGrid
 from outagefl.analysis.tables.engine.named import HEADINGS
 from outagefl.analysis.tables.engine.tuned import at_best_levels
-from outagefl.analysis.tables.engine.values import Entry, Number, Value, entries
+from outagefl.analysis.tables.engine.values import Number, TableEntry, Value, entries
 from outagefl.study import display
 from outagefl.study.formats.result_figure import BarPanel
 
@@ -70,20 +70,21 @@ def draw(panels: Sequence[BarPanel], cells: Cells, methods: Sequence[str] | None
     all_axes = figure.subplots(len(panels), squeeze=False, height_ratios=heights).flatten()
     for axes, panel, bars in zip(all_axes, panels, all_bars, strict=True):
         axes.set_title(literal(panel.title, TICK_CHARACTERS))
-        gain = cells.score.with_gain_unit(f"gain over {table_caption.baseline_name(panel)}")
+        gain = cells.score.with_gain_unit(f"gain over {caption.baseline_name(panel)}")
         if panel.has_clusters:
             _draw_clusters(axes, panel, bars)
             axes.set_ylabel(drawing.along(gain, CLUSTERS))
         else:
             _draw_rows(axes, panel, bars)
             axes.set_xlabel(literal(gain, TICK_CHARACTERS))
-    if marks := list(_marks([bar for bars in all_bars for bar in bars])):
+    every_bar = [bar for bars in all_bars for bar in bars]
+    if marks := list(_marks(every_bar)):
         drawing.legend(figure, marks)
     drawing.add_to_caption(figure, " ".join(_caption(panels, [entry for table in tables for entry in table], cells)))
     return figure
 
 
-def _bars(panel: BarPanel, table: Sequence[Entry]) -> Iterator[_Bar]:
+def _bars(panel: BarPanel, table: Sequence[TableEntry]) -> Iterator[_Bar]:
     for entry in table:
         # Bars are read as shares of the line, so it must not stand for more settings than they do.
         partial = {other.trained for other in table if other.column == entry.column and other.is_partial}
@@ -104,7 +105,7 @@ def _draw_rows(axes: Axes, panel: BarPanel, bars: Sequence[_Bar]) -> None:
             axes.plot([bar.ours.low, bar.ours.high], [y - 0.2] * 2, color=INK, linewidth=1.2)
         axes.plot([bar.published.low, bar.published.high], [y + 0.15] * 2, color=INK, linewidth=0.6)
         axes.plot(bar.published.mean, y + 0.15, color=INK, **PUBLISHED)
-    names = [display.label(bar.row, panel.rows[0]) + table_caption.PARTIAL * bar.value.is_partial for bar in bars]
+    names = [display.label(bar.row, panel.rows[0]) + caption.PARTIAL * bar.value.is_partial for bar in bars]
     axes.set_yticks(range(len(bars)), [literal(name, drawing.UNBROKEN) for name in names])
     axes.set_ylim(len(bars) - 0.4, -0.6)
     axes.axvline(0, color=INK, linewidth=0.8)
@@ -132,7 +133,7 @@ def _draw_clusters(axes: Axes, panel: BarPanel, bars: Sequence[_Bar]) -> None:
         if bar.value.is_partial and not math.isnan(ours.mean):
             ends = [each for each in (ours.mean, ours.low, ours.high, bar.published.mean) if not math.isnan(each)]
             end, offset = (min(ends), -9) if ours.mean < 0 else (max(ends), 1)
-            axes.annotate(table_caption.PARTIAL, (x, end), (0, offset), textcoords="offset points", ha="center")
+            axes.annotate(caption.PARTIAL, (x, end), (0, offset), textcoords="offset points", ha="center")
     axes.set_xticks(range(len(clusters)), [literal(name, TICK_CHARACTERS // len(clusters)) for name in clusters])
     axes.set_xlim(-0.5, len(clusters) - 0.5)
     axes.margins(y=0.1)
@@ -164,12 +165,13 @@ def _marks(bars: Sequence[_Bar]) -> Iterator[Artist]:
         yield Line2D([], [], color=INK, label="some settings only", **ASTERISK)
 
 
-def _caption(panels: Sequence[BarPanel], table: Sequence[Entry], cells: Cells) -> Iterator[str]:
-    yield from table_caption.explanations(panels, table, cells)
+def _caption(panels: Sequence[BarPanel], table: Sequence[TableEntry], cells: Cells) -> Iterator[str]:
+    yield from caption.explanations(panels, table, cells)
     if any(not entry.trained for entry in table):
         yield "What is not trained has no bar, and its mark is the published value of all its settings."
-    yield from table_caption.gaps(table)
+    yield from caption.gaps(table)
     if any(panel.line for panel in panels) and any(entry.is_partial for entry in table):
         yield "A dashed line is left out where it would pool other settings than the bars below it."
-    if diverged := display.labels(entry.row[0] for entry in table if entry.diverged):
+    diverged = display.labels(entry.row[0] for entry in table if entry.diverged)
+    if diverged:
         yield f"Diverged: {'; '.join(diverged.values())}."

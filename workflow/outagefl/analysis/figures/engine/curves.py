@@ -1,6 +1,6 @@
 """Curves of several methods, one panel per setting: means over seeds with 95 % intervals.
 
-Recorded metrics are drawn through a layout, see ``named.of_experiment``. ``draw_panels`` is for derived values.
+Recorded metrics are drawn through a layout, see ``of_experiment``. ``draw_panels`` is for derived values.
 """
 
 from collections.abc import Callable, Collection, Mapping, Sequence

@@ -114,11 +114,10 @@ def choose_fonts(figure: Figure) -> tuple[list[str], str]:
     Returns:
         The families of the added fonts, and the characters that no installed font has.
     """
-    lacking_by_text = {
-        text: lacking
-        for text in figure.findobj(Text)
-        if (lacking := _missing_characters(_default_font(), text.get_text()))
-    }
+    lacking_by_text = {}
+    for text in figure.findobj(Text):
+        if lacking := _missing_characters(_default_font(), text.get_text()):
+            lacking_by_text[text] = lacking
     missing: set[str] = set().union(*lacking_by_text.values())
     families = []
     for family, font in _installed_fonts() if missing else ():

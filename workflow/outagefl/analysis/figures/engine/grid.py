@@ -33,11 +33,11 @@ def grid(layout: FigureLayout, cells: Sequence[Cell]) -> list[list[Panel]]:
     everywhere = [*layout.in_every_panel, layout.baseline]
     own = [cell for cell in cells if cell.method not in everywhere]
 
+    def levels_in(cell: Cell, names: Sequence[str], metric: str) -> tuple[str, ...]:
+        return tuple(metric if name == METRIC else level_of(cell, name) for name in names)
+
     def combinations(names: Sequence[str]) -> list[dict[str, str]]:
-        found = [
-            tuple(metric if name == METRIC else level_of(cell, name) for name in names)
-            for metric, cell in product(layout.metrics, own)
-        ]
+        found = [levels_in(cell, names, metric) for metric, cell in product(layout.metrics, own)]
         first = {(place, level): None for levels in found for place, level in enumerate(levels)}
         rank = {key: number for number, key in enumerate(first)}
         ordered = sorted(set(found), key=lambda levels: [rank[key] for key in enumerate(levels)])
@@ -46,8 +46,11 @@ def grid(layout: FigureLayout, cells: Sequence[Cell]) -> list[list[Panel]]:
     def has_level(cell: Cell, name: str, level: str) -> bool:
         return name == METRIC or level_of(cell, name) == level or (name == METHOD and cell.method in everywhere)
 
+    def has_levels(cell: Cell, levels: dict[str, str]) -> bool:
+        return all(has_level(cell, name, level) for name, level in levels.items())
+
     def panel(levels: dict[str, str]) -> Panel:
-        shown = [cell for cell in cells if all(has_level(cell, *item) for item in levels.items())]
+        shown = [cell for cell in cells if has_levels(cell, levels)]
         return Panel(levels, levels.get(METRIC, layout.metrics[0]), shown)
 
     return [[panel(row | column) for column in combinations(layout.columns)] for row in combinations(layout.rows)]

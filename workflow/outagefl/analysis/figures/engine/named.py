@@ -13,9 +13,7 @@ from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 from matplotlib.ticker import MaxNLocator
 
-from outagefl.analysis.figures.engine import bars as figure_bars
-from outagefl.analysis.figures.engine import curves, drawing
-from outagefl.analysis.figures.engine import inputs as figure_inputs
+from outagefl.analysis.figures.engine import bars, curves, drawing, inputs
 from outagefl.analysis.figures.engine.distinct_styles import distinct_looks
 from outagefl.analysis.figures.engine.figure_text import literal
 from outagefl.analysis.figures.engine.grid import Panel, grid, level_of
@@ -46,24 +44,21 @@ def draw(result: NamedResult, cells: Cells) -> Figure:
     """
     layout = result.figure or FigureLayout()
     if layout.inputs:
-        return figure_inputs.draw(layout.inputs, cells.settings)
+        return inputs.draw(layout.inputs, cells.settings)
     if not cells.cells:
         figure, (axes,) = drawing.panels([""], "", "")
         _mark_as_empty(axes)
         return figure
     with distinct_looks(list(dict.fromkeys(cell.method for cell in cells.cells))):
         if layout.bars:
-            return figure_bars.draw(layout.bars, cells, result.methods)
-        return draw_lines(layout, cells)
+            return bars.draw(layout.bars, cells, result.methods)
+        return LineDrawing(layout, cells).figure()
 
 
-def draw_lines(layout: FigureLayout, cells: Cells) -> Figure:
-    """Draw a layout that has neither bars nor inputs."""
-    return _Drawing(layout, cells).figure()
+class LineDrawing:
+    """Draws one figure of runs as lines, and collects the marks that its legend must explain."""
 
-
-class _Drawing:
-    """Draws one figure of runs, and collects the marks that its legend must explain."""
+    shares_one_y_axis = False  # otherwise only neighbours with the same metric share theirs
 
     def __init__(self, layout: FigureLayout, cells: Cells) -> None:
         self._layout = layout
@@ -78,13 +73,9 @@ class _Drawing:
         shown = [cell for cell in cells.cells if cell.method != layout.baseline]
         self._lines = list(dict.fromkeys(level_of(cell, layout.lines) for cell in shown))
         self._style = display.line_style if layout.lines == METHOD else drawing.level_styles(self._lines).__getitem__
-        self._trained = {
-            level_of(cell, layout.lines)
-            for row in rows
-            for panel in row
-            for cell in self._values.drawn(panel)
-            if self._values.is_trained(cell, panel)
-        }
+        panels = [panel for row in rows for panel in row]
+        trained = [cell for panel in panels for cell in self._trained_cells(panel)]
+        self._trained = {level_of(cell, layout.lines) for cell in trained}
         self._marks: dict[str, Artist] = {}
 
     def figure(self) -> Figure:
@@ -106,7 +97,7 @@ class _Drawing:
                 groups[-1].append((axes, panel))
             else:
                 axes.set_ylabel(drawing.along(self._y_label(panel.metric), self._height))
-                if groups and not self._cells.is_of_paper:  # all settings of an experiment are compared
+                if groups and self.shares_one_y_axis:
                     axes.sharey(groups[0][0][0])
                     groups[0].append((axes, panel))
                 else:
@@ -123,20 +114,23 @@ class _Drawing:
 
     def _leave_out_untrained(self) -> None:
         """Remove the rows and columns of panels that have no run, unless that would remove all."""
-        columns = {place for row in self._rows for place, panel in enumerate(row) if self._has_runs(panel)}
+        placed = [(column, panel) for row in self._rows for column, panel in enumerate(row)]
+        columns = sorted({column for column, panel in placed if self._trained_cells(panel)})
         if not columns:
             return
-        every = [panel for row in self._rows for panel in row if panel.cells]
-        rows = [row for row in self._rows if any(map(self._has_runs, row))]
-        self._rows = [[panel for place, panel in enumerate(row) if place in columns] for row in rows]
+        every = [panel for _, panel in placed if panel.cells]
+        rows = [row for row in self._rows if any(map(self._trained_cells, row))]
+        self._rows = []
+        for row in rows:
+            self._rows.append([row[column] for column in columns if column < len(row)])
         self._columns = len(columns)
         kept = [panel for row in self._rows for panel in row]
         for panel in every:
             if panel not in kept:
                 self._remark("Not trained, and left out", self._difference(panel, kept))
 
-    def _has_runs(self, panel: Panel) -> bool:
-        return any(self._values.is_trained(cell, panel) for cell in self._values.drawn(panel))
+    def _trained_cells(self, panel: Panel) -> list[Cell]:
+        return [cell for cell in self._values.drawn(panel) if self._values.is_trained(cell, panel)]
 
     def _remark(self, beginning: str, item: str) -> None:
         self._remarks.setdefault(beginning, []).append(item)
@@ -167,20 +161,26 @@ class _Drawing:
                 each.tick_params(which="minor", labelleft=bool(each.get_ylabel()))
         elif self._layout.target is not None:
             axes.set_ylim(0, 1.2 * max(heights.max(), 1))
-        elif self._layout.x == TIME and not self._cells.is_of_paper and not self._cells.score.is_share:
-            drawing.log_if_wide(each for each, _ in group)
+        else:
+            self._scale_values([each for each, _ in group])
+
+    def _scale_values(self, all_axes: Sequence[Axes]) -> None:
+        """Scale a y axis for which the layout asks nothing. A paper's figure keeps it linear."""
+
+    def _draw_lines(self, axes: Axes, panel: Panel, values: pd.DataFrame) -> float:
+        """Draw the published lines and ours, and return the latest time of all."""
+        last_of_ours = values["x"].max() if len(values) else 0
+        last = max(last_of_ours, self._draw_published(axes, panel))
+        if len(values):
+            self._draw_ours(axes, panel, values, last)
+        return float(last)
 
     def _draw_panel(self, axes: Axes, panel: Panel) -> None:
         """Draw a panel's lines, marks and x axis, and note for the caption what it lacks."""
         values = self._values.ours(panel)
-        last = values["x"].max() if len(values) else 0
-        if self._cells.is_of_paper:
-            last = max(last, self._draw_published(axes, panel))
+        last = self._draw_lines(axes, panel, values)
         place = self._place(panel)
         if len(values):
-            self._draw_ours(axes, panel, values, last)
-            if not self._cells.is_of_paper:
-                self._draw_published(axes, panel, until=last)
             for what, lines in {"Not trained": self._gaps(panel), "Diverged": self._diverged(panel)}.items():
                 for name in lines:
                     self._remark(f"{what} ({place})" if place else what, name)
@@ -303,11 +303,10 @@ class _Drawing:
 
     def _diverged(self, panel: Panel) -> list[str]:
         """Name the lines of a panel that have a diverged run, which counts as guessing and has no consensus."""
-        lines = [
-            level_of(cell, self._layout.lines)
-            for cell in panel.cells
-            if any(runs.diverged(self._cells.root / run) for _, run in cell.runs)
-        ]
+        lines = []
+        for cell in panel.cells:
+            if any(runs.diverged(self._cells.root / run) for _, run in cell.runs):
+                lines.append(level_of(cell, self._layout.lines))
         return list(self._names(self._layout.lines, lines).values())
 
     def _some_levels(self, levels: Collection[str]) -> str:
@@ -386,7 +385,8 @@ def _time_axis(axes: Axes, last: float, steps: int, unit: float) -> None:
     end = 1.03 * last  # a run that ends just before a round number still gets that tick
     ticks = MaxNLocator(steps, steps=[1, 2, 5, 10]).tick_values(0, last / unit / 1.03)
     shown = [tick for tick in ticks if 0 <= tick * unit <= end]
-    axes.set_xticks([tick * unit for tick in shown], None if unit == 1 else [f"{tick:g}" for tick in shown])
+    texts = None if unit == 1 else [f"{tick:g}" for tick in shown]
+    axes.set_xticks([tick * unit for tick in shown], texts)
     axes.set_xlim(-0.03 * last, 1.21 * last)
 
 

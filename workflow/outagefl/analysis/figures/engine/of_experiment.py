@@ -1,20 +1,43 @@
 """Draw an experiment's runs with the layout of a named figure, which then has a panel for each setting."""
 
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
+from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-from outagefl.analysis.figures.engine.named import draw_lines
+from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.figures.engine.grid import Panel
+from outagefl.analysis.figures.engine.named import LineDrawing
 from outagefl.analysis.measurements import runs
 from outagefl.analysis.measurements.cells import Cell, Cells
 from outagefl.conversion import as_model
 from outagefl.simulation.scores import means
-from outagefl.study.formats.result_figure import METRIC, FigureLayout
+from outagefl.study.formats.result_figure import METRIC, TIME, FigureLayout
 from outagefl.study.settings import ExperimentAnalysis
 
 SETTING = "setting"  # no factor may have this name
+
+
+class _ExperimentDrawing(LineDrawing):
+    """Draws an experiment's own figure. All its settings are compared, and its runs may be shorter than the paper's."""
+
+    shares_one_y_axis = True
+
+    def _draw_lines(self, axes: Axes, panel: Panel, values: pd.DataFrame) -> float:
+        """Draw our lines, and the published ones only as far as ours go."""
+        if not len(values):
+            return 0
+        last = values["x"].max()
+        self._draw_ours(axes, panel, values, last)
+        self._draw_published(axes, panel, until=last)
+        return float(last)
+
+    def _scale_values(self, all_axes: Sequence[Axes]) -> None:
+        if self._layout.x == TIME and not self._cells.score.is_share:
+            drawing.log_if_wide(all_axes)
 
 
 def draw_experiment(index: pd.DataFrame, root: Path, layout: FigureLayout, **analysis: Any) -> Figure:
@@ -40,8 +63,8 @@ def draw_experiment(index: pd.DataFrame, root: Path, layout: FigureLayout, **ana
     else:
         panels = {"columns": [SETTING], "wrap": 2 if len(levels) == 4 else 3}
     labels = layout.labels | {level: name for name, level in levels.items()}
-    shown = Cells("", {}, as_model(ExperimentAnalysis, analysis), cells, root, is_of_paper=False)
-    return draw_lines(layout.model_copy(update={**panels, "labels": labels}), shown)
+    shown = Cells.without_study(as_model(ExperimentAnalysis, analysis), cells, root)
+    return _ExperimentDrawing(layout.model_copy(update={**panels, "labels": labels}), shown).figure()
 
 
 def _cell(seeds: pd.DataFrame, factors: list[str], root: Path) -> Cell:
@@ -52,4 +75,5 @@ def _cell(seeds: pd.DataFrame, factors: list[str], root: Path) -> Cell:
     folder = root / first["run"]
     spec = runs.read_record(folder, "spec") if (folder / "run.json").is_file() else {}
     levels = {name: first[name] for name in factors}
-    return Cell("", levels, first["method"], spec, list(zip(seeds["seed"], seeds["run"], strict=True)))
+    by_seed = list(zip(seeds["seed"], seeds["run"], strict=True))
+    return Cell(experiment="", levels=levels, method=first["method"], spec=spec, runs=by_seed)

@@ -9,7 +9,7 @@ from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.tables.engine.grid import levels_of
 from outagefl.analysis.tables.engine.pooling import describe_levels
 from outagefl.analysis.tables.engine.tuned import at_best_levels, is_tuned
-from outagefl.analysis.tables.engine.values import FEWEST_SEEDS, Entry, Number
+from outagefl.analysis.tables.engine.values import FEWEST_SEEDS, Number, TableEntry
 from outagefl.analysis.tables.engine.writers import DASH, NEVER
 from outagefl.study.display import counted, label, symbol
 from outagefl.study.expand import LAST_ROUND
@@ -29,7 +29,7 @@ MEANINGS = {
 }
 
 
-def caption(layout: TableLayout, entries: Sequence[Entry], cells: Cells, *, is_marked: bool) -> str:
+def caption(layout: TableLayout, entries: Sequence[TableEntry], cells: Cells, *, is_marked: bool) -> str:
     """Return the sentences that follow a table's title.
 
     Args:
@@ -40,7 +40,8 @@ def caption(layout: TableLayout, entries: Sequence[Entry], cells: Cells, *, is_m
     """
     parts = [*explanations(layout.blocks, entries, cells), *_chosen(layout, cells), *_published(layout, entries)]
     if is_marked:
-        aided = [label(method) for method in cells.analysis.aided if any(method == c.method for c in cells.cells)]
+        shown = {cell.method for cell in cells.cells}
+        aided = [label(method) for method in cells.analysis.aided if method in shown]
         exceptions = f" except {', '.join(aided)}" if aided else ""
         parts.append(f"Bold and underlined: the best and the second best of the methods{exceptions}.")
     parts += gaps(entries)
@@ -49,20 +50,22 @@ def caption(layout: TableLayout, entries: Sequence[Entry], cells: Cells, *, is_m
     return " ".join(parts)
 
 
-def explanations(blocks: Sequence[TableBlock], entries: Sequence[Entry], cells: Cells) -> Iterator[str]:
+def explanations(blocks: Sequence[TableBlock], entries: Sequence[TableEntry], cells: Cells) -> Iterator[str]:
     """Yield the sentences that say what our values are, in a table or in panels of bars."""
     yield from dict.fromkeys(sentence for block in blocks for sentence in _metrics(block, cells))
-    if pooled := ", ".join(dict.fromkeys(symbol(name) for block in blocks for name in block.mean_over)):
+    factors = [symbol(name) for block in blocks for name in block.mean_over]
+    if pooled := ", ".join(dict.fromkeys(factors)):
         is_uniform = all(block.mean_over == blocks[0].mean_over and not block.groups for block in blocks)
         yield f"{'Values' if is_uniform else 'Unless a heading narrows them, values'} pool all levels of: {pooled}."
     yield _seeds(entries)
 
 
-def gaps(entries: Sequence[Entry]) -> Iterator[str]:
+def gaps(entries: Sequence[TableEntry]) -> Iterator[str]:
     """Yield the sentences on values that lack some of their runs."""
     values = [value for entry in entries for value in entry.values]
-    if shares := dict.fromkeys(f"{entry.trained} of {entry.cells}" for entry in entries if entry.is_partial):
-        counts = " or ".join(shares)
+    shares = [f"{entry.trained} of {entry.cells}" for entry in entries if entry.is_partial]
+    if shares:
+        counts = " or ".join(dict.fromkeys(shares))
         if any(entry.left_out for entry in entries):
             yield f"{PARTIAL}: this value pools only the {counts} combinations that all partly trained methods share."
         else:
@@ -76,7 +79,8 @@ def gaps(entries: Sequence[Entry]) -> Iterator[str]:
             "The published value beside it is computed from the paper's rounded values for the same combinations, "
             "and is left out if the paper does not give them."
         )
-    if levels := describe_levels(level for entry in entries for level in entry.pooled):
+    pooled = [level for entry in entries for level in entry.pooled]
+    if levels := describe_levels(pooled):
         yield f"The values with {PARTIAL} come from these of the pooled levels: {levels}."
     of_clients = [value.ours for value in values if value.name in BY_CLIENT and isinstance(value.ours, Number)]
     if of_clients and all(math.isnan(number.mean) for number in of_clients):
@@ -153,7 +157,7 @@ def _chosen(layout: TableLayout, cells: Cells) -> Iterator[str]:
             yield f"Our best on {label(name, 'dataset')}: {', '.join(dict.fromkeys(choices))}."
 
 
-def _seeds(entries: Sequence[Entry]) -> str:
+def _seeds(entries: Sequence[TableEntry]) -> str:
     counts = sorted({entry.seeds for entry in entries if entry.trained})
     if not counts:
         return "None of its runs is trained yet."
@@ -161,9 +165,10 @@ def _seeds(entries: Sequence[Entry]) -> str:
     return f"Our values come from {seeds}."
 
 
-def _published(layout: TableLayout, entries: Sequence[Entry]) -> Iterator[str]:
+def _published(layout: TableLayout, entries: Sequence[TableEntry]) -> Iterator[str]:
     values = [value for entry in entries for value in entry.values]
-    numbers = [side for value in values for side in (value.ours, value.published) if isinstance(side, Number)]
+    sides = [side for value in values for side in (value.ours, value.published)]
+    numbers = [side for side in sides if isinstance(side, Number)]
     if any(not math.isnan(number.sd) for number in numbers):
         yield "± is the standard deviation over seeds."
     published = {value.name for value in values if value.published is not None}

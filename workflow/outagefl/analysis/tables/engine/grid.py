@@ -50,7 +50,7 @@ class TableGrid:
 
     Args:
         layout: The block's layout. If it has no place for ``experiment``, the result's experiments count as one.
-        cells: The result's cells. Of those that differ only in ``tuned`` factors, one is kept: see ``table_tuned``.
+        cells: The result's cells. Of those that differ only in ``tuned`` factors, one is kept: see ``tuned``.
         methods: The result's methods, if it orders them.
 
     Attributes:
@@ -71,7 +71,8 @@ class TableGrid:
         for cell in cells:
             key = levels_of(cell, [*self._setting, METHOD])
             self._cells[key] = max(self._cells.get(key, cell), cell, key=lambda each: len(each.runs))
-        shown = [each for cell in self._cells.values() for each in self._in_groups(cell) if self._is_shown(each)]
+        grouped = [each for cell in self._cells.values() for each in self._in_groups(cell)]
+        shown = [cell for cell in grouped if self._is_shown(cell)]
         self.columns = list(self.split(shown, layout.columns))
         self.places: list[Place] = []
         position = 0
@@ -117,9 +118,8 @@ class TableGrid:
     def _in_groups(self, cell: Cell) -> Iterator[Cell]:
         """Yield a copy of a cell for each combination of groups that it belongs to, with these as further levels."""
         own = names_in_groups(cell, self.layout)
-        memberships = [
-            [(factor, group) for group, members in groups.items() if own.intersection(members)]
-            for factor, groups in self.layout.groups.items()
-        ]
+        memberships = []
+        for factor, groups in self.layout.groups.items():
+            memberships.append([(factor, group) for group, members in groups.items() if own.intersection(members)])
         for combination in product(*memberships):
             yield replace(cell, levels=cell.levels | dict(combination))

@@ -1,4 +1,4 @@
-"""Lay out a paper's table, with the published values beside ours. ``table_values`` computes the numbers."""
+"""Lay out a paper's table, with the published values beside ours. ``values`` computes the numbers."""
 
 import math
 from collections import defaultdict
@@ -19,7 +19,7 @@ from outagefl.analysis.tables.engine.grid import Levels, TableGrid
 from outagefl.analysis.tables.engine.layout import marked, signed, spread
 from outagefl.analysis.tables.engine.pooling import describe_levels
 from outagefl.analysis.tables.engine.tuned import at_best_levels
-from outagefl.analysis.tables.engine.values import Entry, Number, Value, entries
+from outagefl.analysis.tables.engine.values import Number, TableEntry, Value, entries
 from outagefl.analysis.tables.engine.writers import DASH, NEVER, NO_BREAK, Table
 from outagefl.simulation.metric_info import MetricInfo
 from outagefl.study.display import SEPARATOR, label, labels
@@ -61,7 +61,7 @@ def tabulate(result: NamedResult, cells: Cells) -> Table:
     follow, and then the number of seeds and the state of each cell.
 
     Args:
-        result: A result with a table, which has passed ``table_check.check``.
+        result: A result with a table, which has passed ``steps.checks.table_layout``.
         cells: The result's cells.
 
     Raises:
@@ -76,7 +76,8 @@ def tabulate(result: NamedResult, cells: Cells) -> Table:
     ]
     size = sum(len(sheet.entries) for sheet in sheets)
     if any(entry.is_added and entry.trained for entry in sheets[0].entries):  # the user's table, to print as it is
-        rows = {entry.row for sheet in sheets for entry in sheet.entries if entry.trained}
+        of_all_sheets = [entry for sheet in sheets for entry in sheet.entries]
+        rows = {entry.row for entry in of_all_sheets if entry.trained}
         sheets = [sheet.trained_part(rows) for sheet in sheets]
     shown, text, marks = show(layout, sheets, cells)
     if sum(len(sheet.entries) for sheet in sheets) < size:
@@ -88,7 +89,7 @@ def tabulate(result: NamedResult, cells: Cells) -> Table:
 class _Item:
     """Our or the paper's side of one value: what one field of the table shows."""
 
-    entry: Entry
+    entry: TableEntry
     value: Value
     source: str
     heading: str
@@ -144,7 +145,7 @@ class Sheet:
     """The entries of one block of a table, and their arrangement for readers and for a CSV file."""
 
     layout: TableBlock
-    entries: Sequence[Entry]
+    entries: Sequence[TableEntry]
     columns: Sequence[Levels]
     aided: Sequence[str]
     score: Score
@@ -192,19 +193,19 @@ class Sheet:
         ordered = sorted(self.entries, key=lambda entry: self.columns.index(entry.column))
         values = [(entry, value, self._heading(value)) for entry in ordered for value in entry.values]
         published = {(entry.column, heading) for entry, value, heading in values if value.published is not None}
-        return [
-            _Item(entry, value, source, heading, self._digits(value.name))
-            for entry, value, heading in values
-            for source in ((OURS, PAPER) if (entry.column, heading) in published else (OURS,))
-        ]
+        items = []
+        for entry, value, heading in values:
+            sources = (OURS, PAPER) if (entry.column, heading) in published else (OURS,)
+            items += [_Item(entry, value, source, heading, self._digits(value.name)) for source in sources]
+        return items
 
     def _digits(self, metric: str) -> int:
         """Return the decimals of a metric. Unless the layout gives them, a score has as many digits as an accuracy."""
         if metric == "loss":
-            losses = [value.ours for entry in self.entries for value in entry.values if value.name == metric]
-            return loss_of(self.score, (each.mean for each in losses if isinstance(each, Number))).decimals(
-                DIGITS[metric]
-            )
+            values = [value for entry in self.entries for value in entry.values]
+            losses = [value.ours for value in values if value.name == metric]
+            means = [each.mean for each in losses if isinstance(each, Number)]
+            return loss_of(self.score, means).decimals(DIGITS[metric])
         if metric == AREA:
             return self.score.decimals(DIGITS[metric])
         is_given = "digits" in self.layout.model_fields_set
@@ -235,10 +236,10 @@ class Sheet:
     def _names(self, factors: Sequence[str], levels: Levels) -> Levels:
         return tuple(self._level_names[factor].get(level, "") for factor, level in zip(factors, levels, strict=True))
 
-    def _column_names(self, entry: Entry) -> Levels:
+    def _column_names(self, entry: TableEntry) -> Levels:
         return (*filter(None, [self.layout.title]), *self._names(self.layout.columns, entry.column))
 
-    def _csv_name(self, entry: Entry, *words: str) -> str:
+    def _csv_name(self, entry: TableEntry, *words: str) -> str:
         return " ".join(filter(None, [*self._column_names(entry), *words]))
 
     def _marks(self) -> list[str]:
@@ -305,11 +306,12 @@ def _tidy(sheets: Sequence[Sheet]) -> pd.DataFrame:
     rows = pd.DataFrame(levels, columns=factors)
     for factor in factors:
         rows[factor] = rows[factor].map(labels(rows[factor], factor))
-    columns = {name: [column.get(row) for row in levels] for part in parts for name, column in part.items()}
+    fields = {name: by_row for part in parts for name, by_row in part.items()}
+    columns = {name: [by_row.get(row) for row in levels] for name, by_row in fields.items()}
     return pd.concat([rows, pd.DataFrame(columns, dtype=object)], axis=1)
 
 
-def _state(entry: Entry) -> str:
+def _state(entry: TableEntry) -> str:
     if not entry.trained:
         return NOT_TRAINED
     state = f"{entry.trained + entry.left_out} of {entry.cells} trained" if entry.is_partial else "trained"

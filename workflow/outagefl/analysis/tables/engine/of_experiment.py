@@ -11,7 +11,7 @@ from outagefl.analysis.measurements.cells import Cell, Cells
 from outagefl.analysis.tables.engine.grid import Levels
 from outagefl.analysis.tables.engine.layout import places
 from outagefl.analysis.tables.engine.named import Sheet, show
-from outagefl.analysis.tables.engine.values import Entry, Value
+from outagefl.analysis.tables.engine.values import TableEntry, Value
 from outagefl.analysis.tables.engine.writers import Table
 from outagefl.conversion import as_model
 from outagefl.study.formats.result_table import METHOD, TableLayout
@@ -19,7 +19,7 @@ from outagefl.study.settings import ExperimentAnalysis
 
 
 @dataclass(frozen=True)
-class Measured:
+class ExperimentValue:
     """One value of a method in a setting, with the number of its seeds and whether one of its runs diverged."""
 
     setting: str
@@ -43,7 +43,7 @@ class _ExperimentSheet(Sheet):
 
 
 def show_experiment(
-    tidy: pd.DataFrame, values: Sequence[Measured], index: pd.DataFrame, root: Path, **analysis: Any
+    tidy: pd.DataFrame, values: Sequence[ExperimentValue], index: pd.DataFrame, root: Path, **analysis: Any
 ) -> Table:
     """Format, mark and explain the values of an experiment.
 
@@ -62,11 +62,11 @@ def show_experiment(
             "metrics": list(dict.fromkeys(each.value.name for each in values)),
         }
     )
-    of_methods = [
-        Cell("", {}, str(method), {}, list(zip(own["seed"], own["run"], strict=True)))
-        for method, own in index.groupby("method", sort=False)
-    ]
-    cells = Cells("", {}, as_model(ExperimentAnalysis, analysis), of_methods, Path(root), is_of_paper=False)
+    of_methods = []
+    for method, own in index.groupby("method", sort=False):
+        by_seed = list(zip(own["seed"], own["run"], strict=True))
+        of_methods.append(Cell(experiment="", levels={}, method=str(method), spec={}, runs=by_seed))
+    cells = Cells.without_study(as_model(ExperimentAnalysis, analysis), of_methods, Path(root))
     columns = [(name,) for name in placed["column"].unique()]
     sheet = _ExperimentSheet(layout, list(_entries(values, placed)), columns, cells.analysis.aided, cells.score)
     shown, caption, marks = show(layout, [sheet], cells)
@@ -75,9 +75,9 @@ def show_experiment(
     return Table(tidy.assign(**cells.score.columns), shown, caption, marks)
 
 
-def _entries(values: Iterable[Measured], placed: pd.DataFrame) -> Iterator[Entry]:
+def _entries(values: Iterable[ExperimentValue], placed: pd.DataFrame) -> Iterator[TableEntry]:
     by_setting = {setting: (column, block) for setting, column, block in placed.to_numpy()}
     for each in values:
         column, block = by_setting[each.setting]
         row = (block, each.method) if block else (each.method,)
-        yield Entry(row, (column,), [each.value], each.seeds, trained=1, cells=1, diverged=each.diverged)
+        yield TableEntry(row, (column,), [each.value], each.seeds, trained=1, cells=1, diverged=each.diverged)

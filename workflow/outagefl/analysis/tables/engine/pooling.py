@@ -58,8 +58,11 @@ def pools(grid: TableGrid, is_trained: Callable[[Cell], bool]) -> list[Pool]:
 
 def pooled_levels(cells: Sequence[Cell], factors: Sequence[str]) -> list[PooledLevel]:
     """Return the levels that some cells have of these factors."""
-    found = (PooledLevel(factor, level) for factor in factors for cell in cells for level in levels_of(cell, [factor]))
-    return [each for each in found if each.level]
+    found = []
+    for factor in factors:
+        levels = [level for cell in cells for level in levels_of(cell, [factor])]
+        found += [PooledLevel(factor, level) for level in levels if level]
+    return found
 
 
 def describe_levels(levels: Iterable[PooledLevel]) -> str:

@@ -2,7 +2,6 @@
 
 import math
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 from statistics import fmean
 
 from outagefl.analysis.measurements import runs
@@ -38,8 +37,8 @@ def at_best_levels(cells: Cells, factors: Sequence[str]) -> list[Cell]:
 
 
 def _with_shared_seeds(rivals: Sequence[Cell]) -> Iterator[Cell]:
-    shared = set.intersection(*({seed for seed, _ in cell.runs} for cell in rivals))
-    return (replace(cell, runs=[(seed, run) for seed, run in cell.runs if seed in shared]) for cell in rivals)
+    shared = set.intersection(*(cell.seeds for cell in rivals))
+    return (cell.with_seeds(shared) for cell in rivals)
 
 
 def _merit(candidate: Iterable[Cell], cells: Cells) -> float:

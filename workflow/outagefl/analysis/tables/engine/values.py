@@ -58,7 +58,7 @@ class Value:
 
 
 @dataclass(frozen=True)
-class Entry:
+class TableEntry:
     """The crossing of a row and a column. It stands for several cells if the layout pools them or takes their best.
 
     Attributes:
@@ -93,7 +93,7 @@ class Entry:
         return 0 < self.trained < self.cells
 
 
-def entries(grid: TableGrid, cells: Cells) -> list[Entry]:
+def entries(grid: TableGrid, cells: Cells) -> list[TableEntry]:
     """Compute the entries of one block of a table, row by row.
 
     Raises:
@@ -140,7 +140,7 @@ class _Values:
         """Return whether a cell has a seed to contribute."""
         return bool(self._seeds(cell))
 
-    def entry(self, place: Place, pool: Pool) -> Entry:
+    def entry(self, place: Place, pool: Pool) -> TableEntry:
         """Compute the entry at one place."""
         layout, cells = self._layout, place.cells
         trained = list(self._grid.split(pool.cells, layout.best_of).values())
@@ -152,11 +152,12 @@ class _Values:
                 values += self._rounds(cells, used)
             else:
                 values.append(self._value(metric, place, used, is_partial=is_partial))
-        return Entry(
+        seeds = {seed for cell in used for seed in self._seeds(cell)}
+        return TableEntry(
             row=place.row,
             column=place.column,
             values=values,
-            seeds=len({seed for cell in used for seed in self._seeds(cell)}),
+            seeds=len(seeds),
             trained=len(pool.cells),
             cells=len(cells),
             diverged=self._has_diverged(used),

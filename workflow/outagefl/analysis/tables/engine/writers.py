@@ -175,10 +175,10 @@ def write_long_latex(frame: pd.DataFrame, path: Path | str, caption: str, name: 
 def write_html(frame: pd.DataFrame, path: Path | str, caption: str, marks: pd.DataFrame | None = None) -> None:
     """Write a frame of text as one self-contained page; the caption is escaped here. ``marks`` as in ``Table``."""
     most = MOST_GROUPED_COLUMNS if frame.columns.nlevels > 1 else MOST_COLUMNS
-    parts = [
-        html_table(frame.iloc[:, part], None if marks is None else marks.iloc[:, part])
-        for part in _column_parts(frame, lambda part: part.shape[1] <= most)
-    ]
+    parts = []
+    for columns in _column_parts(frame, lambda part: part.shape[1] <= most):
+        own_marks = None if marks is None else marks.iloc[:, columns]
+        parts.append(html_table(frame.iloc[:, columns], own_marks))
     table = "\n".join(parts).replace("<table>", f"<table>\n<caption>{html.escape(caption)}</caption>", 1)
     with replacing(path) as new:
         new.write_text(PAGE % table, encoding="utf-8")

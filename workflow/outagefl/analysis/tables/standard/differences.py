@@ -25,7 +25,8 @@ def tabulate_differences(methods: Sequence[str], cells: Cells) -> Table:
 
     The tests of one method in single settings are Holm-corrected together, and so are its tests over all settings.
     """
-    families = [_tested(pairs, cells) for method in methods for pairs in _families(method, cells) if len(pairs)]
+    untested = [pairs for method in methods for pairs in _families(method, cells)]
+    families = [_tested(pairs, cells) for pairs in untested if len(pairs)]
     if not families:
         shown = pd.DataFrame({"difference": NOT_TRAINED}, index=list(map(label, methods)))
         return Table(pd.DataFrame(columns=COLUMNS), shown, "No pair of runs is trained yet.")
@@ -35,14 +36,14 @@ def tabulate_differences(methods: Sequence[str], cells: Cells) -> Table:
 
 def _families(method: str, cells: Cells) -> Iterator[pd.DataFrame]:
     """Yield a method's paired differences in each family of tests: over all settings, and in the single ones."""
-    rows = [
-        (method, setting, other.method, seed, run, partner)
-        for cell, setting in _with_setting_names([each for each in cells.cells if each.method == method], cells)
-        for other in cells.cells
-        if other.setting == cell.setting and other.method != method
-        for seed, run in cell.runs
-        if (partner := dict(other.runs).get(seed))
-    ]
+    own = [cell for cell in cells.cells if cell.method == method]
+    rows = []
+    for cell, setting in _with_setting_names(own, cells):
+        others = [other for other in cells.cells if other.setting == cell.setting and other.method != method]
+        for other in others:
+            partners = dict(other.runs)
+            paired = cell.with_seeds(other.seeds).runs
+            rows += [(method, setting, other.method, seed, run, partners[seed]) for seed, run in paired]
     pairs = pd.DataFrame(rows, columns=[*KEYS, "seed", "run", "partner"]).drop_duplicates([*KEYS, "seed"])
     pairs["value"] = [
         runs.gain(cells.root / run, cells.root / partner, cells.analysis.tail)
@@ -56,7 +57,8 @@ def _families(method: str, cells: Cells) -> Iterator[pd.DataFrame]:
 
 def _with_setting_names(own: Sequence[Cell], cells: Cells) -> Iterator[tuple[Cell, str]]:
     """Name the setting of each cell of a method by the levels that vary, and by its experiment if that matters."""
-    varied = [factor for factor in cells.factors if len({cell.levels.get(factor) for cell in own}) > 1]
+    levels = {factor: {cell.levels.get(factor) for cell in own} for factor in cells.factors}
+    varied = [factor for factor in cells.factors if len(levels[factor]) > 1]
     for cell in own:
         factors = [factor for factor in varied if factor in cell.levels]
         names = list(runs.level_names(pd.DataFrame([cell.levels]), factors)) if factors else []
