@@ -16,9 +16,9 @@ import pandas as pd
 from outagefl import packaged
 from outagefl.analysis.claims.outcomes import FAILS, HOLDS, SMALLER, UNDECIDED, describe_outcome, outcome
 from outagefl.analysis.claims.verdicts import FINDING, ClaimResult, from_table
+from outagefl.analysis.measurements.numbers import DASH
 from outagefl.analysis.report.combined import claims_of_scales
 from outagefl.analysis.report.shipped import CLAIMS, SHIPPED, shipped_folders
-from outagefl.analysis.tables.engine.writers import DASH
 from outagefl.analysis.tables.standard.claims import read_claims, sort_claims
 from outagefl.analysis.tables.standard.contents import COMPLETE, CONTENTS, NOT_TRAINED, PARTIAL, Entry, read_contents
 from outagefl.analysis.wording.claims import format_number, unit

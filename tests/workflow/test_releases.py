@@ -13,7 +13,7 @@ from tests.workflow.conftest import REPOSITORY
 
 SFG = "outagefl.simulation.rules.gossip.sfg_cut"
 RELEASE = """
-from outagefl.execution import revisions
+from outagefl.execution.cache import revisions
 from outagefl.files import write_json
 write_json(revisions.TABLES / "current.json", revisions.library_digests())
 """

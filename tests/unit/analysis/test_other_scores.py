@@ -18,6 +18,9 @@ from outagefl.analysis.steps.stored.agreement import Agreement
 from outagefl.analysis.tables import accuracy_table, outage_cost, tuned_values
 from outagefl.analysis.tables import ranking as ranking_table
 from outagefl.analysis.tables.engine.writers import write_csv
+from outagefl.analysis.tables.standard.ranking import rank
+from outagefl.analysis.wording.advice import advise
+from outagefl.analysis.wording.ranking import describe_ranking
 from outagefl.errors import DataError
 from outagefl.files import checksum
 from outagefl.simulation.metric_info import MetricInfo
@@ -87,8 +90,8 @@ def test_an_error_gets_the_verdicts_of_the_accuracy(by_accuracy, by_error):
 
 def test_an_error_gets_the_ranking_and_the_recommendation_of_the_accuracy(by_accuracy, by_error):
     index, root, size = by_error
-    expected = ranking.rank(*by_accuracy, 0.1, 0.5, 65)
-    found = ranking.rank(index, root, 0.1, 0.5 * size, 35 * size)
+    expected = rank(*by_accuracy, 0.1, 0.5, 65)
+    found = rank(index, root, 0.1, 0.5 * size, 35 * size)
     same = ["method", "verdict", "tied", "rounds", "rising", "tuned"]
     assert found[same].equals(expected[same])
     chosen = [advice.recommend(rows) for rows in (found, expected)]
@@ -140,7 +143,7 @@ def test_tables_figures_and_advice_name_the_score(by_rmse, tmp_path):
     ranked = ranking_table.tabulate(*by_rmse, tail=0.1, equivalence_margin=0.005)
     write_csv(ranked.tidy, tmp_path / "ranking.csv")
     stored = ranking.read_ranking(tmp_path / "ranking.csv")
-    text = " ".join([table.caption, ranked.caption, *ranking.describe_ranking(stored), *advice.advise(stored)])
+    text = " ".join([table.caption, ranked.caption, *describe_ranking(stored), *advise(stored)])
     assert "ahead has the lowest mean RMSE after equal tuning, 0.240 kW" in text
     assert "accura" not in text.lower()
     assert "points" not in text
@@ -174,7 +177,7 @@ def test_a_diverged_run_wins_nothing_even_if_guessing_has_the_lowest_error(tmp_p
     index = scored(tmp_path, RMSE, 0.01, {"ahead": ACCURACIES["ahead"], "base": ACCURACIES["base"]}, ["ahead"])
     judged = judge.judged_comparisons(index, tmp_path, 0.1, ["base"], 0.005).set_index("method")
     assert judged.loc["ahead", "wins"] == 0
-    ranked = ranking.rank(index, tmp_path, 0.1, 0.005, None)
+    ranked = rank(index, tmp_path, 0.1, 0.005, None)
     assert list(ranked["method"]) == ["base", "ahead"]
     assert advice.recommend(ranked).rule["method"] == "base"
     assert list(accuracy_table.tabulate(index, tmp_path, tail=0.1).marks.iloc[:, 0]) == ["", "bold"]

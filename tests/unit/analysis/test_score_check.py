@@ -9,10 +9,11 @@ import yaml
 
 import outagefl
 from outagefl import plugins
-from outagefl.analysis.stats import judge, ranking
+from outagefl.analysis.stats import judge
 from outagefl.analysis.steps.planning import result_steps
 from outagefl.analysis.steps.stored.record import record_scale
 from outagefl.analysis.steps.stored.remake import remake
+from outagefl.analysis.tables.standard.ranking import rank
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import RESULTS
 from outagefl.execution.orchestration.job_log import PROGRESS, logged_score, training_progress, training_scores
@@ -143,7 +144,7 @@ def test_the_error_rate_gives_the_tuned_values_verdicts_and_ranking_of_the_accur
         index["checksum"] = [checksum(RESULTS / run / "metrics.parquet") for run in index["run"]]
         choices = [json.loads((RESULTS / run / "run.json").read_text())["choice"] for run in index["run"]]
         judged = judge.judged_comparisons(index, RESULTS.absolute(), 0.1, ["fedavg_all"], 0.5)
-        ranked = ranking.rank(index, RESULTS.absolute(), 0.1, 0.5, None)
+        ranked = rank(index, RESULTS.absolute(), 0.1, 0.5, None)
         tried = [(choice["value"], [trial["value"] for trial in choice["candidates"]]) for choice in choices]
         outcomes.append((tried, judged, ranked))
     (tried, judged, ranked), (tried_too, judged_too, ranked_too) = outcomes

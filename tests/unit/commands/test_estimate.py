@@ -16,10 +16,12 @@ import yaml
 from outagefl import components
 from outagefl.__main__ import main
 from outagefl.commands.common.arguments import load_config_and_plan
-from outagefl.commands.estimate import Costs, duration, network, online_share, work
+from outagefl.commands.estimate import duration
+from outagefl.compat.costs import Costs
 from outagefl.data.datasets import cifar10, cifar100, cinic10, emnist, femnist, svhn
 from outagefl.errors import ConfigError
-from outagefl.execution.costs import model_bytes, rough_seconds, unshared_seconds
+from outagefl.execution.costs import model_bytes, network, online_share, rough_seconds, unshared_seconds
+from outagefl.execution.costs import run_workload as work
 from outagefl.study.config import parse_pairs, read_yaml
 from tests.paths import REPOSITORY
 from tests.support.recorded_results import write

@@ -14,6 +14,7 @@ from scipy import stats
 from outagefl import components
 from outagefl.__main__ import command_line
 from outagefl.analysis.stats import ranking
+from outagefl.analysis.wording.ranking import describe_ranking
 from outagefl.commands.rank import execute, project_of
 from outagefl.errors import OutageflError
 from outagefl.execution.replayed_trace import read_replayed_trace
@@ -328,7 +329,7 @@ def test_the_words_name_ties_and_every_caveat():
     rows = {"label": list("ABC"), "tied": [True, True, False], "rising": [False, False, True], "diverged": [0, 1, 0]}
     tidy = pd.DataFrame(rows).assign(setting="one", accuracy=90, n=5, tuned="mu 1", left_out="", edge="")
     tidy = tidy.assign(difference=[0, -1, -5], low=[0, -3, -7], high=[0, 1, -3])
-    leader, rising, maybe_rising, diverged = ranking.describe_ranking(tidy.assign(late_gain=[0, 15, 15]))
+    leader, rising, maybe_rising, diverged = describe_ranking(tidy.assign(late_gain=[0, 15, 15]))
     assert re.search(
         r"^A .*highest.*90\.0 %.*With 5 seeds, it is not significantly ahead of B\..*significantly ahead of C\.", leader
     )
@@ -347,7 +348,7 @@ def test_no_winner_is_declared_while_a_best_value_is_not_enclosed(edges, name, a
         setting="one", accuracy=90, n=5, tuned="mu 1", left_out="", rising=False, diverged=0, late_gain=0
     )
     tidy = tidy.assign(difference=[0, -4, -5], low=[0, -6, -7], high=[0, -2, -3])
-    leader, caveat = ranking.describe_ranking(tidy)[:2]
+    leader, caveat = describe_ranking(tidy)[:2]
     assert re.search(rf"^No winner.*may not have found.* {name}\. A .*highest.*equal tuning.*90\.0 %", leader)
     assert re.findall(r"significantly ahead of (.*)\.", leader) == ahead_of
     assert re.search(rf"of {name} .*edge of the search.*lowest mu.*more trials", caveat)

@@ -2,8 +2,8 @@
 
 import numpy as np
 
-from outagefl.execution.replayed_trace import ReplayedTrace
-from outagefl.rank.description import describe_setting, short_run_warning
+from outagefl.execution.replayed_trace import ReplayedTrace, short_run_warning
+from outagefl.rank.description import describe_setting
 
 IN_TURN = ReplayedTrace({"start_slot": 0}, 10, 48, 10, 0.1, states=np.eye(10, dtype=bool))
 

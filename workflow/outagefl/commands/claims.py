@@ -14,8 +14,8 @@ from collections.abc import Iterator, Sequence
 import pandas as pd
 
 from outagefl.analysis.claims.verdicts import NOT_RUN, TUNING_INCOMPLETE, ClaimResult, from_table
+from outagefl.analysis.measurements.numbers import DASH
 from outagefl.analysis.report.summary.finding import findings
-from outagefl.analysis.tables.engine.writers import DASH
 from outagefl.analysis.tables.standard.claims import LEGEND, name, numbers, read_claims, short_outcome, sort_claims
 from outagefl.analysis.wording.claims import calibration, describe_basis, describe_fidelity, notices
 from outagefl.commands.common.arguments import add_folder, show

@@ -15,11 +15,12 @@ from typing import Any
 from anyascii import anyascii
 
 from outagefl import plugins
-from outagefl.analysis.stats import advice, ranking
-from outagefl.analysis.stats.seeds_needed import too_few_seeds
+from outagefl.analysis.stats import ranking
 from outagefl.analysis.steps.planning import describe_experiment
 from outagefl.analysis.tables.ranking import for_readers
+from outagefl.analysis.wording.advice import read_advice
 from outagefl.analysis.wording.claims import WIDTH
+from outagefl.analysis.wording.ranking import describe_ranking, too_few_seeds
 from outagefl.commands.common import file_options, rank_flags
 from outagefl.commands.common.arguments import RESULTS, add_cores, show
 from outagefl.commands.common.launch import Launch, default_options
@@ -102,7 +103,7 @@ def execute(arguments: argparse.Namespace) -> int:
     for name, experiment in rankings.items():
         tidy = ranking.read_ranking(project.results / name / "tables/ranking.csv")
         show(f"\n{experiment.title} ({describe_experiment(experiment)})\n\n{for_readers(tidy).to_string()}\n")
-        _show_paragraphs(ranking.describe_ranking(tidy))
+        _show_paragraphs(describe_ranking(tidy))
     show(f"\n{project.results / 'report.html'}: the advice, ranking, learning curves and tuning on one page")
     for warning in closing_lines(plan, RESULTS, project.warnings):
         show(warning)
@@ -110,7 +111,7 @@ def execute(arguments: argparse.Namespace) -> int:
         has_cost = always_online.TABLE in experiment.analysis_settings.tables
         if len(rankings) > 1:
             show(f"\n{experiment.title}")
-        for paragraph in advice.read_advice(project.results / name / "tables", has_cost=has_cost):
+        for paragraph in read_advice(project.results / name / "tables", has_cost=has_cost):
             _show_paragraphs(["", paragraph])
     return 0
 

@@ -53,6 +53,7 @@ def comparison_summary(today: Function, /, *arguments: Any, **keywords: Any) -> 
 
     def old(comparisons: Any, found: Any, step_sizes: Any, margin: float) -> Any:
         judge = resolve_name("outagefl.analysis.stats.judge")
+        to_code = resolve_name("outagefl.analysis.stats.reasons.to_code")
         rows = []
         for row in comparisons.to_dict("records"):
             searches = found if row["setting"] == comparisons["setting"].iloc[-1] else []
@@ -60,7 +61,8 @@ def comparison_summary(today: Function, /, *arguments: Any, **keywords: Any) -> 
                 judge.Tuning.of([each for each in searches if each.method == row[key]], step_sizes)
                 for key in ("method", "baseline")
             )
-            rows.append({**row, **judge.judge(row, own, baseline, margin)._asdict(), "tuning_flaw": own.flaw})
+            verdict = judge.judge(row, own, baseline, margin)
+            rows.append({**row, **verdict.columns, "tuning_flaw": to_code(own.flaw)})
         return today(resolve_name("pandas.DataFrame")(rows))
 
     return old(*arguments, **keywords)

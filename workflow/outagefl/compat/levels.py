@@ -8,9 +8,9 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 from outagefl.analysis.figures.engine.curves import draw_panels, levels_of
+from outagefl.analysis.measurements.numbers import DASH
 from outagefl.analysis.measurements.runs import level_names
 from outagefl.analysis.tables.engine.layout import places, wide
-from outagefl.analysis.tables.engine.writers import DASH
 from outagefl.study.display import symbol
 
 

@@ -20,6 +20,7 @@ from outagefl.study.resolve import component
 from outagefl.study.spec import WINDOW
 from outagefl.study.validation.checks import check
 
+ONLINE_FACTOR = 2  # a run whose online share differs from the trace's by a larger factor gets a warning
 SKIPPED_DAYS = {"flash_matrix": 1, "flash_events": 1}  # most states of FLASH's first day are unknown
 
 
@@ -132,3 +133,14 @@ def _published_format(file: Path) -> str:
         return "flash_events"
     named = (extrasensory.named_columns(re.findall(r"\w+", line)) for line in head.splitlines())
     return "extrasensory" if len(extrasensory.COLUMNS) in named else "custom"
+
+
+def short_run_warning(fleet: ReplayedTrace, rounds: int) -> str:
+    """Return a warning if a run is too short to meet the outages of the trace, or else ""."""
+    share = fleet.online_in(rounds)
+    if fleet.online / ONLINE_FACTOR <= share <= fleet.online * ONLINE_FACTOR and (share < 1 or fleet.online == 1):
+        return ""
+    return (
+        f"the runs see only the first {rounds:,} of the trace's {fleet.slots:,} slots, and the devices that are online "
+        f"in them. So their clients are online {100 * share:.0f} % of the time, and not {100 * fleet.online:.0f} %"
+    )

@@ -29,7 +29,7 @@ from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.gpu.devices import usable_gpus
 from outagefl.execution.provenance.warnings import warning_lines
-from outagefl.execution.replayed_trace import read_replayed_trace
+from outagefl.execution.replayed_trace import read_replayed_trace, short_run_warning
 from outagefl.execution.training.train_job import make_inputs, train_missing
 from outagefl.files import checksum
 from outagefl.interactive.joining import borrowed_methods, joining_layer
@@ -39,7 +39,6 @@ from outagefl.interactive.result import CompareResult, with_kept_files
 from outagefl.interactive.table import described_summary
 from outagefl.interactive.torch_settings import as_in_a_job
 from outagefl.packaged import CONFIG
-from outagefl.rank.description import short_run_warning
 from outagefl.study import expand, tuning
 from outagefl.study.config import load
 from outagefl.study.display import describe_runs
@@ -276,7 +275,8 @@ def _train(
         {**run.factors, "method": run.method, "seed": run.seed, "run": plan.add_run(run.spec)} for run in members
     )
     index["experiment"] = describe_runs(run.spec for run in members)  # the heading of table and figures
-    if needed := [name for name, source in plan.sources.items() if not source.bundled and not source.local]:
+    needed = [name for name, source in plan.sources.items() if not source.bundled and not source.local]
+    if needed:
         raise ConfigError(f"{needed[0]}: only the workflow downloads data; expected what needs no download")
     make_inputs(replace(plan, choices={}, searches={}), root, "cpu", {"trace": Path(trace)} if trace else {})
     of_inputs = warning_lines(plan, root)

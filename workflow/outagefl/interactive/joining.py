@@ -24,12 +24,11 @@ def borrowed_methods(study: StudyContent, names: Sequence[str], clients: Any) ->
     Raises:
         ConfigError: No study has a method of one of the names.
     """
-    packaged = {
-        name: {key: value for key, value in method.items() if key in ("rule", "availability")}
-        | {"engine": engine_of(lender, method)}
-        for lender in packaged_studies().values()
-        for name, method in lender["methods"].items()
-    }
+    packaged = {}
+    for lender in packaged_studies().values():
+        for name, method in lender["methods"].items():
+            lent = {key: value for key, value in method.items() if key in ("rule", "availability")}
+            packaged[name] = lent | {"engine": engine_of(lender, method)}
     require_known("method", names, {**study["methods"], **packaged}, "methods")
     borrowed = {name: packaged[name] for name in names if name not in study["methods"]}
     if with_k_of_m := borrowed.get("fedswe_km"):  # m is the number of clients

@@ -275,10 +275,10 @@ def _items(part: Any, targets: Targets | None = None) -> Any:
         others[0] = [None] * len(samples)
     if targets == "tokens" and isinstance(samples, pd.DataFrame):
         samples = samples.to_numpy()
-    columns = [
-        _features(samples) if isinstance(samples, pd.DataFrame) else samples,
-        *(each.to_numpy() if isinstance(each, pd.DataFrame) else each for each in others),
-    ]
+    if isinstance(samples, pd.DataFrame):
+        samples = _features(samples)
+    others = [each.to_numpy() if isinstance(each, pd.DataFrame) else each for each in others]
+    columns = [samples, *others]
     if len(set(map(len, columns))) > 1:
         lengths = " and ".join(str(len(each)) for each in columns)
         raise DataError(f"dataset: arrays of {lengths} rows; expected one row for each sample in all of them")

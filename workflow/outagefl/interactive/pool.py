@@ -109,7 +109,9 @@ class Pool:
                 self._tasks[path] = _Task(path, runs[path], Future())
                 self._waiting.append(self._tasks[path])
             self._changed.notify_all()
-        if failures := {path: cause for path in runs if (cause := self._tasks[path].outcome.result())}:
+        causes = {path: self._tasks[path].outcome.result() for path in runs}
+        failures = {path: cause for path, cause in causes.items() if cause}
+        if failures:
             raise TrainingError(_summarise_failures(failures, runs, self._root))
 
     def work_until(self, goal: Future[None]) -> None:

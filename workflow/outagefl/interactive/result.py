@@ -47,7 +47,12 @@ def with_kept_files(result: CompareResult, index: pd.DataFrame, root: Path) -> C
         (method, int(seed)): root / run
         for method, seed, run in index[["method", "seed", "run"]].itertuples(index=False)
     }
-    result.models = {key: found for key, folder in folders.items() if (found := read_models(folder)) is not None}
-    result.predictions = {key: arrays for key, folder in folders.items() if (arrays := read_predictions(folder))}
-    result.users = {key: names for key, folder in folders.items() if (names := read_users(folder))}
+    result.models, result.predictions, result.users = {}, {}, {}
+    for key, folder in folders.items():
+        if (models := read_models(folder)) is not None:
+            result.models[key] = models
+        if predictions := read_predictions(folder):
+            result.predictions[key] = predictions
+        if users := read_users(folder):
+            result.users[key] = users
     return result

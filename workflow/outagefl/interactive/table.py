@@ -7,7 +7,7 @@ from collections.abc import Sequence
 import pandas as pd
 
 from outagefl.analysis.measurements.score import Score
-from outagefl.analysis.stats.judge import NOT_TUNED
+from outagefl.analysis.stats.reasons import Cause, has_cause
 from outagefl.analysis.tables.standard.comparisons import judged_table, legend
 from outagefl.analysis.wording.scores import describe_scoring, unequal_conditions
 from outagefl.study.typed_run import Spec
@@ -45,7 +45,7 @@ def comparison_summary(judged: pd.DataFrame) -> pd.DataFrame:
         judged: The result of ``judge.judged_comparisons`` for one baseline. Tuned runs are its last setting.
     """
     noted = NotedTable(judged_table(judged, [judged["setting"].iloc[-1]]))
-    is_untuned = (judged["reason"] == NOT_TUNED).all()
+    is_untuned = has_cause(judged["reason"], Cause.NOT_TUNED).all()
     sentences = [DEVIATION if judged["sd"].notna().any() else "", legend(judged), HOW_TO_TUNE if is_untuned else ""]
     noted.attrs["note"] = " ".join(filter(None, sentences))
     return noted

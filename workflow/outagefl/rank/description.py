@@ -6,8 +6,6 @@ from typing import Any
 from outagefl.execution.replayed_trace import ReplayedTrace
 from outagefl.study.lookup import get_dotted
 
-ONLINE_FACTOR = 2  # a run whose online share differs from the trace's by a larger factor gets a warning
-
 
 def describe_trace(fleet: ReplayedTrace) -> str:
     """Summarise the replayed part of the trace, such as ``500 of 723 devices, online in 10.5 % of 193 slots``."""
@@ -18,17 +16,6 @@ def describe_trace(fleet: ReplayedTrace) -> str:
 def describe_setting(fleet: ReplayedTrace, setting: Mapping[str, Any]) -> str:
     """Explain in a paragraph which devices the runs follow, and how many clients take part in a round."""
     return " ".join([*_followed_devices(fleet), *_rounds(fleet, setting)])
-
-
-def short_run_warning(fleet: ReplayedTrace, rounds: int) -> str:
-    """Return a warning if a run is too short to meet the outages of the trace, or else ""."""
-    share = fleet.online_in(rounds)
-    if fleet.online / ONLINE_FACTOR <= share <= fleet.online * ONLINE_FACTOR and (share < 1 or fleet.online == 1):
-        return ""
-    return (
-        f"the runs see only the first {rounds:,} of the trace's {fleet.slots:,} slots, and the devices that are online "
-        f"in them. So their clients are online {100 * share:.0f} % of the time, and not {100 * fleet.online:.0f} %"
-    )
 
 
 def _followed_devices(fleet: ReplayedTrace) -> Iterator[str]:

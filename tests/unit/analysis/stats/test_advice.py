@@ -8,9 +8,12 @@ import pytest
 from scipy import stats
 
 from outagefl.analysis.measurements import runs
-from outagefl.analysis.stats import advice, outage_cost, ranking, seeds_needed
+from outagefl.analysis.stats import advice, ranking
 from outagefl.analysis.tables import outage_cost as cost_table
 from outagefl.analysis.tables import ranking as ranking_table
+from outagefl.analysis.wording.advice import advise
+from outagefl.analysis.wording.outage_cost import describe_cost
+from outagefl.analysis.wording.ranking import describe_ranking, too_few_seeds
 from outagefl.errors import DataError
 
 SIMPLE = {"changes_training": False, "client_bytes": 0, "server_bytes": 100, "options": 0}
@@ -29,7 +32,7 @@ def ranked(means, seeds=12, spread=1.0, **complexity):
 
 def test_the_simplest_tied_rule_is_recommended_with_the_loss_that_its_interval_allows():
     tidy = ranked({"a": 90, "b": 89.7, "c": 60}, a={"options": 1}, b={"server_bytes": 50}, c={"server_bytes": 1})
-    recommendation, steps = advice.advise(tidy)
+    recommendation, steps = advise(tidy)
     loss = -tidy.set_index("method").loc["b", "low"]
     assert re.search(rf"^Recommendation: use B, with learning rate 1\..*best, A.*{loss:.1f} points", recommendation)
     assert int(re.search(r"--methods b,a --seeds (\d+)", steps)[1]) >= 24
@@ -37,7 +40,7 @@ def test_the_simplest_tied_rule_is_recommended_with_the_loss_that_its_interval_a
 
 def test_nothing_is_recommended_from_runs_that_received_no_update():
     tidy = ranked({"a": 90, "b": 70}).assign(updates=1.2, lost=40, without_updates=[0, 1])
-    recommendation, participation, *_ = advice.advise(tidy)
+    recommendation, participation, *_ = advise(tidy)
     assert re.search("^No recommendation: in 1 run no update.*--deadline", recommendation)
     assert re.search(r"1\.2 updates.*40 % were late", participation)
 
@@ -58,7 +61,7 @@ def test_simplicity_goes_by_training_then_client_memory_server_memory_and_option
 
 
 def test_a_complex_rule_is_recommended_if_all_simpler_ones_are_behind():
-    (recommendation,) = advice.advise(ranked({"a": 90, "b": 80}, a={"changes_training": True}))
+    (recommendation,) = advise(ranked({"a": 90, "b": 80}, a={"changes_training": True}))
     assert re.search(r"use A\b.*no other rule is better", recommendation)
 
 
@@ -66,7 +69,7 @@ def test_a_complex_rule_is_recommended_if_all_simpler_ones_are_behind():
 def test_two_seeds_give_no_recommendation_and_no_absurd_interval(complexity):
     tidy = ranked({"a": 99, "b": 31.5, "c": 30, "d": 20}, seeds=2, spread=8, **complexity)
     assert tidy["low"].min() < -300
-    text = " ".join([*advice.advise(tidy), *ranking.describe_ranking(tidy)])
+    text = " ".join([*advise(tidy), *describe_ranking(tidy)])
     assert re.search(r"^No recommendation: 2 seeds.*--seeds 6 .*not informative.* 6 seeds", text)
     shown = ranking_table.for_readers(tidy)
     assert "not informative" in set(shown["95 % interval"])
@@ -74,7 +77,7 @@ def test_two_seeds_give_no_recommendation_and_no_absurd_interval(complexity):
 
 
 def test_a_tie_that_allows_a_large_loss_is_no_recommendation():
-    recommendation, _ = advice.advise(ranked({"a": 90, "b": 87}, spread=10, a={"options": 1}))
+    recommendation, _ = advise(ranked({"a": 90, "b": 87}, spread=10, a={"options": 1}))
     assert re.search(r"^No recommendation: 12 seeds.* B .*simplest.*loss of \d+\.\d points", recommendation)
 
 
@@ -88,27 +91,27 @@ def test_a_tie_that_allows_a_large_loss_is_no_recommendation():
 )
 def test_tied_seeds_promise_no_bound_on_the_loss(seeds, complexity, expected):
     tidy = ranked({"a": 90, "b": 90, "c": 90}, seeds, spread=0, **complexity)
-    assert re.search(expected, " ".join(advice.advise(tidy)))
+    assert re.search(expected, " ".join(advise(tidy)))
 
 
 def test_open_tuning_makes_a_recommendation_provisional_and_each_doubt_has_a_next_step():
     tidy = ranked({"a": 90, "b": 80}).assign(edge=["", "highest mu"], rising=True, duration=600, dataset="digits")
-    recommendation, steps = advice.advise(tidy)
+    recommendation, steps = advise(tidy)
     assert recommendation.startswith("Provisional")
     assert re.search(r"Tune B.*--rounds.*10 minutes of simulated time.*--data", steps)
 
 
 def test_untuned_options_are_named():
     tidy = ranked({"a": 90, "b": 80}).assign(untuned=["", "beta1, tau"])
-    assert re.search(r"untuned in B \[beta1, tau\]", ranking.describe_ranking(tidy)[-1])
+    assert re.search(r"untuned in B \[beta1, tau\]", describe_ranking(tidy)[-1])
 
 
 @pytest.mark.parametrize(("methods", "fewest"), [(2, 4), (15, 9)])
 def test_more_rules_need_more_seeds(methods, fewest):
     level = 1 - 0.05 / (methods * (methods - 1))
     assert stats.t.ppf(level, fewest - 1) / fewest**0.5 <= 2 < stats.t.ppf(level, fewest - 2) / (fewest - 1) ** 0.5
-    assert f"--seeds {fewest} " in seeds_needed.too_few_seeds(fewest - 1, methods)
-    assert not seeds_needed.too_few_seeds(fewest, methods)
+    assert f"--seeds {fewest} " in too_few_seeds(fewest - 1, methods)
+    assert not too_few_seeds(fewest, methods)
 
 
 # For each method and seed: the final accuracy, and the time at which the run reaches it.
@@ -143,14 +146,14 @@ def test_outages_cost_accuracy_and_simulated_time_in_pairs_of_seeds(index, tmp_p
     seconds = stats.ttest_rel([400, 500, 660], [100, 200, 300]).confidence_interval()
     assert list(plain[["cost", "cost_low", "cost_high"]]) == pytest.approx([5, *points])
     assert list(plain[["delay", "delay_low", "delay_high"]]) == pytest.approx([320, *seconds])
-    text = outage_cost.describe_cost(table.tidy, "slow")
+    text = describe_cost(table.tidy, "slow")
     assert re.search(r"95\.0 %.*plain loses 5\.0 .*8\.7 minutes of simulated.*5\.3 minutes.*slow loses 15\.0", text)
 
 
 def test_a_seed_that_misses_the_target_gives_no_delay(index, tmp_path):
     shown = cost_table.tabulate(index, tmp_path, tail=0.1, target=80).shown
     assert list(shown.loc["slow", ["time to 80 %", "delay"]]) == ["missed in 1 of 3", "–"]
-    text = outage_cost.describe_cost(cost_table.tabulate(index, tmp_path, tail=0.1, target=91).tidy)
+    text = describe_cost(cost_table.tabulate(index, tmp_path, tail=0.1, target=91).tidy)
     assert re.search(r"91 % with 1 of 3 seeds.*no delay", text)
 
 

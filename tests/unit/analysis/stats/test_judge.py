@@ -14,11 +14,13 @@ from outagefl.analysis.report.summary.finding import findings
 from outagefl.analysis.report.summary.methods import read_methods
 from outagefl.analysis.report.summary.studies import read_summaries
 from outagefl.analysis.report.summary.terminal import format_summaries
-from outagefl.analysis.stats import advice, judge, ranking
+from outagefl.analysis.stats import judge, ranking
 from outagefl.analysis.steps.comparisons import write_comparisons
 from outagefl.analysis.tables import ranking as ranking_table
 from outagefl.analysis.tables import wins
 from outagefl.analysis.tables.engine.writers import write_csv
+from outagefl.analysis.wording.advice import advise
+from outagefl.analysis.wording.ranking import describe_ranking
 from outagefl.conversion import as_model
 from outagefl.interactive.compare import _results
 from outagefl.study.settings import ExperimentAnalysis
@@ -93,9 +95,9 @@ def test_all_three_give_the_same_runs_the_same_verdict(tmp_path, level, behind, 
     ranked = ranking.read_ranking(tmp_path / "ranking.csv")
     assert tuple(ranked.iloc[-1][["verdict", "reason"]]) == (verdict, reason)
     assert shown.startswith(ranking_table.for_readers(ranked)["verdict"].iloc[-1])
-    assert ("is significantly ahead" in ranking.describe_ranking(ranked)[0]) == (verdict == "worse")
-    assert ("Provisional" in advice.advise(ranked)[0]) == (level == "untuned" or reason.endswith(("tuned", "rate)")))
-    assert ("too coarse" in ranking.describe_ranking(ranked)[0]) == expected.startswith(COARSE)
+    assert ("is significantly ahead" in describe_ranking(ranked)[0]) == (verdict == "worse")
+    assert ("Provisional" in advise(ranked)[0]) == (level == "untuned" or reason.endswith(("tuned", "rate)")))
+    assert ("too coarse" in describe_ranking(ranked)[0]) == expected.startswith(COARSE)
 
 
 @pytest.mark.parametrize(
@@ -117,7 +119,7 @@ def test_a_claim_in_own_settings_agrees_with_the_table(tmp_path, monkeypatch, le
     claims = evaluate({"mine": {"C": claim}}, {"mine/main": Experiment(index, tmp_path, 0.1, 0.5)}, None, "quick")
     assert re.match(of_claim, str(findings(claims)["mine"].statements[0]))
     pair = judge.judged_comparisons(index, tmp_path, 0.1, ["a"], 0.5).iloc[-1]
-    assert judge.Verdict(pair["verdict"], pair["reason"]).outcome == of_pair
+    assert judge.Verdict.of_row(pair).outcome == of_pair
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,8 @@
 import numpy as np
 import pytest
 
-from outagefl.analysis.tables.engine.writers import DASH, write_html, write_latex
+from outagefl.analysis.measurements.numbers import DASH
+from outagefl.analysis.tables.engine.writers import write_html, write_latex
 from outagefl.analysis.tables.fleet import tabulate
 from outagefl.errors import DataError
 from tests.support.fleet_runs import write_experiment

@@ -5,9 +5,10 @@ import pandas as pd
 import pytest
 
 from outagefl.analysis.measurements.runs import read_index, scores
-from outagefl.analysis.stats.comparisons import ALL, comparison_table, comparisons
+from outagefl.analysis.stats.comparisons import ALL, comparisons
 from outagefl.analysis.tables import accuracy_table, rounds_to_target
 from outagefl.analysis.tables.engine.writers import write_html, write_latex
+from outagefl.analysis.tables.standard.comparisons import comparison_table
 from outagefl.errors import DataError
 from tests.support.synthetic_runs import server_spec, write_runs, write_server_runs
 

@@ -9,9 +9,10 @@ import pandas as pd
 import pytest
 
 from outagefl.analysis.measurements.runs import data_note, read_index, scores
-from outagefl.analysis.stats.comparisons import ALL, comparison_table, comparisons
+from outagefl.analysis.stats.comparisons import ALL, comparisons
 from outagefl.analysis.tables.engine.layout import signed, stars
 from outagefl.analysis.tables.engine.writers import write_csv, write_html, write_latex
+from outagefl.analysis.tables.standard.comparisons import comparison_table
 from outagefl.errors import DataError
 from tests.latex import compile_tables
 from tests.support.synthetic_runs import write_runs

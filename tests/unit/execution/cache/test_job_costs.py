@@ -13,9 +13,10 @@ from outagefl.commands.common.arguments import load_config_and_plan
 from outagefl.commands.costs import runs_and_trials
 from outagefl.commands.doctor_checks.capacity import capacity
 from outagefl.commands.doctor_checks.protocol import Report
+from outagefl.compat.costs import Costs
 from outagefl.execution.cache.fingerprint import PACKAGE
 from outagefl.execution.cache.jobs import JOB_SECONDS, plan_jobs, runs_by_job
-from outagefl.execution.costs import CostModel, Costs, published_images, rough_seconds, unshared_seconds
+from outagefl.execution.costs import CostModel, published_images, rough_seconds, unshared_seconds
 from tests.paths import REPOSITORY
 
 

@@ -12,9 +12,9 @@ import snakemake_executor_plugin_slurm as plugin
 import yaml
 from snakemake.iocontainers import ResourceList
 
+from outagefl.compat.slurm import notice_lost_jobs
 from outagefl.execution.cache.jobs import MissingEntries
 from outagefl.execution.cache.plan import checkpoint_file
-from outagefl.execution.slurm import notice_lost_jobs
 from outagefl.execution.slurm.executor import CHECKS, Executor
 
 RUN = "runs/study/a"

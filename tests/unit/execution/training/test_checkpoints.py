@@ -288,7 +288,7 @@ with logged(sys.argv[2]):
         with deferred():
             print("ready", flush=True)
             time.sleep(60)
-    from outagefl.execution import train_job
+    from outagefl.execution.training import train_job
     from outagefl.execution.cache.plan import Run
     from outagefl.simulation.training import stacked
     stacked.trainer_class = lambda *_: stacked.StackedTrainer

@@ -259,7 +259,7 @@ def test_jobs_hold_runs_of_one_setting_where_they_can() -> None:
 SCRIPT = """
 import signal, sys
 from pathlib import Path
-from outagefl.execution import train_job
+from outagefl.execution.training import train_job
 from outagefl.execution.cache.plan import Run
 signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell's background jobs ignore it
 from outagefl.simulation.training import stacked

@@ -10,10 +10,10 @@ from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
 from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.measurements.numbers import NO_BREAK
 from outagefl.analysis.measurements.runs import score_of, scores
 from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.stats.effects import over_seeds, pair
-from outagefl.analysis.tables.engine.writers import NO_BREAK
 from outagefl.study import display
 
 ROW = 0.2  # inches for a method

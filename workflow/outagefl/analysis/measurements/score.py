@@ -12,7 +12,7 @@ from typing import Any, Self
 
 import pandas as pd
 
-from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK
+from outagefl.analysis.measurements.numbers import DASH, NO_BREAK
 from outagefl.errors import ConfigError
 from outagefl.simulation.metric_info import MetricInfo
 

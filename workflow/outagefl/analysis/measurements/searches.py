@@ -58,7 +58,11 @@ class Search:
     def profile(self, key: str) -> list[float]:
         """Return, for each tried value of a key, the validation score of the best trial with it."""
         ranked = self.ranked()
-        return [next(each["mean"] for each in ranked if each["value"][key] == value) for value in self.tried(key)]
+
+        def best_with(value: Any) -> float:
+            return float(next(trial["mean"] for trial in ranked if trial["value"][key] == value))
+
+        return [best_with(value) for value in self.tried(key)]
 
     def edge(self, key: str) -> str:
         """Return why the chosen value of a key is not enclosed by worse trials, or an empty text if it is.

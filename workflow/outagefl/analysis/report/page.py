@@ -23,10 +23,12 @@ from outagefl.analysis.report.repetitions import Shortener
 from outagefl.analysis.report.sources import what_was_read
 from outagefl.analysis.report.summary.studies import read_summaries
 from outagefl.analysis.report.summary.terminal import NO_EVIDENCE, REHEARSED
-from outagefl.analysis.stats import advice, ranking
+from outagefl.analysis.stats import ranking
 from outagefl.analysis.tables.standard import calibration as calibration_table
 from outagefl.analysis.tables.standard.claims import page_rows, read_claims
+from outagefl.analysis.wording.advice import read_advice
 from outagefl.analysis.wording.claims import headline_claims, notices
+from outagefl.analysis.wording.ranking import describe_ranking
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.execution.provenance.lineage import CHOICES
 from outagefl.execution.provenance.records import RUNS, Record, Records
@@ -185,8 +187,8 @@ def _take_ranking(study: sections.Section, group: sections.Group, tables: Path) 
     return {
         "study": study,
         "group": group,
-        "advice": advice.read_advice(tables, has_cost=len(items) > 1),
-        "findings": ranking.describe_ranking(ranking.read_ranking(tables / "ranking.csv")),
+        "advice": read_advice(tables, has_cost=len(items) > 1),
+        "findings": describe_ranking(ranking.read_ranking(tables / "ranking.csv")),
         "tables": items,
         "curves": curves_of(group),
     }

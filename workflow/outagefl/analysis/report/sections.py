@@ -23,11 +23,12 @@ from PIL import Image
 
 from outagefl.analysis.figures.engine.drawing import CAPTION_KEY, LEGEND_KEY, PIXELS_PER_INCH
 from outagefl.analysis.measurements import runs
+from outagefl.analysis.measurements.numbers import DASH
 from outagefl.analysis.measurements.runs import read_index, read_table
 from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.report import TEMPLATES
 from outagefl.analysis.tables.audit import SWITCH
-from outagefl.analysis.tables.engine.writers import DASH, html_table
+from outagefl.analysis.tables.engine.writers import html_table
 from outagefl.analysis.tables.standard.contents import CONTENTS, NOT_TRAINED, OMITTED, Entry, read_contents
 from outagefl.analysis.theory.result import findings_table, read_findings
 from outagefl.conversion import accepts_mappings

@@ -1,7 +1,6 @@
 """Compare every method of an experiment with each baseline, in each setting and pooled over all settings.
 
-``comparisons`` computes the numbers, and ``comparison_table`` formats them for readers. The ``decision``
-of the tests is not yet a verdict on the methods: ``judge`` also asks how they were tuned.
+The ``decision`` of the tests is not yet a verdict on the methods: ``judge`` also asks how they were tuned.
 """
 
 import math
@@ -12,12 +11,8 @@ import numpy as np
 import pandas as pd
 
 from outagefl.analysis.measurements.score import ACCURACY, Score
-from outagefl.analysis.measurements.spending import spending_columns
 from outagefl.analysis.stats import effects
-from outagefl.analysis.tables.engine.layout import stars, wide
-from outagefl.analysis.tables.engine.writers import DASH
 from outagefl.study import tuning
-from outagefl.study.display import labels
 
 ALL = "all settings"
 BETTER = "better"
@@ -150,47 +145,3 @@ def decide(difference: float, p: float, p_equivalence: float) -> str:
 def decision_label(decision: str) -> str:
     """Return a result of ``decide`` in the word that readers know from the outcomes of claims."""
     return "undecided" if decision == UNRESOLVED else decision
-
-
-def comparison_table(
-    comparisons: pd.DataFrame, marks: pd.Series | None = None, verdicts: pd.Series | None = None
-) -> pd.DataFrame:
-    """Format comparisons as text, with a row per method and, per setting, a column for the score and each baseline.
-
-    A score reads ``mean ± standard deviation over seeds``, or the mean alone for one seed. A difference reads
-    ``+4.02***``, with stars for the Holm-corrected paired t-test (* < .05, ** < .01, *** < .001). The baseline, which
-    has none, shows a dash. Local steps and traffic follow the score if the comparisons have them.
-
-    Args:
-        comparisons: The result of ``comparisons``.
-        marks: For each row, the mark that replaces its stars.
-        verdicts: For some rows, a verdict to show beside the difference.
-    """
-    score = Score.of_table(comparisons, "mean")
-    baselines = comparisons["baseline"].unique()
-    first = comparisons[comparisons["baseline"] == baselines[0]]
-    values = first.reindex(columns=["mean", "sd"])  # tables of earlier releases have no sd
-    scores = [score.spread(mean, sd, 2) for mean, sd in values.to_numpy()]
-    printed = labels(baselines)
-    gain, over = ("Δ", "to") if score.higher_is_better else ("gain", "over")
-    headings = {
-        name: f"{gain} {over} {printed[name]}" if len(baselines) > 1 else score.with_gain_unit(gain)
-        for name in baselines
-    }
-    if marks is None:
-        marks = comparisons["p_t_holm"].map(stars)
-    gains = [
-        DASH if pd.isna(gain) else score.signed(gain) + mark
-        for gain, mark in zip(comparisons["difference"], marks, strict=True)
-    ]
-    parts = [first.assign(column=score.heading, text=scores)]
-    parts += [first.assign(column=str(heading), text=texts) for heading, texts in spending_columns(first).items()]
-    for name, rows in comparisons.assign(text=gains).groupby("baseline", sort=False):
-        parts.append(rows.assign(column=headings[name]))
-        if verdicts is not None:
-            heading = f"verdict against {printed[str(name)]}" if len(baselines) > 1 else "verdict"
-            parts.append(rows.assign(column=heading, text=verdicts.reindex(rows.index)).dropna(subset="text"))
-    cells = pd.concat(parts)
-    settings = list(first["setting"].unique())
-    cells = cells.sort_values("setting", key=lambda names: names.map(settings.index), kind="stable")
-    return wide(cells, ["method"], ["setting", "column"], "text")

@@ -17,25 +17,16 @@ from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.measurements.searches import Search, key_name, searches
 from outagefl.analysis.measurements.spending import spending_by_method
 from outagefl.analysis.stats.comparisons import EQUIVALENT, SIGNIFICANT, UNRESOLVED, comparisons, decision_label, pools
+from outagefl.analysis.stats.reasons import Cause, Reason, from_code, has_cause, to_code
 from outagefl.study import tuning
 from outagefl.study.spec import RUNS
 
 NONE = "none"
 BASELINE = "baseline"
-# The reasons for a verdict
-NOT_TUNED = "nothing was tuned"
-NOT_ENCLOSED = "not enclosed"
-BASELINE_NOT_TUNED = "baseline not fully tuned"
-TUNING_ERROR = "within tuning error"
-TOO_COARSE = "tuning too coarse for equivalence"
-CORRECTED = "not significant after correction"
 
 # What readers see in place of ``NONE``. Claims have the same two outcomes.
 UNDECIDED = decision_label(UNRESOLVED)
 NOT_TESTED = "not tested"
-
-WIDEN_SEARCH = "allow more trials, or give ranges, which the search may leave"
-COMPLETE_SPACE = "add the missing step size to the search space"
 
 
 class Verdict(NamedTuple):
@@ -43,26 +34,29 @@ class Verdict(NamedTuple):
 
     Attributes:
         verdict: ``better``, ``worse``, ``equivalent``, ``undecided``, ``none``, or ``baseline`` for the baseline.
-        reason: Why there is none, or why it is undecided although the interval excludes zero. Otherwise empty.
+        reason: Why there is none, or why it is undecided although the interval excludes zero.
     """
 
     verdict: str
-    reason: str = ""
+    reason: Reason | None = None
+
+    @classmethod
+    def of_row(cls, row: "Mapping[Hashable, Any] | pd.Series") -> "Verdict":
+        """Return the verdict in a row of judged comparisons or of a ranking."""
+        return cls(row["verdict"], from_code(row["reason"]))
+
+    @property
+    def columns(self) -> dict[str, str]:
+        """Its columns in such a row."""
+        return {"verdict": self.verdict, "reason": to_code(self.reason)}
 
     @property
     def outcome(self) -> str:
-        """The word for readers. A difference that finer tuning could overturn is undecided."""
+        """The verdict without ``none``, which is undecided if finer tuning could overturn it, and else not tested."""
         if self.verdict != NONE:
             return self.verdict
-        return UNDECIDED if self.reason.startswith((TUNING_ERROR, TOO_COARSE)) else NOT_TESTED
-
-    def __str__(self) -> str:
-        return f"{self.outcome}: {describe_reason(self.reason)}" if self.reason else self.outcome
-
-
-def describe_reason(reason: str) -> str:
-    """Put a reason, as CSV files store it, into words for readers."""
-    return reason.replace(NOT_TUNED, "no equal tuning").replace(NOT_ENCLOSED, "best value at the edge of the search")
+        is_close = self.reason is not None and self.reason.cause in (Cause.TUNING_ERROR, Cause.TOO_COARSE)
+        return UNDECIDED if is_close else NOT_TESTED
 
 
 @dataclass(frozen=True)
@@ -70,11 +64,11 @@ class Tuning:
     """How well one method was tuned.
 
     Attributes:
-        flaw: Why its best step sizes may have been missed. Empty if they were found.
+        flaw: Why its best step sizes may have been missed. None if they were found.
         error: The amount by which it may fall short of its optimum, which lies between the tried values.
     """
 
-    flaw: str = ""
+    flaw: Reason | None = None
     error: float = 0.0
 
     @classmethod
@@ -86,13 +80,21 @@ class Tuning:
             required: The dotted keys that each search must have varied.
         """
         if not found:
-            return cls(NOT_TUNED)
-        if edges := dict.fromkeys(search.edges for search in found if search.edges):
-            return cls(not_enclosed(", ".join(edges)))
-        fixed = [key for key in required if any(key not in each.chosen or len(each.tried(key)) < 2 for each in found)]
+            return UNTUNED
+        edges = dict.fromkeys(search.edges for search in found if search.edges)
+        if edges:
+            return cls(Reason(Cause.NOT_ENCLOSED, ", ".join(edges)))
+        fixed = [key_name(key) for key in required if not _is_varied(key, found)]
         if fixed:
-            return cls(f"{' and '.join(map(key_name, fixed))} not tuned")
+            return cls(Reason(Cause.STEP_SIZE_FIXED, " and ".join(fixed)))
         return cls(error=max(search.resolution for search in found))
+
+
+UNTUNED = Tuning(Reason(Cause.NOT_TUNED))
+
+
+def _is_varied(key: str, found: Iterable[Search]) -> bool:
+    return all(key in search.chosen and len(search.tried(key)) >= 2 for search in found)
 
 
 def judge(
@@ -114,25 +116,16 @@ def judge(
     if not decision:
         return Verdict(BASELINE)
     if baseline.flaw:
-        return Verdict(NONE, BASELINE_NOT_TUNED)
+        return Verdict(NONE, Reason(Cause.BASELINE_NOT_TUNED))
     of_tuning = max(own.error, baseline.error)
     if decision == EQUIVALENT and abs(tested["difference"]) + of_tuning > margin:
-        return Verdict(NONE, f"{TOO_COARSE} ({score.number(of_tuning, 1)})")
+        return Verdict(NONE, Reason(Cause.TOO_COARSE, score.number(of_tuning, 1)))
     error = max(of_tuning, margin)
     if decision in SIGNIFICANT and abs(tested["difference"]) <= error:
-        return Verdict(NONE, f"{TUNING_ERROR} ({score.number(error, 1)})")
+        return Verdict(NONE, Reason(Cause.TUNING_ERROR, score.number(error, 1)))
     excludes_zero = tested["low"] > 0 or tested["high"] < 0
-    return Verdict(decision_label(decision), CORRECTED if decision == UNRESOLVED and excludes_zero else "")
-
-
-def not_enclosed(edges: str) -> str:
-    """Return the flaw of a search whose ``Search.edges`` are these. Empty if it has none."""
-    return f"{NOT_ENCLOSED} ({edges})" if edges else ""
-
-
-def remedy(flaw: str) -> str:
-    """Say how to complete a search that has this flaw."""
-    return WIDEN_SEARCH if flaw.startswith(NOT_ENCLOSED) else COMPLETE_SPACE
+    is_lost_by_correction = decision == UNRESOLVED and excludes_zero
+    return Verdict(decision_label(decision), Reason(Cause.CORRECTED) if is_lost_by_correction else None)
 
 
 def step_sizes(engine: str) -> dict[str, Any]:
@@ -144,7 +137,7 @@ def step_sizes(engine: str) -> dict[str, Any]:
 def tuning_by_method(index: pd.DataFrame, root: Path) -> dict[str, Tuning]:
     """Assess the tuning of each method, in the runs of one setting or of several that are pooled."""
     if tuning.FACTOR not in index or (index[tuning.FACTOR] != tuning.TUNED).any():
-        return dict.fromkeys(index["method"], Tuning(NOT_TUNED))
+        return dict.fromkeys(index["method"], UNTUNED)
     found = searches(index, root)
     tunings = {}
     for method, run in index.drop_duplicates("method")[["method", "run"]].to_numpy():
@@ -166,7 +159,7 @@ def judged_comparisons(
         margin: The largest difference that counts as none, in the score's unit.
 
     Returns:
-        The result of ``comparisons.comparisons``, with the fields of ``Verdict``, the method's ``tuning_flaw``, and
+        The result of ``comparisons.comparisons``, with ``Verdict.columns``, the method's ``tuning_flaw``, and
         its ``spending.METRICS`` if the runs have recorded them.
     """
     scores = runs.scores(index, root, tail)
@@ -180,5 +173,11 @@ def judged_comparisons(
     for row in table.to_dict("records"):
         own, baseline = (tunings[row["setting"]][row[key]] for key in ("method", "baseline"))
         verdict = judge(row, own, baseline, margin, score)
-        rows.append({**verdict._asdict(), "tuning_flaw": own.flaw, **spent[row["setting"]][row["method"]]})
+        rows.append({**verdict.columns, "tuning_flaw": to_code(own.flaw), **spent[row["setting"]][row["method"]]})
     return table.join(pd.DataFrame(rows))
+
+
+def incompletely_tuned(judged: pd.DataFrame) -> pd.DataFrame:
+    """Return the judged rows whose methods were tuned, but not well enough for a verdict."""
+    flaws = judged["tuning_flaw"]
+    return judged[(flaws != "") & ~has_cause(flaws, Cause.NOT_TUNED)]

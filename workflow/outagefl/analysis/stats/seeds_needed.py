@@ -30,14 +30,3 @@ def seeds_for(deviations: float, methods: int) -> int | None:
 def fewest_seeds(methods: int) -> int:
     """Return the fewest seeds with which a ranking of so many methods is worth its training."""
     return seeds_for(WIDEST, methods) or MOST_SEEDS
-
-
-def too_few_seeds(seeds: int, methods: int) -> str:
-    """Return a warning for the time before training, or an empty text if the seeds are enough."""
-    fewest = fewest_seeds(methods)
-    if seeds >= fewest:
-        return ""
-    return (
-        f"{seeds} seeds are too few to rank {methods} rules, so the result may not tell good rules from bad ones. Use "
-        f"--seeds {fewest} or more. Tuning takes the same time with any number of seeds, and finished runs are reused."
-    )

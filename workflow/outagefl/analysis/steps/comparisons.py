@@ -3,11 +3,13 @@
 from collections.abc import Mapping
 from pathlib import Path
 
+from outagefl.analysis.measurements.numbers import DASH
 from outagefl.analysis.measurements.runs import cell_specs, data_note, divergence_note, no_update_note, read_index
 from outagefl.analysis.measurements.score import Score
-from outagefl.analysis.stats.judge import NOT_TUNED, judged_comparisons
+from outagefl.analysis.stats.judge import judged_comparisons
+from outagefl.analysis.stats.reasons import Cause, has_cause
 from outagefl.analysis.stats.variants import without_pooled_variants
-from outagefl.analysis.tables.engine.writers import DASH, write_csv, write_html, write_latex
+from outagefl.analysis.tables.engine.writers import write_csv, write_html, write_latex
 from outagefl.analysis.tables.standard.comparisons import judged_table, legend
 from outagefl.analysis.wording.counted_clients import counted_clients_note
 from outagefl.analysis.wording.scores import describe_scoring, unequal_conditions
@@ -56,7 +58,8 @@ def write_comparisons(
     if note := data_note(index, root):
         caption += f" Data: {note}."
     write_csv(judged, output["comparisons"])
-    tuned = table.loc[table["reason"] != NOT_TUNED, "setting"]  # for the other settings, the caption says it once
+    is_untuned = has_cause(table["reason"], Cause.NOT_TUNED)
+    tuned = table.loc[~is_untuned, "setting"]  # for the other settings, the caption says it once
     shown = judged_table(table, set() if is_alone else set(tuned))
     if is_alone:
         shown = shown.loc[:, (shown != DASH).any()]

@@ -15,11 +15,12 @@ from pathlib import Path
 
 import pandas as pd
 
+from outagefl.analysis.measurements.numbers import NO_BREAK
 from outagefl.analysis.measurements.runs import last_rounds, score_of, scores, setting
 from outagefl.analysis.measurements.score import Score
 from outagefl.analysis.stats.effects import DECIMALS, holm, over_seeds, p_nonzero, pair
 from outagefl.analysis.tables.engine.layout import stars, wide
-from outagefl.analysis.tables.engine.writers import NO_BREAK, Table
+from outagefl.analysis.tables.engine.writers import Table
 from outagefl.errors import ConfigError
 from outagefl.study.display import label
 

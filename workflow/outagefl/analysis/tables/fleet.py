@@ -11,11 +11,12 @@ import pandas as pd
 from outagefl.analysis.claims.samples import Median, Sample, sample_from_contrast
 from outagefl.analysis.measurements import measures, requirements, runs
 from outagefl.analysis.measurements.measures import InsufficientDataError
+from outagefl.analysis.measurements.numbers import DASH, NO_BREAK
 from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.stats import censoring, effects
 from outagefl.analysis.stats.effects import Contrast
 from outagefl.analysis.tables.engine.layout import stars
-from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK, Table
+from outagefl.analysis.tables.engine.writers import Table
 from outagefl.analysis.wording.units import BYTE_UNITS, TIME_UNITS, readable_unit
 from outagefl.errors import DataError
 from outagefl.simulation.metric_info import MetricInfo

@@ -5,12 +5,14 @@ from pathlib import Path
 
 import pandas as pd
 
+from outagefl.analysis.measurements.numbers import DASH
 from outagefl.analysis.measurements.runs import setting
 from outagefl.analysis.measurements.score import ACCURACY, Score
-from outagefl.analysis.stats.outage_cost import cost_interval, delay_interval, format_time, outage_cost
+from outagefl.analysis.stats.outage_cost import outage_cost
 from outagefl.analysis.stats.ranking import score_of
-from outagefl.analysis.tables.engine.writers import DASH, Table
+from outagefl.analysis.tables.engine.writers import Table
 from outagefl.analysis.tables.ranking import row_names
+from outagefl.analysis.wording.outage_cost import cost_interval, delay_interval, format_time
 from outagefl.study.always_online import ALWAYS_ONLINE
 
 

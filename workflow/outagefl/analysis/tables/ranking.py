@@ -7,11 +7,17 @@ from pathlib import Path
 import pandas as pd
 
 from outagefl.analysis.measurements import spending
+from outagefl.analysis.measurements.numbers import DASH, NEVER
 from outagefl.analysis.measurements.runs import cell_specs, last_rounds, setting
 from outagefl.analysis.measurements.score import Score
 from outagefl.analysis.stats import advice, judge, ranking
-from outagefl.analysis.tables.engine.writers import BOLD, DASH, NEVER, Table
+from outagefl.analysis.stats.reasons import Cause, Reason
+from outagefl.analysis.tables.engine.writers import BOLD, Table
+from outagefl.analysis.tables.standard.ranking import rank
+from outagefl.analysis.wording.ranking import conditions_of, format_interval
 from outagefl.analysis.wording.scores import describe_scoring
+from outagefl.analysis.wording.spending import NOTE, spending_columns
+from outagefl.analysis.wording.verdicts import describe_verdict
 from outagefl.study.display import label
 
 
@@ -24,9 +30,9 @@ def tabulate(
     target: float | None = None,
     left_out: Mapping[str, str] | None = None,
 ) -> Table:
-    """A ranking for each setting. Tidy: as ``ranking.rank`` has it, and a row for each method that was ``left_out``."""
+    """A ranking for each setting. Tidy: as ``rank`` has it, and a row for each method that was ``left_out``."""
     parts = [
-        ranking.rank(runs, root, tail, equivalence_margin, target).assign(setting=str(name), left_out="")
+        rank(runs, root, tail, equivalence_margin, target).assign(setting=str(name), left_out="")
         for name, runs in index.groupby(setting(index), sort=False)
     ]
     ranked = pd.concat(parts, ignore_index=True)
@@ -49,8 +55,8 @@ def tabulate(
     if (shown == NEVER).any(axis=None):
         caption += f" {NEVER}: the target is never reached."
     if spending.STEPS in ranked:
-        caption += f" {spending.NOTE}"
-    caption = " ".join([caption, *ranking.conditions_of(ranked)])
+        caption += f" {NOTE}"
+    caption = " ".join([caption, *conditions_of(ranked)])
     return Table(pd.DataFrame([*ranked.to_dict("records"), *absent]), shown, caption, marks)
 
 
@@ -62,7 +68,7 @@ def for_readers(tidy: pd.DataFrame) -> pd.DataFrame:
     score = ranking.score_of(ranked)
     rows = [_cells(row, score, is_best=first) for (_, row), first in zip(ranked.iterrows(), is_best, strict=True)]
     shown = pd.DataFrame(rows, index=row_names(ranked)).fillna(DASH)
-    for place, (heading, texts) in enumerate(spending.spending_columns(ranked).items(), 1):
+    for place, (heading, texts) in enumerate(spending_columns(ranked).items(), 1):
         shown.insert(place, heading, texts.to_numpy())
     return shown.loc[:, (shown != DASH).any()]
 
@@ -75,21 +81,28 @@ def row_names(tidy: pd.DataFrame) -> pd.Index:
 
 def _cells(row: pd.Series, score: Score, *, is_best: bool) -> dict[str, str]:
     """Format one method. Its tuned values would make the table too wide, and are in the table ``tuned_values``."""
-    has_interval = not is_best and not math.isnan(row["low"])
-    # The paragraphs below the table name the values that are not enclosed.
-    reason = judge.NOT_ENCLOSED if row["reason"].startswith(judge.NOT_ENCLOSED) else row["reason"]
+    difference = DASH if is_best else score.signed(row["difference"])
+    interval = DASH if is_best or math.isnan(row["low"]) else format_interval(row["low"], row["high"], score)
+    rounds = NEVER if math.isinf(row["rounds"]) else f"{row['rounds']:.0f}"
+    heading = "Δ to best" if score.higher_is_better else "gain over best"
     return {
         score.heading: score.number(row["accuracy"], 2),
-        "Δ to best" if score.higher_is_better else "gain over best": DASH
-        if is_best
-        else score.signed(row["difference"]),
-        "95 % interval": ranking.format_interval(row["low"], row["high"], score) if has_interval else DASH,
-        "verdict": DASH if row["verdict"] == judge.BASELINE else str(judge.Verdict(row["verdict"], reason)),
-        f"rounds to {score.amount(row['target'])}": NEVER if math.isinf(row["rounds"]) else f"{row['rounds']:.0f}",
+        heading: difference,
+        "95 % interval": interval,
+        "verdict": _verdict_text(judge.Verdict.of_row(row)),
+        f"rounds to {score.amount(row['target'])}": rounds,
         "alters training": "yes" if row.get("changes_training") else DASH,
         "client kB": _kilobytes(row["client_bytes"]),
         "server kB": _kilobytes(row["server_bytes"]),
     }
+
+
+def _verdict_text(verdict: judge.Verdict) -> str:
+    if verdict.verdict == judge.BASELINE:
+        return DASH
+    if verdict.reason and verdict.reason.cause == Cause.NOT_ENCLOSED:
+        verdict = verdict._replace(reason=Reason(Cause.NOT_ENCLOSED))  # the paragraphs below the table name the values
+    return describe_verdict(verdict)
 
 
 def _kilobytes(count: float) -> str:

@@ -7,9 +7,10 @@ from statistics import median
 
 import pandas as pd
 
+from outagefl.analysis.measurements.numbers import DASH
 from outagefl.analysis.measurements.searches import Search, key_name, searches, value_name
 from outagefl.analysis.tables.engine.layout import wide
-from outagefl.analysis.tables.engine.writers import DASH, Table
+from outagefl.analysis.tables.engine.writers import Table
 from outagefl.study.display import counted, label
 
 

@@ -5,12 +5,14 @@ from pathlib import Path
 
 import pandas as pd
 
+from outagefl.analysis.measurements.numbers import DASH, NO_BREAK, p_value
 from outagefl.analysis.measurements.runs import last_rounds, score_of
 from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.stats.comparisons import ALL
 from outagefl.analysis.stats.judge import Verdict, judged_comparisons
 from outagefl.analysis.stats.variants import without_pooled_variants
-from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK, Table, p_value
+from outagefl.analysis.tables.engine.writers import Table
+from outagefl.analysis.wording.verdicts import describe_verdict
 from outagefl.study.display import label, labels
 
 POOLED = (
@@ -44,7 +46,7 @@ def _shown(tidy: pd.DataFrame, score: Score) -> pd.DataFrame:
             "95 % interval": intervals,
             "p (sign test)": tidy["p_sign_holm"].map(p_value),
             "p (t-test)": tidy["p_t_holm"].map(p_value),
-            "verdict": [str(Verdict(*each)) for each in zip(tidy["verdict"], tidy["reason"], strict=True)],
+            "verdict": [describe_verdict(Verdict.of_row(row)) for row in tidy.to_dict("records")],
         }
     )
     rows = [tidy["setting"], tidy["method"].map(labels(tidy["method"]))]

@@ -11,9 +11,9 @@ from numpy.typing import ArrayLike, NDArray
 from pydantic import AfterValidator, ConfigDict, Field, ValidationError, validate_call
 
 from outagefl import components
+from outagefl.analysis.measurements.numbers import DASH, NO_BREAK
 from outagefl.analysis.measurements.runs import read_table
 from outagefl.analysis.stats.effects import LEVEL, t_half_width
-from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK
 from outagefl.errors import InputError
 
 Array = NDArray[np.float64]

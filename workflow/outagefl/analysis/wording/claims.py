@@ -9,8 +9,8 @@ import pandas as pd
 from outagefl.analysis.claims import verdicts
 from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.measurements import fidelity
+from outagefl.analysis.measurements.numbers import DASH, NO_BREAK
 from outagefl.analysis.stats.judge import COMPLETE_SPACE, WIDEN_SEARCH
-from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK
 from outagefl.study.display import counted, label
 from outagefl.study.formats.claim import HEADLINE, PROTOCOLS, WINS
 

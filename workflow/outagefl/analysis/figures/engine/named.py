@@ -20,9 +20,9 @@ from outagefl.analysis.figures.engine.grid import Panel, grid, level_of
 from outagefl.analysis.figures.engine.values import PanelValues
 from outagefl.analysis.measurements import runs
 from outagefl.analysis.measurements.cells import Cell, Cells
+from outagefl.analysis.measurements.numbers import NO_BREAK
 from outagefl.analysis.measurements.score import Score
 from outagefl.analysis.stats.effects import over_seeds
-from outagefl.analysis.tables.engine.writers import NO_BREAK
 from outagefl.analysis.wording.units import TIME_UNITS, readable_unit
 from outagefl.simulation.metric_info import MetricInfo
 from outagefl.study import display

@@ -13,9 +13,9 @@ from outagefl.analysis.claims import outcomes, verdicts
 from outagefl.analysis.claims.claimed_range import ClaimedRange
 from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.measurements import fidelity
+from outagefl.analysis.measurements.numbers import DASH, NO_BREAK
 from outagefl.analysis.report.summary.sentence import describe_measurement
 from outagefl.analysis.report.summary.tuning_effect import Lead, tuning_effect
-from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK
 from outagefl.analysis.wording.claims import (
     calibration,
     capitalised,

@@ -8,15 +8,18 @@ from typing import Any
 
 import pandas as pd
 
-from outagefl.analysis.measurements import runs, spending
+from outagefl.analysis.measurements import runs
+from outagefl.analysis.measurements.numbers import NO_BREAK
 from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.report.summary.tuning_effect import Lead, tuning_effect
 from outagefl.analysis.stats import judge
 from outagefl.analysis.stats.comparisons import ALL, BETTER, SIGNIFICANT, UNRESOLVED
 from outagefl.analysis.stats.ranking import best_first
+from outagefl.analysis.stats.reasons import Cause, Reason, from_code
 from outagefl.analysis.stats.variants import variant_factors, variant_means
-from outagefl.analysis.tables.engine.writers import NO_BREAK
 from outagefl.analysis.wording.scores import describe_scoring, unequal_conditions
+from outagefl.analysis.wording.spending import NOTE, spending_columns
+from outagefl.analysis.wording.verdicts import explain_reason, remedy
 from outagefl.errors import DataError
 from outagefl.study import tuning
 from outagefl.study.display import counted, labels
@@ -27,18 +30,10 @@ MOST_BASELINES = 3  # more would not fit a line
 _COLUMNS = ("baseline", "setting", "method", "mean", "difference", "low", "high")  # written by all releases
 _TEXTS = ("baseline", "setting", "method", "decision", "verdict", "reason", "tuning_flaw")
 MOST_WARNINGS = 3  # the largest leads that tuning takes away are named, and the others counted
-NOT_CHECKED = "tuning not checked by the release that stored this"
-_EXPLANATIONS = {  # by the beginning of a reason
-    judge.NOT_TUNED: "so a difference may come from the learning rates",
-    judge.TUNING_ERROR: "which is the equivalence margin or the effect of one step of the search{unit}",
-    judge.TOO_COARSE: "since the difference exceeds the margin if one adds the effect of one step of the search{unit}",
-    judge.CORRECTED: "because the p-value is corrected for the number of comparisons and the interval is not",
-    NOT_CHECKED: "so run `outagefl report` to judge the runs again",
-}
 
 
 @dataclass(frozen=True)
-class Row:
+class MethodLine:
     """A method's line of the table, as text. It has a difference and its verdict for each baseline."""
 
     method: str
@@ -58,7 +53,7 @@ class RankedMethods:
 
     Attributes:
         title: The experiment's title with its number of seeds.
-        headings: The headings of the columns of a ``Row``.
+        headings: The headings of the columns of a ``MethodLine``.
         settings: The rows of each setting that is shown.
         overall: The rows of the means over all settings. If methods were tuned, they are the tuned ones. Each
             variant of a method has a row of its own.
@@ -71,8 +66,8 @@ class RankedMethods:
 
     title: str
     headings: tuple[str, ...]
-    settings: dict[str, list[Row]]
-    overall: list[Row]
+    settings: dict[str, list[MethodLine]]
+    overall: list[MethodLine]
     averaged: int
     notes: list[str]
     warnings: list[str] = field(default_factory=list)
@@ -123,13 +118,13 @@ def read_methods(folder: Path, title: str, *, has_paper_claim: bool = False) -> 
     shown = single if len(single) <= MOST_SETTINGS else pooled
     pairs = table[table["setting"].isin(shown) & (table["method"] != table["baseline"])]
     reasons = list(dict.fromkeys(filter(None, pairs["reason"])))
-    spent = spending.spending_columns(table)
+    spent = spending_columns(table)
     rows = {
         str(setting): _ranked_rows(own, spent, names, reasons, score)
         for setting, own in table.groupby("setting", sort=False)
     }
     specs = _readable_specs(index, folder.parents[2])
-    notes = [unequal_conditions(specs), "" if spent.empty else spending.NOTE]
+    notes = [unequal_conditions(specs), "" if spent.empty else NOTE]
     notes = [*filter(None, notes), *_divergence(index, folder.parents[2], score)]
     ranked = RankedMethods(
         f"{title}, {counted(str(index['seed'].nunique()), 'seeds')}",
@@ -162,18 +157,18 @@ def _by_variant(ranked: RankedMethods, means: pd.DataFrame) -> RankedMethods:
     if means.empty:  # the comparisons were stored with other labels, so only their first setting is ranked
         setting, first = next(iter(ranked.settings.items()))
         return replace(
-            ranked, overall=[Row(f"{row.method} ({setting})", row.accuracy, ()) for row in first], averaged=1
+            ranked, overall=[MethodLine(f"{row.method} ({setting})", row.accuracy, ()) for row in first], averaged=1
         )
     ordered = best_first(means["mean"], ranked.score)
-    overall = [Row(str(name), ranked.score.number(mean, 1), ()) for name, mean in ordered.items()]
+    overall = [MethodLine(str(name), ranked.score.number(mean, 1), ()) for name, mean in ordered.items()]
     return replace(ranked, overall=overall, averaged=int(means["count"].max()))
 
 
 def _notes_on_differences(
     rows: pd.DataFrame, names: Mapping[str, str], reasons: Sequence[str], score: Score
 ) -> Iterator[str]:
-    for number, reason in enumerate(reasons, 1):
-        yield f"({number}) {_explained(reason, score)}"
+    for number, reason in enumerate(filter(None, map(from_code, reasons)), 1):
+        yield f"({number}) {explain_reason(reason, score)}"
     yield from _incomplete_tuning(rows, names)
     if score.gain_note:
         yield score.gain_note.strip()
@@ -187,15 +182,16 @@ def _with_verdicts(table: pd.DataFrame, index: pd.DataFrame) -> pd.DataFrame:
     filled = table.assign(**{column: table[column].fillna("") if column in table else "" for column in _TEXTS})
     if "verdict" in table:
         return filled
-    return filled.assign(verdict=judge.NONE, reason=NOT_CHECKED if tuning.FACTOR in index else judge.NOT_TUNED)
+    cause = Cause.NOT_CHECKED if tuning.FACTOR in index else Cause.NOT_TUNED
+    return filled.assign(**judge.Verdict(judge.NONE, Reason(cause)).columns)
 
 
 def _ranked_rows(
     comparisons: pd.DataFrame, spent: pd.DataFrame, names: dict[str, str], reasons: Sequence[str], score: Score
-) -> list[Row]:
+) -> list[MethodLine]:
     ranked = comparisons.loc[best_first(comparisons["mean"], score).index]
     return [
-        Row(
+        MethodLine(
             names[str(method)],
             score.number(own["mean"].iloc[0], 1),
             tuple(_difference(each, reasons, score) for each in own.sort_index().to_dict("records")),
@@ -212,24 +208,21 @@ def _difference(comparison: Mapping[Hashable, Any], reasons: Sequence[str], scor
     parts = [score.signed(comparison["difference"])]
     if score.possible_gain[0] < comparison["low"] <= comparison["high"] < score.possible_gain[1]:
         parts.append(f"[{score.signed(comparison['low'])},{NO_BREAK}{score.signed(comparison['high'])}]")
-    parts.append(judge.Verdict(comparison["verdict"], comparison["reason"]).outcome)
+    parts.append(judge.Verdict.of_row(comparison).outcome)
     if comparison["reason"] in reasons:
         parts.append(f"({reasons.index(comparison['reason']) + 1})")
     return " ".join(parts)
 
 
-def _explained(reason: str, score: Score) -> str:
-    unit = f", in {score.gain_unit}" if score.gain_unit else ""
-    explanations = [text.format(unit=unit) for start, text in _EXPLANATIONS.items() if reason.startswith(start)]
-    words = judge.describe_reason(reason)
-    return ", ".join([words[0].upper() + words[1:], *explanations]) + "."
-
-
 def _incomplete_tuning(rows: pd.DataFrame, names: Mapping[str, str]) -> Iterator[str]:
     """Name the methods whose tuning allows no verdict, and the remedy."""
-    incomplete = rows[~rows["tuning_flaw"].isin(["", judge.NOT_TUNED])]
-    for remedy, own in incomplete.groupby(incomplete["tuning_flaw"].map(judge.remedy), sort=False):
-        yield f"Tuning is incomplete for {', '.join(names[name] for name in own['method'].unique())}, so {remedy}."
+    incomplete = judge.incompletely_tuned(rows)
+    by_remedy: dict[str, dict[str, None]] = {}
+    for method, code in zip(incomplete["method"], incomplete["tuning_flaw"], strict=True):
+        if flaw := from_code(code):
+            by_remedy.setdefault(remedy(flaw), {})[method] = None
+    for advice, methods in by_remedy.items():
+        yield f"Tuning is incomplete for {', '.join(names[name] for name in methods)}, so {advice}."
 
 
 def _lost_leads(table: pd.DataFrame, index: pd.DataFrame, names: Mapping[str, str], score: Score) -> list[str]:

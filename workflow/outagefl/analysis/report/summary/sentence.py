@@ -6,7 +6,7 @@ import re
 from outagefl.analysis.claims import outcomes
 from outagefl.analysis.claims.claimed_range import ClaimedRange
 from outagefl.analysis.claims.verdicts import ClaimResult
-from outagefl.analysis.tables.engine.writers import NO_BREAK
+from outagefl.analysis.measurements.numbers import NO_BREAK
 from outagefl.analysis.wording.claims import capitalised, format_number, has_verdict, lacks_tuning, unit
 
 # Other headlines may begin with a name or a clause, so they get no article and are not negated.

@@ -3,10 +3,10 @@
 import textwrap
 from collections.abc import Iterator, Sequence
 
+from outagefl.analysis.measurements.numbers import NO_BREAK
 from outagefl.analysis.report.summary.finding import Finding, Statement
 from outagefl.analysis.report.summary.methods import RankedMethods
 from outagefl.analysis.report.summary.studies import StudySummary
-from outagefl.analysis.tables.engine.writers import NO_BREAK
 
 WIDTH = 120  # characters
 NO_EVIDENCE = "Not tested. Too few runs with the paper's own network and schedule are recorded yet."

@@ -4,13 +4,13 @@ import math
 from collections.abc import Iterator, Sequence
 
 from outagefl.analysis.measurements.cells import Cells
+from outagefl.analysis.measurements.numbers import DASH, NEVER
 from outagefl.analysis.measurements.runs import AREA, last_rounds
 from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.tables.engine.grid import levels_of
 from outagefl.analysis.tables.engine.pooling import describe_levels
 from outagefl.analysis.tables.engine.tuned import at_best_levels, is_tuned
 from outagefl.analysis.tables.engine.values import FEWEST_SEEDS, Number, TableEntry
-from outagefl.analysis.tables.engine.writers import DASH, NEVER
 from outagefl.study.display import counted, label, symbol
 from outagefl.study.expand import LAST_ROUND
 from outagefl.study.formats.result_table import BY_CLIENT, QUARTILES, TableBlock, TableLayout

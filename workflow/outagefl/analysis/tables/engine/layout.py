@@ -5,8 +5,9 @@ from collections.abc import Sequence
 import numpy as np
 import pandas as pd
 
+from outagefl.analysis.measurements.numbers import DASH, NO_BREAK
 from outagefl.analysis.measurements.runs import factors, level_names, setting
-from outagefl.analysis.tables.engine.writers import BOLD, DASH, NO_BREAK, UNDERLINE
+from outagefl.analysis.tables.engine.writers import BOLD, UNDERLINE
 from outagefl.study.display import labels
 
 STARS = ((0.001, "***"), (0.01, "**"), (0.05, "*"))

@@ -10,6 +10,7 @@ from typing import ClassVar
 import pandas as pd
 
 from outagefl.analysis.measurements.cells import Cells
+from outagefl.analysis.measurements.numbers import DASH, NEVER, NO_BREAK
 from outagefl.analysis.measurements.runs import AREA, FINALS, level_names
 from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.measurements.searches import key_name
@@ -20,7 +21,7 @@ from outagefl.analysis.tables.engine.layout import marked, signed, spread
 from outagefl.analysis.tables.engine.pooling import describe_levels
 from outagefl.analysis.tables.engine.tuned import at_best_levels
 from outagefl.analysis.tables.engine.values import Number, TableEntry, Value, entries
-from outagefl.analysis.tables.engine.writers import DASH, NEVER, NO_BREAK, Table
+from outagefl.analysis.tables.engine.writers import Table
 from outagefl.simulation.metric_info import MetricInfo
 from outagefl.study.display import SEPARATOR, label, labels
 from outagefl.study.formats.result import NamedResult

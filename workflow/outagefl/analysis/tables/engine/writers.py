@@ -14,10 +14,6 @@ from outagefl.analysis.measurements.csv_cells import escape_formulas
 from outagefl.analysis.wording.latex import LATEX, latex  # noqa: F401 (LATEX was released under this module)
 from outagefl.files import replacing
 
-DASH = "–"  # in place of a value that there is not
-NEVER = "—"  # in place of the round at which something happens that never does
-NO_BREAK = "\u00a0"  # a space at which no line ends
-
 LONG = 48  # characters of a cell or heading in one line
 MOST_COLUMNS = 11  # of an HTML table; further ones continue in a table below it
 MOST_GROUPED_COLUMNS = 8  # these are wider, since they hold intervals
@@ -45,11 +41,6 @@ th .long { display: inline-block; width: min(24em, 45vw); white-space: normal; o
 </body>
 </html>
 """
-
-
-def p_value(p: float) -> str:
-    """A p-value to be read: three decimals, ``< 0.001``, or a dash where there is none."""
-    return DASH if pd.isna(p) else "< 0.001" if p < 0.001 else f"{p:.3f}"
 
 
 # How a cell is marked, and what stands around a marked one.

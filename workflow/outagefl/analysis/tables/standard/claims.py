@@ -11,9 +11,9 @@ import pandas as pd
 from outagefl.analysis.claims import outcomes, verdicts
 from outagefl.analysis.claims.verdicts import COLUMNS, THEORY, ClaimResult
 from outagefl.analysis.measurements.fidelity import AS_PUBLISHED, NOT_RECORDED, REDUCED
+from outagefl.analysis.measurements.numbers import DASH, NO_BREAK, p_value
 from outagefl.analysis.measurements.runs import read_table
 from outagefl.analysis.stats.judge import CORRECTED, TUNING_ERROR
-from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK, p_value
 from outagefl.analysis.wording.claims import calibration, describe_basis, notices
 from outagefl.data.notes import marks_stand_in, phrases
 from outagefl.errors import ConfigError

@@ -8,11 +8,12 @@ import pandas as pd
 
 from outagefl.analysis.measurements import runs
 from outagefl.analysis.measurements.cells import Cell, Cells
+from outagefl.analysis.measurements.numbers import DASH, p_value
 from outagefl.analysis.measurements.score import Score
 from outagefl.analysis.stats.comparisons import ALL, compare
 from outagefl.analysis.stats.effects import holm
 from outagefl.analysis.tables.engine.named import NOT_TRAINED
-from outagefl.analysis.tables.engine.writers import DASH, Table, p_value
+from outagefl.analysis.tables.engine.writers import Table
 from outagefl.study.display import SEPARATOR, label
 
 KEYS = ["method", "setting", "baseline"]

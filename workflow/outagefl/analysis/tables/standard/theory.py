@@ -4,10 +4,11 @@ from collections.abc import Mapping
 
 import pandas as pd
 
+from outagefl.analysis.measurements.numbers import DASH
 from outagefl.analysis.measurements.runs import read_table
 from outagefl.analysis.tables.engine.layout import spread
 from outagefl.analysis.tables.engine.named import OURS, PAPER
-from outagefl.analysis.tables.engine.writers import DASH, Table
+from outagefl.analysis.tables.engine.writers import Table
 from outagefl.errors import require_known
 from outagefl.study.display import labels
 
