@@ -30,7 +30,7 @@ setting:
 
 methods:
   fedavg_active: {rule: fedavg_active}
-  fedswe: {rule: {kind: fedswe, k: 50, innovation_clip: null}}
+  fedswe: {rule: {kind: fedswe, k: 50, innovation_clip: 0.5}}    # clipped as in its authors' code
   dfedavg: {engine: gossip, rule: dfedavg, colour: "#56b4e9"}
   sfg_cut: {engine: gossip, rule: {kind: sfg_cut, margin: 1}, colour: "#0173b2"}
   soft_dsgd: {engine: events, rule: {kind: soft_dsgd, over: in_neighbours}}
@@ -51,9 +51,10 @@ experiments:
     tune:
       space:                  # each method searches the keys that it has
         training.learning_rate: {low: 0.025, high: 0.8}
-        server_learning_rate: {low: 0.5, high: 2}
+        # FedSWE clips its step, and then keeps the share |A| / (|A| + k) of it: an eleventh with five phones online.
+        server_learning_rate: {low: 0.5, high: 32}
         rule.k: {low: 1, high: 200, step: 4}
         rule.margin: {low: 0.5, high: 8, min: 0.5}
         rule.tau: {low: 1.25, high: 20, step: 4}
-      trials: 40
+      trials: 60
       keep_untuned: false

@@ -3,4 +3,4 @@ setting:
   dataset: emnist
   model: {kind: mlp, hidden: [256, 256], dropout: 0.1}
   training: {batch_size: 64}
-seeds: [400, 401, 402, 403, 404]    # no pilot has used them
+seeds: [500, 501, 502, 503, 504]    # no pilot has used them
