@@ -10,13 +10,16 @@ server:
     fedau: {longest_interval: {low: 3, high: 200, step: 4}}
     f3ast: {beta: {low: 0.001, high: 0.1, step: 4}}
     fedswe: {k: {low: 1, high: 200, step: 4}}
-    fedavgm: {momentum: {low: 0, high: 0.9, step: 0.3, max: 0.9}}
+    fedavgm: {momentum: [0, 0.5, 0.7, 0.9, 0.97, 0.99, 0.997]}    # the grid of Hsu et al., and our first value
     fedadam: {beta1: {low: 0.1, high: 0.9, min: 0.1}}    # smaller values all act like no momentum, and waste trials
     fedyogi: {beta1: {low: 0.1, high: 0.9, min: 0.1}}
     fedbuff: {exponent: {low: 0.25, high: 1}}
-  server_rates:     # an adaptive step moves each parameter by about the server learning rate, so that must be small
+  server_rates:
+    # An adaptive step moves each parameter by about the server learning rate, so that must be small.
     fedadam: {low: 0.005, high: 0.08}
     fedyogi: {low: 0.005, high: 0.08}
+    # FedSWE clips its step, and then keeps the share |A| / (|A| + k) of it, so its rate must be large.
+    fedswe: {low: 0.25, high: 32}
 gossip:
   space:
     training.learning_rate: {low: 0.025, high: 1.6}

@@ -1,0 +1,77 @@
+"""In our own comparisons, a published rule has what its authors gave it, and its search reaches their values."""
+
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from outagefl.__main__ import command_line
+from outagefl.commands.common.launch import prepare
+from outagefl.commands.rank import project_of
+from tests.paths import REPOSITORY
+
+FEDSWE_CLIP = 0.5  # util/util.py in the released code of FedAWE
+FEDAVGM_MOMENTA = {0, 0.7, 0.9, 0.97, 0.99, 0.997}  # the grid of Hsu et al. (2019)
+
+Specs = dict[str, Mapping[str, Any]]  # by method
+
+
+@pytest.fixture(autouse=True)
+def _empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, no_plugins: None) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+def specs_of_rank() -> Specs:
+    Path("my.csv").write_text("device,start,end\na,0,864000\nb,0,432000\n")
+    arguments = command_line().parse_args(["rank", "--trace", "my.csv", "--seeds", "2"])
+    experiment = project_of(arguments).plan().experiments["fleet/rules"]
+    return {member.method: member.spec for _, member in experiment.members}
+
+
+def specs_of_one_fleet() -> Specs:
+    words = ["reproduce", "--study", str(REPOSITORY / "examples/one_fleet"), "--offline"]
+    launch = prepare(command_line(words).parse_args(words))
+    experiment = launch.project.plan().experiments["one_fleet/main"]
+    return {member.method: member.spec for _, member in experiment.members}
+
+
+def fedswe_rules(settings: Any) -> Iterator[Mapping[str, Any]]:
+    """Yield each rule of the kind fedswe, at any depth of a YAML file."""
+    if isinstance(settings, Mapping):
+        if settings.get("kind") == "fedswe":
+            yield settings
+        for value in settings.values():
+            yield from fedswe_rules(value)
+
+
+def test_every_packaged_method_of_fedswe_is_clipped() -> None:
+    """The study's protocol ``paper`` is an audit. It turns the clipping off with a preset, and not in a method."""
+    files = [*REPOSITORY.glob("config/*/*.yaml"), *REPOSITORY.glob("examples/**/*.yaml")]
+    clips = {}
+    for file in files:
+        rules = fedswe_rules(yaml.safe_load(file.read_bytes()))
+        if found := {rule.get("innovation_clip") for rule in rules}:
+            clips[file.relative_to(REPOSITORY).as_posix()] = found
+    assert clips.keys() >= {"config/rank/server.yaml", "config/studies/fedswe.yaml", "examples/one_fleet/study.yaml"}
+    assert clips == {file: {FEDSWE_CLIP} for file in clips}
+
+
+@pytest.mark.parametrize(
+    ("comparison", "methods"), [(specs_of_rank, ["fedswe_k0", "fedswe_km"]), (specs_of_one_fleet, ["fedswe"])]
+)
+def test_clipped_fedswe_scans_high_server_rates_with_the_budget_of_the_others(comparison, methods) -> None:
+    specs = comparison()
+    assert len({spec["tuning"]["budget"] for spec in specs.values()}) == 1
+    for method in methods:
+        assert specs[method]["rule"]["innovation_clip"] == FEDSWE_CLIP
+        rates = specs[method]["tuning"]["axes"]["server_learning_rate"]
+        assert rates["values"][rates["low"]] <= 1
+        assert rates["values"][rates["high"]] >= 32
+
+
+def test_rank_weights_fedprox_by_samples_and_tries_the_published_momenta_of_fedavgm() -> None:
+    specs = specs_of_rank()
+    assert specs["fedprox"]["rule"]["weighted"]
+    assert set(specs["fedavgm"]["tuning"]["axes"]["rule.momentum"]["values"]) >= FEDAVGM_MOMENTA
