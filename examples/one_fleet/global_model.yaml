@@ -3,7 +3,7 @@ overrides:
   one_fleet:
     setting: {evaluated: global}
     methods:
-      fedswe: {server_learning_rate: 0.25, training: {learning_rate: 0.2}}
+      fedswe: {server_learning_rate: 16, training: {learning_rate: 0.2}}
       fedavg_active: {training: {learning_rate: 0.8}}
     experiments:
       main:

@@ -71,7 +71,7 @@ study_settings:
         rule:
           kind: fedswe
           k: 50
-          innovation_clip: null
+          innovation_clip: 0.5
       dfedavg:
         engine: gossip
         rule: dfedavg
@@ -95,11 +95,11 @@ study_settings:
           q_floor: 0.05
           update_on: reception
     seeds:
-    - 400
-    - 401
-    - 402
-    - 403
-    - 404
+    - 500
+    - 501
+    - 502
+    - 503
+    - 504
     analysis:
       baseline:
       - fedavg_active
@@ -129,7 +129,7 @@ study_settings:
               high: 0.8
             server_learning_rate:
               low: 0.5
-              high: 2
+              high: 32
             rule.k:
               low: 1
               high: 200
@@ -142,7 +142,7 @@ study_settings:
               low: 1.25
               high: 20
               step: 4
-          trials: 40
+          trials: 60
           keep_untuned: false
     styles:
       dfedavg:

@@ -448,7 +448,7 @@ def test_the_recorded_runs_give_the_evidence(tmp_path, monkeypatch):
 
 
 def assert_fleet_table_as_printed(experiment):
-    comparisons = pd.read_csv(experiment / "comparisons.csv", index_col=["baseline", "method"])
+    comparisons = pd.read_csv(experiment / "comparisons.csv", index_col=["baseline", "method"]).fillna({"reason": ""})
     page = (RECORDED.parent / "examples/one_fleet/README.md").read_text().replace("−", "-")
     for baseline, baseline_label, method, label in (
         ("fedavg_active", "FedAvg", "fedswe", "FedSWE"),
@@ -456,7 +456,8 @@ def assert_fleet_table_as_printed(experiment):
         ("soft_dsgd", "Soft-DSGD", "dflaa", "DFL-AA"),
     ):
         plain, own = comparisons.loc[baseline, baseline], comparisons.loc[baseline, method]
-        gain = f"{own['difference']:+.1f} [{own['low']:+.1f}, {own['high']:+.1f}], {own['verdict']}"
+        verdict = "undecided" if own["reason"].startswith("within tuning error") else own["verdict"]
+        gain = f"{own['difference']:+.1f} [{own['low']:+.1f}, {own['high']:+.1f}], {verdict}"
         assert f"| {baseline_label} | {plain['mean']:.1f} | {plain['bytes_sent'] / 1e6:,.0f} | |" in page
         assert f"| {label} | {own['mean']:.1f} | {own['bytes_sent'] / 1e6:,.0f} | {gain} |" in page
     ranking = pd.read_csv(experiment / "tables/ranking.csv")
