@@ -3,6 +3,7 @@
 engine: server
 setting:
   partition: {kind: dirichlet_common_test, alpha: 0.1, class_groups: 1}
+  evaluated: client_mean      # as FedSWE's authors score it; for the other rules, this is the global model
   evaluation: {train_images: 400}
 methods:
   fedavg_active: {rule: {kind: fedavg_active}}

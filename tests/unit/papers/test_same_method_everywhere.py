@@ -66,6 +66,7 @@ def test_clipped_fedswe_scans_high_server_rates_with_the_budget_of_the_others(co
     assert len({spec["tuning"]["budget"] for spec in specs.values()}) == 1
     for method in methods:
         assert specs[method]["rule"]["innovation_clip"] == FEDSWE_CLIP
+        assert specs[method]["evaluated"] == "client_mean"  # the model that the released code scores
         rates = specs[method]["tuning"]["axes"]["server_learning_rate"]
         assert rates["values"][rates["low"]] <= 1
         assert rates["values"][rates["high"]] >= 32
