@@ -14,7 +14,7 @@ from outagefl.commands import verify
 from outagefl.commands.results import selection_lines
 from outagefl.errors import DataError
 from outagefl.execution.provenance.records import CHECKSUM_KEY, read_sealed, with_checksum
-from outagefl.execution.provenance.run_copies import results_in
+from outagefl.execution.store.conflicts import results_in
 from outagefl.files import write_json
 from outagefl.study.config import read_yaml
 from tests.support.shared_runs import (

@@ -1,6 +1,7 @@
 """What goes wrong in a run is kept in its record, from which the commands warn of it."""
 
 from outagefl.execution.provenance.warnings import closing_lines, of_records
+from outagefl.execution.store.run_record import RunRecord
 from outagefl.execution.training.train_job import make_inputs, train_missing
 from tests.unit.study.test_tuning import planned, study
 
@@ -27,6 +28,6 @@ def test_a_diverged_run_is_named_but_not_a_diverged_trial(tmp_path):
 
 def test_runs_that_may_not_repeat_on_a_gpu_are_named_once():
     spec = {"model": {"kind": "mine"}, "dataset": {"kind": "digits"}}
-    assert of_records({"spec": spec, "determinism": mode} for mode in ("strict", None)) == []
-    (warning,) = of_records([{"spec": spec, "determinism": "warn_only"}] * 2)
+    assert of_records(RunRecord(spec=spec, determinism=mode) for mode in ("strict", None)) == []
+    (warning,) = of_records([RunRecord(spec=spec, determinism="warn_only")] * 2)
     assert warning.startswith("model 'mine' on digits: an operation is not deterministic")

@@ -21,8 +21,8 @@ from outagefl.commands.verify import SHOWN, check, format_faults, unfinished
 from outagefl.errors import ConfigError, DataError
 from outagefl.execution.orchestration.results_lock import lock_results
 from outagefl.execution.project import LOCAL, main_settings, merge_layers
-from outagefl.execution.provenance.lineage import Lineage
 from outagefl.execution.provenance.records import KEPT, Records
+from outagefl.execution.store.lineage import Lineage
 from outagefl.files import replacing
 from outagefl.study.catalog_layers import SOURCES, changed_entries, read_entries
 from outagefl.study.config import read_yaml
@@ -70,9 +70,9 @@ def execute(arguments: argparse.Namespace) -> int:
 
 
 def pack(results: Path, scale: str, target: Path, *, with_inputs: bool, given: Mapping[str, Any] | None = None) -> None:
-    """Write the archive of a scale; it appears complete or not at all. ``given``: settings of the command line.
+    """Write the archive of a scale, which appears whole or not at all. ``given`` has the command line's settings.
 
-    Raises DataError for a run with a bad record, and for a text that tells a path of this machine.
+    Raises DataError if a run's record is invalid, or if a text file contains a path of this machine.
     """
     records = Records(results)
     names = records.files(f"results/{scale}")
@@ -138,11 +138,7 @@ def _project_files(project: Path, given: Mapping[str, Any]) -> dict[str, Path | 
         for path, file in found.items()
         if path.startswith("config/") and file.suffix == ".yaml"
     }
-    changed = {
-        path: each
-        for path, each in configurations.items()
-        if each.get("local") or each.get("reuse") or replace_paths_by_names(each).get("plugins")
-    }
+    changed = {path: content for path, content in configurations.items() if _names_local_paths(content)}
     if given or places:
         changed[f"config/{LOCAL}"] = merge_layers(configurations.get(f"config/{LOCAL}", {}), given)
     if not is_checkout and (project / MAIN).is_file():  # it takes the place of the packaged defaults
@@ -152,6 +148,13 @@ def _project_files(project: Path, given: Mapping[str, Any]) -> dict[str, Path | 
         portable.pop("reuse", None)
         files[path] = dump(portable).encode()
     return files
+
+
+def _names_local_paths(configuration: dict[str, Any]) -> bool:
+    """Return whether a configuration names files or folders that other machines do not have."""
+    return bool(
+        configuration.get("local") or configuration.get("reuse") or replace_paths_by_names(configuration).get("plugins")
+    )
 
 
 def _catalog_files(project: Path, places: Mapping[Path, str], *, is_checkout: bool) -> dict[str, Path | bytes]:
@@ -178,7 +181,7 @@ def _files_in(root: Path, names: Iterable[str]) -> Iterator[tuple[str, Path]]:
     for name in names:
         for file in [root / name, *sorted((root / name).rglob("*"))]:
             path = file.relative_to(root).as_posix()
-            # Of config/ only what the workflow reads, and its page: editors leave copies there.
+            # Editors leave backup copies in config/, so only the workflow's files and the README are taken from it.
             is_left_over = path.startswith("config/") and file.suffix not in (".yaml", ".csv", ".md")
             is_hidden = any(part.startswith((".", "__pycache__")) for part in Path(path).parts)
             if file.is_file() and not is_hidden and not is_left_over:
@@ -186,7 +189,7 @@ def _files_in(root: Path, names: Iterable[str]) -> Iterator[tuple[str, Path]]:
 
 
 def _plugin_places(project: Path, named: Iterable[str]) -> dict[Path, str]:
-    """The folder of each plug-in → its place in the archive; ConfigError for one that is not there."""
+    """Map the folder of each plug-in to its place in the archive. Raise ConfigError if a folder is missing."""
     folders = [(project / os.path.expanduser(folder)).resolve() for folder in named]
     places: dict[Path, str] = {}
     for number, folder in enumerate(dict.fromkeys([*folders, *plugins.folders()]), 1):

@@ -26,11 +26,11 @@ from outagefl.commands.common.arguments import (
     show,
 )
 from outagefl.errors import DataError
-from outagefl.execution.cache.plan import CHECKPOINTS, is_finished
 from outagefl.execution.orchestration.results_lock import lock_results
 from outagefl.execution.project import main_settings
 from outagefl.execution.provenance.records import Records, cache_entry, require_readable
 from outagefl.execution.provenance.report_snapshots import snapshot_entries
+from outagefl.execution.store.run_folder import CHECKPOINTS, is_finished
 from outagefl.execution.training.search_job import progress
 from outagefl.files import SCRATCH
 from outagefl.study.config import parse_scalars
@@ -70,8 +70,8 @@ def _agrees() -> bool:
 def planned_paths(settings: Mapping[str, Any], folder: Path) -> set[str]:
     """The runs, inputs and choices of all experiments of all studies at all scales, by path below the results folder.
 
-    ``settings`` are laid over ``config.yaml`` in ``folder``, but for scale and studies. Raises what planning raises:
-    where one scale cannot be planned, nothing can be said to be an orphan.
+    ``settings`` override the configuration in ``folder``, except that all scales and studies are planned. Errors of
+    planning are not caught, because nothing is known to be an orphan while one scale cannot be planned.
     """
     main = main_settings(settings, folder)
     check(parse_scalars(main), "config", "config")
@@ -93,13 +93,14 @@ def used_paths(results: Path) -> set[str]:
     records = Records(results)
     for path, error in records.unsound.items():
         raise DataError(f"{path}: {error}; see `outagefl verify`")
-    made = [path for scale in records.scales() for path in records.made(scale) if records.at(path).exists()]
-    used = {cache_entry(path) for path in records.behind(made)}
+    made = [path for scale in records.scales() for path in records.made(scale)]
+    existing = [path for path in made if records.at(path).exists()]
+    used = {cache_entry(path) for path in records.behind(existing)}
     return used | snapshot_entries(results)
 
 
 def find(results: Path, wanted: set[str]) -> Iterator[tuple[str, Path]]:
-    """All runs, choices and inputs but the ``wanted`` ones, the oldest of a kind first, and what killed jobs left."""
+    """Yield the runs, choices and inputs that are not ``wanted``, oldest first, and then what killed jobs left."""
     for kind, pattern in KINDS.items():
         paths = [path for path in results.glob(pattern) if path.relative_to(results).as_posix() not in wanted]
         yield from ((kind, path) for path in sorted(paths, key=_modified) if not path.name.startswith("."))

@@ -15,7 +15,7 @@ from outagefl.commands.common.signals import sigterm_as_interrupt
 from outagefl.errors import ConfigError
 from outagefl.execution.project import Project
 from outagefl.execution.provenance.records import require_readable
-from outagefl.execution.provenance.stored import is_recorded
+from outagefl.execution.store.folders import is_recorded
 from outagefl.study.display import counted
 
 

@@ -17,10 +17,12 @@ from outagefl.commands.common.arguments import RESULTS, add_config, given_settin
 from outagefl.commands.run import read_spec
 from outagefl.data.catalog import Source
 from outagefl.errors import ConfigError, DataError
-from outagefl.execution.cache.plan import Plan, is_finished, with_needs
+from outagefl.execution.cache.plan import Plan, with_needs
 from outagefl.execution.gpu.devices import one_gpu
 from outagefl.execution.project import Project
-from outagefl.execution.provenance.records import InvalidRecordError, Record, checksum, read
+from outagefl.execution.provenance.records import RUN_METRICS, RUN_RECORD
+from outagefl.execution.store.run_folder import ChangedMetricsError, is_finished, verified_record
+from outagefl.execution.store.run_record import RunRecord
 from outagefl.execution.training.interrupts import listen
 from outagefl.study.resolve import with_value
 
@@ -49,9 +51,9 @@ def execute(arguments: argparse.Namespace) -> int:
     plan = Plan(project.catalog)
     path = plan.add_run(_spec_to_repeat(folder))
     if is_finished(output / path):
-        earlier = _verified_record(output / path).content
+        earlier = _require_run(output / path)
         show(
-            f"This run was repeated before, on {earlier['device']} with the back end {earlier['backend']}. That "
+            f"This run was repeated before, on {earlier.device} with the back end {earlier.backend}. That "
             f"repetition is compared. To train it once more, delete {output / path}."
         )
     else:
@@ -65,29 +67,25 @@ def execute(arguments: argparse.Namespace) -> int:
     return 0 if agreement.agrees else 1
 
 
-def _verified_record(folder: Path) -> Record:
+def _require_run(folder: Path) -> RunRecord:
     """Return the record of the run in a folder. Raise DataError if the run is not intact."""
     if not is_finished(folder):
         found = "not a run" if folder.exists() else "no such folder"
-        raise DataError(f"{folder}: {found}; expected <results>/runs/<study>/<run> with run.json and metrics.parquet")
+        raise DataError(f"{folder}: {found}; expected <results>/runs/<study>/<run> with {RUN_RECORD} and {RUN_METRICS}")
     try:
-        record = read(folder / "run.json")
-    except InvalidRecordError as error:
-        raise DataError(f"{folder / 'run.json'}: {error}") from None
-    if checksum(folder / "metrics.parquet") not in record.made.values():
-        raise DataError(f"{folder / 'metrics.parquet'}: edited or damaged; expected the checksum in run.json")
-    return record
+        return verified_record(folder)
+    except ChangedMetricsError:
+        raise DataError(f"{folder / RUN_METRICS}: edited or damaged; expected the checksum in {RUN_RECORD}") from None
 
 
 def _spec_to_repeat(folder: Path) -> dict[str, Any]:
     """Return a stored run's spec with any tuned values filled in."""
-    record = _verified_record(folder)
+    record = _require_run(folder)
     try:
-        spec = read_spec(folder / "run.json")
+        spec = read_spec(folder / RUN_RECORD)
     except ConfigError as error:
         raise ConfigError(f"{error}; if this comes from a study of your own, add --study with its folder") from None
-    choice = record.content.get("choice")
-    return with_value(spec, choice["value"]) if choice else spec
+    return with_value(spec, record.choice["value"]) if record.choice else spec
 
 
 def _train(plan: Plan, project: Project, output: Path) -> None:

@@ -18,7 +18,7 @@ from outagefl.commands.common.signals import sigterm_as_interrupt
 from outagefl.commands.results import REPORT, selection_lines
 from outagefl.errors import ConfigError
 from outagefl.execution.provenance.records import require_readable
-from outagefl.execution.provenance.stored import LISTINGS, open_results, scale_folders
+from outagefl.execution.store.folders import LISTINGS, open_results, scale_folders
 from outagefl.files import replacing
 
 OUTPUT = "outagefl-report"

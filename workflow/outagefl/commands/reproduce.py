@@ -31,12 +31,13 @@ from outagefl.commands.results import show_results
 from outagefl.conversion import accepts_mappings
 from outagefl.execution.cache.chosen_values import describe_choices
 from outagefl.execution.cache.fingerprint import step_code
-from outagefl.execution.cache.plan import Plan, is_finished
+from outagefl.execution.cache.plan import Plan
 from outagefl.execution.project import Project
 from outagefl.execution.provenance.records import require_readable
 from outagefl.execution.provenance.steps import Step, write_record
 from outagefl.execution.provenance.warnings import closing_lines
 from outagefl.execution.selection.budget import hours_unit
+from outagefl.execution.store.run_folder import is_finished
 from outagefl.files import write_json
 from outagefl.study.display import counted
 from outagefl.study.formats.claim import HEADLINE, Claim
@@ -167,7 +168,7 @@ def describe_planned_claims(settings: Settings, plan: Plan, registry: Mapping[st
 
 
 def expected_seconds(plan: Plan) -> float:
-    """The computing time of missing runs with more seeds: that of the same runs with another seed."""
+    """Estimate the training time of the missing runs with further seeds from the same runs with another seed."""
     alike = []
     for experiment in plan.experiments.values():
         trained = {(member.method, *member.factors.values()): path for path, member in experiment.members}
@@ -177,7 +178,7 @@ def expected_seconds(plan: Plan) -> float:
 
 
 def write_wanted(wanted: WantedSeeds, scale: str) -> None:
-    """Write down which claims want more seeds, for every command that plans runs, with a record as of a step."""
+    """Store the requests for more seeds, which every command that plans runs reads, with a provenance record."""
     file = more_seeds_file(scale)
     write_json(file, wanted)
     write_record(Step(f"more_seeds/{scale}", {"file": str(file)}, {}, {"code": step_code()}), time.time())

@@ -24,7 +24,7 @@ CATALOG = Path(__file__).parents[3] / "config" / "sources.yaml"
 
 
 def read_spec(path: Path) -> dict[str, Any]:
-    """A resolved run spec from a JSON file that holds one, such as a ``run.json``; ConfigError if it cannot run."""
+    """Read a run's spec from a JSON file, such as a ``run.json``. Raise ConfigError if it is not valid."""
     try:
         content = json.loads(path.read_text(encoding="utf-8"))
     except (OSError, ValueError) as error:
@@ -57,7 +57,7 @@ def run_spec(
     backend: str = "auto",
     device_table: Path | None = None,
 ) -> None:
-    """Make the inputs of ``spec`` in ``output/inputs``, what it has to be chosen from, and the run in ``output/run``.
+    """Make the inputs of a run in ``output/inputs``, tune it if it asks for that, and train it in ``output/run``.
 
     ``source``, ``trace`` and ``device_table`` are the files of the data set, the trace and the devices' speeds, or None
     where the run needs none.

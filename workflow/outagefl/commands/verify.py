@@ -11,10 +11,17 @@ from pathlib import Path
 
 from outagefl.commands.common.arguments import add_folder, results_folder, show
 from outagefl.errors import ConfigError, DataError
-from outagefl.execution.cache.jobs import metrics_file
-from outagefl.execution.provenance.records import SHARED, InvalidRecordError, Record, Records, checksum, read_sealed
-from outagefl.execution.provenance.run_copies import conflict_among
-from outagefl.execution.provenance.stored import LISTINGS, is_recorded, manifest_faults, open_results, scale_folders
+from outagefl.execution.provenance.records import (
+    SHARED,
+    InvalidRecordError,
+    Record,
+    checksum,
+    metrics_file,
+    read_sealed,
+)
+from outagefl.execution.store.conflicts import conflict_among
+from outagefl.execution.store.folders import LISTINGS, is_recorded, manifest_faults, open_results, scale_folders
+from outagefl.execution.store.run_store import RunStore
 from outagefl.study.display import counted
 
 MISSING = "missing: a record lists it as an output or an input"
@@ -22,7 +29,7 @@ REMEDY = (
     "`outagefl reproduce` makes missing files again; if you no longer want them, delete their records too.\nDelete "
     "the other files listed above, and start the workflow again."
 )
-SHOWN = 10  # files named of those that one thing is wrong with
+SHOWN = 10  # the most files that are listed for each kind of fault
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -32,7 +39,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def execute(arguments: argparse.Namespace) -> int:
-    """Check and print; 1 where something is wrong."""
+    """Check the results and print the faults. Return 1 if there are any."""
     path = results_folder(arguments, may_be_recorded=True)
     is_archive = path.is_file()
     with open_results(path) as source:
@@ -57,7 +64,8 @@ def _compare_results(recorded: Path, faults: dict[str, str]) -> list[str]:
     """Return a warning for each recorded run that has different results, and add damaged ones to the ``faults``."""
     warnings = []
     named = {Path(path).parent for path in faults}
-    for run in sorted(set(recorded.glob("runs/[!.]*/[!.]*/")) - named):
+    folders = {recorded / run for run in RunStore.at(recorded).runs}
+    for run in sorted(folders - named):
         try:
             if conflict := conflict_among([run]):
                 warnings.append(f"warning: {conflict}")
@@ -69,13 +77,18 @@ def _compare_results(recorded: Path, faults: dict[str, str]) -> list[str]:
 def check(folder: Path) -> tuple[set[str], dict[str, str]]:
     """Check the results of a scale, such as ``results/quick``, and all they were made from.
 
-    Returns the paths that were checked, and path → what is wrong. ConfigError for a folder that holds no such results.
+    Returns:
+        The paths that were checked, and the fault of each path that has one.
+
+    Raises:
+        ConfigError: The folder does not hold the results of a scale.
     """
     results, scale = folder.absolute().parent, folder.absolute().name
     if not folder.is_dir() or not (results / "provenance").is_dir() or scale in SHARED:
         example = "such as results/quick, which `outagefl reproduce` makes"
         raise ConfigError(f"{folder}: expected a folder with the results of a scale, {example}")
-    records = Records(results)
+    store = RunStore.at(results)
+    records = store.records
     other_scales = set(records.scales()) - {scale}
     faults = {
         path: str(error)
@@ -95,7 +108,7 @@ def check(folder: Path) -> tuple[set[str], dict[str, str]]:
             else:
                 waiting |= {metrics_file(row["run"]) for row in rows if is_recorded(results)}
     if is_recorded(results):  # no index lists the runs of an experiment until all of them are there
-        waiting |= {metrics_file(run.relative_to(results).as_posix()) for run in results.glob("runs/[!.]*/[!.]*/")}
+        waiting |= set(map(metrics_file, store.runs))
     while waiting:
         checked.add(path := waiting.pop())
         try:
@@ -126,14 +139,14 @@ def _fault(path: str, file: Path, record: Record | None) -> str:
 
 
 def unfinished(folder: Path) -> Iterator[str]:
-    """A note where the report is missing, which is made last: ``check`` does not miss what was never made."""
+    """Yield a note if the report, which is made last, is missing. ``check`` cannot notice what was never made."""
     if not (folder / "report.html").is_file():
         note = "note: the results are incomplete, since the report, which is made last, is missing"
         yield f"{note}; `outagefl reproduce --scale {folder.absolute().name}` completes them"
 
 
 def format_faults(checked: Collection[str], faults: Mapping[str, str], most: int | None, remedy: str = REMEDY) -> str:
-    """Every fault with the files that have it, at most ``most`` of each, and how much was checked."""
+    """List each fault with at most ``most`` of the files that have it, and say how much was checked."""
     lines = []
     for fault in sorted(set(faults.values())):
         paths = sorted(path for path in faults if faults[path] == fault)

@@ -17,8 +17,8 @@ from outagefl.analysis.measurements.runs import curve
 from outagefl.commands.common.arguments import RESULTS
 from outagefl.commands.common.signals import sigterm_as_interrupt
 from outagefl.errors import OutageflError
-from outagefl.execution.cache.plan import is_finished
 from outagefl.execution.orchestration.job_log import training_scores
+from outagefl.execution.store.run_folder import is_finished
 from outagefl.simulation.metric_info import SCORE, read_objective
 
 TAG = "accuracy in %"  # of runs with the default score

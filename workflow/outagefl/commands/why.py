@@ -4,7 +4,6 @@ import argparse
 import json
 from collections.abc import Collection
 from pathlib import Path
-from typing import Any
 
 from outagefl.analysis.steps.planning import RULES, refuse_removed_results, result_steps
 from outagefl.commands.common.arguments import RESULTS, add_config, given_settings, show
@@ -19,9 +18,10 @@ from outagefl.execution.cache.reuse import ASK_WHY, reuse_notes
 from outagefl.execution.cache.reuse_offer import recorded_at_hand
 from outagefl.execution.orchestration.events import Event
 from outagefl.execution.project import Project
-from outagefl.execution.provenance.records import REUSED_FROM, InvalidRecordError, RunRecord, read
-from outagefl.execution.provenance.run_copies import is_reused
+from outagefl.execution.provenance.records import InvalidRecordError, read
 from outagefl.execution.provenance.steps import Step, describe_changes, differing_keys, listed
+from outagefl.execution.store.run_folder import is_reused
+from outagefl.execution.store.run_record import RunRecord
 from outagefl.execution.training.search_job import progress
 
 
@@ -130,17 +130,17 @@ def _files_of(target: str | None, plan: Plan, scale: str, files: Collection[str]
 
 def differences(record: RunRecord, run: Run) -> list[str]:
     """The settings, code and inputs in which a run differs from a finished one, given by its ``run.json``."""
-    lines = [*describe_changes(record["spec"], run.spec), *code_changes(record, run)]
-    if inputs := differing_keys(run.inputs, record["inputs"]):
+    lines = [*describe_changes(record.spec, run.spec), *code_changes(record, run)]
+    if inputs := differing_keys(run.inputs, record.inputs):
         lines.append(f"other inputs: {', '.join(inputs)}")
-    if "dataset" in inputs and (note := record.get("data_note")):
-        lines.append(f"its data, which you can give with --local: {note}")
+    if "dataset" in inputs and record.data_note:
+        lines.append(f"its data, which you can give with --local: {record.data_note}")
     return lines
 
 
-def _record(file: Path) -> Any:
+def _record(file: Path) -> RunRecord:
     try:
-        return json.loads(file.read_text(encoding="utf-8"))
+        return RunRecord.from_json(json.loads(file.read_text(encoding="utf-8")))
     except ValueError as error:
         raise DataError(f"{file}: not readable as JSON ({error}); delete {file.parent} and run again") from None
 
@@ -155,7 +155,7 @@ def why_run(path: str, run: Run, root: Path, plan: Plan | None = None) -> str:
     if plan and path in plan.reuse.refused:
         return plan.reuse.refused[path]
     if is_reused(folder):
-        return f"it was reused from {_record(folder / 'run.json')[REUSED_FROM]}, which --reuse does not offer now"
+        return f"it was reused from {_record(folder / 'run.json').reused_from}, which --reuse does not offer now"
     if folder.exists():
         lost = [name for name in ("metrics.parquet", "run.json") if not (folder / name).is_file()]
         return f"its folder lacks {' and '.join(lost)}"
@@ -168,8 +168,8 @@ def _why_new(path: str, run: Run, root: Path, plan: Plan | None) -> str:
     candidates = []
     for place, results in (("finished run", root), *((f"run in {each.given}", each.root) for each in stores)):
         for record in map(_record, (results / path).parent.glob(f"{setting}-????????/run.json")):
-            comparable = plan.with_data_at(run, record["inputs"].get("dataset")) if plan else run
-            if (found := differences(record, comparable)) or REUSED_FROM not in record:
+            comparable = plan.with_data_at(run, record.inputs.get("dataset")) if plan else run
+            if (found := differences(record, comparable)) or record.reused_from is None:
                 candidates.append((found, place))
     if candidates:
         nearest, place = min(candidates, key=lambda each: len(each[0]))

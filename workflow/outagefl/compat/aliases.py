@@ -387,8 +387,8 @@ MOVED = {
     "execution.steps.changes": "execution.provenance.steps.describe_changes",
     "execution.steps.differing": "execution.provenance.steps.differing_keys",
     "execution.steps.recorded": "execution.provenance.steps.script_step",
-    "execution.stored": "execution.provenance.stored",
-    "execution.stored.opened": "execution.provenance.stored.open_results",
+    "execution.stored": "execution.store.folders",
+    "execution.stored.opened": "execution.store.folders.open_results",
     "execution.superseded": "execution.cache.retrain_reasons",
     "execution.train_job": "execution.training.train_job",
     "files.appeared": "files.wait_for_file",
@@ -464,6 +464,12 @@ MOVED = {
     "execution.training.trial_inputs": "execution.training.scratch_inputs",
     "execution.training.trial_round": "execution.training.tiny_round",
     "execution.training.trials": "execution.training.smoke_tests",
+    # 9b3bc0dc: the store of runs
+    "execution.cache.plan.CHECKPOINTS": "execution.store.run_folder.CHECKPOINTS",
+    "execution.cache.plan.MADE_FROM": "execution.cache.key_resolver.MADE_FROM",
+    "execution.cache.plan.run_path": "execution.cache.keys.run_path",
+    "execution.provenance.records.RunRecord": "execution.store.run_record.RunRecord",
+    "execution.provenance.stored": "execution.store.folders",
 }
 # Names that changed within a module or class: today's module → old name → new name. They also work through every old
 # name of the module.
@@ -543,6 +549,7 @@ CHANGED_CALLS = {
     "commands.common.progress.job_seconds": "job_seconds",
     "commands.doctor_checks.capacity.capacity": "capacity",
     "execution.cache.jobs.plan_jobs": "plan_jobs",
+    **dict.fromkeys(("execution.cache.retrain_reasons.code_changes", "commands.why.differences"), "of_run_record"),
     **{f"analysis.wording.claims.{name}": "of_claim_result" for name in ("conditions", "describe_value")},
     **{f"compat.answers.{name}": "of_claim_result" for name in ("answer", "verdict_label")},
 }

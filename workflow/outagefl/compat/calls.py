@@ -79,6 +79,13 @@ def plan_jobs(today: Function, /, *arguments: Any, **keywords: Any) -> Any:
     return today(*arguments, **keywords)
 
 
+def of_run_record(today: Function, /, record: Any, run: Any) -> Any:
+    """Up to 9b3bc0dc these functions took the content of a ``run.json`` as a dictionary."""
+    if isinstance(record, Mapping):
+        record = resolve_name("outagefl.execution.store.run_record:RunRecord").from_json(record)
+    return today(record, run)
+
+
 def job_seconds(today: Function, /, *arguments: Any, **keywords: Any) -> Any:
     """At a1b42fe it took all ``jobs``. Today it returns a function that takes one of Snakemake's jobs."""
     if "jobs" in keywords or len(arguments) + len(keywords) > 3:

@@ -5,21 +5,35 @@ from typing import Any
 
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.cache.source_needs import absence_note, is_absent
+from outagefl.execution.selection.scope import scope_of
 from outagefl.files import RESULTS
+from outagefl.study.claim_files import claims_by_study
+from outagefl.study.folders import StudyLocator
 from outagefl.study.settings import Settings
-from outagefl.study.theory_checks import traces_of
+from outagefl.study.theory_checks import declared_checks, traces_of
 
 Check = Mapping[str, Any]  # as ``declared_checks`` gives it
 
 
+def checks_with_traces(settings: Settings, locator: StudyLocator) -> dict[str, Check]:
+    """Return the theory checks that read traces, as far as they are selected or already written."""
+    checks: dict[str, Check] = {name: check for name, check in declared_checks(settings).items() if traces_of(check)}
+    if not checks or not settings.only:
+        return checks
+    selected = scope_of(settings.only, settings, claims_by_study(settings, locator)).checks
+    records = RESULTS / "provenance" / "theory" / settings.scale
+    written = {name for name in checks if (records / f"{name}.json").exists()}
+    return {name: check for name, check in checks.items() if name in selected or name in written}
+
+
 def planned_traces(check: Check, plan: Plan) -> dict[str, str]:
     """Return the path of each trace of a check that a plan has, by the name of its availability."""
-    return {
-        name: path
-        for name, trace in traces_of(check).items()
-        for path, planned in plan.inputs.items()
-        if planned.spec.get("trace") == trace
-    }
+    paths = {}
+    for name, trace in traces_of(check).items():
+        for path, planned in plan.inputs.items():
+            if planned.spec.get("trace") == trace:
+                paths[name] = path
+    return paths
 
 
 def readable_traces(check: Check, plan: Plan, settings: Settings) -> dict[str, str]:

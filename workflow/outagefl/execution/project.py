@@ -22,18 +22,15 @@ from outagefl.data.catalog import Source, sources
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.keys import short_hash
 from outagefl.execution.cache.plan import RESULTS as RESULTS  # noqa: PLC0414 (commands take it from here)
-from outagefl.execution.cache.plan import Plan, finished_runs, make_plan, with_described_inputs
-from outagefl.execution.cache.reuse import find_reusable, reuse_notes
-from outagefl.execution.cache.reuse_needs import needs_of_results
+from outagefl.execution.cache.plan import Plan, make_plan
+from outagefl.execution.cache.reuse import reuse_notes
 from outagefl.execution.cache.reuse_offer import offers
-from outagefl.execution.cache.source_needs import SourceNeeds, absence_notes, is_absent
-from outagefl.execution.cache.stores import Reuse, Store
-from outagefl.execution.check_traces import add_traces, readable_traces
-from outagefl.execution.selection.narrow import selected_plan
-from outagefl.execution.selection.pieces import Claims
-from outagefl.execution.selection.rehearsal import rehearsal_of
-from outagefl.execution.selection.scope import scope_of
+from outagefl.execution.cache.source_needs import SourceNeeds
+from outagefl.execution.check_traces import Check, checks_with_traces, readable_traces
+from outagefl.execution.selected_work import SelectedWork
+from outagefl.execution.selection.narrow import has_selection
 from outagefl.execution.selection.targets import implied_scale, implied_selection
+from outagefl.execution.store.run_store import RunStore
 from outagefl.files import wait_for_file, write_json
 from outagefl.study.claim_files import claims_by_study
 from outagefl.study.config import MORE, differences, load, parse_scalars, read_study, read_yaml
@@ -42,7 +39,6 @@ from outagefl.study.folders import REHEARSAL, StudyLocator, replace_paths_by_nam
 from outagefl.study.formats.main import Config
 from outagefl.study.sequential import WantedSeeds, wanted_seeds
 from outagefl.study.settings import Settings
-from outagefl.study.theory_checks import declared_checks, traces_of
 from outagefl.study.validation.coercion import NO_LIST_OF_ONE, as_list
 from outagefl.study.validation.determinism_lint import plugin_notes
 from outagefl.study.validation.published_values import published_warnings, replacement_notes
@@ -98,10 +94,10 @@ def main_settings(
         own = {} if packaged.is_superseded(folder, "config.yaml") else _read_layer(folder / "config.yaml")
     defaults = _read_layer(packaged.CONFIG / "config.yaml")
     main = merge_layers(defaults, own, _read_layer(folder / LOCAL), given)
+    # YAML reads a key as null if all its entries are commented out; treat it as empty.
     emptied = {key: empty for key, empty in defaults.items() if empty in ([], {}) and main[key] is None}
     if parse_scalars(main.get("rehearse")) is True:  # as a scale of its own, so that it replaces no result
         main["scale"] = str(main["scale"]).removesuffix(REHEARSAL) + REHEARSAL
-    # YAML reads a key as null if all its entries are commented out; treat it as empty.
     return replace_paths_by_names(main | emptied)
 
 
@@ -152,7 +148,10 @@ class Project:
                     f"expected the scale {scale}, or targets in {project.results}"
                 )
             project = cls.resolve({**given, "scale": scale})
-        if project.config.only or project.config.budget or not (only := implied_selection(targets, project.resolved)):
+        if project.config.only or project.config.budget:
+            return project
+        only = implied_selection(targets, project.resolved)
+        if not only:
             return project
         return replace(project, settings={**project.settings, "only": only})
 
@@ -190,9 +189,8 @@ class Project:
 
         Such a value can come from a user's Snakefile or from a profile.
         """
-        for key, ours, theirs in differences(
-            self.main, replace_paths_by_names(merge_layers(self.main, parse_scalars(config)))
-        ):
+        of_snakemake = replace_paths_by_names(merge_layers(self.main, parse_scalars(config)))
+        for key, ours, theirs in differences(self.main, of_snakemake):
             raise ConfigError(
                 f"config: {key}: {theirs!r} in the Snakefile or a profile, but {ours!r} for the command; "
                 f"expected it in {self.folder / LOCAL} or a --configfile"
@@ -229,9 +227,9 @@ class Project:
         return sources(self.file("sources.yaml"), self.config.local)
 
     @cached_property
-    def stores(self) -> tuple[Store, ...]:
+    def stores(self) -> tuple[RunStore, ...]:
         """The folders and archives under ``reuse``. Raises ConfigError for one that holds no runs."""
-        return tuple(map(Store.open, self.config.reuse))
+        return tuple(map(RunStore.open, self.config.reuse))
 
     @cached_property
     def shelf(self) -> StudyLocator:
@@ -245,7 +243,7 @@ class Project:
     @property
     def has_selection(self) -> bool:
         """Whether the user or the scale selects only a part of the runs."""
-        return bool(self.resolved.only or self.resolved.budget or self.resolved.unavailable)
+        return has_selection(self.resolved)
 
     def whole_plan(self, wanted: WantedSeeds | None = None) -> Plan:
         """Plan all runs of the scale and their inputs, whatever is selected.
@@ -258,68 +256,19 @@ class Project:
 
     def plan(self, wanted: WantedSeeds | None = None) -> Plan:
         """Plan the selected runs and their inputs. ``wanted`` is that of ``whole_plan``."""
-        is_rehearsal = self.resolved.is_rehearsal
-        if is_rehearsal or wanted is None:
-            wanted = {} if is_rehearsal else wanted_seeds(self.scale)
         claims = claims_by_study(self.resolved, self.shelf) if self.has_selection or self.stores else {}
-        replaying = {name.partition("/")[0] for name in self._checks_with_traces}
-        whole = make_plan(
-            self.resolved, self.catalog, wanted, self._unconcerned_studies(claims) - replaying, self.stores
-        )
-        if self.stores and not is_rehearsal:
-            whole.reuse = self._reusable(whole, claims)
-        plan, notes = self._selected(whole, claims)
-        plan = with_described_inputs(rehearsal_of(plan) if is_rehearsal else plan, self.resolved)
-        for check in self._checks_with_traces.values():
-            notes = add_traces(check, plan, whole, self.resolved) | notes
-        plan.notes += notes.values()
-        for source in filter(is_absent, plan.sources.values()):
-            raise ConfigError(f"config: describe: {source.name} has no download; expected --local {source.name}=PATH")
-        return plan
-
-    def _reusable(self, whole: Plan, claims: Claims) -> Reuse:
-        """Take from the stores what is selected, whatever the budget, and what earlier selections have taken."""
-        settings = self.resolved.model_copy(update={"budget": None, "unavailable": []})
-        asked = selected_plan(whole, settings, claims, finished_runs(whole.runs, RESULTS)) if settings.only else whole
-        return find_reusable(asked, RESULTS, needs_of_results(asked, settings, claims))
-
-    def _selected(self, whole: Plan, claims: Claims) -> tuple[Plan, dict[str, str]]:
-        """Narrow a plan to the selection, and leave out the runs of absent sources with a note on each of them."""
-        absent = [name for name, source in whole.sources.items() if is_absent(source)]
-        if not self.has_selection and not absent:
-            return whole, {}
-        settings = self.resolved
-        finished = set() if settings.is_rehearsal else whole.finished(RESULTS)
-        without = settings.model_copy(update={"unavailable": [*settings.unavailable, *absent]})
-        plan = selected_plan(whole, without, claims, finished)
-        if not absent:
-            return plan, {}
-        asked = selected_plan(whole, settings.model_copy(update={"budget": None}), claims, finished)
-        return plan, absence_notes(asked)
+        work = SelectedWork(self.resolved, claims, self._checks_with_traces, self.catalog, self.stores)
+        return work.plan(wanted)
 
     @cached_property
-    def _checks_with_traces(self) -> dict[str, dict[str, Any]]:
-        """The theory checks that read traces, as far as they are selected or already written."""
-        checks = {name: check for name, check in declared_checks(self.resolved).items() if traces_of(check)}
-        if not checks or not self.resolved.only:
-            return checks
-        selected = scope_of(self.resolved.only, self.resolved, claims_by_study(self.resolved, self.shelf)).checks
-        records = RESULTS / "provenance" / "theory" / self.scale
-        return {name: each for name, each in checks.items() if name in selected or (records / f"{name}.json").exists()}
+    def _checks_with_traces(self) -> dict[str, Check]:
+        return checks_with_traces(self.resolved, self.shelf)
 
     def source_needs(self, plan: Plan) -> SourceNeeds:
         """Return what the unfinished runs of one of its plans, and its theory checks, need from sources."""
         checks = self._checks_with_traces.values()
         traces = [path for check in checks for path in readable_traces(check, plan, self.resolved).values()]
         return SourceNeeds.of(plan, RESULTS, traces)
-
-    def _unconcerned_studies(self, claims: Claims) -> set[str]:
-        """Return the studies that are not selected, and that have no trained runs for the report to keep."""
-        scope = scope_of(self.resolved.only or (), self.resolved, claims)
-        if not self.resolved.only or scope.unknown:  # the error suggests names from all studies
-            return set()
-        others = self.resolved.study_settings.keys() - scope.studies
-        return {study for study in others if self.resolved.is_rehearsal or not (RESULTS / "runs" / study).exists()}
 
     def without_implied_selection(self) -> Self:
         """Return the project with its configured selection, in place of the one that ``for_targets`` implies."""
@@ -328,12 +277,11 @@ class Project:
     def with_targets(self, targets: Iterable[str]) -> Self:
         """Return the project with those experiments added to its selection whose files are among the targets."""
         folders = {Path(target).parts[:4] for target in targets}
-        named = [
-            f"{study}/{name}"
-            for study, settings in self.resolved.study_settings.items()
-            for name, experiment in settings.experiments.items()
-            if (*self.results.parts, study, name) in folders and not experiment.skip
-        ]
+        named = []
+        for study, settings in self.resolved.study_settings.items():
+            for name, experiment in settings.experiments.items():
+                if (*self.results.parts, study, name) in folders and not experiment.skip:
+                    named.append(f"{study}/{name}")
         if not self.resolved.only or set(named) <= set(self.resolved.only):
             return self
         return replace(self, settings={**self.settings, "only": [*self.resolved.only, *named]})

@@ -60,5 +60,5 @@ def test_only_probabilities_that_may_have_been_undefined_get_a_new_key(alpha, is
     spec |= {"clients": 5, "rounds": 2, "seed": 0}
     plan = Plan({"digits": Source("digits", {"bundled": True})})
     path = plan.add_input("probability", spec)
-    monkeypatch.setattr("outagefl.execution.cache.plan.probability_mark", lambda _: "")
+    monkeypatch.setattr("outagefl.execution.cache.key_resolver.probability_mark", lambda _: "")
     assert (path != plan.add_input("probability", spec)) == is_new

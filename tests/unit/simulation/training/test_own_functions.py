@@ -15,6 +15,7 @@ from outagefl.api import Metric, Objective
 from outagefl.data.image_data import PreparedData
 from outagefl.errors import ConfigError, NetworkError, TrainingError
 from outagefl.execution.provenance.warnings import of_records
+from outagefl.execution.store.run_record import RunRecord
 from outagefl.simulation.objectives import classification, regression
 from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training import local_trainer, scoring
@@ -277,5 +278,5 @@ def test_undefined_scores_are_found_before_training():
     stuck = np.maximum(TASKS["numbers"][0], 1.3)
     assert "is huge for some clients" in check_score(own, trainer_of("numbers", metric=r2), stuck, PARTS)[0]
     spec = {"model": {"kind": "mlp"}, "dataset": {"kind": "digits"}}
-    [joined] = of_records({"spec": spec, "warnings": [warning.replace("only 1", f"only {n}")]} for n in (2, 1))
+    [joined] = of_records(RunRecord(spec=spec, warnings=[warning.replace("only 1", f"only {n}")]) for n in (2, 1))
     assert "only 1 to 2 of 3 clients" in joined

@@ -8,7 +8,6 @@ This module returns metrics with the unit %, such as accuracy, in percent, so th
 In the name of a metric, ``score`` stands for the run's score, as in ``train_score``.
 """
 
-import json
 from collections.abc import Callable, Collection, Iterable, Sequence
 from functools import cache, lru_cache
 from pathlib import Path
@@ -20,9 +19,11 @@ import pandas as pd
 from outagefl.analysis.measurements import requirements
 from outagefl.analysis.measurements.csv_cells import unescape_formulas
 from outagefl.analysis.measurements.score import ACCURACY, Score
-from outagefl.data.notes import JoinedNotes, Note, notes_from_record
+from outagefl.data.notes import JoinedNotes, notes_from_record
 from outagefl.errors import DataError
-from outagefl.execution.provenance.records import REUSED_FROM, WHOLE_METRICS, check_format
+from outagefl.execution.provenance.records import REUSED_FROM, RUN_METRICS, RUN_RECORD
+from outagefl.execution.store.run_folder import unverified_record
+from outagefl.execution.store.run_record import RunRecord
 from outagefl.files import checksum
 from outagefl.simulation.metric_info import SCORE, MetricInfo, read_objective
 from outagefl.simulation.scores import diverged as diverged  # noqa: PLC0414 (figures and tables take it from here)
@@ -83,7 +84,8 @@ def read_table(
         raise DataError(f"{path}: no such file; expected {what}") from None
     except (OSError, ValueError) as error:
         raise DataError(f"{path}: not {what} ({error})") from None
-    if missing := [column for column in columns if column not in table]:
+    missing = [column for column in columns if column not in table]
+    if missing:
         raise DataError(f"{path}: not {what}, it lacks the column {missing[0]!r}")
     return table
 
@@ -170,12 +172,12 @@ def require_metric(folder: Path, name: str) -> None:
     """Raise DataError, naming the key to set, if a run lacks a metric that only runs with certain keys record."""
     if (requirement := requirements.of_metric(name)) and not has_metric(folder, name):
         name = read_objective(folder).recorded_name(name)
-        raise DataError(f"{folder}/metrics.parquet: holds no metric {name!r}, which needs {requirement.expected}")
+        raise DataError(f"{folder}/{RUN_METRICS}: holds no metric {name!r}, which needs {requirement.expected}")
 
 
 def has_devices(folder: Path) -> bool:
     """Return whether a run's times come from simulated devices, so that they differ between seeds and methods."""
-    return has_metric(folder, "bytes_sent") and requirements.has_devices(read_record(folder, "spec"))
+    return has_metric(folder, "bytes_sent") and requirements.has_devices(spec_of(folder))
 
 
 def curve(folder: Path, metric: str) -> pd.DataFrame:
@@ -194,7 +196,7 @@ def client_metrics(folder: Path, names: Sequence[str]) -> pd.DataFrame:
     try:
         return metrics(folder, names, mean=False)
     except DataError:
-        if WHOLE_METRICS in _read_run_json(folder):
+        if record_of(folder).is_compact:
             raise OnlyMeansError(f"{folder}: a recorded run has no values of single clients") from None
         raise
 
@@ -255,7 +257,7 @@ def collect(index: pd.DataFrame, root: Path, of_run: Callable[[Path], pd.DataFra
 
 def require_indexed(folder: Path, expected: str) -> None:
     """Raise DataError if the metrics in a run's folder do not have the checksum ``expected`` by the index."""
-    file = folder / "metrics.parquet"
+    file = folder / RUN_METRICS
     if checksum(file) != expected:
         raise DataError(f"{file}: changed since it was indexed; delete {folder} and run Snakemake again")
 
@@ -341,6 +343,33 @@ def mean_accuracy(index: pd.DataFrame, root: Path) -> pd.DataFrame:
 # How a run was made
 
 
+def record_of(folder: Path, required: Iterable[str] = ()) -> RunRecord:
+    """Return the record of a run. It is cached, so callers must not modify its values.
+
+    Args:
+        folder: The run's folder.
+        required: The keys that ``run.json`` must have. Any other that it lacks has its default.
+
+    Raises:
+        DataError: If the file cannot be read or lacks a required key.
+    """
+    record = _cached_record(folder)
+    for key in required:
+        if key not in record.stored:
+            raise DataError(f"{Path(folder) / RUN_RECORD}: not the record of a run (KeyError: {key!r})")
+    return record
+
+
+@cache  # many claims ask for the same runs
+def _cached_record(folder: Path) -> RunRecord:
+    return unverified_record(Path(folder))
+
+
+def spec_of(folder: Path) -> Spec:
+    """Return the settings of a run, which callers must not modify. Raise DataError if its record cannot be read."""
+    return record_of(folder, required=["spec"]).spec
+
+
 def read_record(folder: Path, key: str) -> Any:
     """Return one entry of a run's ``run.json``. The value is cached, so callers must not modify it.
 
@@ -351,27 +380,13 @@ def read_record(folder: Path, key: str) -> Any:
     Raises:
         DataError: If the file cannot be read or lacks the entry.
     """
-    try:
-        return _read_run_json(folder)[key]
-    except KeyError as error:
-        raise DataError(f"{Path(folder) / 'run.json'}: not the record of a run (KeyError: {error})") from None
+    return record_of(folder, required=[key]).stored[key]
 
 
 def cell_specs(index: pd.DataFrame, root: Path) -> list[Spec]:
     """Return the spec of one run for each method and setting. A kept report has no runs beside it, and so no specs."""
     folders = [Path(root) / run for run in index.drop_duplicates([*factors(index), "method"])["run"]]
-    return [read_record(folder, "spec") for folder in folders if (folder / "run.json").is_file()]
-
-
-@cache  # many claims ask for the same runs
-def _read_run_json(folder: Path) -> Any:
-    path = Path(folder) / "run.json"
-    try:
-        content = json.loads(path.read_text(encoding="utf-8"))
-    except (OSError, ValueError) as error:
-        raise DataError(f"{path}: not the record of a run ({type(error).__name__}: {error})") from None
-    check_format(content, path)
-    return content
+    return [spec_of(folder) for folder in folders if (folder / RUN_RECORD).is_file()]
 
 
 def elapsed_seconds(runs: Iterable[str], root: Path) -> float:
@@ -381,10 +396,8 @@ def elapsed_seconds(runs: Iterable[str], root: Path) -> float:
         runs: The runs' folders, relative to ``root``.
         root: The results folder.
     """
-    seconds = [[read_record(Path(root) / run, key) for key in TIMES] for run in runs]
-    return float(
-        sum((last_attempt + earlier_attempts) / batch_size for last_attempt, earlier_attempts, batch_size in seconds)
-    )
+    records = [record_of(Path(root) / run, required=TIMES) for run in runs]
+    return float(sum(record.elapsed_seconds for record in records))
 
 
 def cpu_seconds(runs: Iterable[str], root: Path) -> float:
@@ -397,22 +410,26 @@ def cpu_seconds(runs: Iterable[str], root: Path) -> float:
     Returns:
         The seconds, or NaN if any run was trained by a release that did not record its CPU time.
     """
-    seconds = [_read_run_json(Path(root) / run).get("cpu_seconds") for run in runs]
-    return np.nan if None in seconds else float(np.sum(seconds))
+    seconds = [record_of(Path(root) / run).cpu_seconds for run in runs]
+    known = [each for each in seconds if each is not None]
+    return float(np.sum(known)) if len(known) == len(seconds) else np.nan
 
 
 def data_note(index: pd.DataFrame, root: Path) -> str:
     """Join the distinct notes on the runs' data, such as that images were recompressed. Empty if there are none."""
-    notes = [read_record(Path(root) / run, "data_note") for run in index["run"].unique()]
+    notes = [record.data_note for record in _records_with_notes(index, root)]
     return "; ".join(dict.fromkeys(filter(None, notes)))
 
 
 def data_notes(index: pd.DataFrame, root: Path) -> JoinedNotes:
     """Join the distinct notes on the runs' data so that each keeps its kind."""
-    by_run: dict[tuple[Note, ...], None] = {}
-    for folder in (Path(root) / run for run in index["run"].unique()):
-        by_run[notes_from_record(_read_run_json(folder).get("data_notes"), read_record(folder, "data_note"))] = None
-    return JoinedNotes(note for notes in by_run for note in notes)
+    by_run = [notes_from_record(record.data_notes, record.data_note) for record in _records_with_notes(index, root)]
+    distinct = dict.fromkeys(by_run)
+    return JoinedNotes(note for notes in distinct for note in notes)
+
+
+def _records_with_notes(index: pd.DataFrame, root: Path) -> list[RunRecord]:
+    return [record_of(Path(root) / run, required=["data_note"]) for run in index["run"].unique()]
 
 
 def has_no_update(folder: Path) -> bool:

@@ -16,7 +16,7 @@ from outagefl.analysis.wording.scores import ENGINES, describe_scoring, name_eng
 from outagefl.analysis.wording.settings import Phrases, listing, option_name, span
 from outagefl.analysis.wording.units import BYTE_UNITS, readable_unit
 from outagefl.execution.provenance.records import read
-from outagefl.execution.provenance.run_copies import is_reused
+from outagefl.execution.store.run_folder import is_reused
 from outagefl.simulation.scores import Choice
 from outagefl.study import resolve, tuning
 from outagefl.study.display import counted, label, labels

@@ -28,8 +28,8 @@ from outagefl.analysis.tables.standard import calibration as calibration_table
 from outagefl.analysis.tables.standard.claims import page_rows, read_claims
 from outagefl.analysis.wording.claims import headline_claims, notices
 from outagefl.conversion import accepts_mappings, as_model
-from outagefl.execution.provenance.lineage import CHOICES
 from outagefl.execution.provenance.records import RUNS, Record, Records
+from outagefl.execution.store.lineage import CHOICES
 from outagefl.files import replacing
 from outagefl.study import always_online
 from outagefl.study.config import read_yaml

@@ -9,6 +9,7 @@ from outagefl.errors import DataError
 from outagefl.execution.provenance.input_summaries import has_packaged_reader, summarise_prepared
 from outagefl.execution.provenance.records import RUNS, Record, Records
 from outagefl.execution.provenance.warnings import describe_reuse, of_records
+from outagefl.execution.store.run_record import RunRecord
 from outagefl.study.settings import RecordedSettings
 
 PREPARED = ("results/inputs/dataset/", "results/inputs/trace/", "results/inputs/device_table/")
@@ -30,7 +31,7 @@ def what_was_read(
         if name in local or not has_packaged_reader(what, name):
             warnings += [f"In {shown}, {assumption}." for assumption in reading.assumptions]
             warnings += [f"Check the source {shown}: {warning}." for warning in reading.warnings]
-    runs = [record.content for path, record in records.items() if record and path.startswith(RUNS)]
+    runs = [RunRecord.from_json(record.content) for path, record in records.items() if record and path.startswith(RUNS)]
     warnings += describe_reuse(runs)
     warnings += [f"Check the {warning}." for warning in of_records(runs)]
     return list(dict.fromkeys(lines)), list(dict.fromkeys(warnings))

@@ -9,7 +9,7 @@ import pandas as pd
 from outagefl.analysis.measurements.runs import read_index, read_record
 from outagefl.analysis.tables.engine.writers import write_csv
 from outagefl.execution.provenance.records import REUSED_FROM
-from outagefl.execution.provenance.run_copies import is_reused
+from outagefl.execution.store.run_folder import is_reused
 from outagefl.files import checksum
 
 FIRST = ("study", "experiment")

@@ -6,7 +6,7 @@ from outagefl.analysis.measurements.cells import Cell, Cells
 from outagefl.analysis.measurements.runs import read_record
 from outagefl.analysis.measurements.searches import key_name, value_name
 from outagefl.analysis.wording.settings import listing
-from outagefl.execution.provenance.run_copies import is_reused
+from outagefl.execution.store.run_folder import is_reused
 from outagefl.study.display import label
 from outagefl.study.formats.study import Method, Style
 from outagefl.study.lookup import get_dotted

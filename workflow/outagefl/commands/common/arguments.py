@@ -18,7 +18,7 @@ from outagefl.execution.project import CONFIG as CONFIG  # noqa: PLC0414 (comman
 from outagefl.execution.project import RESULTS as RESULTS  # noqa: PLC0414
 from outagefl.execution.project import Project, main_settings, merge_layers
 from outagefl.execution.provenance.records import require_readable
-from outagefl.execution.provenance.stored import is_recorded
+from outagefl.execution.store.folders import is_recorded
 from outagefl.study import config
 from outagefl.study.folders import StudyLocator, is_study
 from outagefl.study.validation.checks import check

@@ -1,10 +1,9 @@
 """Refuse different runs or inputs that have the same cache key. Keys have 32 bits, so this is rare but possible."""
 
-import json
-from contextlib import suppress
 from pathlib import Path
 
 from outagefl.errors import ConfigError
+from outagefl.execution.store.run_folder import record_if_readable
 from outagefl.study.expand import canonical_json
 from outagefl.study.lookup import get_dotted
 from outagefl.study.resolve import dotted_keys
@@ -29,5 +28,6 @@ def require_same(path: str, first: Spec, second: Spec) -> None:
 
 def require_stored_as(path: str, spec: Spec, root: Path) -> None:
     """Raise ConfigError if the run that is stored under this path below ``root`` has another spec."""
-    with suppress(OSError, ValueError, KeyError, TypeError):  # `verify` names damaged records
-        require_same(path, json.loads((root / path / "run.json").read_bytes())["spec"], spec)
+    stored = record_if_readable(root / path)
+    if stored and stored.spec:
+        require_same(path, stored.spec, spec)

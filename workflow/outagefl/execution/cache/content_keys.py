@@ -14,8 +14,8 @@ from outagefl.data.notes import marks_stand_in
 from outagefl.errors import DataError, OutageflError
 from outagefl.execution.cache.keys import Input, input_path
 from outagefl.execution.cache.legacy_keys import stored_file_identity
-from outagefl.execution.provenance.lineage import CONTENTS
 from outagefl.execution.provenance.records import InvalidRecordError, read, with_checksum
+from outagefl.execution.store.lineage import CONTENTS
 from outagefl.files import write_json
 
 

@@ -14,12 +14,14 @@ from outagefl.data import input_summary
 from outagefl.data.catalog import verify_download
 from outagefl.errors import DataError, OutageflError
 from outagefl.execution.cache.jobs import CacheJob, MissingEntries, metrics_file, missing_parameters
-from outagefl.execution.cache.keys import Run
-from outagefl.execution.cache.plan import RESULTS, SOURCED, RangeSearch, make_input
+from outagefl.execution.cache.keys import SOURCED, Run
+from outagefl.execution.cache.plan import RESULTS, make_input
+from outagefl.execution.cache.tuning import RangeSearch
 from outagefl.execution.gpu.devices import one_gpu
 from outagefl.execution.gpu.sharing import JobsPerGpu
 from outagefl.execution.orchestration.job_log import Terminated, format_error, logged
 from outagefl.execution.provenance.input_summaries import has_packaged_reader, summarise_prepared
+from outagefl.execution.provenance.records import RUN_METRICS
 from outagefl.execution.provenance.steps import Step, recording
 from outagefl.execution.training.interrupts import listen
 from outagefl.files import checksum, wait_for_file, write_json
@@ -49,7 +51,7 @@ def cache_job(snakemake: Any, *missing: MissingEntries) -> Iterator[CacheJob]:
         log.info("%s: %d of %d still have to be made", job.name, len(job.missing), len(job.entries))
         yield job
         # The checksums change the manifest, and so make the tables out of date, if a retrained run has other metrics.
-        runs = {path: checksum(ROOT / path / "metrics.parquet") for path in job.entries if path.startswith("runs/")}
+        runs = {path: checksum(ROOT / path / RUN_METRICS) for path in job.entries if path.startswith("runs/")}
         write_json(snakemake.output.manifest, runs or job.entries)
 
 

@@ -15,11 +15,14 @@ from outagefl.errors import DataError
 from outagefl.execution.cache.fingerprint import step_code
 from outagefl.execution.cache.job_names import named_batches
 from outagefl.execution.cache.keys import CHOICE_MODULES, SEARCH_MODULES, Run, input_modules, short_hash
-from outagefl.execution.cache.plan import Plan, RangeSearch, is_trained_here, with_needs
+from outagefl.execution.cache.plan import Plan
+from outagefl.execution.cache.tuning import RangeSearch
 from outagefl.execution.cache.unfinished import saved_round
 from outagefl.execution.costs import rough_seconds
 from outagefl.execution.gpu import devices
+from outagefl.execution.provenance.records import metrics_file as metrics_file  # noqa: PLC0414 (released here)
 from outagefl.execution.provenance.steps import Step
+from outagefl.execution.store.run_folder import is_trained_here
 from outagefl.study.expand import canonical_json
 from outagefl.study.settings import Settings
 from outagefl.study.typed_run import Spec
@@ -118,11 +121,6 @@ def missing_parameters(params: Any) -> dict[str, MissingEntries]:
     return {name: value for name, value in params.items() if isinstance(value, MissingEntries)}
 
 
-def metrics_file(run: str) -> str:
-    """Return the path of a run's metrics, relative to the working directory."""
-    return f"results/{run}/metrics.parquet"
-
-
 def manifest(job: str) -> str:
     """Return the path of the manifest, the only Snakemake output, of the cache job with this name."""
     return f"results/.manifests/{job}.json"
@@ -188,10 +186,10 @@ def plan_jobs(
     lacking = {path: vars(step) for path, step in steps.items() if not is_cached(step, root)}
     finished = plan.finished(root)
     runs = {path: vars(run) for path, run in plan.runs.items() if path not in finished}
-    wanted = _inputs_of(plan, runs) | plan.choices.keys()
+    wanted = plan.inputs_of_runs(runs) | plan.choices.keys()
     searches = {path: search_step(plan, path) for path in plan.searches.keys() - plan.reuse.taken.keys()}
     unfinished = {path: vars(step) for path, step in searches.items() if not _is_search_finished(step, path, root)}
-    wanted |= _inputs_of_searches(plan, unfinished)
+    wanted |= plan.inputs_of_searches(unfinished)
     missing = runs | unfinished | {path: step for path, step in lacking.items() if path in wanted}
     jobs = [_cache_job(plan, name, paths, owner, missing) for name, paths in entries.items()]
 
@@ -250,17 +248,6 @@ def _is_search_finished(step: Step, path: str, root: Path) -> bool:
     except (ValueError, KeyError, TypeError):
         return False
     return all(is_trained_here(root / run) for run in runs)
-
-
-def _inputs_of_searches(plan: Plan, searches: Iterable[str]) -> set[str]:
-    """Return the inputs that the trials of these searches read, including indirect dependencies."""
-    return {each for search in searches for path in plan.searches[search].inputs for each in with_needs(plan, path)}
-
-
-def _inputs_of(plan: Plan, runs: Iterable[str]) -> set[str]:
-    """Return the inputs that these runs read, including indirect dependencies."""
-    direct = {path for run in runs for path in plan.runs[run].inputs.values() if path in plan.inputs}
-    return {each for path in direct for each in with_needs(plan, path)}
 
 
 def _cache_job(
@@ -375,9 +362,9 @@ def input_jobs(plan: Plan) -> dict[str, list[str]]:
     for run, experiments in _experiments_by_run(plan).items():
         runs_by_users.setdefault(frozenset(experiments), []).append(run)
     for names, runs in runs_by_users.items():
-        for path in _inputs_of(plan, runs):
+        for path in plan.inputs_of_runs(runs):
             users[path] |= names
-    for path in _inputs_of_searches(plan, plan.searches):
+    for path in plan.inputs_of_searches(plan.searches):
         users[path].add("choice")
     groups: dict[object, list[str]] = {}
     for path, planned in plan.inputs.items():  # the plan lists every input after its dependencies
@@ -397,13 +384,15 @@ def input_step(plan: Plan, path: str) -> Step:
     files: dict[str, str | list[str]] = {name: f"results/{need}" for name, need in planned.needs.items()}
     if source and source.paths:
         files["source"] = list(map(str, source.paths))
+    downloads = source.downloads if source else {}
     params = {
         "what": planned.what,
         "spec": planned.spec,
-        "checksums": {path: file["checksum"] for path, file in source.downloads.items()} if source else {},
+        "checksums": {name: file["checksum"] for name, file in downloads.items()},
         "code": step_code(input_modules(planned)),
     }
-    if source and (members := {path: file["members"] for path, file in source.downloads.items() if "members" in file}):
+    members = {name: file["members"] for name, file in downloads.items() if "members" in file}
+    if members:
         params["members"] = members
     return Step(f"input/{path.removeprefix('inputs/')}", {"file": f"results/{path}"}, files, params)
 
@@ -436,11 +425,17 @@ def require_sources(plan: Plan, root: Path) -> None:
     """
     finished = plan.finished(root)
     searches = plan.searches.keys() - plan.reuse.taken.keys()
-    to_train = _inputs_of(plan, plan.runs.keys() - finished) | _inputs_of_searches(plan, searches)
-    wanted = (plan.inputs.keys() - _inputs_of(plan, finished)) | to_train
-    needed = {source for path in wanted if (source := plan.inputs[path].source) and not (root / path).exists()}
-    missing = {name: [str(path) for path in plan.sources[name].paths if not path.exists()] for name in sorted(needed)}
-    if files := "; ".join(f"{name}: {', '.join(paths)}" for name, paths in missing.items() if paths):
+    to_train = plan.inputs_of_runs(plan.runs.keys() - finished) | plan.inputs_of_searches(searches)
+    wanted = (plan.inputs.keys() - plan.inputs_of_runs(finished)) | to_train
+    unprepared = [plan.inputs[path] for path in wanted if not (root / path).exists()]
+    needed = {planned.source for planned in unprepared if planned.source}
+    missing = []
+    for name in sorted(needed):
+        absent = [str(path) for path in plan.sources[name].paths if not path.exists()]
+        if absent:
+            missing.append(f"{name}: {', '.join(absent)}")
+    if missing:
+        files = "; ".join(missing)
         raise DataError(
             f"config: offline: true forbids downloading the missing files ({files}); put the files there (their URLs "
             "are in config/sources.yaml), set the key `local` for these sources to copies you have (forms: "

@@ -12,6 +12,7 @@ from typing import Any
 from outagefl import components, hooks
 from outagefl.data.catalog import CACHE, Source, remembered
 from outagefl.execution.cache.keys import Input, input_path
+from outagefl.execution.store.older_keys import has_run_made_from
 from outagefl.study.expand import canonical_json
 
 MARK = " read anew"  # appended to the identity of a misread file, which changes its key
@@ -59,20 +60,26 @@ def source_path(planned: Input, source: Source, already_planned: Container[str],
 def stored_file_identity(planned: Input, source: Source, results: Path) -> str:
     """Return the identity that earlier releases gave a local data set, or an empty string if no result can have it."""
     paths = [input_path(planned, source.identity + mark) for mark in ("", MARK)]
-    records = (file.read_bytes() for file in results.glob(f"runs/*/*-{source.name}-*/run.json"))
     # Checkpoints and tuning trials do not name the data set, but then it has been prepared.
-    signs = [each for path in paths for each in (path, f"provenance/input/{path.removeprefix('inputs/')}.json")]
-    was_prepared = any((results / each).exists() for each in signs)
-    if not was_prepared and not any(path.encode() in record for record in records for path in paths):
+    was_prepared = any(_was_prepared(path, results) for path in paths)
+    if not was_prepared and not has_run_made_from(paths, results, f"*-{source.name}-*"):
         return ""
     return source.identity + (MARK if was_misread(source, "dataset", planned.spec["dataset"]) else "")
 
 
+def _was_prepared(path: str, results: Path) -> bool:
+    """Return whether a results folder holds an input or its provenance record."""
+    record = f"provenance/input/{path.removeprefix('inputs/')}.json"
+    return (results / path).exists() or (results / record).exists()
+
+
 def _is_in_records(path: str, what: str, results: Path) -> bool:
-    """Return whether any stored record names an input. Searching the bytes is much faster than parsing every record."""
+    """Return whether any stored record names an input."""
+    if what != "trace":
+        return has_run_made_from([path], results)
     # A run's record does not name its trace, only the availability that was made from it.
-    pattern = "provenance/input/availability/*.json" if what == "trace" else "runs/*/*/run.json"
-    return any(path.encode() in file.read_bytes() for file in results.glob(pattern))
+    records = results.glob("provenance/input/availability/*.json")
+    return any(path.encode() in file.read_bytes() for file in records)
 
 
 def was_misread(source: Source, what: str, settings: Mapping[str, Any]) -> bool:

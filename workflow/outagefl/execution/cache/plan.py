@@ -1,90 +1,31 @@
 """The plan: every run, input and tuned hyperparameter that a configuration asks for, each under its cache key."""
 
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Container, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from importlib import import_module
 from itertools import groupby
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.data.catalog import Source
-from outagefl.errors import ConfigError, unknown
 from outagefl.execution.cache.collisions import require_same
-from outagefl.execution.cache.content_keys import DataKeys, KnownFile, data_keys
-from outagefl.execution.cache.keys import (
-    HOLDOUT_MODULE,
-    INPUTS,
-    Input,
-    Run,
-    choice_path,
-    input_path,
-    paths_of_seeds,
-    run_path,
-)
-from outagefl.execution.cache.legacy_keys import probability_mark, source_path
-from outagefl.execution.cache.stores import Reuse, Store
-from outagefl.execution.provenance.run_copies import is_reused
+from outagefl.execution.cache.content_keys import KnownFile
+from outagefl.execution.cache.key_resolver import KeyResolver
+from outagefl.execution.cache.keys import HOLDOUT_MODULE, INPUTS, Input, Run
+from outagefl.execution.cache.tuning import Choice, RangeSearch
+from outagefl.execution.store.run_folder import checkpoint_file as checkpoint_file  # noqa: PLC0414 (released here)
+from outagefl.execution.store.run_folder import is_finished as is_finished  # noqa: PLC0414 (released here)
+from outagefl.execution.store.run_folder import is_reused, is_trained_here
+from outagefl.execution.store.run_store import RunStore
 from outagefl.files import RESULTS as RESULTS  # noqa: PLC0414 (released under this module)
 from outagefl.study import expand, sequential
-from outagefl.study.resolve import HOLDOUT, choice_of, nested_components, tuned_in, validation_specs, with_value
+from outagefl.study.resolve import HOLDOUT
 from outagefl.study.settings import ExperimentAnalysis, Settings
-from outagefl.study.slots import availability_rows
 from outagefl.study.typed_run import Spec
-from outagefl.study.validation.declarations import declared_constant
 from outagefl.study.validation.switched_off import without_switched_off
 
-CHECKPOINTS = ".checkpoints"  # below the results folder; no job has it as an output
-SOURCED = ("dataset", "trace", "device_table")  # the inputs that are read from a source in the catalog
-# The fields of a spec that its inputs depend on.
-MADE_FROM = dict.fromkeys([*INPUTS, *(name for kind in INPUTS.values() for name in kind.fields), "slots"])
-ROWS_FROM = ("horizon", "round_seconds")  # the fields that give an asynchronous run's rows of availability
-
-
-@dataclass(frozen=True)
-class Choice:
-    """Hyperparameters that are tuned on a grid.
-
-    Attributes:
-        settings: How they are tuned, see ``study.resolve.choice_of``.
-        runs: The paths of the validation runs: all seeds of the first candidate, then those of the next.
-    """
-
-    settings: dict[str, Any]
-    runs: tuple[str, ...]
-
-
-@dataclass(frozen=True)
-class RangeSearch:
-    """Hyperparameters that are tuned by a search over ranges, whose trials become known only while it runs.
-
-    Attributes:
-        settings: The ``tuning`` of the runs that wait for it.
-        first: The runs of the first trial, one for each validation seed. All other trials have the same inputs.
-    """
-
-    settings: dict[str, Any]
-    first: list[Run]
-
-    @classmethod
-    def from_json(cls, content: Mapping[str, Any]) -> "RangeSearch":
-        """Restore a search from the result of ``dataclasses.asdict``."""
-        return cls(content["settings"], [Run(**run) for run in content["first"]])
-
-    @property
-    def inputs(self) -> set[str]:
-        """The paths of the inputs that its trials read."""
-        return {path for run in self.first for path in run.inputs.values()}
-
-    @property
-    def most_runs(self) -> int:
-        """The number of runs that its budget allows."""
-        return int(self.settings["budget"]) * len(self.first)
-
-    def runs(self, trial: Mapping[str, Any]) -> dict[str, Run]:
-        """Return the runs of one trial by path, in the order of the seeds. ``trial`` maps dotted keys to values."""
-        runs = [Run({**with_value(run.spec, trial), HOLDOUT: run.spec[HOLDOUT]}, run.inputs) for run in self.first]
-        return {run_path(run): run for run in runs}
+Value = TypeVar("Value")
 
 
 @dataclass(frozen=True)
@@ -114,6 +55,11 @@ class Experiment:
         """The analysis as a typed value."""
         return as_model(ExperimentAnalysis, self.analysis)
 
+    @property
+    def run_paths(self) -> set[str]:
+        """The paths of all its runs, including those with further seeds."""
+        return {path for path, _ in (*self.members, *self.more)}
+
     def rows(self, members: Iterable[tuple[str, expand.ExperimentRun]]) -> list[dict[str, str]]:
         """Return the rows of ``runs.csv`` for ``members`` or ``more``, without the checksums."""
         first = {"study": self.study, "experiment": self.name}
@@ -121,6 +67,21 @@ class Experiment:
             {**first, **member.factors, "method": member.method, "seed": str(member.seed), "run": run}
             for run, member in members
         ]
+
+
+@dataclass(frozen=True)
+class Reuse:
+    """What a plan takes from stores. Entries are named by their paths below the results folder.
+
+    Attributes:
+        taken: The store of each run and tuning result that is taken, whether or not the cache has its copy yet.
+        refused: For each run that a store has but that must be trained, the reason.
+        conflicts: A warning for each run that has different results.
+    """
+
+    taken: Mapping[str, RunStore] = field(default_factory=dict)
+    refused: Mapping[str, str] = field(default_factory=dict)
+    conflicts: tuple[str, ...] = ()
 
 
 @dataclass
@@ -146,17 +107,17 @@ class Plan:
     choices: dict[str, Choice] = field(default_factory=dict)
     experiments: dict[str, Experiment] = field(default_factory=dict)
     sources: dict[str, Source] = field(default_factory=dict)
-    _inputs_of: dict[str, dict[str, str]] = field(default_factory=dict)  # the inputs of runs, by the fields behind them
-    _choice_of: dict[str, str] = field(default_factory=dict)  # the choices of runs, by their specs without the seed
     searches: dict[str, RangeSearch] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
-    _input_paths: dict[str, str] = field(default_factory=dict)  # the paths of inputs, by their specs and needs
-    _data_keys: dict[str, DataKeys] = field(default_factory=dict)  # of published data sets, by their settings
-    # A data set may have several paths. Variant n is a scratch plan that uses the n-th, to look for stored runs.
-    _variants: list["Plan"] = field(default_factory=list)
-    _variant: int | None = None
-    stores: tuple[Store, ...] = ()
+    stores: tuple[RunStore, ...] = ()
     reuse: Reuse = field(default_factory=Reuse)
+    _resolver: KeyResolver | None = field(default=None, repr=False, compare=False)  # the parts of a plan share it
+
+    @property
+    def _keys(self) -> KeyResolver:
+        if self._resolver is None:
+            self._resolver = KeyResolver(self.catalog, self.stores)
+        return self._resolver
 
     def has(self, run: str, root: Path) -> bool:
         """Return whether a run needs no training: it was trained in the results folder ``root``, or it is reused."""
@@ -164,13 +125,15 @@ class Plan:
 
     def finished(self, root: Path) -> set[str]:
         """Return all its runs that need no training, see ``has``."""
-        own = {path for path in finished_runs(self.runs, root) if not is_reused(root / path)}
+        cached = RunStore.at(root).finished(self.runs)
+        own = {path for path in cached if not is_reused(root / path)}
         return own | (self.runs.keys() & self.reuse.taken.keys())
 
     @property
     def known_files(self) -> list[KnownFile]:
         """The files after which earlier releases have named its data sets."""
-        return [file for keys in self._data_keys.values() for file in keys.files if file.path in self.inputs]
+        files = [file for keys in self._keys.data_keys.values() for file in keys.files]
+        return [file for file in files if file.path in self.inputs]
 
     @property
     def whole_experiments(self) -> dict[str, Experiment]:
@@ -179,28 +142,36 @@ class Plan:
 
     def part(self, experiments: Mapping[str, Experiment]) -> "Plan":
         """Return the plan of some of its experiments, or of parts of them, with only what their runs need."""
-        runs = {path for each in experiments.values() for path, _ in (*each.members, *each.more)}
-        tuned = {self.runs[path].inputs.get("choice") for path in runs}
-        choices = {path: choice for path, choice in self.choices.items() if path in tuned}
-        searches = {path: search for path, search in self.searches.items() if path in tuned}
+        runs = {path for each in experiments.values() for path in each.run_paths}
+        tunings = {self.runs[path].inputs.get("choice") for path in runs}
+        choices = _restricted(self.choices, tunings)
+        searches = _restricted(self.searches, tunings)
         runs.update(path for choice in choices.values() for path in choice.runs)
-        read = {path for run in runs for path in self.runs[run].inputs.values() if path in self.inputs}
-        read.update(path for search in searches.values() for path in search.inputs)
-        inputs = {each for path in read for each in with_needs(self, path)}
+        inputs = self.inputs_of_runs(runs) | self.inputs_of_searches(searches)
         sources = {self.inputs[path].source for path in inputs}
-        return Plan(
-            self.catalog,
-            runs={path: run for path, run in self.runs.items() if path in runs},
-            inputs={path: planned for path, planned in self.inputs.items() if path in inputs},
+        return replace(
+            self,
+            runs=_restricted(self.runs, runs),
+            inputs=_restricted(self.inputs, inputs),
             choices=choices,
             experiments=dict(experiments),
-            sources={name: source for name, source in self.sources.items() if name in sources},
+            sources=_restricted(self.sources, sources),
             searches=searches,
             notes=list(self.notes),
-            _data_keys=self._data_keys,
-            stores=self.stores,
-            reuse=self.reuse,
         )
+
+    def inputs_of_runs(self, runs: Iterable[str]) -> set[str]:
+        """Return the inputs that these runs read, and all that those are made from."""
+        read = {path for run in runs for path in self.runs[run].inputs.values()}
+        return self._with_all_needs(read & self.inputs.keys())  # the others are tuned values
+
+    def inputs_of_searches(self, searches: Iterable[str]) -> set[str]:
+        """Return the inputs that the trials of these searches read, and all that those are made from."""
+        read = {path for search in searches for path in self.searches[search].inputs}
+        return self._with_all_needs(read)
+
+    def _with_all_needs(self, inputs: Iterable[str]) -> set[str]:
+        return {each for path in inputs for each in with_needs(self, path)}
 
     def add_run(self, spec: Spec, method: str = "") -> str:
         """Plan a run and everything that it needs, and return the run's path."""
@@ -214,104 +185,6 @@ class Plan:
             planned += zip(self._add_seeds([member.spec for member in seeds], method), seeds, strict=True)
         return planned
 
-    def with_data_at(self, run: Run, dataset: str | None) -> Run:
-        """Return a run with the inputs that follow from this path of its data set, if that holds the same content."""
-        variants = (plan.runs[plan.add_run(run.spec, run.method)] for plan in self._variants_for(run.spec))
-        return next((each for each in variants if each.inputs["dataset"] == dataset), run)
-
-    def _add_seeds(self, specs: Sequence[Spec], method: str) -> list[str]:
-        if variants := self._variants_for(specs[0]):
-            by_variant = [[(plan, path) for path in plan._add_seeds(specs, method)] for plan in variants]
-            return [self._adopt(*max(same, key=_progress)) for same in zip(*by_variant, strict=True)]
-        runs = list(self._with_inputs(specs, method))
-        paths = list(paths_of_seeds(runs))
-        for path, run in zip(paths, runs, strict=True):
-            require_same(path, self.runs.setdefault(path, run).spec, run.spec)
-        return paths
-
-    def _keys_of(self, dataset: Spec) -> DataKeys | None:
-        """Return the keys of a data set that has a download, or None for any other."""
-        source = self.catalog.get(dataset["kind"])
-        if source is None or "files" not in source.entry:
-            return None
-        if (settings := repr(dataset)) not in self._data_keys:
-            planned = Input("dataset", {"dataset": dataset}, {}, source.name)
-            keys = data_keys(planned, source, RESULTS, [store.root for store in self.stores])
-            self._data_keys[settings] = keys
-            if keys.note and keys.note not in self.notes:
-                self.notes.append(keys.note)
-        return self._data_keys[settings]
-
-    def _variants_for(self, spec: Spec) -> list["Plan"]:
-        """Return a plan for each key that a run may be stored under, today's first. Empty if there is only one."""
-        if self._variant is not None:
-            return []
-        specs = [spec, tuned_in(spec)] if choice_of(spec) else [spec]
-        count = max(len(keys.paths) if (keys := self._keys_of(each["dataset"])) else 1 for each in specs)
-        for variant in range(len(self._variants), count):
-            self._variants.append(Plan(self.catalog, _data_keys=self._data_keys, _variant=variant, stores=self.stores))
-        return self._variants[:count] if count > 1 else []
-
-    def _adopt(self, other: "Plan", path: str) -> str:
-        """Copy a run, input or tuning from another plan, after everything that it needs. Return its path."""
-        if run := other.runs.get(path):
-            self._adopt_all(other, run.inputs.values())
-            require_same(path, self.runs.setdefault(path, run).spec, run.spec)
-        elif planned := other.inputs.get(path):
-            self._adopt_all(other, planned.needs.values())
-            require_same(path, self.inputs.setdefault(path, planned).made_from, planned.made_from)
-            if planned.source:
-                self.sources[planned.source] = self.catalog[planned.source]
-        elif search := other.searches.get(path):
-            self._adopt_all(other, sorted(search.inputs))
-            self.searches[path] = search
-        elif path not in self.choices:
-            self._adopt_all(other, other.choices[path].runs)
-            self.choices[path] = other.choices[path]
-        return path
-
-    def _adopt_all(self, other: "Plan", paths: Iterable[str]) -> None:
-        for path in paths:
-            self._adopt(other, path)
-
-    def _with_inputs(self, specs: Sequence[Spec], method: str = "") -> Iterator[Run]:
-        """Plan everything that runs need, but not the runs themselves. Their specs must differ only in the seed."""
-        # Thousands of runs share their inputs, so these are planned once.
-        setting = repr([specs[0].get(name) for name in (*MADE_FROM, *ROWS_FROM, "model", HOLDOUT) if name != "seed"])
-        choice: dict[str, str] = {}
-        for spec in specs:
-            if (fields := f"{spec['seed']} {setting}") not in self._inputs_of:
-                self._inputs_of[fields] = self._add_inputs(spec)
-                self._check_images(spec)
-            if spec is specs[0] and choice_of(spec):
-                choice = {"choice": self._add_choice(tuned_in(spec))}
-            yield Run(spec, self._inputs_of[fields] | choice, method)
-
-    def _add_inputs(self, spec: Spec) -> dict[str, str]:
-        if spec.get("devices") or spec.get("round_seconds"):  # inputs call the rows of the availability rounds
-            spec = {**spec, "rounds": availability_rows(spec)}
-        inputs = {what: self.add_input(what, spec) for what in INPUTS if spec.get(what)}
-        if "availability" in spec:  # some rules use the probabilities that it is drawn from
-            needs = self.inputs[inputs["availability"]].needs
-            inputs |= {what: path for what, path in needs.items() if what == "probability"}
-        return inputs
-
-    def _check_images(self, spec: Spec) -> None:
-        """Raise ConfigError for too few or too small images, as far as the catalog describes them."""
-        source, model, clients = self.sources[spec["dataset"]["kind"]], spec["model"], spec["clients"]
-        if images := source.entry.get("images"):
-            where = f"studies.{spec['study']}: {source.name}"
-            side = min(images["shape"][:2])
-            size = spec["dataset"].get("image_size", side)
-            if size > side:
-                raise ConfigError(f"{where}: dataset.image_size: {size} (expected: at most that of its images, {side})")
-            most = size.bit_length() - 1
-            if clients > images["train"] and not source.local:
-                raise ConfigError(f"{where}: clients: {clients} is more than the {images['train']} training images")
-            halves = declared_constant("model", model["kind"], "HALVES_IMAGES", False)
-            if halves and len(model.get("channels", [])) > most:
-                raise ConfigError(f"{where}: model.channels: {model['channels']} halves images more than {most} times")
-
     def add_input(self, what: str, spec: Spec) -> str:
         """Plan an input and everything that it is made from, and return the input's path.
 
@@ -319,70 +192,67 @@ class Plan:
             what: The kind of input, a key of ``keys.INPUTS``.
             spec: A run's spec, or the part of one that the input depends on.
         """
-        if what == "dataset" and HOLDOUT in spec:
-            return self._add_holdout(spec)
-        needs = {name: self.add_input(family, need) for name, family, need in _needs(what, spec)}
-        source = spec[what]["kind"] if what in SOURCED else None
-        if source is not None:
-            if source not in self.catalog:
-                raise ConfigError(f"config/sources.yaml: {unknown('source', source, self.catalog)}")
-            self.sources[source] = self.catalog[source]
-        planned = Input(what, {what: spec[what], **{key: spec[key] for key in INPUTS[what].fields}}, needs, source)
-        mark = probability_mark(spec) if what == "probability" else ""
-        if (definition := repr((planned.spec, needs, mark))) in self._input_paths:
-            return self._input_paths[definition]
-        if what == "dataset" and (keys := self._keys_of(spec[what])):
-            planned = keys.planned
-            path = keys.paths[min(self._variant or 0, len(keys.paths) - 1)]
-        elif source:
-            path = source_path(planned, self.sources[source], self.inputs, RESULTS)
-        else:
-            path = input_path(planned, mark)
-        require_same(path, self.inputs.setdefault(path, planned).made_from, planned.made_from)
-        self._input_paths[definition] = path
+        path = self._keys.input(what, spec)
+        self._include_input(path)
         return path
 
-    def _add_holdout(self, spec: Spec) -> str:
-        whole = {"dataset": spec["dataset"]}
-        needs = {"dataset": self.add_input("dataset", whole)}
-        planned = Input("dataset", {**whole, HOLDOUT: spec[HOLDOUT]}, needs, None)
-        path = input_path(planned)
+    def with_data_at(self, run: Run, dataset: str | None) -> Run:
+        """Return a run with the inputs that follow from this path of its data set, if that holds the same content."""
+        for version in self._keys.under_all_keys(run):
+            if version.inputs["dataset"] == dataset:
+                return version
+        return run
+
+    def _add_seeds(self, specs: Sequence[Spec], method: str) -> list[str]:
+        """Plan runs whose specs differ only in the seed, and return their paths."""
+        runs = self._keys.runs(specs, method)
+        for path, run in runs:
+            self._include_run(path, run)
+        return [path for path, _ in runs]
+
+    # Each entry is included after everything that it needs, so the plan lists its inputs in an order to make them in.
+
+    def _include_run(self, path: str, run: Run) -> None:
+        self._include_needs_of(run)
+        first = self.runs.setdefault(path, run)
+        require_same(path, first.spec, run.spec)
+
+    def _include_needs_of(self, run: Run) -> None:
+        for what, path in run.inputs.items():
+            if what == "choice":
+                self._include_tuning(path)
+            else:
+                self._include_input(path)
+
+    def _include_tuning(self, path: str) -> None:
+        if path in self.choices or path in self.searches:
+            return
+        if search := self._keys.searches.get(path):
+            for trial in search.first:
+                self._include_needs_of(trial)
+            self.searches[path] = search
+        else:
+            for trial_path, trial in self._keys.trials[path]:
+                self._include_run(trial_path, trial)
+            self.choices[path] = self._keys.choices[path]
+
+    def _include_input(self, path: str) -> None:
+        if path in self.inputs:
+            return
+        planned = self._keys.inputs[path]
+        for need in planned.needs.values():
+            self._include_input(need)
         self.inputs[path] = planned
-        return path
-
-    def _add_choice(self, spec: Spec) -> str:
-        of_all_seeds = repr({**spec, "seed": None})
-        if of_all_seeds in self._choice_of:
-            return self._choice_of[of_all_seeds]
-        settings = choice_of(spec)
-        known = [run for each in validation_specs(spec) for run in self._with_inputs([each])]
-        runs = tuple(map(run_path, known))
-        path = choice_path(spec, runs)
-        if "axes" in settings:
-            self.searches[path] = RangeSearch(settings, known)
-        else:
-            self.choices[path] = Choice(settings, runs)
-            for name, run in zip(runs, known, strict=True):
-                require_same(name, self.runs.setdefault(name, run).spec, run.spec)
-        self._choice_of[of_all_seeds] = path
-        return path
+        if planned.source:
+            self.sources[planned.source] = self.catalog[planned.source]
+        note = self._keys.notes.get(path)
+        if note and note not in self.notes:
+            self.notes.append(note)
 
 
-def _progress(candidate: tuple[Plan, str]) -> tuple[bool, bool, bool, bool, int]:
-    """Rank a plan's run by what exists: the run here, in a store, its checkpoint, its tuned values, and begun trials.
-
-    Training only raises the rank of the run that was chosen, so a job that plans again chooses the same.
-    """
-    plan, path = candidate
-    tuning = plan.runs[path].inputs.get("choice", "")
-    trials = plan.choices[tuning].runs if tuning in plan.choices else ()
-    if tuning in plan.searches:
-        trials = tuple(map(run_path, plan.searches[tuning].first))
-    begun = sum(checkpoint_file(RESULTS, trial).exists() or plan.has(trial, RESULTS) for trial in trials)
-    is_tuned = bool(tuning) and (RESULTS / tuning).exists()
-    has_checkpoint = checkpoint_file(RESULTS, path).exists()  # it is deleted after the run is stored, so ask first
-    is_stored = any(path in store.runs for store in plan.stores)
-    return plan.has(path, RESULTS), is_stored, has_checkpoint, is_tuned, begun
+def _restricted(entries: Mapping[str, Value], names: Container[str | None]) -> dict[str, Value]:
+    """Return the entries with these names, in their original order."""
+    return {name: value for name, value in entries.items() if name in names}
 
 
 @accepts_mappings(config=Settings)
@@ -391,7 +261,7 @@ def make_plan(
     catalog: Mapping[str, Source],
     wanted: sequential.WantedSeeds | None = None,
     left_out: Container[str] = (),
-    stores: Sequence[Store] = (),
+    stores: Sequence[RunStore] = (),
 ) -> Plan:
     """Plan all experiments of a configuration. Skipped experiments are only checked.
 
@@ -430,38 +300,6 @@ def with_described_inputs(plan: Plan, config: Settings) -> Plan:
     return plan
 
 
-def _needs(what: str, spec: Spec) -> Iterator[tuple[str, str, Spec]]:
-    """Yield the inputs that an input is made from: the name under which it expects each one, its kind and its spec."""
-    for family in INPUTS[what].beside:
-        # Probabilities depend on the partition only if their base follows the clients' label mixes.
-        if what != "probability" or "labels" in spec[what]["base"]:
-            yield family, family, spec
-    for option, (family, part) in nested_components(spec[what]).items():
-        if family in INPUTS:
-            yield option, family, {**spec, family: part}
-
-
-def is_finished(folder: Path) -> bool:
-    """Return whether a run's folder holds all its files. They appear together, but a user may have removed some."""
-    return (folder / "metrics.parquet").is_file() and (folder / "run.json").is_file()
-
-
-def is_trained_here(folder: Path) -> bool:
-    """Return whether a run is finished, and is not merely the copy of a reused one."""
-    return is_finished(folder) and not is_reused(folder)
-
-
-def finished_runs(paths: Iterable[str], root: Path) -> set[str]:
-    """Return the finished runs among these. Listing the cache is faster than looking for thousands that it lacks."""
-    stored = {folder.relative_to(root).as_posix() for folder in root.glob("runs/*/*")}
-    return {path for path in stored.intersection(paths) if is_finished(root / path)}
-
-
-def checkpoint_file(root: Path, path: str) -> Path:
-    """Return the checkpoint file of the run at ``path`` below the results folder ``root``."""
-    return root / CHECKPOINTS / f"{path.removeprefix('runs/')}.pt"
-
-
 def to_describe(plan: Plan) -> dict[str, dict[str, str]]:
     """Return the paths of the inputs that ``outagefl describe`` draws, by kind and name.
 
@@ -476,13 +314,17 @@ def to_describe(plan: Plan) -> dict[str, dict[str, str]]:
         settings = expand.canonical_json([{**spec, "seed": None} for spec in specs])
         if planned.what in names and settings not in described_settings:
             described_settings.add(settings)
-            names[planned.what][Path(path).name.removesuffix(INPUTS[planned.what].suffix)] = path
+            name = Path(path).name.removesuffix(INPUTS[planned.what].suffix)
+            names[planned.what][name] = path
     return names
 
 
 def with_needs(plan: Plan, path: str) -> list[str]:
     """Return the paths of all inputs that an input is made from, and then its own. A path may occur more than once."""
-    return [*(each for need in plan.inputs[path].needs.values() for each in with_needs(plan, need)), path]
+    paths = []
+    for need in plan.inputs[path].needs.values():
+        paths += with_needs(plan, need)
+    return [*paths, path]
 
 
 def make_input(what: str, spec: Spec, needs: Mapping[str, Path], target: Path) -> None:

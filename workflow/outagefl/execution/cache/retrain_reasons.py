@@ -1,39 +1,32 @@
 """Explain why a run is trained again although a stored run has the same settings."""
 
-import json
 from collections import Counter, defaultdict
-from collections.abc import Iterator
-from contextlib import suppress
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from outagefl.execution.cache.keys import HOOK, Input, Run, input_modules, run_revision
 from outagefl.execution.cache.legacy_keys import was_misread
 from outagefl.execution.cache.named_files import FILE
-from outagefl.execution.cache.plan import Plan, is_trained_here, with_needs
+from outagefl.execution.cache.plan import Plan, with_needs
 from outagefl.execution.cache.revisions import CORRECTION, corrections, own_code, revision
-from outagefl.execution.provenance.records import RunRecord
 from outagefl.execution.provenance.steps import differing_keys, listed
+from outagefl.execution.store.run_folder import is_trained_here, record_if_readable
+from outagefl.execution.store.run_record import RunRecord
 from outagefl.study.expand import canonical_json
 from outagefl.study.resolve import KEEP, without_keep
+from outagefl.study.typed_run import Spec
 
 
 def notes(plan: Plan, root: Path) -> list[str]:
     """Return a line for each reason, with the number of runs below ``root`` that it affects."""
     missing = {path: run for path, run in plan.runs.items() if not plan.has(path, root)}
-    slugs = {Path(path).name.rpartition("-")[0] for path in missing}
-    stored = defaultdict(list)
-    for folder in root.glob("runs/*/*"):
-        if folder.name.rpartition("-")[0] in slugs and is_trained_here(folder):
-            with suppress(OSError, ValueError, KeyError, TypeError):  # `verify` names damaged records
-                record = json.loads((folder / "run.json").read_text(encoding="utf-8"))
-                stored[canonical_json(without_keep(record["spec"]))].append(record)
+    stored = _records_by_settings(missing, root)
+    if not stored:
+        return []
     counts: Counter[str] = Counter()
-    for run in missing.values() if stored else ():
-        if records := stored.get(canonical_json(without_keep(run.spec))):
-            reasons = [
-                [*_kept_changes(record, run), *code_changes(record, run), *_input_changes(record, run, plan)]
-                for record in records
-            ]
+    for run in missing.values():
+        if records := stored.get(_settings_of(run.spec)):
+            reasons = [_reasons(record, run, plan) for record in records]
             nearest = min(reasons, key=len)
             counts["; ".join(dict.fromkeys(nearest))] += 1
     return [
@@ -42,17 +35,36 @@ def notes(plan: Plan, root: Path) -> list[str]:
     ]
 
 
+def _records_by_settings(paths: Iterable[str], root: Path) -> dict[str, list[RunRecord]]:
+    """Return the records of the trained runs whose names differ from those of ``paths`` only in the key."""
+    slugs = {Path(path).name.rpartition("-")[0] for path in paths}
+    stored = defaultdict(list)
+    for folder in root.glob("runs/*/*"):
+        is_alike = folder.name.rpartition("-")[0] in slugs and is_trained_here(folder)
+        if is_alike and (record := record_if_readable(folder)):
+            stored[_settings_of(record.spec)].append(record)
+    return stored
+
+
+def _settings_of(spec: Spec) -> str:
+    return canonical_json(without_keep(spec))
+
+
+def _reasons(record: RunRecord, run: Run, plan: Plan) -> list[str]:
+    return [*_kept_changes(record, run), *code_changes(record, run), *_input_changes(record, run, plan)]
+
+
 def code_changes(record: RunRecord, run: Run) -> Iterator[str]:
     """Yield the corrections and code edits by which a planned run differs from the record of a finished one."""
     now = run_revision(run.spec)
-    then = record.get("revision", record["code"])
-    changed = differing_keys(now, then)
+    changed = differing_keys(now, record.revision)
     yield from (_correction(name) for name in changed if name.startswith(CORRECTION))
     yield from (f"another file under {name.removeprefix(FILE)}" for name in changed if name.startswith(FILE))
     hooks = [name.removeprefix(HOOK) for name in changed if name.startswith(HOOK) and name in now]
     yield from (f"the rule's {name} was not called in the stored run" for name in hooks)
-    if edited := [name for name in changed if not name.startswith((CORRECTION, FILE, HOOK))]:
-        since = f" since commit {commit[:8]}" if (commit := record.get("commit")) else ""
+    edited = [name for name in changed if not name.startswith((CORRECTION, FILE, HOOK))]
+    if edited:
+        since = f" since commit {record.commit[:8]}" if record.commit else ""
         yield f"other code{since}: {listed(edited, 8)}"
 
 
@@ -65,18 +77,19 @@ def misreading(planned: Input, plan: Plan) -> str:
 
 
 def _kept_changes(record: RunRecord, run: Run) -> Iterator[str]:
-    then, now = (", ".join(spec.get(KEEP, ())) for spec in (record["spec"], run.spec))
+    then, now = (", ".join(spec.get(KEEP, ())) for spec in (record.spec, run.spec))
     if then != now:
         yield f"keep was [{then}] and is now [{now}]"
 
 
 def _input_changes(record: RunRecord, run: Run, plan: Plan) -> Iterator[str]:
-    comparable = plan.with_data_at(run, record["inputs"].get("dataset")).inputs
-    changed = {what: path for what, path in run.inputs.items() if record["inputs"].get(what) != comparable[what]}
+    comparable = plan.with_data_at(run, record.inputs.get("dataset")).inputs
+    changed = {what: path for what, path in run.inputs.items() if record.inputs.get(what) != comparable[what]}
     if changed:
         yield f"other inputs: {', '.join(changed)}"
-    behind = [each for path in changed.values() if path in plan.inputs for each in with_needs(plan, path)]
-    for planned in (plan.inputs[path] for path in behind if path not in record["inputs"].values()):
+    changed_inputs = [path for path in changed.values() if path in plan.inputs]  # without the tuned values
+    behind = [each for path in changed_inputs for each in with_needs(plan, path)]
+    for planned in (plan.inputs[path] for path in behind if path not in record.inputs.values()):
         if misread := misreading(planned, plan):
             yield misread
         modules = input_modules(planned)

@@ -14,23 +14,18 @@ from pathlib import Path
 from outagefl.data.notes import format_count
 from outagefl.errors import DataError
 from outagefl.execution.cache.collisions import require_same
-from outagefl.execution.cache.jobs import metrics_file
 from outagefl.execution.cache.keys import Run
-from outagefl.execution.cache.plan import Plan, is_trained_here
-from outagefl.execution.cache.stores import Reuse, Store
-from outagefl.execution.provenance.lineage import Lineage
-from outagefl.execution.provenance.records import WHOLE_METRICS, cache_entry
-from outagefl.execution.provenance.run_copies import (
-    conflict_among,
-    is_reused,
-    recorded_metrics,
-    verified_run,
-    write_reused,
-)
+from outagefl.execution.cache.plan import Plan, Reuse
+from outagefl.execution.provenance.records import cache_entry
+from outagefl.execution.store.conflicts import conflict_among, first_conflicts
+from outagefl.execution.store.copies import write_reused
+from outagefl.execution.store.lineage import Lineage
+from outagefl.execution.store.metric_rows import recorded_metrics
+from outagefl.execution.store.run_folder import is_reused, is_trained_here, verified_record
+from outagefl.execution.store.run_store import RunStore
 from outagefl.simulation.metric_info import read_objective
 from outagefl.study.resolve import KEEP
 
-SHOWN_CONFLICTS = 3
 ASK_WHY = "; `outagefl why` says what differs"
 
 
@@ -55,7 +50,7 @@ def find_reusable(plan: Plan, root: Path, needs: Mapping[str, Sequence[Need]]) -
     Raises:
         DataError: One of the plan's runs is damaged in a store.
     """
-    taken: dict[str, Store] = {}
+    taken: dict[str, RunStore] = {}
     refused: dict[str, str] = {}
     conflicts = []
     for path, run in plan.runs.items():
@@ -64,31 +59,50 @@ def find_reusable(plan: Plan, root: Path, needs: Mapping[str, Sequence[Need]]) -
             continue
         lineages = {store: _verified_lineage(store, path, run) for store in stores}
         if not is_trained_here(root / path):
-            choice = run.inputs.get("choice", "")
             for store in stores:
-                tuned = (root if (root / choice).exists() else taken.get(choice, store).root) / choice
-                if lack := what_is_lacking(store.root / path, run, needs.get(path, ()), tuned if choice else None):
+                tuned = _tuned_values_file(run, root, taken, store)
+                lack = what_is_lacking(store.root / path, run, needs.get(path, ()), tuned)
+                if lack:
                     refused[path] = f"the run in {store.given} {lack}"
                     continue
-                entries = map(cache_entry, [*lineages[store].runs, *lineages[store].choices])
-                taken |= {each: store for each in entries if each not in taken and not is_trained_here(root / each)}
+                for entry in _entries_to_take(lineages[store], root):
+                    taken.setdefault(entry, store)
                 refused.pop(path, None)
                 break
-        if path not in refused and (conflict := _conflict(path, taken[path].root if path in taken else root, stores)):
-            conflicts.append(conflict)
+        if path not in refused:
+            used = taken[path].root if path in taken else root
+            if conflict := _conflict(path, used, stores):
+                conflicts.append(conflict)
     return Reuse(taken, refused, tuple(conflicts))
 
 
-def _verified_lineage(store: Store, path: str, run: Run) -> Lineage:
+def _tuned_values_file(run: Run, root: Path, taken: Mapping[str, RunStore], store: RunStore) -> Path | None:
+    """Return the tuned values that count for a run: the project's own, those already taken, or those of its store."""
+    choice = run.inputs.get("choice")
+    if not choice:
+        return None
+    if (root / choice).exists():
+        return root / choice
+    return taken.get(choice, store).root / choice
+
+
+def _entries_to_take(lineage: Lineage, root: Path) -> list[str]:
+    """Return the runs and tuning results of a lineage, except for the runs that were trained below ``root``."""
+    entries = map(cache_entry, [*lineage.runs, *lineage.choices])
+    return [entry for entry in entries if not is_trained_here(root / entry)]
+
+
+def _verified_lineage(store: RunStore, path: str, run: Run) -> Lineage:
     with store.reading():
-        require_same(path, verified_run(store.root / path).content["spec"], run.spec)
-        lineage = Lineage.of(store.records, [metrics_file(path)], strict=False)
+        require_same(path, verified_record(store.root / path).spec, run.spec)
+        lineage = store.lineage([path], strict=False)
         lineage.verify()
     return lineage
 
 
-def _conflict(path: str, used: Path, stores: Sequence[Store]) -> str:
-    warning = conflict_among([root / path for root in dict.fromkeys([used, *(store.root for store in stores)])])
+def _conflict(path: str, used: Path, stores: Sequence[RunStore]) -> str:
+    roots = dict.fromkeys([used, *(store.root for store in stores)])
+    warning = conflict_among([root / path for root in roots])
     for store in stores:
         warning = store.as_given(warning)
     return warning
@@ -103,15 +117,15 @@ def what_is_lacking(stored: Path, run: Run, needs: Sequence[Need], tuned: Path |
         needs: What results need from it.
         tuned: The file with the tuned values that it would be trained with. Other machines may choose others.
     """
-    record = verified_run(stored).content
+    record = verified_record(stored)
     if run.spec.get(KEEP):  # they have no checksums, and loading a model can execute code
         return f"comes without the files of keep: [{', '.join(run.spec[KEEP])}]"
-    if tuned:
+    if tuned and record.choice:
         with suppress(ValueError, KeyError, TypeError):  # `verify` names a damaged file
-            if record["choice"]["value"] != json.loads(tuned.read_bytes())["value"]:
+            if record.choice["value"] != json.loads(tuned.read_bytes())["value"]:
                 return "has other tuned values than the other seeds get"
     for need in needs:
-        if need.metric is None and WHOLE_METRICS in record:
+        if need.metric is None and record.is_compact:
             return f"lacks the values of single clients, which {need.result} needs"
         name = need.metric and read_objective(stored).recorded_name(need.metric)
         if name and name not in recorded_metrics(stored, of_clients=need.of_clients):
@@ -128,16 +142,10 @@ def reuse_notes(plan: Plan) -> Iterator[str]:
             yield f"reuse: {counts[store]:,} of {format_count(len(plan.runs), 'run')} taken from {store.given}"
         elif plan.runs and store.runs.isdisjoint(plan.runs):
             yield f"reuse: {store.given} has none of the selected runs{ASK_WHY}"
-    for reason, count in Counter(why for path, why in plan.reuse.refused.items() if path in plan.runs).items():
+    refusals = Counter(reason for path, reason in plan.reuse.refused.items() if path in plan.runs)
+    for reason, count in refusals.items():
         yield f"reuse: {format_count(count, 'run')} to train, since {reason}"
     yield from first_conflicts(plan.reuse.conflicts)
-
-
-def first_conflicts(warnings: Sequence[str]) -> list[str]:
-    """Return the first few warnings about different results, and the number of the others."""
-    others = len(warnings) - SHOWN_CONFLICTS
-    rest = [f"there are different results for {format_count(others, 'more run')}"] if others > 0 else []
-    return [*warnings[:SHOWN_CONFLICTS], *rest]
 
 
 def outdated_entries(plan: Plan, root: Path) -> set[str]:
@@ -148,7 +156,7 @@ def outdated_entries(plan: Plan, root: Path) -> set[str]:
 
 def _is_copy(copy: Path, original: Path) -> bool:
     try:
-        return verified_run(copy).made == verified_run(original).made
+        return verified_record(copy).made == verified_record(original).made
     except DataError:
         return False
 
@@ -174,5 +182,5 @@ def update_copies(plan: Plan, root: Path) -> None:
 
     for store in dict.fromkeys(taken.values()):
         with store.reading():
-            runs = [metrics_file(path) for path in plan.runs if taken.get(path) == store]
-            Lineage.of(store.records, runs).copy_runs(root, copy)
+            runs = [path for path in plan.runs if taken.get(path) == store]
+            store.lineage(runs).copy_runs(root, copy)

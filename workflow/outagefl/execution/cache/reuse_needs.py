@@ -5,9 +5,9 @@ from itertools import product
 
 from outagefl.execution.cache.plan import Experiment, Plan
 from outagefl.execution.cache.reuse import Need
-from outagefl.execution.provenance.run_copies import KEPT_OF_CLIENTS
 from outagefl.execution.selection.pieces import Claims
 from outagefl.execution.selection.scope import Scope, scope_of
+from outagefl.execution.store.copies import KEPT_OF_CLIENTS
 from outagefl.study.expand import SHOWN
 from outagefl.study.formats.result_table import BY_CLIENT
 from outagefl.study.settings import Settings

@@ -11,20 +11,20 @@ from outagefl.execution.cache.jobs import seconds_of_runs
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.cache.reuse import what_is_lacking
 from outagefl.execution.cache.reuse_needs import needs_of_results
-from outagefl.execution.cache.stores import Store
-from outagefl.execution.provenance.stored import is_recorded
 from outagefl.execution.selection.budget import hours_unit
 from outagefl.execution.selection.pieces import Claims
+from outagefl.execution.store.folders import is_recorded
+from outagefl.execution.store.run_store import RunStore
 from outagefl.files import RESULTS
 from outagefl.study.settings import Settings
 
 RECORDED = Path("recorded")
 
 
-def recorded_at_hand() -> tuple[Store, ...]:
+def recorded_at_hand() -> tuple[RunStore, ...]:
     """Return the recorded runs of the current folder, or else those of the checkout, if there are any."""
     found = [folder for folder in (RECORDED, packaged.ROOT / RECORDED) if is_recorded(folder)]
-    return tuple(Store(folder, folder) for folder in found[:1])
+    return tuple(RunStore.at(folder) for folder in found[:1])
 
 
 def offers(plan: Plan, settings: Settings, read_claims: Callable[[], Claims]) -> Iterator[str]:

@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 from outagefl.execution.cache.keys import Run
-from outagefl.execution.cache.plan import checkpoint_file
+from outagefl.execution.store.run_folder import checkpoint_file
 from outagefl.study.typed_run import AnyRun
 
 

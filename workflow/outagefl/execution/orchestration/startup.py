@@ -28,6 +28,7 @@ from outagefl.execution.orchestration.pipeline import Pipeline, remove_leftovers
 from outagefl.execution.orchestration.results_lock import lock_results
 from outagefl.execution.project import RESULTS, SNAPSHOTS, Project
 from outagefl.execution.provenance.report_snapshots import snapshot_replaced_report
+from outagefl.execution.store.run_store import RunStore
 from outagefl.study.config import read_yaml
 from outagefl.study.validation.sizes import check_content
 
@@ -98,7 +99,7 @@ def _before_dag(workflow: Any, project: Project, pipeline: Pipeline) -> None:
         if project.config.offline:  # after the targets, because a misspelt one selects the whole scale
             require_sources(pipeline.plan, RESULTS)
         _refuse_arrays(workflow)
-        for path in sorted(finished_runs(pipeline.plan.runs, RESULTS)):
+        for path in sorted(RunStore.at(RESULTS).finished(pipeline.plan.runs)):
             require_stored_as(path, pipeline.plan.runs[path].spec, RESULTS)
         copied = reuse.outdated_entries(pipeline.plan, RESULTS)
     if RerunTrigger.PARAMS not in workflow.rerun_triggers:

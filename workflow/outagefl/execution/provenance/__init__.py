@@ -1,1 +1,1 @@
-"""Provenance: records of how each file was made, and access to stored results."""
+"""Provenance: records of how each file was made, and what they say about inputs, warnings and earlier reports."""

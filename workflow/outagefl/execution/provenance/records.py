@@ -1,6 +1,8 @@
 """Provenance records: the inputs, code and time with which each file was made, with checksums.
 
-The record of a step is ``results/provenance/<name of the step>.json``, and the record of a run is its ``run.json``.
+The record of a step is ``results/provenance/<name of the step>.json``, and the record of a run is its ``run.json``
+(see ``execution.store.run_record``).
+
 Paths in records are relative to the workflow's folder (``results/…``, ``config/…``). A file from elsewhere, such as one
 given under ``local``, is called ``source``, so that no record reveals the layout of a user's disk.
 """
@@ -19,7 +21,7 @@ from datetime import UTC, datetime
 from functools import cache
 from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
-from typing import Any, NotRequired, TypedDict
+from typing import Any
 
 from outagefl import __version__, files
 from outagefl.errors import DataError
@@ -35,6 +37,8 @@ CHECKSUM_KEY = "seal"  # the key that holds the checksum of the rest of the reco
 WHOLE_METRICS = "whole_metrics"  # in a recorded run: the checksum of its metrics with the rows of single clients
 REUSED_FROM = "reused_from"  # in the record of a reused run: the name of the folder or archive that it was taken from
 RUNS = "results/runs/"
+RUN_METRICS = "metrics.parquet"  # the two files in the folder of every run
+RUN_RECORD = "run.json"
 # The folder in results/ with report snapshots. Each is a results folder that shares STORES with the enclosing one.
 KEPT = "kept"
 STORES = ("runs", "inputs", "choices")
@@ -45,26 +49,6 @@ UNRECORDED_VERSION = "0.1.0"  # assumed for records that name no version
 
 class InvalidRecordError(Exception):
     """A record cannot be used because it is damaged, was edited or has no checksums."""
-
-
-class RunRecord(TypedDict):
-    """The keys of ``run.json`` that identify a run.
-
-    Attributes:
-        spec: The run's settings.
-        inputs: The paths of its inputs, by kind.
-        code: The real digest of each module that it used.
-        revision: The digests and corrections in its cache key. Where a record lacks them, they equal ``code``.
-        commit: The commit of the code, if it was in a repository.
-        data_note: How its data differ from the official ones.
-    """
-
-    spec: dict[str, Any]
-    inputs: dict[str, str]
-    code: dict[str, str]
-    revision: NotRequired[dict[str, str]]
-    commit: NotRequired[str | None]
-    data_note: NotRequired[str]
 
 
 @dataclass(frozen=True)
@@ -128,7 +112,7 @@ class Records:
         """Return the sorted paths of all files in a folder and its subfolders, except hidden ones."""
         location = self.at(folder)
         paths = (path.relative_to(location) for path in location.rglob("*") if path.is_file())
-        return sorted(f"{folder}/{path.as_posix()}" for path in paths if not any(name[0] == "." for name in path.parts))
+        return sorted(f"{folder}/{path.as_posix()}" for path in paths if not _is_hidden(path))
 
     def scales(self) -> list[str]:
         """Return the names of the scales that have results."""
@@ -142,7 +126,7 @@ class Records:
     def record_file(self, path: str) -> str | None:
         """Return the path of the record of a file or folder, or None if it has no record."""
         if path.startswith(RUNS):
-            return f"{path.rpartition('/')[0]}/run.json"
+            return f"{path.rpartition('/')[0]}/{RUN_RECORD}"
         return self._steps[path][0] if path in self._steps else None
 
     def record(self, path: str) -> Record | None:
@@ -162,7 +146,7 @@ class Records:
         try:
             record = self.record(path)
         except InvalidRecordError as error:
-            raise DataError(f"{file.with_name('run.json')}: {error}") from None
+            raise DataError(f"{file.with_name(RUN_RECORD)}: {error}") from None
         if record is None or record.made.get(path) != checksum(file):
             raise DataError(f"{file}: edited, damaged or without a record; see `outagefl verify`")
         return record
@@ -205,9 +189,18 @@ class Records:
                 shutil.copyfile(self.at(path), new)
 
 
+def _is_hidden(path: Path) -> bool:
+    return any(name.startswith(".") for name in path.parts)
+
+
+def metrics_file(run: str) -> str:
+    """Return the path of a run's metrics as records write it, which is relative to the working directory."""
+    return f"results/{run}/{RUN_METRICS}"
+
+
 def cache_entry(path: str) -> str:
     """Return the cache entry (run, input or tuning result) of a recorded path, relative to the results folder."""
-    return path.removeprefix("results/").removesuffix("/metrics.parquet")
+    return path.removeprefix("results/").removesuffix(f"/{RUN_METRICS}")
 
 
 def checksum(path: Path) -> str:
@@ -219,7 +212,7 @@ def checksum(path: Path) -> str:
 
 
 def with_checksum(content: Mapping[str, Any]) -> dict[str, Any]:
-    """Convert ``content`` to JSON types and add its checksum under SEAL, so that manual edits are detected."""
+    """Convert ``content`` to JSON types and add its checksum under ``CHECKSUM_KEY``, which reveals manual edits."""
     plain: dict[str, Any] = json.loads(json.dumps(content))
     return {**plain, CHECKSUM_KEY: hashlib.sha256(json.dumps(plain, sort_keys=True).encode()).hexdigest()}
 
@@ -262,7 +255,7 @@ def check_format(content: Any, path: Path) -> None:
 
 def require_readable(results: Path) -> None:
     """Raise DataError if a results folder has a record of a newer format. Damage is left for ``verify`` to report."""
-    for pattern in ("provenance/**/*.json", "runs/*/*/run.json"):
+    for pattern in ("provenance/**/*.json", f"runs/*/*/{RUN_RECORD}"):
         with suppress(FileNotFoundError):  # a running workflow may remove its scratch folders meanwhile
             for path in results.glob(pattern):
                 with suppress(OSError, ValueError):

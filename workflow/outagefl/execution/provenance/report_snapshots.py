@@ -13,10 +13,10 @@ from outagefl import __version__
 from outagefl.errors import DataError
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.cache.reuse import outdated_entries
-from outagefl.execution.provenance.lineage import Lineage
 from outagefl.execution.provenance.records import KEPT, RUNS, Record, Records, cache_entry, checksum
-from outagefl.execution.provenance.run_copies import is_reused
 from outagefl.execution.provenance.steps import Step
+from outagefl.execution.store.lineage import Lineage
+from outagefl.execution.store.run_folder import is_reused
 from outagefl.files import replacing
 from outagefl.study.expand import canonical_json
 from outagefl.study.sequential import more_seeds_file
@@ -107,9 +107,8 @@ def _obsolete_files(records: Records, scale: str, steps: list[Step]) -> set[str]
     found = {path for path in of_other_releases if planned.get(path) != records.record_file(path)}
     while found:
         obsolete |= found
-        found = {
-            path for path, record in of_other_releases.items() if found & {*record.made, *record.inputs}
-        } - obsolete
+        related = {path for path, record in of_other_releases.items() if found & {*record.made, *record.inputs}}
+        found = related - obsolete
     return obsolete
 
 

@@ -16,6 +16,11 @@ from outagefl.study.settings import Settings
 Cell = tuple[str, ...]  # a study, an experiment, a method and the levels of the factors: the runs of all seeds
 
 
+def has_selection(settings: Settings) -> bool:
+    """Return whether the user or the scale selects only a part of the runs."""
+    return bool(settings.only or settings.budget or settings.unavailable)
+
+
 def selected_plan(whole: Plan, settings: Settings, claims: Claims, finished: Collection[str]) -> Plan:
     """Return the plan of what ``only``, ``budget`` and ``unavailable`` leave to train.
 

@@ -5,8 +5,9 @@ from pathlib import Path
 from typing import Any
 
 from outagefl.execution.cache.jobs import missing_parameters
-from outagefl.execution.cache.plan import RangeSearch, is_finished
+from outagefl.execution.cache.tuning import RangeSearch
 from outagefl.execution.cache.unfinished import saved_round
+from outagefl.execution.store.run_folder import is_finished
 
 
 def saved_rounds(job: Any, root: Path) -> dict[str, float]:

@@ -16,7 +16,8 @@ from typing import Any
 
 from outagefl.errors import DataError, TrainingError
 from outagefl.execution.cache.keys import Run
-from outagefl.execution.cache.plan import RangeSearch, is_finished
+from outagefl.execution.cache.tuning import RangeSearch
+from outagefl.execution.store.run_folder import is_finished
 from outagefl.files import write_json
 from outagefl.simulation.metric_info import MetricInfo, read_objective
 from outagefl.simulation.range_search import INFEASIBLE, Axis, Trial, search

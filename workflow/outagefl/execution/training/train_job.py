@@ -16,7 +16,6 @@ from traceback import format_exception
 from typing import Any
 
 import pyarrow as pa
-import pyarrow.parquet as pq
 import torch
 
 from outagefl.data import image_data
@@ -25,14 +24,24 @@ from outagefl.errors import DataError, InfeasibleError, OutageflError, TrainingE
 from outagefl.execution.cache.collisions import require_stored_as
 from outagefl.execution.cache.jobs import batching_key
 from outagefl.execution.cache.keys import Run, run_code, run_path, run_revision
-from outagefl.execution.cache.plan import Plan, checkpoint_file, is_finished, make_input
+from outagefl.execution.cache.plan import Plan, make_input
 from outagefl.execution.cache.unfinished import total_rounds
 from outagefl.execution.gpu.fast_path import FastPath, GpuLostError, needs_check
 from outagefl.execution.gpu.memory import is_out_of_memory
 from outagefl.execution.orchestration.job_log import PROGRESS, format_error, logged_score
 from outagefl.execution.provenance.input_summaries import summarise_prepared
 from outagefl.execution.provenance.libraries import imported_libraries
-from outagefl.execution.provenance.records import allocation, checksum, environment, processor, with_checksum
+from outagefl.execution.provenance.records import (
+    RUN_METRICS,
+    allocation,
+    checksum,
+    environment,
+    metrics_file,
+    processor,
+)
+from outagefl.execution.store.metric_rows import write_rows
+from outagefl.execution.store.run_folder import checkpoint_file, is_finished, write_record
+from outagefl.execution.store.run_record import RunRecord
 from outagefl.execution.training.checkpoints import RunCheckpoint, discard
 from outagefl.execution.training.final_models import FinalModels
 from outagefl.execution.training.interrupts import Interrupted, deferred
@@ -210,43 +219,45 @@ def train(
     table = pa.Table.from_pandas(metrics, preserve_index=False)
     with replacing(folder) as new:
         new.mkdir()
-        pq.write_table(table, new / "metrics.parquet", compression="zstd")
+        write_rows(new, table)
         kept = checkpoint.final.write(new)
         if spec.keep and not kept:
             log.warning("%s has diverged, so it keeps no %s", folder.name, " or ".join(spec.keep))
         code = run_code(run.spec)
-        record = {
-            "spec": run.spec,
-            "inputs": run.inputs,
-            "choice": choice,  # the result of tuning on validation seeds, if the run has tuned values
-            "objective": objective,
-            "data_digest": _digest_once(inputs["dataset"].absolute()),
-            "data_note": data.note,
-            "data_notes": notes_to_json(data.notes),
-            "warnings": checkpoint.warnings,
-            "diverged": bool(metrics["value"][metrics["metric"] == "diverged"].any()),
-            "nobody_online": "availability" in inputs and not read("availability", inputs["availability"]).any(),
-            "allocation": allocation(),
-            "code": code,
-            "revision": run_revision(run.spec),
-            "device": device_name(device),
-            "processor": f"{processor()} ({torch.backends.cpu.get_cpu_capability()})",
-            "backend": checkpoint.backend,
-            "fast_path": asdict(outcome) if outcome else None,
-            "determinism": current_mode(),
-            "precision": in_effect(spec.training.precision, resolve(device), checkpoint.backend),
+        sums = checksums(path, new / RUN_METRICS, run, root)
+        record = RunRecord(
+            spec=run.spec,
+            inputs=run.inputs,
+            choice=choice,
+            objective=objective,
+            data_digest=_digest_once(inputs["dataset"].absolute()),
+            data_note=data.note,
+            data_notes=notes_to_json(data.notes),
+            warnings=checkpoint.warnings,
+            diverged=bool(metrics["value"][metrics["metric"] == "diverged"].any()),
+            nobody_online="availability" in inputs and not read("availability", inputs["availability"]).any(),
+            allocation=allocation(),
+            code=code,
+            revision=run_revision(run.spec),
+            device=device_name(device),
+            processor=f"{processor()} ({torch.backends.cpu.get_cpu_capability()})",
+            backend=checkpoint.backend,
+            fast_path=asdict(outcome) if outcome else None,
+            determinism=current_mode(),
+            precision=in_effect(spec.training.precision, resolve(device), checkpoint.backend),
             # The number of runs that shared the device. Other back ends train batched runs one after another.
-            "packed_runs": packed if checkpoint.backend == Stacked.name else 1,
+            packed_runs=packed if checkpoint.backend == Stacked.name else 1,
             **environment(started, imported_libraries(code)),
-            "kept": kept,
-            "resumed_from": checkpoint.resumed_from,
-            "devices_before": checkpoint.devices_before,
-            "seconds_before": checkpoint.seconds_before,
-            "cpu_seconds": checkpoint.cpu_seconds,
-            "peak_memory_mb": peak_memory_mb(),
-            **checksums(path, new / "metrics.parquet", run, root),
-        }
-        write_json(new / "run.json", with_checksum(record))
+            kept=kept,
+            resumed_from=checkpoint.resumed_from,
+            devices_before=checkpoint.devices_before,
+            seconds_before=checkpoint.seconds_before,
+            cpu_seconds=checkpoint.cpu_seconds,
+            peak_memory_mb=peak_memory_mb(),
+            made=sums["made"],
+            made_from=sums["from"],
+        )
+        write_record(new, record.to_json())
     discard(file)
 
 
@@ -295,7 +306,7 @@ def checksums(path: str, metrics: Path, run: Run, root: Path) -> dict[str, dict[
         root: The results folder.
     """
     return {
-        "made": {f"results/{path}/metrics.parquet": checksum(metrics)},
+        "made": {metrics_file(path): checksum(metrics)},
         "from": {f"results/{where}": _checksum_once((root / where).absolute()) for where in run.inputs.values()},
     }
 
@@ -427,4 +438,6 @@ def _summarise_failures(failures: Mapping[str, str], runs: Mapping[str, Run], ro
     for path, cause in failures.items():
         causes.setdefault(cause, []).append(_describe_run(path, runs[path], root))
     lines = [f"{len(failures)} of {len(runs)} run{'s' * (len(runs) != 1)} failed, {len(runs) - len(failures)} finished"]
-    return "\n".join([*lines, *(line for cause, names in causes.items() for line in (*names, f"    {cause}"))])
+    for cause, names in causes.items():
+        lines += [*names, f"    {cause}"]
+    return "\n".join(lines)

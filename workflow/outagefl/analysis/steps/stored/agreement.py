@@ -1,14 +1,14 @@
 """Compare a stored run with its repetition."""
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
 
 from outagefl.analysis.measurements.runs import curve, last_rounds
 from outagefl.analysis.measurements.score import ACCURACY, Score
-from outagefl.execution.provenance.records import read
 from outagefl.execution.provenance.steps import differing_keys, listed
+from outagefl.execution.store.run_folder import verified_record
+from outagefl.execution.store.run_record import RunRecord
 from outagefl.simulation.metric_info import SCORE, read_objective
 from outagefl.simulation.scores import means, score
 
@@ -78,7 +78,7 @@ def compare_runs(
     # A later release may record more metrics.
     before, now = means(stored), means(repeated)
     now = now[now["metric"].isin(before["metric"])].reset_index(drop=True)
-    records = [read(folder / "run.json").content for folder in (stored, repeated)]
+    causes = _differences(verified_record(stored), verified_record(repeated), drawn_from_data)
     final = score(stored, TAIL)
     metric = Score.of(read_objective(stored).score, [final])
     if tolerance is None:
@@ -89,22 +89,22 @@ def compare_runs(
         tolerance=tolerance,
         largest_gap=float((curves[0] - curves[1]).abs().max()),
         is_identical=before.equals(now),
-        causes=tuple(_differences(records[0], records[1], drawn_from_data)),
+        causes=tuple(causes),
         score=metric,
     )
 
 
-def _differences(before: Mapping[str, Any], now: Mapping[str, Any], drawn_from_data: Collection[str]) -> Iterator[str]:
+def _differences(before: RunRecord, now: RunRecord, drawn_from_data: Collection[str]) -> Iterator[str]:
     """Describe the differences between the records of two runs that can change their numbers."""
-    changed = [what for what, path in now["inputs"].items() if before["inputs"].get(what) != path]
+    changed = [what for what, path in now.inputs.items() if before.inputs.get(what) != path]
     if "dataset" in changed and not _has_same_data(before, now):
-        notes = [record["data_note"] or "no note on it" for record in (before, now)]
-        yield "the data set" + (f" (recorded: {notes[0]}; now: {notes[1]})" if notes[0] != notes[1] else "")
+        old_note, new_note = (record.data_note or "no note on it" for record in (before, now))
+        yield "the data set" if old_note == new_note else f"the data set (recorded: {old_note}; now: {new_note})"
     if "dataset" in changed:
         changed = [what for what in changed if what not in ("dataset", *drawn_from_data)]
     if changed:
         yield f"the inputs: {', '.join(changed)}"
-    if modules := differing_keys(now["revision"], before.get("revision", before["code"])):
+    if modules := differing_keys(now.revision, before.revision):
         yield f"the code of {listed(modules)}"
     then, today = _environment(before), _environment(now)
     for name, value in then.items():
@@ -112,15 +112,19 @@ def _differences(before: Mapping[str, Any], now: Mapping[str, Any], drawn_from_d
             yield f"{name} (recorded: {value}; now: {today[name]})"
 
 
-def _has_same_data(before: Mapping[str, Any], now: Mapping[str, Any]) -> bool:
+def _has_same_data(before: RunRecord, now: RunRecord) -> bool:
     """Return whether two runs read the same content. Earlier releases recorded only the prepared folder's checksum."""
-    if "data_digest" in before and "data_digest" in now:
-        return bool(before["data_digest"] == now["data_digest"])
-    then, today = (record["from"].get(f"results/{record['inputs'].get('dataset')}") for record in (before, now))
+    if before.data_digest is not None and now.data_digest is not None:
+        return before.data_digest == now.data_digest
+    then, today = _checksum_of_data(before), _checksum_of_data(now)
     return then is not None and then == today
 
 
-def _environment(record: Mapping[str, Any]) -> dict[str, str | None]:
-    keys = {"the device": "device", "the processor": "processor", "the back end": "backend"}
-    libraries = {f"the version of {name}": record["packages"].get(name) for name in LIBRARIES}
-    return {words: record.get(key) for words, key in keys.items()} | libraries
+def _checksum_of_data(record: RunRecord) -> str | None:
+    return record.made_from.get(f"results/{record.inputs.get('dataset')}")
+
+
+def _environment(record: RunRecord) -> dict[str, str | None]:
+    hardware = {"the device": record.device, "the processor": record.processor, "the back end": record.backend}
+    libraries = {f"the version of {name}": record.packages.get(name) for name in LIBRARIES}
+    return hardware | libraries

@@ -7,14 +7,15 @@ import pandas as pd
 from outagefl.analysis.measurements.runs import factors, read_index
 from outagefl.analysis.steps.planning import PARTIAL
 from outagefl.analysis.steps.stored.listings import Listing, Row, Setup, cell_digest, cell_of, data_behind
-from outagefl.execution.cache.jobs import metrics_file
 from outagefl.execution.provenance.records import Records
-from outagefl.execution.provenance.stored import LISTINGS
+from outagefl.execution.store.folders import LISTINGS
+from outagefl.execution.store.run_store import RunStore
 from outagefl.study.expand import ExperimentRun
 
 
-def earlier_listings(records: Records, scale: str) -> Iterator[Listing]:
+def earlier_listings(store: RunStore, scale: str) -> Iterator[Listing]:
     """Yield a listing for each index of a scale, unless its configuration was itself made from listings."""
+    records = store.records
     folder = f"results/{scale}"
     record = records.record(f"{folder}/config.yaml")
     if not record or LISTINGS in record.content["settings"] or not records.at(f"{folder}/config.yaml").exists():
@@ -26,13 +27,14 @@ def earlier_listings(records: Records, scale: str) -> Iterator[Listing]:
         setup = Setup.of(study, settings, stored.get("claims", {}), stored.get("full", {}))
         for name in setup.content["experiments"]:
             is_partial = f"{study}/{name}" in settings.get("left_out", ())
-            index = _read(records, "/".join([folder, study, name, *[PARTIAL] * is_partial, "runs.csv"]))
+            index_folder = f"{study}/{name}/{PARTIAL}" if is_partial else f"{study}/{name}"
+            index = _read(records, f"{folder}/{index_folder}/runs.csv")
             if index is None:
                 continue
             if further is not None:
                 own = further[(further["study"] == study) & (further["experiment"] == name)]
                 index = pd.concat([index, own.reindex(columns=index.columns)])
-            rows, cells = _rows_and_cells(index, records)
+            rows, cells = _rows_and_cells(index, store)
             only, data = settings.get("only") or [], data_behind(rows, records)
             yield Listing(setup, name, record.content["started"], only, cells, not is_partial, rows, data)
 
@@ -44,12 +46,13 @@ def _read(records: Records, path: str) -> pd.DataFrame | None:
     return read_index(records.at(path))
 
 
-def _rows_and_cells(index: pd.DataFrame, records: Records) -> tuple[list[Row], dict[str, str]]:
+def _rows_and_cells(index: pd.DataFrame, store: RunStore) -> tuple[list[Row], dict[str, str]]:
     rows, cells = [], {}
     names = factors(index)
     for row in index.to_dict("records"):
-        run = records.verified_record(metrics_file(row["run"])).content
-        cell = cell_of(ExperimentRun({name: row[name] for name in names}, row["method"], row["seed"], run["spec"]))
+        run = store.verified(row["run"])
+        levels = {name: row[name] for name in names}
+        cell = cell_of(ExperimentRun(levels, row["method"], row["seed"], run.spec))
         rows.append(Row(cell, int(row["seed"]), row["run"]))
-        cells[cell] = cell_digest(run["spec"], run.get("revision", run["code"]))
+        cells[cell] = cell_digest(run.spec, run.revision)
     return rows, cells

@@ -23,10 +23,10 @@ from outagefl.analysis.tables.engine.writers import write_csv
 from outagefl.analysis.tables.standard.contents import CONTENTS, current_contents
 from outagefl.errors import DataError, require_known
 from outagefl.execution.cache.jobs import metrics_file
-from outagefl.execution.provenance.lineage import Lineage
 from outagefl.execution.provenance.records import Records
 from outagefl.execution.selection.levels import study_or_group_of
 from outagefl.execution.selection.names import GROUPS
+from outagefl.execution.store.lineage import Lineage
 from outagefl.simulation.scores import Choice, read_choice
 from outagefl.study.config import read_yaml
 from outagefl.study.resolve import shared_setting

@@ -16,11 +16,11 @@ from outagefl.analysis.steps.stored.merge import without_outputs as without_outp
 from outagefl.conversion import as_model
 from outagefl.errors import ConfigError, DataError
 from outagefl.execution.cache.plan import Experiment, Plan
-from outagefl.execution.cache.reuse import first_conflicts
-from outagefl.execution.provenance.lineage import Lineage
-from outagefl.execution.provenance.records import RUNS, Record, Records
-from outagefl.execution.provenance.run_copies import conflict_among
-from outagefl.execution.provenance.stored import LISTINGS, is_recorded
+from outagefl.execution.provenance.records import Record, cache_entry
+from outagefl.execution.store.conflicts import first_conflicts
+from outagefl.execution.store.folders import LISTINGS, is_recorded
+from outagefl.execution.store.run_record import RunRecord
+from outagefl.execution.store.run_store import RunStore
 from outagefl.packaged import ROOT
 from outagefl.study import expand
 from outagefl.study.config import read_yaml
@@ -36,9 +36,9 @@ class Stored:
 
     Attributes:
         scale: The name of the scale.
-        records: The provenance records of the results folder.
+        store: The runs of the results folder.
+        records: Its provenance records.
         project: The folder that contains the results folder.
-        used: The record of each file that has been read, by path. Each file was verified against its record.
         notes: Messages about what has been left out so far.
         merged: For recorded runs, their listings combined. Copying may have overwritten the indexes.
         settings: The stored resolved configuration.
@@ -46,13 +46,14 @@ class Stored:
 
     def __init__(self, folder: Path) -> None:
         self.scale = folder.name
-        self.records = Records(folder.parent)
+        self.store = RunStore.at(folder.parent)
+        self.records = self.store.records
         self.project = folder.parent.parent
-        self.used: dict[str, Record] = {}
+        self._read_runs: dict[str, RunRecord] = {}  # each was verified when it was first read
         self.notes: list[str] = []
         self._later: set[tuple[str, str]] = set()  # study and name of the theory checks that were added since
         has_listings = is_recorded(folder.parent) and any(folder.glob(f"{LISTINGS}/*/*.json"))
-        self.merged = merge(listings_of(self.records, self.scale), folder.parent) if has_listings else None
+        self.merged = merge(listings_of(self.store, self.scale), folder.parent) if has_listings else None
         if self.merged:
             self.notes += self.merged.notes
             settings = self.merged.settings
@@ -60,16 +61,23 @@ class Stored:
             settings = read_yaml(self._verified_file(f"results/{self.scale}/config.yaml"))
         self.settings = settings | {"scale": self.scale}
         for name, study in self.settings["study_settings"].items():
-            file = ROOT / "config" / "studies" / f"{name}.yaml"
-            if file.is_file() and (caveats := read_yaml(file).get("caveats")):
-                study.setdefault("caveats", caveats)  # up to a1b42fe, studies had no caveats
-            stored_results = study.get("results", {})
-            if results := _packaged_results(name, study, self.scale):
-                study["results"] = results
-                for check, options in _later_checks(name, stored_results, results).items():
-                    if study.get("theory") and check not in study["theory"]:
-                        study["theory"][check] = options
-                        self._later.add((name, check))
+            self._add_packaged_parts(name, study)
+
+    def _add_packaged_parts(self, name: str, study: dict[str, Any]) -> None:
+        """Give a stored study the caveats, named results and theory checks that its packaged file has gained since."""
+        file = ROOT / "config" / "studies" / f"{name}.yaml"
+        caveats = read_yaml(file).get("caveats") if file.is_file() else None
+        if caveats:
+            study.setdefault("caveats", caveats)  # up to a1b42fe, studies had no caveats
+        stored_results = study.get("results", {})
+        results = _packaged_results(name, study, self.scale)
+        if not results:
+            return
+        study["results"] = results
+        for check, options in _later_checks(name, stored_results, results).items():
+            if study.get("theory") and check not in study["theory"]:
+                study["theory"][check] = options
+                self._later.add((name, check))
 
     @property
     def resolved(self) -> RecordedSettings:
@@ -88,20 +96,19 @@ class Stored:
         Both may have earlier names, under which the files are then written again.
         """
         settings = self.settings["study_settings"][study]
-        folders = {
-            each.name: each for each in (self.records.results / self.scale).glob("*/*") if each.parent.name == study
-        }
-        stored = {
-            name: {"analysis": {key: [file.stem for file in folder.glob(f"{key}/*")] for key in expand.SHOWN}}
-            for name, folder in folders.items()
-        }
+        folders = [each for each in (self.records.results / self.scale).glob("*/*") if each.parent.name == study]
+        stored = {folder.name: {"analysis": _shown_in(folder)} for folder in folders}
         return [settings, {"experiments": stored}]
 
     def _verified_file(self, path: str) -> Path:
         """Return the location of a file. Raise DataError if it is missing or does not match its record."""
-        if path not in self.used:
-            self.used[path] = self.records.verified_record(path)
+        self.records.verified_record(path)
         return self.records.at(path)
+
+    def _verified_run(self, run: str) -> RunRecord:
+        if run not in self._read_runs:
+            self._read_runs[run] = self.store.verified(run)
+        return self._read_runs[run]
 
     def plan(self, project: Path, *, may_be_empty: bool = False) -> Plan:
         """Return a plan of the finished experiments, and copy their published values into the new ``project``."""
@@ -151,10 +158,8 @@ class Stored:
         runs = []
         names = factors(index)
         for row in index.to_dict("records"):
-            path = f"results/{row['run']}/metrics.parquet"
-            self._verified_file(path)
             levels = {name: row[name] for name in names}
-            spec = self.used[path].content["spec"]
+            spec = self._verified_run(row["run"]).spec
             runs.append((row["run"], expand.ExperimentRun(levels, row["method"], row["seed"], spec)))
         return runs
 
@@ -230,12 +235,17 @@ class Stored:
         Returns:
             The records of these runs and of everything that they were made from, by path.
         """
-        lineage = Lineage.of(self.records, [path for path in self.used if path.startswith(RUNS)])
+        lineage = self.store.lineage(self._read_runs)
         lineage.copy_runs(results)
-        conflicts = filter(None, (conflict_among([self.records.at(path).parent]) for path in lineage.runs))
-        for warning in first_conflicts(list(conflicts)):
+        conflicts = self.store.conflicts(map(cache_entry, lineage.runs))
+        for warning in first_conflicts(conflicts):
             self.notes.append(f"Warning: {warning.replace(f'{self.project}/', '')}.")
         return dict(lineage.records)
+
+
+def _shown_in(folder: Path) -> dict[str, list[str]]:
+    """Return the names of the figures and tables in an experiment's folder, in the form of its analysis."""
+    return {key: [file.stem for file in folder.glob(f"{key}/*")] for key in expand.SHOWN}
 
 
 def _packaged_results(name: str, stored: StudyContent, scale: str) -> dict[str, Any]:

@@ -14,7 +14,7 @@ from outagefl.execution.cache.keys import short_hash
 from outagefl.execution.project import RESULTS
 from outagefl.execution.provenance.records import Records, checksum
 from outagefl.execution.provenance.steps import Step, recording
-from outagefl.execution.provenance.stored import LISTINGS
+from outagefl.execution.store.folders import LISTINGS
 
 
 def write_indexes(merged: MergedScale, target: Path) -> list[Path]:

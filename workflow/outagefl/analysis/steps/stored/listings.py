@@ -15,19 +15,18 @@ from typing import Any, Self
 
 from outagefl.errors import DataError
 from outagefl.execution.cache.content_keys import known_files
-from outagefl.execution.cache.jobs import metrics_file
-from outagefl.execution.cache.keys import short_hash
-from outagefl.execution.cache.plan import SOURCED
-from outagefl.execution.provenance.lineage import INPUTS, Lineage
+from outagefl.execution.cache.keys import SOURCED, short_hash
 from outagefl.execution.provenance.records import (
     CHECKSUM_KEY,
     InvalidRecordError,
     Records,
     cache_entry,
+    metrics_file,
     read_sealed,
     with_checksum,
 )
-from outagefl.execution.provenance.stored import LISTINGS
+from outagefl.execution.store.folders import LISTINGS
+from outagefl.execution.store.lineage import INPUTS, Lineage
 from outagefl.files import write_json
 from outagefl.study.expand import ExperimentRun
 from outagefl.study.resolve import seeds_of
@@ -144,17 +143,18 @@ class Listing:
     def _definitions(self) -> dict[str, Any]:
         """Return what defines its runs, for listings whose overrides have left them no cell in common."""
         study, declared = self.setup.content, self.declared
-        presets = study.get("presets", {})
-        return {
+        definitions = {
             "setting": study["setting"],
             "experiment": {key: value for key, value in declared.items() if key not in NOT_TRAINING},
             "factors": list(declared.get("factors", {})),
-            **{
-                f"method {name}": [study["methods"].get(name), declared.get("method_settings", {}).get(name)]
-                for name in declared["methods"]
-            },
-            **{f"{factor} {name}": preset for factor in presets for name, preset in presets[factor].items()},
         }
+        method_settings = declared.get("method_settings", {})
+        for name in declared["methods"]:
+            definitions[f"method {name}"] = [study["methods"].get(name), method_settings.get(name)]
+        for factor, presets in study.get("presets", {}).items():
+            for name, preset in presets.items():
+                definitions[f"{factor} {name}"] = preset
+        return definitions
 
     def covers(self, other: Self) -> bool:
         """Return whether the other listing adds no run to this one, and finishes no further cell or experiment."""
@@ -197,10 +197,12 @@ def data_behind(rows: Iterable[Row], records: Records) -> dict[str, str]:
     by_content = {file.path: file.same_as for file in known_files(records.results)}
     folders = tuple(f"{INPUTS}{what}/" for what in SOURCED)
     keys = {}
-    for path, record in Lineage.of(records, (metrics_file(row.run) for row in rows)).records.items():
+    lineage = Lineage.of(records, [metrics_file(row.run) for row in rows])
+    for path, record in lineage.records.items():
         is_derived = record and any(each.startswith(INPUTS) for each in record.inputs)
         if path.startswith(folders) and not is_derived:
-            name, _, key = by_content.get(cache_entry(path), cache_entry(path)).rpartition("-")
+            entry = cache_entry(path)
+            name, _, key = by_content.get(entry, entry).rpartition("-")
             keys[name] = key
     return keys
 
@@ -229,15 +231,18 @@ def add_listings(folder: Path, existing: Sequence[Listing], new: Iterable[Listin
     """Store the listings that add something to a scale's folder, remove those that they cover, and return all."""
     kept = list(existing)
     for listing in new:
-        if not any(each.covers(listing) and not _is_analysed_otherwise(each, listing) for each in kept):
-            only = _joint_selection([*filter(listing.covers, kept), listing])
-            kept = [*(each for each in kept if not listing.covers(each)), replace(listing, only=only)]
+        if any(each.covers(listing) and not _is_analysed_otherwise(each, listing) for each in kept):
+            continue
+        covered = [each for each in kept if listing.covers(each)]
+        kept = [each for each in kept if not listing.covers(each)]
+        kept.append(replace(listing, only=_joint_selection([*covered, listing])))
     for listing in kept:
         if not (folder / listing.file).exists():
             listing.write(folder)
     for file in {each.file for each in existing} - {each.file for each in kept}:
         (folder / file).unlink(missing_ok=True)
-    for setup in set((folder / LISTINGS).glob("*.json")) - {folder / LISTINGS / each.setup.file for each in kept}:
+    setups_in_use = {folder / LISTINGS / each.setup.file for each in kept}
+    for setup in set((folder / LISTINGS).glob("*.json")) - setups_in_use:
         setup.unlink()
     return kept
 

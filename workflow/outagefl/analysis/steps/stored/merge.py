@@ -11,8 +11,8 @@ from outagefl.analysis.steps.planning import PARTIAL
 from outagefl.analysis.steps.stored.earlier_indexes import earlier_listings
 from outagefl.analysis.steps.stored.listings import Listing, Row, Setup, joined, read_listings
 from outagefl.data.notes import format_count, format_names
-from outagefl.execution.provenance.records import Records
 from outagefl.execution.selection.levels import study_or_group_of
+from outagefl.execution.store.run_store import RunStore
 from outagefl.study.expand import SHOWN, StudyContent, analysis_of
 
 
@@ -50,9 +50,9 @@ class _Experiment:
         return [{**first, **json.loads(row.cell), "seed": str(row.seed), "run": row.run} for row in rows]
 
 
-def listings_of(records: Records, scale: str) -> list[Listing]:
+def listings_of(store: RunStore, scale: str) -> list[Listing]:
     """Return all listings of a scale in a folder of recorded runs, whichever release has written them."""
-    return [*earlier_listings(records, scale), *read_listings(records.results / scale)]
+    return [*earlier_listings(store, scale), *read_listings(store.root / scale)]
 
 
 def merge(listings: Sequence[Listing], results: Path) -> MergedScale:

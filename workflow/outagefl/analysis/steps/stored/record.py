@@ -23,17 +23,16 @@ from outagefl.analysis.steps.stored.listings import (
 )
 from outagefl.analysis.steps.stored.merge import listings_of, merge
 from outagefl.errors import ConfigError
-from outagefl.execution.cache.jobs import metrics_file
 from outagefl.execution.cache.keys import run_revision
-from outagefl.execution.cache.plan import Experiment, Plan, finished_runs, make_plan
-from outagefl.execution.cache.reuse import first_conflicts
-from outagefl.execution.cache.stores import Store
+from outagefl.execution.cache.plan import Plan, make_plan
 from outagefl.execution.project import RESULTS, Project
-from outagefl.execution.provenance.lineage import Lineage
 from outagefl.execution.provenance.records import Records
-from outagefl.execution.provenance.run_copies import conflict_among, write_recorded
-from outagefl.execution.provenance.stored import mark_as_recorded
 from outagefl.execution.selection.narrow import finished_plan
+from outagefl.execution.store.conflicts import first_conflicts
+from outagefl.execution.store.copies import write_recorded
+from outagefl.execution.store.folders import mark_as_recorded
+from outagefl.execution.store.lineage import Lineage
+from outagefl.execution.store.run_store import RunStore
 from outagefl.study.claim_files import claims_by_study
 from outagefl.study.sequential import WantedSeeds, more_seeds_file
 
@@ -65,9 +64,10 @@ def record_scale(project: Project, target: Path) -> Coverage:
         DataError: A run or tuning result does not match its provenance record, and there is no intact copy. Nothing has
             been written.
     """
-    sources, recorded = [Store(RESULTS, RESULTS), *project.stores], Store(target, target)
+    cache, recorded = RunStore.at(RESULTS), RunStore.at(target)
+    sources = [cache, *project.stores]
     plan = _plan(project, sources, recorded)
-    finished = {source: finished_runs(plan.runs, source.root) for source in sources}
+    finished = {source: source.finished(plan.runs) for source in sources}
     present = set(recorded.runs.intersection(plan.runs)).union(*finished.values())
     if not present:
         raise ConfigError(
@@ -75,28 +75,28 @@ def record_scale(project: Project, target: Path) -> Coverage:
             f"{project.scale}; expected the study, scale and --local flags that you trained with"
         )
     for run in present.difference(*finished.values()):
-        recorded.records.verified_record(metrics_file(run))
-    added = _add_runs([Lineage.of(each.records, map(metrics_file, finished[each])) for each in sources], target)
+        recorded.verified(run)
+    added = _add_runs([source.lineage(finished[source]) for source in sources], target)
     for file in plan.known_files:
         file.write(target)
     requests = str(more_seeds_file(project.scale))
     if Path(requests).exists():
-        sources[0].records.copy(filter(None, [requests, sources[0].records.record_file(requests)]), target)
+        cache.records.copy(filter(None, [requests, cache.records.record_file(requests)]), target)
 
-    records = Records(target)
-    new = list(_listings(project, plan, present, records))
-    listings = add_listings(target / project.scale, listings_of(records, project.scale), new)
-    conflicts = filter(None, (conflict_among([target / run]) for run in sorted(present)))
-    notes = [f"warning: {each}" for each in first_conflicts(list(conflicts))]
+    recorded = RunStore.at(target)  # opened again, to see what has been added
+    new = list(_listings(project, plan, present, recorded.records))
+    listings = add_listings(target / project.scale, listings_of(recorded, project.scale), new)
+    conflicts = recorded.conflicts(sorted(present))
+    notes = [f"warning: {each}" for each in first_conflicts(conflicts)]
     if not listings:  # only tuning trials are finished
         return Coverage(added, {}, [], notes)
     merged = merge(listings, target)
-    planned = {each.name: _runs_of(plan.experiments[each.name]) for each in new}
+    planned = {each.name: plan.experiments[each.name].run_paths for each in new}
     counts = {name: (len(runs & present), len(runs)) for name, runs in planned.items()}
     return Coverage(added, counts, write_indexes(merged, target), [*notes, *merged.notes])
 
 
-def _plan(project: Project, sources: Sequence[Store], recorded: Store) -> Plan:
+def _plan(project: Project, sources: Sequence[RunStore], recorded: RunStore) -> Plan:
     """Plan all runs, with the seeds that interim analyses have requested here or, failing that, in the record."""
     stores = [*sources, recorded]
     files = (each.root / more_seeds_file(project.scale).relative_to(RESULTS) for each in stores)
@@ -113,10 +113,6 @@ def _add_runs(lineages: Sequence[Lineage], target: Path) -> int:
     for lineage in lineages:
         lineage.copy_runs(target, lambda run, folder: written.append(write_recorded(run, folder)))
     return sum(written)
-
-
-def _runs_of(experiment: Experiment) -> set[str]:
-    return {path for path, _ in (*experiment.members, *experiment.more)}
 
 
 def _listings(project: Project, plan: Plan, present: set[str], records: Records) -> Iterator[Listing]:
@@ -150,7 +146,7 @@ def _to_list(plan: Plan, finished: Iterable[str], present: set[str]) -> set[str]
 
     Experiments share runs, and one that has a cell only by the way should not look as if it had been begun.
     """
-    runs = {name: _runs_of(each) & present for name, each in plan.experiments.items()}
+    runs = {name: each.run_paths & present for name, each in plan.experiments.items()}
     names = set(finished)
     for name in sorted(runs, key=lambda name: -len(runs[name])):
         if runs[name].difference(*(runs[each] for each in names)):

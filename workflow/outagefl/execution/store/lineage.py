@@ -3,29 +3,20 @@
 Recording, reuse, archives, evidence, reports of stored runs and report snapshots all go through ``Lineage``.
 """
 
-import shutil
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Self
 
 from outagefl.execution.provenance.records import RUNS, Record, Records, cache_entry
-from outagefl.files import replacing
+from outagefl.execution.store.run_folder import copy_run
+from outagefl.execution.store.run_record import RunRecord
 
 INPUTS = "results/inputs/"
 CHOICES = "results/choices/"
 CONTENTS = "provenance/content"  # the folder with the records of ``content_keys.KnownFile``
-RUN_FILES = ("metrics.parquet", "run.json")
 
 CopyRun = Callable[[Path, Path], None]  # from a run's folder to another, which may exist
-
-
-def copy_run(source: Path, target: Path) -> None:
-    """Copy the metrics and the record of a run, which appear together or not at all. An existing run stays."""
-    with replacing(target) as new:
-        new.mkdir()
-        for name in RUN_FILES:
-            shutil.copyfile(source / name, new / name)
 
 
 @dataclass(frozen=True)
@@ -48,8 +39,15 @@ class Lineage:
     @property
     def runs(self) -> dict[str, Record]:
         """The record of each run, by the path of its metrics. Tuning trials come before the runs that they tuned."""
-        runs = [(path, record) for path, record in self.records.items() if record and path.startswith(RUNS)]
-        return dict(sorted(runs, key=lambda run: bool(run[1].content.get("choice"))))
+        ordinary, tuned = {}, {}
+        for path, record in self.records.items():
+            if record is None or not path.startswith(RUNS):
+                continue
+            if RunRecord.from_json(record.content).choice:
+                tuned[path] = record
+            else:
+                ordinary[path] = record
+        return ordinary | tuned
 
     @property
     def choices(self) -> list[str]:
@@ -89,6 +87,7 @@ class Lineage:
         target = Records(results)
         choices = [path for path in self.choices if not target.is_intact(path)]
         records = [path for path in self.step_records if path in target.unsound or not target.at(path).exists()]
-        self.source.copy({*choices, *filter(None, map(self.source.record_file, choices)), *records}, results)
+        records_of_choices = filter(None, map(self.source.record_file, choices))
+        self.source.copy({*choices, *records_of_choices, *records}, results)
         for path in self.runs:
             copy(self.source.at(path).parent, results / cache_entry(path))

@@ -1,17 +1,21 @@
-"""Stores: folders and archives of runs that are read as a further part of the cache, and never written."""
+"""A store of runs: the cache in a results folder, a folder of recorded runs, or an archive."""
 
 import os
 import shutil
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
 from typing import Self
 
 from outagefl.errors import ConfigError, DataError
-from outagefl.execution.provenance.records import Records
-from outagefl.execution.provenance.stored import open_results
+from outagefl.execution.provenance.records import Records, metrics_file
+from outagefl.execution.store.conflicts import conflict_among
+from outagefl.execution.store.folders import open_results
+from outagefl.execution.store.lineage import Lineage
+from outagefl.execution.store.run_folder import is_finished
+from outagefl.execution.store.run_record import RunRecord
 from outagefl.files import RESULTS, checksum, replacing
 
 UNPACKED = RESULTS / ".cache" / "archives"
@@ -19,8 +23,8 @@ READ_FOLDERS = ("runs", "choices", "provenance")  # nothing else of an archive i
 
 
 @dataclass(frozen=True)
-class Store:
-    """Somebody's runs.
+class RunStore:
+    """The runs in one place. Each is named by its path below the results folder, such as ``runs/sfg/<name>``.
 
     Attributes:
         given: The path that the user has named.
@@ -31,8 +35,13 @@ class Store:
     root: Path
 
     @classmethod
+    def at(cls, root: Path) -> Self:
+        """Return the store of a results folder or of recorded runs. The folder need not exist yet."""
+        return cls(root, root)
+
+    @classmethod
     def open(cls, name: str) -> Self:
-        """Open recorded runs, a results folder, a project's folder or an archive.
+        """Open an entry of ``reuse``: recorded runs, a results folder, a project's folder or an archive.
 
         Raises:
             ConfigError: The path holds no runs, or is this project's own cache.
@@ -55,20 +64,42 @@ class Store:
 
     @property
     def name(self) -> str:
-        """Its name for results, which tell no whole path. A name that everybody uses gets its parent folder."""
+        """Its name in results, which reveal no whole path. A common name is preceded by that of its parent."""
         path = Path(os.path.abspath(self.given))
         is_common = path.name in ("recorded", RESULTS.name) and path.parent != Path.cwd()
         return f"{path.parent.name}/{path.name}" if is_common else path.name
 
     @cached_property
     def runs(self) -> frozenset[str]:
-        """The paths of its runs, whether or not they are intact."""
-        return frozenset(run.relative_to(self.root).as_posix() for run in self.root.glob("runs/[!.]*/[!.]*/"))
+        """Its runs at the time of the first call, whether or not they are intact."""
+        return frozenset(self._list_runs())
+
+    def finished(self, runs: Iterable[str]) -> set[str]:
+        """Return those runs that are finished now. One listing is faster than looking for thousands of absent runs."""
+        present = self._list_runs().intersection(runs)
+        return {run for run in present if is_finished(self.root / run)}
+
+    def _list_runs(self) -> set[str]:
+        return {folder.relative_to(self.root).as_posix() for folder in self.root.glob("runs/[!.]*/[!.]*/")}
 
     @cached_property
     def records(self) -> Records:
         """Its provenance records."""
         return Records(self.root)
+
+    def verified(self, run: str) -> RunRecord:
+        """Return the record of a run. Raise DataError if the run is missing, damaged or renamed."""
+        record = self.records.verified_record(metrics_file(run))
+        return RunRecord.from_json(record.content)
+
+    def lineage(self, runs: Iterable[str], *, strict: bool = True) -> Lineage:
+        """Return some runs with all that they were made from, to verify or copy them. See ``Lineage.of``."""
+        return Lineage.of(self.records, map(metrics_file, runs), strict=strict)
+
+    def conflicts(self, runs: Iterable[str]) -> list[str]:
+        """Return a warning for each of these runs that has different recorded results."""
+        warnings = [conflict_among([self.records.at(metrics_file(run)).parent]) for run in runs]
+        return [warning for warning in warnings if warning]
 
     def as_given(self, message: str) -> str:
         """Return a message that names the files of an archive by the archive, and not by its unpacked copy."""
@@ -93,18 +124,3 @@ def _results_in(folder: Path, given: Path) -> Path:
         f"config: reuse: {given}: {found}; expected a folder from `outagefl record`, a project's results/ itself, "
         "or a zip file from `outagefl archive`"
     )
-
-
-@dataclass(frozen=True)
-class Reuse:
-    """What a plan takes from stores. Entries are named by their paths below the results folder.
-
-    Attributes:
-        taken: The store of each run and tuning result that is taken, whether or not the cache has its copy yet.
-        refused: For each run that a store has but that must be trained, the reason.
-        conflicts: A warning for each run that has different results.
-    """
-
-    taken: Mapping[str, Store] = field(default_factory=dict)
-    refused: Mapping[str, str] = field(default_factory=dict)
-    conflicts: tuple[str, ...] = ()
