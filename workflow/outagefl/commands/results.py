@@ -22,6 +22,7 @@ from outagefl.conversion import as_model
 from outagefl.execution.project import main_settings
 from outagefl.execution.provenance.records import Records
 from outagefl.execution.provenance.steps import describe_changes, listed
+from outagefl.execution.selection.entries import OnlyEntry
 from outagefl.study.added_methods import differences_name
 from outagefl.study.config import parse_scalars, read_yaml
 from outagefl.study.display import label
@@ -98,7 +99,7 @@ def selection_lines(results: Path, only: Iterable[str]) -> Iterator[str]:
 
     Without a selection, the tables that need no training get a line too.
     """
-    names = {entry.partition(":")[0] for entry in only}
+    names = {OnlyEntry.parse(entry).name for entry in only}
     for claim in from_table(read_claims(results / CLAIMS)) if names and (results / CLAIMS).is_file() else ():
         if f"{claim.study}/{claim.id}" in names:
             variant = ", ".join(filter(None, [claim.protocol, claim.hyperparameters]))

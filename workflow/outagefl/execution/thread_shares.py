@@ -23,7 +23,8 @@ class ThreadShares:
     def divide(self, cores: int, names: Sequence[str]) -> None:
         """Divide cores evenly among the named processes. The first ones get the remainder, and each at least one."""
         share, remainder = divmod(cores, len(names) or 1)
-        shares = {name: count for place, name in enumerate(names) if (count := share + (place < remainder)) > 1}
+        threads = {name: share + (place < remainder) for place, name in enumerate(names)}
+        shares = {name: count for name, count in threads.items() if count > 1}
         if shares == self._written:
             return
         with suppress(OSError):  # the shares change no result, so a full disk is left for the runs to report

@@ -9,7 +9,7 @@ from outagefl.analysis.measurements.cells import Cell, CellFinder
 from outagefl.analysis.steps.added_methods import extended_result, extended_study
 from outagefl.analysis.tables.standard.contents import Entry
 from outagefl.execution.cache.plan import Experiment, Plan
-from outagefl.execution.selection.levels import conditions_of
+from outagefl.execution.selection.entries import OnlyEntry
 from outagefl.study.expand import ExperimentRun, StudyContent, analysis_of, shown_methods
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.settings import ResolvedStudy, Settings
@@ -108,7 +108,7 @@ def planned_results(
 
 def _is_selected(cell: Cell, entries: Sequence[str]) -> bool:
     run = ExperimentRun(cell.levels, cell.method, cell.spec["seed"], cell.spec)
-    return any(all(condition.holds_for(run) for condition in conditions_of(entry)) for entry in entries)
+    return any(OnlyEntry.parse(entry).admits(run) for entry in entries)
 
 
 def _with_added_cells(

@@ -23,12 +23,11 @@ def describe_choices(plan: Plan, settings: Settings, root: Path) -> Iterator[str
     """
     if settings.is_rehearsal:  # a few rounds say nothing about the candidates
         return
-    files = {
-        (experiment.study, run.method): root / plan.runs[path].inputs["choice"]
-        for experiment in plan.experiments.values()
-        for path, run in experiment.members
-        if shared_setting(run.spec)
-    }
+    files = {}
+    for experiment in plan.experiments.values():
+        for path, run in experiment.members:
+            if shared_setting(run.spec):
+                files[experiment.study, run.method] = root / plan.runs[path].inputs["choice"]
     for (study, method), file in files.items():
         declared = settings.study_settings[study].methods[method].choose
         if declared and file.is_file():

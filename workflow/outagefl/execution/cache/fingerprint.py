@@ -139,7 +139,9 @@ def _api_attributes(tree: ast.Module) -> set[str]:
         if isinstance(node, ast.Import | ast.ImportFrom):
             origin = f"{node.module}." if isinstance(node, ast.ImportFrom) else ""
             spellings |= {alias.asname or alias.name for alias in node.names if origin + alias.name == API}
-    attributes = [node for node in ast.walk(tree) if isinstance(node, ast.Attribute)] if spellings else []
+    if not spellings:
+        return set()
+    attributes = [node for node in ast.walk(tree) if isinstance(node, ast.Attribute)]
     return {f"{API}.{node.attr}" for node in attributes if ast.unparse(node.value) in spellings}
 
 

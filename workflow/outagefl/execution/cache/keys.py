@@ -142,7 +142,9 @@ def input_path(planned: Input, source_identity: str = "") -> str:
     options = [value for name, value in settings.items() if name != "kind"]
     if HOLDOUT in spec:
         options += [HOLDOUT, spec[HOLDOUT]]
-    slug = _slug(settings, *options, *([f"s{spec['seed']}"] if "seed" in spec else []))
+    if "seed" in spec:
+        options.append(f"s{spec['seed']}")
+    slug = _slug(settings, *options)
     slug = slug.encode()[:LONGEST_SLUG].decode(errors="ignore")
     return f"inputs/{planned.what}/{slug}-{key}{INPUTS[planned.what].suffix}"
 
@@ -194,7 +196,8 @@ def run_revision(spec: Spec) -> dict[str, str]:
     if _lacked_last_evaluation(spec):
         entries[f"{CORRECTION}last-evaluation"] = ""
     for family in OPTIONAL_CODE:
-        entries |= named_files(family, family, spec[family]) if spec.get(family) else {}
+        if spec.get(family):
+            entries |= named_files(family, family, spec[family])
     return entries
 
 
@@ -228,4 +231,5 @@ def input_modules(planned: Input) -> list[str]:
 def _input_components(planned: Input) -> list[tuple[str, Mapping[str, Any]]]:
     """Return the family and settings of an input's component, and of those nested in it that are no inputs."""
     settings = planned.spec[planned.what]
-    return [(planned.what, settings), *(each for each in nested_components(settings).values() if each[0] not in INPUTS)]
+    nested = [(family, part) for family, part in nested_components(settings).values() if family not in INPUTS]
+    return [(planned.what, settings), *nested]

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass
-from functools import cache
 from pathlib import Path
 from typing import Self
 
@@ -55,28 +54,21 @@ class SourceNeeds:
     @classmethod
     def of(cls, plan: Plan, root: Path, checked: Collection[str] = ()) -> Self:
         """Compare a plan with the cache in the results folder ``root``. Checks read the inputs ``checked``."""
-        behind = cache(lambda path: {each for each in with_needs(plan, path) if plan.inputs[each].source})
-        read = {
-            path: {each for direct in run.inputs.values() if direct in plan.inputs for each in behind(direct)}
-            for path, run in plan.runs.items()
-            if not plan.has(path, root)
-        }
-        lacking = {
-            path
-            for path in set().union(*read.values())
-            if not plan.sources[str(plan.inputs[path].source)].bundled and not is_cached(input_step(plan, path), root)
-        }
+        read = _sourced_inputs_of_runs(plan, root)
+        of_runs = {run: _sources_of(plan, paths) for run, paths in read.items()}
+        unbundled = {path for path in set().union(*read.values()) if not plan.sources[_source_of(plan, path)].bundled}
+        lacking = _uncached(plan, unbundled, root)
         unprepared: dict[str, list[str]] = {}
-        for job, paths in input_jobs(plan).items() if lacking else ():
-            if lacking.intersection(paths):
-                unprepared.setdefault(str(plan.inputs[paths[0]].source), []).append(job)
-        of_runs = {run: frozenset(str(plan.inputs[path].source) for path in paths) for run, paths in read.items()}
-        checked = {path for path in checked if not is_cached(input_step(plan, path), root)}
-        if only_checked := sorted(checked - lacking):
+        if lacking:
+            for job, paths in input_jobs(plan).items():
+                if lacking.intersection(paths):
+                    unprepared.setdefault(_source_of(plan, paths[0]), []).append(job)
+        lacking_for_checks = _uncached(plan, checked, root)
+        if only_checked := sorted(lacking_for_checks - lacking):
             makers = plan_jobs(plan, root, runs_per_job=1).maker
             for path in only_checked:
-                unprepared.setdefault(str(plan.inputs[path].source), []).append(makers[f"results/{path}"])
-        return cls(of_runs, unprepared, frozenset(str(plan.inputs[path].source) for path in checked))
+                unprepared.setdefault(_source_of(plan, path), []).append(makers[f"results/{path}"])
+        return cls(of_runs, unprepared, _sources_of(plan, lacking_for_checks))
 
     @property
     def is_all_or_nothing(self) -> bool:
@@ -88,3 +80,26 @@ class SourceNeeds:
     def lost_without(self, sources: Collection[str]) -> set[str]:
         """Return the unfinished runs that need one of these sources."""
         return {run for run, needed in self.of_runs.items() if needed.intersection(sources)}
+
+
+def _sourced_inputs_of_runs(plan: Plan, root: Path) -> dict[str, set[str]]:
+    """Return the data sets, traces and tables of devices behind each unfinished run."""
+    sourced = {path for path, planned in plan.inputs.items() if planned.source}
+    behind = {path: sourced.intersection(with_needs(plan, path)) for path in plan.inputs}
+    read: dict[str, set[str]] = {}
+    for path, run in plan.runs.items():
+        if not plan.has(path, root):
+            read[path] = {each for direct in run.inputs.values() for each in behind.get(direct, ())}
+    return read
+
+
+def _uncached(plan: Plan, inputs: Collection[str], root: Path) -> set[str]:
+    return {path for path in inputs if not is_cached(input_step(plan, path), root)}
+
+
+def _source_of(plan: Plan, path: str) -> str:
+    return str(plan.inputs[path].source)
+
+
+def _sources_of(plan: Plan, inputs: Collection[str]) -> frozenset[str]:
+    return frozenset(_source_of(plan, path) for path in inputs)

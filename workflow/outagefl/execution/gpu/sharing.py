@@ -74,10 +74,11 @@ def jobs_per_device(visible: dict[str, str], jobs: JobsPerGpu) -> dict[str, int]
 def cards_of(visible: dict[str, str]) -> dict[str, Card]:
     """Return the card behind each of CUDA's names. ``visible`` is as for ``jobs_per_device``."""
     known = cards()
-    return {
-        entry: next((card for uuid, card in known.items() if uuid.startswith(start)), Card())
-        for entry, start in visible.items()
-    }
+    by_entry = {}
+    for entry, start in visible.items():
+        matching = (card for uuid, card in known.items() if uuid.startswith(start))
+        by_entry[entry] = next(matching, Card())
+    return by_entry
 
 
 def bytes_of_share(total: int, jobs: int) -> float:

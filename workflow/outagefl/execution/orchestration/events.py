@@ -121,12 +121,13 @@ class _EventHandler(logging.Handler):
         else:  # a download or a user's rule
             name = job.rule.name
         reason = self._workflow.dag.reason(job)
+        missing_paths = [path for entries in missing.values() for path in entries]
         return Event(
             PLANNED,
             job.jobid,
             name=name,
             log=str(job.log[0]) if job.log else "",
-            missing=[path for entries in missing.values() for path in entries],
+            missing=missing_paths,
             remade=sorted(map(str, reason.updated_input_run)),
             reason=str(reason)[:300],
             is_forced=bool(reason.forced),

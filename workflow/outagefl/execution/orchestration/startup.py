@@ -18,7 +18,6 @@ from outagefl.execution.cache import retrain_reasons, reuse
 from outagefl.execution.cache.collisions import require_stored_as
 from outagefl.execution.cache.fingerprint import SCRIPTS
 from outagefl.execution.cache.jobs import manifest, require_sources
-from outagefl.execution.cache.plan import finished_runs
 from outagefl.execution.gpu.devices import commit_to_gpus
 from outagefl.execution.gpu.room import require_room
 from outagefl.execution.orchestration import events, idle_cores, patches

@@ -55,7 +55,8 @@ class Budget:
 
     def take(self, pieces: Sequence[Piece], finished: Collection[str]) -> list[Piece]:
         """Go through the pieces in their order, and return those that still fit. Raise ConfigError if none does."""
-        self.count_as_spent(path for piece in pieces for path in piece.runs if path in finished)
+        for piece in pieces:
+            self.count_as_spent(path for path in piece.runs if path in finished)
         taken = [piece for piece in pieces if self.buy(piece.runs)]
         if pieces and not taken:
             cheapest = min(pieces, key=lambda piece: self.price(piece.runs))
@@ -105,10 +106,10 @@ def _named(some: Sequence[Piece], pieces: Sequence[Piece]) -> str:
     for piece in some:
         if piece.worth <= Worth.RESULT or piece.worth == pieces[0].worth:
             datasets.setdefault((piece.study, piece.name, piece.worth), []).append(piece.dataset)
-    names = [
-        f"{key[0]}/{key[1]}" + (f" ({', '.join(own)})" if len(own) < of_all[key] else "")
-        for key, own in datasets.items()
-    ]
+    names = []
+    for (study, name, worth), own in datasets.items():
+        has_all = len(own) == of_all[study, name, worth]
+        names.append(f"{study}/{name}" if has_all else f"{study}/{name} ({', '.join(own)})")
     if others := len(some) - sum(map(len, datasets.values())):
         names.append(f"{others} of the pieces of other claims and experiments")
     return ", ".join(names)
@@ -121,5 +122,6 @@ def hours_unit(device: str) -> str:
 
 def _rounded_up(hours: float) -> str:
     """Format hours with three digits, never below their value, so that they suffice as a budget."""
-    step = 10.0 ** (int(f"{hours:e}".partition("e")[2]) - 2)
+    exponent = int(f"{hours:e}".partition("e")[2])
+    step = 10.0 ** (exponent - 2)
     return f"{ceil(hours / step) * step:g}"

@@ -18,7 +18,9 @@ def chance_notes(pieces: Iterable[Piece]) -> Iterator[str]:
     selected = {(piece.study, piece.name) for piece in pieces}
     with CHANCES.open(encoding="utf-8", newline="") as file:
         rows = [row for row in csv.DictReader(file) if (row["study"], row["claim"]) in selected]
-    if unlikely := [f"{row['claim']} ({float(row['chance']):.0%})" for row in rows if float(row["chance"]) < UNLIKELY]:
+    chances = [(row["claim"], float(row["chance"])) for row in rows]
+    unlikely = [f"{claim} ({chance:.0%})" for claim, chance in chances if chance < UNLIKELY]
+    if unlikely:
         yield (
             "even if the papers are right, the planned seeds will probably leave these claims undecided, because their "
             f"effects are small beside the scatter of runs: {listed(unlikely, NAMED)}. The brackets give how often "

@@ -6,7 +6,7 @@ from difflib import get_close_matches
 
 from outagefl import packaged
 from outagefl.errors import ConfigError
-from outagefl.execution.selection.levels import conditions_of, require_runs
+from outagefl.execution.selection.entries import OnlyEntry
 from outagefl.execution.selection.pieces import Claims, Piece
 from outagefl.study.config import read_yaml
 from outagefl.study.folders import FULL_SCALE
@@ -21,7 +21,7 @@ def named_pieces(entries: Iterable[str], pieces: Sequence[Piece], settings: Sett
     """Return the pieces that any of the entries names, in their given order and with only the selected runs.
 
     Args:
-        entries: Names such as ``headline`` or ``fedswe/table_2``, each with any conditions of ``levels``.
+        entries: Names such as ``headline`` or ``fedswe/table_2``, each with any conditions, see ``OnlyEntry``.
         pieces: All pieces of the plan.
         settings: The resolved configuration.
         claims: The claims of its studies.
@@ -30,21 +30,23 @@ def named_pieces(entries: Iterable[str], pieces: Sequence[Piece], settings: Sett
         ConfigError: An entry names nothing that this configuration can make.
     """
     chosen: dict[int, set[int]] = {}  # the position of a piece → those of its selected members
-    for entry in entries:
-        name, conditions = entry.partition(":")[0], conditions_of(entry)
-        named = {position: piece for position, piece in enumerate(pieces) if name in _names_of(piece)}
+    for entry in map(OnlyEntry.parse, entries):
+        conditions = entry.conditions  # a malformed condition is reported before an unknown name
+        named = {position: piece for position, piece in enumerate(pieces) if entry.name in _names_of(piece)}
         if not named:
-            _require_computed(name, pieces, settings, claims)
-        require_runs(entry, [run for piece in named.values() for _, _, run in piece.members])
+            _require_computed(entry.name, pieces, settings, claims)
+        if conditions:
+            entry.require_runs([member.run for piece in named.values() for member in piece.members])
         for position, piece in named.items():
-            for number, (_, _, run) in enumerate(piece.members):
-                if all(condition.holds_for(run) for condition in conditions):
+            for number, member in enumerate(piece.members):
+                if entry.admits(member.run):
                     chosen.setdefault(position, set()).add(number)
-    return [
-        replace(piece, members=tuple(piece.members[number] for number in sorted(chosen[position])))
-        for position, piece in enumerate(pieces)
-        if position in chosen
-    ]
+    narrowed = []
+    for position in sorted(chosen):
+        piece = pieces[position]
+        members = tuple(piece.members[number] for number in sorted(chosen[position]))
+        narrowed.append(replace(piece, members=members))
+    return narrowed
 
 
 def _names_of(piece: Piece) -> list[str]:
@@ -58,7 +60,12 @@ def selecting_names(
     study: str, name: str, *, is_audit: bool = False, is_appendix: bool = False, is_headline: bool = False
 ) -> list[str]:
     """Return every name that selects a part of a study. The study's name stands for its paper's main text."""
-    group = AUDITS if is_audit else APPENDIX if is_appendix else PAPERS
+    if is_audit:
+        group = AUDITS
+    elif is_appendix:
+        group = APPENDIX
+    else:
+        group = PAPERS
     groups = [group, *([HEADLINE] if is_headline else [])]
     whole_paper = [study] if group == PAPERS else []
     return [*groups, *whole_paper, *(f"{study}/{each}" for each in (name, *groups))]

@@ -4,12 +4,13 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from outagefl.execution.cache.jobs import seconds_of_runs
-from outagefl.execution.cache.plan import Plan, with_needs
+from outagefl.execution.cache.plan import Experiment, Plan, with_needs
 from outagefl.execution.cache.source_needs import is_absent
 from outagefl.execution.selection.budget import Budget, hours_unit
 from outagefl.execution.selection.chances import chance_notes
 from outagefl.execution.selection.names import named_pieces
 from outagefl.execution.selection.pieces import Claims, Member, Piece, Worth, pieces_of
+from outagefl.study.expand import ExperimentRun
 from outagefl.study.folders import FULL_SCALE
 from outagefl.study.settings import Settings
 
@@ -46,7 +47,7 @@ def selected_plan(whole: Plan, settings: Settings, claims: Claims, finished: Col
     available = {*finished, *(path for piece in taken for path in piece.runs)}
     notes = [budget.describe(asked)] if budget else []
     if settings.scale == FULL_SCALE:
-        notes += chance_notes(piece for piece in taken if any(path not in finished for path in piece.runs))
+        notes += chance_notes(piece for piece in taken if not _needs_only(piece, finished))
     available |= _further_seeds(whole, [piece for piece in taken if piece.is_headline], budget, finished)
     kept = [*taken, *_complete(pieces, whole, settings, available)]
     plan = _narrowed(whole, [*kept, *_finished_settings(pieces, kept, available)], available)
@@ -72,11 +73,12 @@ def _finished_settings(pieces: Sequence[Piece], kept: Sequence[Piece], runs: Col
         if not unshown or piece.worth != Worth.RESULT or unshown.isdisjoint(piece.runs):
             continue
         by_setting: dict[tuple[str, ...], list[Member]] = {}
-        for experiment, path, run in piece.members:
-            by_setting.setdefault((experiment.name, *run.factors.values()), []).append((experiment, path, run))
+        for member in piece.members:
+            setting = (member.experiment.name, *member.run.factors.values())
+            by_setting.setdefault(setting, []).append(member)
         for members in by_setting.values():
             part = replace(piece, members=tuple(members))
-            if all(path in runs for path in part.runs) and not unshown.isdisjoint(part.runs):
+            if _needs_only(part, runs) and not unshown.isdisjoint(part.runs):
                 unshown -= part.runs
                 yield part
 
@@ -85,30 +87,46 @@ def _complete(pieces: Sequence[Piece], plan: Plan, settings: Settings, runs: Col
     """Return the pieces that need only these runs, once the cells of unavailable and absent sources are removed."""
     absent = [name for name, source in plan.sources.items() if is_absent(source)]
     possible = _without_sources(pieces, plan, [*settings.unavailable, *absent], runs)
-    return [piece for piece in possible if all(path in runs for path in piece.runs)]
+    return [piece for piece in possible if _needs_only(piece, runs)]
 
 
-def _cell(member: Member) -> Cell:
-    experiment, _, run = member
+def _needs_only(piece: Piece, runs: Collection[str]) -> bool:
+    return all(member.path in runs for member in piece.members)
+
+
+def _cell(experiment: Experiment, run: ExperimentRun) -> Cell:
     return (experiment.study, experiment.name, run.method, *run.factors.values())
+
+
+def _cells(members: Iterable[Member]) -> set[Cell]:
+    return {_cell(member.experiment, member.run) for member in members}
 
 
 def _without_sources(
     pieces: Sequence[Piece], plan: Plan, sources: Collection[str], finished: Collection[str]
 ) -> list[Piece]:
     """Remove the cells that cannot be trained without these sources."""
-    lost_inputs = {
-        path for path in plan.inputs if any(plan.inputs[each].source in sources for each in with_needs(plan, path))
-    }
-    lost_runs = {path for path, run in plan.runs.items() if not lost_inputs.isdisjoint(run.inputs.values())}
-    lost_runs.difference_update(finished)
-    lost_choices = {path for path, choice in plan.choices.items() if not lost_runs.isdisjoint(choice.runs)}
-    lost_runs |= {path for path, run in plan.runs.items() if run.inputs.get("choice") in lost_choices} - {*finished}
-    lost = {_cell(member) for piece in pieces for member in piece.members if member[1] in lost_runs}
-    kept = [
-        replace(piece, members=tuple(each for each in piece.members if _cell(each) not in lost)) for piece in pieces
-    ]
-    return [piece for piece in kept if piece.members]
+    lost_runs = _runs_lost_without(sources, plan, finished)
+    lost_cells: set[Cell] = set()
+    for piece in pieces:
+        lost_cells |= _cells(member for member in piece.members if member.path in lost_runs)
+    kept = []
+    for piece in pieces:
+        members = tuple(each for each in piece.members if _cell(each.experiment, each.run) not in lost_cells)
+        if members:
+            kept.append(replace(piece, members=members))
+    return kept
+
+
+def _runs_lost_without(sources: Collection[str], plan: Plan, finished: Collection[str]) -> set[str]:
+    """Return the unfinished runs that need one of these sources, themselves or for their tuning trials."""
+    prepared = {path for path, planned in plan.inputs.items() if planned.source in sources}
+    lost_inputs = {path for path in plan.inputs if not prepared.isdisjoint(with_needs(plan, path))}
+    readers = {path for path, run in plan.runs.items() if not lost_inputs.isdisjoint(run.inputs.values())}
+    lost_readers = readers.difference(finished)
+    lost_choices = {path for path, choice in plan.choices.items() if not lost_readers.isdisjoint(choice.runs)}
+    untunable = {path for path, run in plan.runs.items() if run.inputs.get("choice") in lost_choices}
+    return lost_readers | untunable.difference(finished)
 
 
 def _further_seeds(plan: Plan, pieces: Iterable[Piece], budget: Budget | None, finished: Collection[str]) -> set[str]:
@@ -116,24 +134,29 @@ def _further_seeds(plan: Plan, pieces: Iterable[Piece], budget: Budget | None, f
     requested: dict[Cell, set[str]] = {}
     for experiment in plan.experiments.values():
         for path, run in experiment.more:
-            requested.setdefault(_cell((experiment, path, run)), set()).add(path)
+            requested.setdefault(_cell(experiment, run), set()).add(path)
     by_claim: dict[tuple[str, str], set[str]] = {}  # an analysis needs the seeds on all the claim's data sets
     for piece in pieces:
-        runs = (path for member in piece.members for path in requested.get(_cell(member), ()))
-        by_claim.setdefault((piece.study, piece.name), set()).update(runs)
+        runs = by_claim.setdefault((piece.study, piece.name), set())
+        for cell in _cells(piece.members):
+            runs.update(requested.get(cell, ()))
     if budget:
-        budget.count_as_spent(path for runs in by_claim.values() for path in runs if path in finished)
-    return {path for runs in by_claim.values() if not budget or budget.buy(runs) for path in runs}
+        for runs in by_claim.values():
+            budget.count_as_spent(path for path in runs if path in finished)
+    paid: set[str] = set()
+    for runs in by_claim.values():
+        if not budget or budget.buy(runs):
+            paid |= runs
+    return paid
 
 
 def _narrowed(whole: Plan, pieces: Iterable[Piece], available: Collection[str]) -> Plan:
     """Return the plan of these pieces, with those of their further seeds that are among the ``available`` runs."""
-    cells = {_cell(member) for piece in pieces for member in piece.members}
+    cells = _cells(member for piece in pieces for member in piece.members)
     experiments = {}
     for name, experiment in whole.experiments.items():
-        members = [(path, run) for path, run in experiment.members if _cell((experiment, path, run)) in cells]
-        more = [(path, run) for path, run in experiment.more if _cell((experiment, path, run)) in cells]
-        more = [(path, run) for path, run in more if path in available]
+        members = [(path, run) for path, run in experiment.members if _cell(experiment, run) in cells]
+        more = [(path, run) for path, run in experiment.more if _cell(experiment, run) in cells and path in available]
         if members:
             is_partial = len(members) < len(experiment.members)
             experiments[name] = replace(experiment, members=members, more=more, is_partial=is_partial)

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from enum import IntEnum
+from typing import NamedTuple
 
 from outagefl.execution.cache.plan import Experiment, Plan
 from outagefl.study.expand import ExperimentRun
@@ -10,7 +11,15 @@ from outagefl.study.formats.claim import PROTOCOL, Claim
 from outagefl.study.settings import ResolvedStudy, Settings
 
 Claims = Mapping[str, Mapping[str, Claim]]  # study → id → claim
-Member = tuple[Experiment, str, ExperimentRun]  # a run of an experiment, with its path
+RunFilter = Callable[[Mapping[str, str], str], bool]  # takes a run's factor levels and its method
+
+
+class Member(NamedTuple):
+    """A run of an experiment, with its path."""
+
+    experiment: Experiment
+    path: str
+    run: ExperimentRun
 
 
 class Worth(IntEnum):
@@ -50,7 +59,7 @@ class Piece:
     @property
     def runs(self) -> set[str]:
         """The paths of its runs."""
-        return {path for _, path, _ in self.members}
+        return {member.path for member in self.members}
 
     @property
     def is_headline(self) -> bool:
@@ -69,8 +78,8 @@ def pieces_of(plan: Plan, settings: Settings, claims: Claims) -> list[Piece]:
         for name, worth, members in _parts(declared, experiments, claims.get(study, {})):
             by_dataset: dict[str, list[Member]] = {}
             for member in members:
-                by_dataset.setdefault(member[2].spec["dataset"]["kind"], []).append(member)
-            needed = [declared.experiments[each] for each in {experiment.name for experiment, _, _ in members}]
+                by_dataset.setdefault(member.run.spec["dataset"]["kind"], []).append(member)
+            needed = [declared.experiments[each] for each in {member.experiment.name for member in members}]
             is_audit, is_appendix = any(each.audit for each in needed), any(each.appendix for each in needed)
             pieces += [
                 Piece(study, name, worth, dataset, is_audit, tuple(own), is_appendix, declared.extended_by(name))
@@ -84,26 +93,29 @@ def _parts(
 ) -> Iterator[tuple[str, Worth, list[Member]]]:
     """Yield the name, the worth and the runs of each claim, result and experiment of a study."""
 
-    def members(names: Iterable[str], is_wanted: Callable[[Mapping[str, str], str], bool]) -> list[Member]:
-        planned = [experiments[name] for name in names if name in experiments]
-        return [
-            (each, path, run) for each in planned for path, run in each.members if is_wanted(run.factors, run.method)
-        ]
+    def members(names: Iterable[str], is_wanted: RunFilter | None = None) -> list[Member]:
+        """Return the runs of some experiments: all, or those whose levels and method are wanted."""
+        found = []
+        for experiment in filter(None, map(experiments.get, names)):
+            for path, run in experiment.members:
+                if is_wanted is None or is_wanted(run.factors, run.method):
+                    found.append(Member(experiment, path, run))
+        return found
 
     for name, claim in claims.items():
         if claim.experiment in experiments:
             compared = members([claim.experiment], claim.compares)
             if PROTOCOL not in claim.factors:
                 compared = _deciding(compared, study.protocols)
-            collapses = members(study.collapses_in([claim.experiment]), lambda levels, method: True)
-            yield name, worth_of(claim), compared + [each for each in collapses if each[2].method in claim.methods]
+            collapses = members(study.collapses_in([claim.experiment]))
+            yield name, worth_of(claim), compared + [each for each in collapses if each.run.method in claim.methods]
     for name, result in study.results.items():
         shown = members([*result.experiments, *study.collapses_in(result.experiments)], result.shows)
         # Added methods belong to the table of their differences, so that the paper's piece is complete without them.
-        added = members(study.copies_for(name), lambda levels, method: True) if name not in study.add_to else []
+        added = members(study.copies_for(name)) if name not in study.add_to else []
         yield name, Worth.RESULT, shown + added
     for name in experiments:
-        yield name, Worth.EXPERIMENT, members([name], lambda levels, method: True)
+        yield name, Worth.EXPERIMENT, members([name])
 
 
 def worth_of(claim: Claim) -> Worth:
@@ -115,4 +127,4 @@ def worth_of(claim: Claim) -> Worth:
 
 def _deciding(members: list[Member], protocols: list[str]) -> list[Member]:
     """Keep the runs under the protocols that decide claims. If there are none, the claim is tested on all runs."""
-    return [member for member in members if member[2].factors.get(PROTOCOL) in protocols] or members
+    return [member for member in members if member.run.factors.get(PROTOCOL) in protocols] or members

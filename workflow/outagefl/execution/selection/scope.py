@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 
-from outagefl.execution.selection.levels import conditions_of
+from outagefl.execution.selection.entries import OnlyEntry
 from outagefl.execution.selection.names import THEORY, selecting_names
 from outagefl.execution.selection.pieces import Claims
 from outagefl.study.added_methods import differences_name
@@ -52,23 +52,22 @@ def scope_of(entries: Iterable[str], settings: Settings, claims: Claims) -> Scop
     ]
     chosen: list[_Part] = []
     unknown = []
-    by_result: dict[str, list[str]] = {}
-    for entry in entries:
-        name, _, conditions = entry.partition(":")
-        named = [part for part in parts if name in part.names and not (conditions and part.check)]
+    by_result: dict[str, list[OnlyEntry]] = {}
+    for entry in map(OnlyEntry.parse, entries):
+        named = [part for part in parts if entry.name in part.names and not (entry.narrowing and part.check)]
         chosen += named
         for result in {f"{part.study}/{part.result}" for part in named if part.result}:
             by_result.setdefault(result, []).append(entry)
         if not named:
-            unknown.append(entry)
-    return Scope(
-        studies=frozenset(part.study for part in chosen),
-        experiments=frozenset(f"{part.study}/{part.experiment}" for part in chosen if part.experiment),
-        results=frozenset(by_result),
-        checks=frozenset(f"{part.study}/{part.check}" for part in chosen if part.check),
-        unknown=tuple(unknown),
-        narrowed={result: own for result, own in by_result.items() if all(map(conditions_of, own))},
-    )
+            unknown.append(entry.text)
+    narrowed = {}
+    for result, own in by_result.items():
+        if all(entry.conditions for entry in own):
+            narrowed[result] = [entry.text for entry in own]
+    studies = frozenset(part.study for part in chosen)
+    experiments = frozenset(f"{part.study}/{part.experiment}" for part in chosen if part.experiment)
+    checks = frozenset(f"{part.study}/{part.check}" for part in chosen if part.check)
+    return Scope(studies, experiments, frozenset(by_result), checks, tuple(unknown), narrowed)
 
 
 def _parts(study: str, declared: ResolvedStudy, claims: Mapping[str, Claim]) -> Iterator[_Part]:

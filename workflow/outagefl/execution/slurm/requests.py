@@ -1,6 +1,7 @@
 """What a job requests from Slurm: a partition, cores, time and memory within its limits, and a GPU model."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from types import SimpleNamespace
 from typing import Any
 
@@ -11,6 +12,17 @@ from snakemake_executor_plugin_slurm.utils import set_gres_string
 from outagefl.execution.slurm.controller import DEFAULT, Limits
 
 HYPHEN = "__hyphen__"
+
+
+@dataclass(frozen=True, order=True)
+class _Offer:
+    """What a partition offers a job. Memory counts most, because a job that runs out of time resumes."""
+
+    memory_mb: int
+    spares_gpus: bool  # the job needs a GPU, or the partition has none
+    runtime: int
+    score: float  # of Snakemake's Slurm plug-in
+    resources: dict[str, Any] = field(compare=False)
 
 
 def fit_to_partition(job: Any, partitions: Sequence[Any], actual: Mapping[str, Limits]) -> dict[str, Any]:
@@ -26,7 +38,9 @@ def fit_to_partition(job: Any, partitions: Sequence[Any], actual: Mapping[str, L
     wanted = dict(job.resources.items())
 
     def within(names: str) -> dict[str, Any]:
-        limits = [known[name] for name in names.split(",") for known in (declared, actual) if name in known]
+        limits = []
+        for name in names.split(","):
+            limits += [known[name] for known in (declared, actual) if name in known]
         amounts = [key for key in ("runtime", "mem_mb") if isinstance(wanted.get(key), int)]
         capped = {key: int(min([wanted[key], *(getattr(each, key) for each in limits)])) for key in amounts}
         threads = int(min([job.threads, *(cores[name] for name in names.split(",") if name in cores)]))
@@ -39,10 +53,9 @@ def fit_to_partition(job: Any, partitions: Sequence[Any], actual: Mapping[str, L
         offer = within(partition.name) | {"slurm_partition": partition.name}
         score = partition.score_job_fit(_job_with_resources(job, offer))
         if score is not None:
-            # Memory comes first: a job that runs out of time resumes from its checkpoints.
             spares_gpus = bool(parse_gpu_requirements(job)[0]) or not partition.limits.max_gpu
-            offers.append(((offer.get("mem_mb", 0), spares_gpus, offer.get("runtime", 0), score), offer))
-    return max(offers, key=lambda ranked: ranked[0])[1] if offers else within(DEFAULT)
+            offers.append(_Offer(offer.get("mem_mb", 0), spares_gpus, offer.get("runtime", 0), score, offer))
+    return max(offers).resources if offers else within(DEFAULT)
 
 
 def gpu_options(job: Any) -> str:

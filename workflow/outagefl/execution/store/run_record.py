@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from typing import TYPE_CHECKING, Any, Self
 
-from outagefl.execution.provenance.records import REUSED_FROM, UNRECORDED_VERSION, WHOLE_METRICS
+from outagefl.execution.provenance.records import FORMAT, REUSED_FROM, UNRECORDED_VERSION, WHOLE_METRICS
 from outagefl.study.typed_run import Spec
 
 if TYPE_CHECKING:
@@ -79,7 +79,7 @@ class RunRecord:
     determinism: str | None = None
     precision: str | None = None
     packed_runs: int = 1
-    format: int | None = None
+    format: int = FORMAT
     version: str = UNRECORDED_VERSION
     commit: str | None = None
     packages: Mapping[str, str] = field(default_factory=dict)

@@ -83,7 +83,9 @@ def _users_of_clients(trainer: LocalTrainer) -> list[str]:
     if not (users := trainer.data.writers):
         return []
     owners = [np.unique(users.train[samples]) for samples in trainer.partition.train]
-    return [users.names[each[0]] for each in owners] if all(len(each) == 1 for each in owners) else []
+    if any(len(each) != 1 for each in owners):
+        return []
+    return [users.names[each[0]] for each in owners]
 
 
 def state_dicts(trainer: LocalTrainer, rows: Sequence[Tensor]) -> list[StateDict]:

@@ -60,7 +60,8 @@ class ScratchInputs:
             return self._results / path
         planned, target = plan.inputs[path], self._scratch / path
         target.parent.mkdir(parents=True, exist_ok=True)
-        needs = {name: file for name, need in planned.needs.items() if (file := self.file(plan, need))}
+        provided = {name: self.file(plan, need) for name, need in planned.needs.items()}
+        needs = {name: file for name, file in provided.items() if file}
         if len(needs) < len(planned.needs):
             return None
         if planned.what == "dataset" and needs.get("dataset") in self.placeholders:

@@ -12,7 +12,7 @@ from outagefl.analysis.report.summary.finding import Finding, Statement, finding
 from outagefl.analysis.report.summary.methods import RankedMethods, has_comparisons, read_methods
 from outagefl.analysis.report.summary.quote import RecordedFinding, recorded_findings
 from outagefl.analysis.tables.standard.claims import read_claims
-from outagefl.execution.selection.levels import study_or_group_of
+from outagefl.execution.selection.entries import OnlyEntry
 from outagefl.study.config import read_yaml
 from outagefl.study.styles import packaged_studies, styles_of, use_styles
 
@@ -88,7 +88,7 @@ def read_summaries(folder: Path) -> list[StudySummary]:
         _summarise(folder, name, studies.get(name, {}), evaluated, found.get(name), recorded)
         for name in dict.fromkeys([*studies, *evaluated["study"]])
     ]
-    selected = {study_or_group_of(entry) for entry in stored.get("only") or ()}
+    selected = {OnlyEntry.parse(entry).study_or_group for entry in stored.get("only") or ()}
     if selected and selected <= studies.keys():  # otherwise a group, such as headline, selects from all studies
         tested = set(evaluated["study"][evaluated["verdict"] != NOT_RUN])
         summaries = [each for each in summaries if each.name in selected | tested or each.experiment]

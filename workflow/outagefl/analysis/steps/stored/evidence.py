@@ -24,7 +24,7 @@ from outagefl.analysis.tables.standard.contents import CONTENTS, current_content
 from outagefl.errors import DataError, require_known
 from outagefl.execution.cache.jobs import metrics_file
 from outagefl.execution.provenance.records import Records
-from outagefl.execution.selection.levels import study_or_group_of
+from outagefl.execution.selection.entries import OnlyEntry
 from outagefl.execution.selection.names import GROUPS
 from outagefl.execution.store.lineage import Lineage
 from outagefl.simulation.scores import Choice, read_choice
@@ -143,7 +143,9 @@ def _describe_data(notes: Sequence[str]) -> str:
 def _command(settings: Mapping[str, Any], study: str, *, has_more_seeds: bool) -> str:
     """Return the command that trains a study's runs again, given the stored configuration."""
     words = ["outagefl", "reproduce", "--scale", settings["scale"], "--study", study]
-    if only := [name for name in settings.get("only") or [] if study_or_group_of(name) in (study, *GROUPS)]:
+    if only := [
+        name for name in settings.get("only") or [] if OnlyEntry.parse(name).study_or_group in (study, *GROUPS)
+    ]:
         words += ["--only", ",".join(only)]
     if not has_more_seeds:
         words += ["--hours", "0"]

@@ -11,7 +11,7 @@ from outagefl.analysis.steps.planning import PARTIAL
 from outagefl.analysis.steps.stored.earlier_indexes import earlier_listings
 from outagefl.analysis.steps.stored.listings import Listing, Row, Setup, joined, read_listings
 from outagefl.data.notes import format_count, format_names
-from outagefl.execution.selection.levels import study_or_group_of
+from outagefl.execution.selection.entries import OnlyEntry
 from outagefl.execution.store.run_store import RunStore
 from outagefl.study.expand import SHOWN, StudyContent, analysis_of
 
@@ -45,8 +45,16 @@ class _Experiment:
     further: list[Row]
     is_whole: bool
 
+    @property
+    def study(self) -> str:
+        return self.listings[0].setup.study
+
+    @property
+    def rows(self) -> list[Row]:
+        return [*self.members, *self.further]
+
     def index(self, rows: Iterable[Row]) -> list[dict[str, str]]:
-        first = {"study": self.listings[0].setup.study, "experiment": self.listings[0].experiment}
+        first = {"study": self.study, "experiment": self.listings[0].experiment}
         return [{**first, **json.loads(row.cell), "seed": str(row.seed), "run": row.run} for row in rows]
 
 
@@ -57,7 +65,8 @@ def listings_of(store: RunStore, scale: str) -> list[Listing]:
 
 def merge(listings: Sequence[Listing], results: Path) -> MergedScale:
     """Combine a folder's listings. Of those that disagree, the ones with most runs count, and then the newest."""
-    removed = {row.run for each in listings for row in each.rows if not (results / row.run).exists()}
+    listed = {row.run for each in listings for row in each.rows}
+    removed = {run for run in listed if not (results / run).exists()}
     notes = [f"Listed, but missing from the folder: {format_names(sorted(removed), 3)}."] if removed else []
     by_name: dict[str, list[Listing]] = {}
     for listing in sorted(listings, key=lambda each: (each.written, each.file), reverse=True):
@@ -73,9 +82,11 @@ def merge(listings: Sequence[Listing], results: Path) -> MergedScale:
         settings["only"] = only
     indexes, further, left_out = {}, [], []
     for study in settings["studies"]:
-        own = [each for each in experiments.values() if each.listings[0].setup.study == study and each.members]
-        content = settings["study_settings"][study] = _study([each for each in setups if each.study == study], own)
-        for name in (f"{study}/{key}" for key, each in content["experiments"].items() if not each.get("skip")):
+        own = [each for each in experiments.values() if each.study == study and each.members]
+        content = _study(_of_study(setups, study), own)
+        settings["study_settings"][study] = content
+        names = [f"{study}/{key}" for key, each in content["experiments"].items() if not each.get("skip")]
+        for name in names:
             experiment = experiments.get(name)
             if experiment and experiment.members:
                 indexes[name if experiment.is_whole else f"{name}/{PARTIAL}"] = experiment.index(experiment.members)
@@ -87,58 +98,88 @@ def merge(listings: Sequence[Listing], results: Path) -> MergedScale:
     if left_out:
         settings["left_out"] = left_out
     claims = {each.study: each.claims for each in reversed(setups)}
-    full = {study: _full_study([each for each in setups if each.study == study]) for study in claims}
+    full = {study: _full_study(_of_study(setups, study)) for study in claims}
     return MergedScale(json.loads(json.dumps(settings)), claims, full, indexes, notes)
+
+
+def _of_study(setups: Iterable[Setup], study: str) -> list[Setup]:
+    return [each for each in setups if each.study == study]
 
 
 def _selection(listing: Listing, setups: Iterable[Setup]) -> list[str]:
     """Return a listing's ``--only``, without the entries for other studies, whose own listings say what they have."""
     others = {each.study for each in setups} - {listing.setup.study}
-    return [entry for entry in listing.only if study_or_group_of(entry) not in others]
+    return [entry for entry in listing.only if OnlyEntry.parse(entry).study_or_group not in others]
 
 
 def _largest_experiment(listings: Sequence[Listing], removed: set[str], notes: list[str]) -> _Experiment:
+    """Merge the group of agreeing listings that has most runs, and add a note for each listing of the others."""
+    candidates = [_experiment(group, removed) for group in _agreeing_groups(listings)]
+    largest = max(candidates, key=lambda each: len(each.members))
+    shown = {row.run for row in largest.rows}
+    for candidate in candidates:
+        if candidate is largest:
+            continue
+        for listing in candidate.listings:
+            count = format_count(len({row.run for row in listing.rows} - shown), "run")
+            reason = "for other settings, code or data than the rest"
+            notes.append(f"Left out of {listing.name}, {reason}: {count} of {listing.file}.")
+    return largest
+
+
+def _agreeing_groups(listings: Iterable[Listing]) -> list[list[Listing]]:
+    """Put each listing into the first group with whose listings it agrees."""
     groups: list[list[Listing]] = []
     for listing in listings:
-        if group := next((each for each in groups if all(map(listing.agrees_with, each))), None):
-            group.append(listing)
+        for group in groups:
+            if all(map(listing.agrees_with, group)):
+                group.append(listing)
+                break
         else:
             groups.append([listing])
-    largest = max((_experiment(each, removed) for each in groups), key=lambda each: len(each.members))
-    shown = {row.run for row in (*largest.members, *largest.further)}
-    name = listings[0].name
-    for listing in (each for group in groups if group is not largest.listings for each in group):
-        count = format_count(len({row.run for row in listing.rows} - shown), "run")
-        notes.append(f"Left out of {name}, for other settings, code or data than the rest: {count} of {listing.file}.")
-    return largest
+    return groups
 
 
 def _notes_on_unpaired_runs(experiments: Mapping[str, _Experiment]) -> Iterator[str]:
     """Count the runs that wait for further seeds. A shared run counts once, and not if another experiment shows it."""
-    shown = {row.run for each in experiments.values() for row in (*each.members, *each.further)}
+    shown = {row.run for each in experiments.values() for row in each.rows}
     for name, experiment in experiments.items():
-        places = {(row.cell, row.seed) for row in (*experiment.members, *experiment.further)}
+        places = {(row.cell, row.seed) for row in experiment.rows}
         listed = {(row.cell, row.seed): row.run for each in experiment.listings for row in each.rows}
-        if unpaired := {run for place, run in listed.items() if place not in places} - shown:
+        unpaired = {run for place, run in listed.items() if place not in places} - shown
+        if unpaired:
             yield f"Left out of {name}, until all cells have the same seeds: {format_count(len(unpaired), 'run')}."
 
 
 def _experiment(listings: list[Listing], removed: set[str]) -> _Experiment:
     """Choose the seeds with which the most runs can be paired, and keep the cells that have them all."""
-    cells = joined(each.cells for each in sorted(listings, key=lambda each: (-len(each.cells), each.written)))
-    rows = {(row.cell, row.seed): row for each in reversed(listings) for row in each.rows if row.run not in removed}
+    most_cells_first = sorted(listings, key=lambda each: (-len(each.cells), each.written))
+    cells = joined(each.cells for each in most_cells_first)
+    oldest_first = [row for each in reversed(listings) for row in each.rows]
+    rows = {(row.cell, row.seed): row for row in oldest_first if row.run not in removed}
 
     def members(seeds: Sequence[int]) -> list[Row]:
-        return [rows[cell, seed] for cell in cells if all((cell, seed) in rows for seed in seeds) for seed in seeds]
+        """Return the runs with these seeds of each cell that has all of them."""
+        paired = []
+        for cell in cells:
+            if all((cell, seed) in rows for seed in seeds):
+                paired += [rows[cell, seed] for seed in seeds]
+        return paired
 
-    candidates = [*(each.seeds for each in listings), sorted({seed for each in listings for seed in each.seeds})]
+    all_seeds = sorted({seed for each in listings for seed in each.seeds})
+    candidates = [*(each.seeds for each in listings), all_seeds]
     seeds = max(candidates, key=lambda each: len(members(each)))
     kept = {row.cell for row in members(seeds)}
-    of_analyses = joined([(row.cell, row.seed) for row in each.rows if row.seed not in each.seeds] for each in listings)
+    of_analyses = joined(map(_places_of_further_seeds, listings))
     further = [row for row in map(rows.get, of_analyses) if row and row.cell in kept and row.seed not in seeds]
     is_whole = any(each.has_all_cells and kept in (set(cells), set(each.cells)) for each in listings)
     is_whole = is_whole and (len(listings) == 1 or _has_all_methods_everywhere(kept))
     return _Experiment(listings, seeds, members(seeds), further, is_whole)
+
+
+def _places_of_further_seeds(listing: Listing) -> list[tuple[str, int]]:
+    """Return the cell and the seed of each run that an interim analysis has added."""
+    return [(row.cell, row.seed) for row in listing.rows if row.seed not in listing.seeds]
 
 
 def _has_all_methods_everywhere(cells: Iterable[str]) -> bool:
@@ -157,7 +198,8 @@ def _gathered(contents: Sequence[Mapping[str, Any]], keys: Iterable[str]) -> dic
     """Return the first content, whose mappings under these keys get the entries that only the others have."""
     gathered = dict(contents[0])
     for key in keys:
-        if mappings := [each[key] for each in contents if each.get(key)]:
+        mappings = [each[key] for each in contents if each.get(key)]
+        if mappings:
             gathered[key] = reduce(_with_missing, mappings, dict[str, Any]())
     return gathered
 
@@ -167,7 +209,8 @@ def _configuration(setups: Sequence[Setup]) -> dict[str, Any]:
     for key in ("studies", "plugins", "warnings"):
         if entries := joined(each.settings.get(key, ()) for each in reversed(setups)):
             settings[key] = entries
-    studies = [study for study in settings["studies"] if any(each.study == study for each in setups)]
+    recorded = {each.study for each in setups}
+    studies = [study for study in settings["studies"] if study in recorded]
     return settings | {"studies": studies, "study_settings": {}}
 
 
