@@ -19,7 +19,7 @@ from typing_extensions import TypedDict  # pydantic needs this one before Python
 from outagefl import components, packaged, plugins
 from outagefl.conversion import accepts_mappings
 from outagefl.errors import ConfigError
-from outagefl.execution.cache.keys import Run, short_hash
+from outagefl.execution.cache.keys import PlannedRun, short_hash
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.cache.revisions import own_code
 from outagefl.execution.gpu import devices, roofline
@@ -294,7 +294,7 @@ def operations_key(spec: AnyRun, images: ImageFacts) -> OperationsKey:
     return {**network(spec, images), "bf16": spec.training.precision == "bf16", "extras": extras, "steps": steps}
 
 
-def prepared_dataset(plan: Plan, run: Run) -> str:
+def prepared_dataset(plan: Plan, run: PlannedRun) -> str:
     """Return the path of a run's whole data set. A tuning trial reads a split of it."""
     path = run.inputs["dataset"]
     return plan.inputs[path].needs.get("dataset", path)
@@ -311,7 +311,7 @@ def plugins_of(spec: Spec) -> dict[str, Spec]:
     return found
 
 
-def timing_key(plan: Plan, run: Run) -> str:
+def timing_key(plan: Plan, run: PlannedRun) -> str:
     """Return the key of a run among the timed ones. It changes with the data and with the code of plug-ins."""
     spec, own = run.spec, plugins_of(run.spec)
     code = own_code(components.module_name(family, settings["kind"]) for family, settings in own.items())
@@ -461,7 +461,7 @@ class CostModel:
         self._nearest: dict[str, Any] = {}
         self._costs: dict[str, RunCost] = {}
 
-    def samples(self, run: Run) -> ImageFacts:
+    def samples(self, run: PlannedRun) -> ImageFacts:
         """Return the sizes of a run's data set. Raises ConfigError unless the catalog or a timed run has them."""
         if "images" not in self._plan.sources[run.spec["dataset"]["kind"]].entry and (
             timed := self._samples.get(prepared_dataset(self._plan, run))
@@ -469,7 +469,7 @@ class CostModel:
             return timed
         return published_images(self._plan, run.spec)
 
-    def of(self, run: Run, samples: ImageFacts | None = None) -> RunCost:
+    def of(self, run: PlannedRun, samples: ImageFacts | None = None) -> RunCost:
         """Return the cost of a run of the plan or of a tuning trial, by default with its data set's ``samples``."""
         setting = {key: value for key, value in run.spec.items() if key not in ("seed", TUNING)}
         key = repr((setting, run.inputs["dataset"], samples))
@@ -477,7 +477,7 @@ class CostModel:
             self._costs[key] = self._price(run, samples or self.samples(run))
         return self._costs[key]
 
-    def _price(self, run: Run, samples: ImageFacts) -> RunCost:
+    def _price(self, run: PlannedRun, samples: ImageFacts) -> RunCost:
         spec = run.settings
         if self._timed and (key := timing_key(self._plan, run)) in self._timed:
             return RunCost.of(spec, samples, *self._timed[key])
@@ -489,7 +489,7 @@ class CostModel:
             return cost
         return self._model(run, spec, samples, self._measured("cpu", spec, samples, wanted))
 
-    def known(self, runs: Mapping[str, Run]) -> dict[str, RunCost]:
+    def known(self, runs: Mapping[str, PlannedRun]) -> dict[str, RunCost]:
         """Return the costs of runs by path, without those whose data have an unknown size."""
         costs = {}
         for path, run in runs.items():
@@ -507,7 +507,7 @@ class CostModel:
             entry = {**entry, "step_ms": entry["step_ms"] * wanted["batch_size"] / entry["batch_size"]}
         return replace(RunCost.of(spec, samples, entry, origin), is_guess=is_guess)
 
-    def _model(self, run: Run, spec: AnyRun, samples: ImageFacts, on_cpu: RunCost) -> RunCost:
+    def _model(self, run: PlannedRun, spec: AnyRun, samples: ImageFacts, on_cpu: RunCost) -> RunCost:
         wanted = operations_key(spec, samples)
         if (key := repr(wanted)) not in self._nearest:
             self._nearest[key] = _nearest(self._operations, wanted)
@@ -531,7 +531,7 @@ class CostModel:
         )
 
 
-def _batch_of(run: Run) -> tuple[str, str, str]:
+def _batch_of(run: PlannedRun) -> tuple[str, str, str]:
     """Return what the runs have in common that a GPU can train together."""
     return run.spec["study"], run.inputs["dataset"], repr(run.spec["model"])
 

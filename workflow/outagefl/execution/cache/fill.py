@@ -14,7 +14,7 @@ from outagefl.data import input_summary
 from outagefl.data.catalog import verify_download
 from outagefl.errors import DataError, OutageflError
 from outagefl.execution.cache.jobs import CacheJob, MissingEntries, metrics_file, missing_parameters
-from outagefl.execution.cache.keys import SOURCED, Run
+from outagefl.execution.cache.keys import SOURCED, PlannedRun
 from outagefl.execution.cache.plan import RESULTS, make_input
 from outagefl.execution.cache.tuning import RangeSearch
 from outagefl.execution.gpu.devices import one_gpu
@@ -139,7 +139,7 @@ def train(
 
     gc.freeze()
     gc.set_threshold(700)  # back to Python's default, because the garbage of runs contains whole models
-    runs = {path: Run(**content) for path, content in job.missing.items() if path.startswith("runs/")}
+    runs = {path: PlannedRun(**content) for path, content in job.missing.items() if path.startswith("runs/")}
     steps = {path: Step(**content) for path, content in job.missing.items() if path not in runs}
     with one_gpu(device, jobs_per_gpu) as taken:
         train_runs = partial(
@@ -150,7 +150,7 @@ def train(
             _run_search(path, step, train_runs)
 
 
-def _run_search(path: str, step: Step, train_runs: Callable[[Mapping[str, Run]], None]) -> None:
+def _run_search(path: str, step: Step, train_runs: Callable[[Mapping[str, PlannedRun]], None]) -> None:
     """Run a search over ranges, and write the tuned values with a provenance record that lists the trials."""
     from outagefl.execution.training.search_job import run_search, trial_runs  # noqa: PLC0415 (needs pandas)
 

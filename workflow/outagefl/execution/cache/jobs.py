@@ -14,7 +14,7 @@ from outagefl.conversion import accepts_mappings
 from outagefl.errors import DataError
 from outagefl.execution.cache.fingerprint import step_code
 from outagefl.execution.cache.job_names import named_batches
-from outagefl.execution.cache.keys import CHOICE_MODULES, SEARCH_MODULES, Run, input_modules, short_hash
+from outagefl.execution.cache.keys import CHOICE_MODULES, SEARCH_MODULES, PlannedRun, input_modules, short_hash
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.cache.tuning import RangeSearch
 from outagefl.execution.cache.unfinished import saved_round
@@ -39,7 +39,7 @@ MOST_THREADS = 8  # that a job requests from a cluster; more would gain little a
 
 
 class MissingEntries(dict[str, dict[str, Any]]):
-    """Cache entries that a job has to make: each path maps to the fields of its ``Run`` or ``Step``.
+    """Cache entries that a job has to make: each path maps to the fields of its ``PlannedRun`` or ``Step``.
 
     Rules pass these mappings to their scripts as parameters. The type tells them from the parameters of a user's rules,
     which may have the same names.
@@ -56,7 +56,7 @@ class CacheJob:
         name: ``<workflow rule>/<purpose>``, which is the rule's wildcard ``job``.
         entries: All cache entries of the job, as paths relative to the results folder.
         needs: The manifests and downloads that must exist before the job starts.
-        missing: The entries that the job has to make, each with the fields of its ``Run`` or ``Step``.
+        missing: The entries that the job has to make, each with the fields of its ``PlannedRun`` or ``Step``.
         priority: Its priority for Snakemake's scheduler.
         can_use_threads: Whether it has runs to train that are faster with several threads on a CPU.
         threads: The cores that it reserves if it trains on a CPU.
@@ -81,7 +81,7 @@ class CacheJob:
         paths: set[str] = set()
         for path, fields in self.missing.items():
             if path.startswith("runs/"):
-                paths.update(Run(**fields).inputs.values())
+                paths.update(PlannedRun(**fields).inputs.values())
             else:
                 paths.update(RangeSearch.from_json(Step(**fields).params).inputs)
         return sorted(map(_entry_file, paths))
@@ -274,7 +274,7 @@ def _cache_job(
     return CacheJob(name, sorted(entries), needs, lacking, can_use_threads=any(map(can_use_threads, trained)))
 
 
-def can_use_threads(run: Run) -> bool:
+def can_use_threads(run: PlannedRun) -> bool:
     """Return whether a run trains several clients at once on a CPU. The asynchronous engine trains one at a time."""
     return bool(run.spec["engine"] != "events")
 

@@ -7,9 +7,18 @@ from outagefl.data.catalog import Source
 from outagefl.errors import ConfigError, unknown
 from outagefl.execution.cache.collisions import require_same
 from outagefl.execution.cache.content_keys import DataKeys, data_keys
-from outagefl.execution.cache.keys import INPUTS, SOURCED, Input, Run, choice_path, input_path, paths_of_seeds, run_path
+from outagefl.execution.cache.keys import (
+    INPUTS,
+    SOURCED,
+    Input,
+    PlannedRun,
+    choice_path,
+    input_path,
+    paths_of_seeds,
+    run_path,
+)
 from outagefl.execution.cache.legacy_keys import probability_mark, source_path
-from outagefl.execution.cache.tuning import Choice, RangeSearch
+from outagefl.execution.cache.tuning import GridSearch, RangeSearch
 from outagefl.execution.store.older_keys import RunPaths, furthest_along
 from outagefl.execution.store.run_store import RunStore
 from outagefl.files import RESULTS
@@ -47,9 +56,9 @@ class KeyResolver:
     catalog: Mapping[str, Source]
     stores: Sequence[RunStore] = ()
     inputs: dict[str, Input] = field(default_factory=dict)
-    choices: dict[str, Choice] = field(default_factory=dict)
+    choices: dict[str, GridSearch] = field(default_factory=dict)
     searches: dict[str, RangeSearch] = field(default_factory=dict)
-    trials: dict[str, list[tuple[str, Run]]] = field(default_factory=dict)
+    trials: dict[str, list[tuple[str, PlannedRun]]] = field(default_factory=dict)
     data_keys: dict[str, DataKeys] = field(default_factory=dict)
     notes: dict[str, str] = field(default_factory=dict)
     # Thousands of runs share their inputs and their tuning, so each answer is remembered with its ``data_key``.
@@ -57,7 +66,7 @@ class KeyResolver:
     _inputs_of_runs: dict[tuple[str, int], dict[str, str]] = field(default_factory=dict)
     _tuning_paths: dict[tuple[str, int], str] = field(default_factory=dict)
 
-    def runs(self, specs: Sequence[Spec], method: str) -> list[tuple[str, Run]]:
+    def runs(self, specs: Sequence[Spec], method: str) -> list[tuple[str, PlannedRun]]:
         """Return the path and the run of each spec. The specs must differ only in the seed.
 
         If a run has several keys, the store decides which of them is used.
@@ -68,7 +77,7 @@ class KeyResolver:
         by_seed = zip(*by_key, strict=True)
         return [self._furthest_along(dict(candidates)) for candidates in by_seed]
 
-    def under_all_keys(self, run: Run) -> list[Run]:
+    def under_all_keys(self, run: PlannedRun) -> list[PlannedRun]:
         """Return a run with the inputs of each of its keys, today's first. Empty if it has only one key."""
         count = self._count_keys(run.spec)
         if count == 1:
@@ -101,7 +110,7 @@ class KeyResolver:
                 self.notes |= dict.fromkeys(keys.paths, keys.note)
         return self.data_keys[settings]
 
-    def _furthest_along(self, candidates: Mapping[str, Run]) -> tuple[str, Run]:
+    def _furthest_along(self, candidates: Mapping[str, PlannedRun]) -> tuple[str, PlannedRun]:
         """Let the store choose among the versions of one run, which are given by their paths."""
         places = []
         for path, run in candidates.items():
@@ -111,16 +120,16 @@ class KeyResolver:
         chosen = furthest_along(places, RESULTS, self.stores).run
         return chosen, candidates[chosen]
 
-    def _runs(self, specs: Sequence[Spec], method: str, data_key: int) -> list[tuple[str, Run]]:
+    def _runs(self, specs: Sequence[Spec], method: str, data_key: int) -> list[tuple[str, PlannedRun]]:
         runs = self._with_inputs(specs, method, data_key)
         return list(zip(paths_of_seeds(runs), runs, strict=True))
 
-    def _with_inputs(self, specs: Sequence[Spec], method: str, data_key: int) -> list[Run]:
+    def _with_inputs(self, specs: Sequence[Spec], method: str, data_key: int) -> list[PlannedRun]:
         """Return the run of each spec, with the paths of all that it reads. The specs must differ only in the seed."""
         setting = repr([specs[0].get(name) for name in SHARED_FIELDS])
         inputs = [self._inputs_of_run(spec, setting, data_key) for spec in specs]
         tuning = {"choice": self._tuning(tuned_in(specs[0]), data_key)} if choice_of(specs[0]) else {}
-        return [Run(spec, own | tuning, method) for spec, own in zip(specs, inputs, strict=True)]
+        return [PlannedRun(spec, own | tuning, method) for spec, own in zip(specs, inputs, strict=True)]
 
     def _inputs_of_run(self, spec: Spec, setting: str, data_key: int) -> dict[str, str]:
         """Return the paths of a run's inputs by kind. ``setting`` identifies the values of its ``SHARED_FIELDS``."""
@@ -186,7 +195,7 @@ class KeyResolver:
         if "axes" in settings:
             self.searches[path] = RangeSearch(settings, trials)
         else:
-            self.choices[path] = Choice(settings, trial_paths)
+            self.choices[path] = GridSearch(settings, trial_paths)
         self.trials[path] = list(zip(trial_paths, trials, strict=True))
         self._tuning_paths[question] = path
         return path

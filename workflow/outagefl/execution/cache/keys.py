@@ -87,7 +87,7 @@ class Input:
 
 
 @dataclass(frozen=True)
-class Run:
+class PlannedRun:
     """One training run.
 
     Attributes:
@@ -106,12 +106,12 @@ class Run:
         return typed_run(self.spec)
 
 
-def run_path(run: Run) -> str:
+def run_path(run: PlannedRun) -> str:
     """Return a run's folder below the results folder, such as ``runs/sfg/sfg_cut-digits-markov-s3-1a2b3c4d``."""
     return next(paths_of_seeds([run]))
 
 
-def paths_of_seeds(runs: Sequence[Run]) -> Iterator[str]:
+def paths_of_seeds(runs: Sequence[PlannedRun]) -> Iterator[str]:
     """Yield the ``run_path`` of runs whose specs differ only in the seed. Their code is looked up once."""
     spec = runs[0].spec
     failing = "availability" if "availability" in spec else "links"
@@ -233,3 +233,6 @@ def _input_components(planned: Input) -> list[tuple[str, Mapping[str, Any]]]:
     settings = planned.spec[planned.what]
     nested = [(family, part) for family, part in nested_components(settings).values() if family not in INPUTS]
     return [(planned.what, settings), *nested]
+
+
+Run = PlannedRun  # former name

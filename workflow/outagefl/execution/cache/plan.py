@@ -12,8 +12,8 @@ from outagefl.data.catalog import Source
 from outagefl.execution.cache.collisions import require_same
 from outagefl.execution.cache.content_keys import KnownFile
 from outagefl.execution.cache.key_resolver import KeyResolver
-from outagefl.execution.cache.keys import HOLDOUT_MODULE, INPUTS, Input, Run
-from outagefl.execution.cache.tuning import Choice, RangeSearch
+from outagefl.execution.cache.keys import HOLDOUT_MODULE, INPUTS, Input, PlannedRun
+from outagefl.execution.cache.tuning import GridSearch, RangeSearch
 from outagefl.execution.store.run_folder import checkpoint_file as checkpoint_file  # noqa: PLC0414 (released here)
 from outagefl.execution.store.run_folder import is_finished as is_finished  # noqa: PLC0414 (released here)
 from outagefl.execution.store.run_folder import is_reused, is_trained_here
@@ -29,7 +29,7 @@ Value = TypeVar("Value")
 
 
 @dataclass(frozen=True)
-class Experiment:
+class PlannedExperiment:
     """The runs of one experiment, and how they are compared and shown.
 
     Attributes:
@@ -102,10 +102,10 @@ class Plan:
     """
 
     catalog: Mapping[str, Source] = field(default_factory=dict)
-    runs: dict[str, Run] = field(default_factory=dict)
+    runs: dict[str, PlannedRun] = field(default_factory=dict)
     inputs: dict[str, Input] = field(default_factory=dict)
-    choices: dict[str, Choice] = field(default_factory=dict)
-    experiments: dict[str, Experiment] = field(default_factory=dict)
+    choices: dict[str, GridSearch] = field(default_factory=dict)
+    experiments: dict[str, PlannedExperiment] = field(default_factory=dict)
     sources: dict[str, Source] = field(default_factory=dict)
     searches: dict[str, RangeSearch] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
@@ -136,11 +136,11 @@ class Plan:
         return [file for file in files if file.path in self.inputs]
 
     @property
-    def whole_experiments(self) -> dict[str, Experiment]:
+    def whole_experiments(self) -> dict[str, PlannedExperiment]:
         """The experiments that have all their runs. Only these get their own comparisons, tables and figures."""
         return {name: experiment for name, experiment in self.experiments.items() if not experiment.is_partial}
 
-    def part(self, experiments: Mapping[str, Experiment]) -> "Plan":
+    def part(self, experiments: Mapping[str, PlannedExperiment]) -> "Plan":
         """Return the plan of some of its experiments, or of parts of them, with only what their runs need."""
         runs = {path for each in experiments.values() for path in each.run_paths}
         tunings = {self.runs[path].inputs.get("choice") for path in runs}
@@ -196,7 +196,7 @@ class Plan:
         self._include_input(path)
         return path
 
-    def with_data_at(self, run: Run, dataset: str | None) -> Run:
+    def with_data_at(self, run: PlannedRun, dataset: str | None) -> PlannedRun:
         """Return a run with the inputs that follow from this path of its data set, if that holds the same content."""
         for version in self._keys.under_all_keys(run):
             if version.inputs["dataset"] == dataset:
@@ -212,12 +212,12 @@ class Plan:
 
     # Each entry is included after everything that it needs, so the plan lists its inputs in an order to make them in.
 
-    def _include_run(self, path: str, run: Run) -> None:
+    def _include_run(self, path: str, run: PlannedRun) -> None:
         self._include_needs_of(run)
         first = self.runs.setdefault(path, run)
         require_same(path, first.spec, run.spec)
 
-    def _include_needs_of(self, run: Run) -> None:
+    def _include_needs_of(self, run: PlannedRun) -> None:
         for what, path in run.inputs.items():
             if what == "choice":
                 self._include_tuning(path)
@@ -289,7 +289,7 @@ def make_plan(
             runs = plan.add_members(ordinary)
             further = sequential.with_more_seeds(ordinary, (wanted or {}).get(f"{study}/{name}", []))
             more = plan.add_members(further)
-            plan.experiments[f"{study}/{name}"] = Experiment(study, name, experiment.title, analysis, runs, more)
+            plan.experiments[f"{study}/{name}"] = PlannedExperiment(study, name, experiment.title, analysis, runs, more)
     return with_described_inputs(plan, config)
 
 
@@ -339,3 +339,6 @@ def make_input(what: str, spec: Spec, needs: Mapping[str, Path], target: Path) -
     module = import_module(HOLDOUT_MODULE if HOLDOUT in spec else INPUTS[what].module)
     create = getattr(module, f"create_{what}", None) or module.create
     create(spec, needs, target)
+
+
+Experiment = PlannedExperiment  # former name

@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from outagefl.execution.cache.keys import HOOK, Input, Run, input_modules, run_revision
+from outagefl.execution.cache.keys import HOOK, Input, PlannedRun, input_modules, run_revision
 from outagefl.execution.cache.legacy_keys import was_misread
 from outagefl.execution.cache.named_files import FILE
 from outagefl.execution.cache.plan import Plan, with_needs
@@ -50,11 +50,11 @@ def _settings_of(spec: Spec) -> str:
     return canonical_json(without_keep(spec))
 
 
-def _reasons(record: RunRecord, run: Run, plan: Plan) -> list[str]:
+def _reasons(record: RunRecord, run: PlannedRun, plan: Plan) -> list[str]:
     return [*_kept_changes(record, run), *code_changes(record, run), *_input_changes(record, run, plan)]
 
 
-def code_changes(record: RunRecord, run: Run) -> Iterator[str]:
+def code_changes(record: RunRecord, run: PlannedRun) -> Iterator[str]:
     """Yield the corrections and code edits by which a planned run differs from the record of a finished one."""
     now = run_revision(run.spec)
     changed = differing_keys(now, record.revision)
@@ -76,13 +76,13 @@ def misreading(planned: Input, plan: Plan) -> str:
     return ""
 
 
-def _kept_changes(record: RunRecord, run: Run) -> Iterator[str]:
+def _kept_changes(record: RunRecord, run: PlannedRun) -> Iterator[str]:
     then, now = (", ".join(spec.get(KEEP, ())) for spec in (record.spec, run.spec))
     if then != now:
         yield f"keep was [{then}] and is now [{now}]"
 
 
-def _input_changes(record: RunRecord, run: Run, plan: Plan) -> Iterator[str]:
+def _input_changes(record: RunRecord, run: PlannedRun, plan: Plan) -> Iterator[str]:
     comparable = plan.with_data_at(run, record.inputs.get("dataset")).inputs
     changed = {what: path for what, path in run.inputs.items() if record.inputs.get(what) != comparable[what]}
     if changed:

@@ -14,7 +14,7 @@ from pathlib import Path
 from outagefl.data.notes import format_count
 from outagefl.errors import DataError
 from outagefl.execution.cache.collisions import require_same
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.cache.plan import Plan, Reuse
 from outagefl.execution.provenance.records import cache_entry
 from outagefl.execution.store.conflicts import conflict_among, first_conflicts
@@ -76,7 +76,7 @@ def find_reusable(plan: Plan, root: Path, needs: Mapping[str, Sequence[Need]]) -
     return Reuse(taken, refused, tuple(conflicts))
 
 
-def _tuned_values_file(run: Run, root: Path, taken: Mapping[str, RunStore], store: RunStore) -> Path | None:
+def _tuned_values_file(run: PlannedRun, root: Path, taken: Mapping[str, RunStore], store: RunStore) -> Path | None:
     """Return the tuned values that count for a run: the project's own, those already taken, or those of its store."""
     choice = run.inputs.get("choice")
     if not choice:
@@ -92,7 +92,7 @@ def _entries_to_take(lineage: Lineage, root: Path) -> list[str]:
     return [entry for entry in entries if not is_trained_here(root / entry)]
 
 
-def _verified_lineage(store: RunStore, path: str, run: Run) -> Lineage:
+def _verified_lineage(store: RunStore, path: str, run: PlannedRun) -> Lineage:
     with store.reading():
         require_same(path, verified_record(store.root / path).spec, run.spec)
         lineage = store.lineage([path], strict=False)
@@ -108,7 +108,7 @@ def _conflict(path: str, used: Path, stores: Sequence[RunStore]) -> str:
     return warning
 
 
-def what_is_lacking(stored: Path, run: Run, needs: Sequence[Need], tuned: Path | None = None) -> str:
+def what_is_lacking(stored: Path, run: PlannedRun, needs: Sequence[Need], tuned: Path | None = None) -> str:
     """Say why a stored run cannot stand for a planned one with the same key, or return an empty string.
 
     Args:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from itertools import product
 
-from outagefl.execution.cache.plan import Experiment, Plan
+from outagefl.execution.cache.plan import Plan, PlannedExperiment
 from outagefl.execution.cache.reuse import Need
 from outagefl.execution.selection.pieces import Claims
 from outagefl.execution.selection.scope import Scope, scope_of
@@ -24,7 +24,7 @@ def needs_of_results(plan: Plan, settings: Settings, claims: Claims) -> dict[str
     return needs
 
 
-def _of_outputs(experiment: Experiment, settings: Settings, scope: Scope | None) -> Iterator[tuple[str, Need]]:
+def _of_outputs(experiment: PlannedExperiment, settings: Settings, scope: Scope | None) -> Iterator[tuple[str, Need]]:
     study = experiment.study
     if not experiment.is_partial and (not scope or f"{study}/{experiment.name}" in scope.experiments):
         for key, family in SHOWN.items():
@@ -40,7 +40,7 @@ def _of_outputs(experiment: Experiment, settings: Settings, scope: Scope | None)
             yield from product(shown, [Need(f"{study}/{name}", metric, of_clients=True) for metric in KEPT_OF_CLIENTS])
 
 
-def _of_claims(experiment: Experiment, claims: Claims) -> Iterator[tuple[str, Need]]:
+def _of_claims(experiment: PlannedExperiment, claims: Claims) -> Iterator[tuple[str, Need]]:
     for name, claim in claims.get(experiment.study, {}).items():
         if claim.experiment == experiment.name and (metric := claim.measure.get("metric")):
             need = Need(f"the claim {name}", metric)

@@ -4,12 +4,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from outagefl.execution.cache.keys import Run, run_path
+from outagefl.execution.cache.keys import PlannedRun, run_path
 from outagefl.study.resolve import HOLDOUT, with_value
 
 
 @dataclass(frozen=True)
-class Choice:
+class GridSearch:
     """Hyperparameters that are tuned on a grid.
 
     Attributes:
@@ -31,12 +31,12 @@ class RangeSearch:
     """
 
     settings: dict[str, Any]
-    first: list[Run]
+    first: list[PlannedRun]
 
     @classmethod
     def from_json(cls, content: Mapping[str, Any]) -> "RangeSearch":
         """Restore a search from the result of ``dataclasses.asdict``."""
-        return cls(content["settings"], [Run(**run) for run in content["first"]])
+        return cls(content["settings"], [PlannedRun(**run) for run in content["first"]])
 
     @property
     def inputs(self) -> set[str]:
@@ -48,7 +48,9 @@ class RangeSearch:
         """The number of runs that its budget allows."""
         return int(self.settings["budget"]) * len(self.first)
 
-    def runs(self, trial: Mapping[str, Any]) -> dict[str, Run]:
+    def runs(self, trial: Mapping[str, Any]) -> dict[str, PlannedRun]:
         """Return the runs of one trial by path, in the order of the seeds. ``trial`` maps dotted keys to values."""
-        runs = [Run({**with_value(run.spec, trial), HOLDOUT: run.spec[HOLDOUT]}, run.inputs) for run in self.first]
+        runs = [
+            PlannedRun({**with_value(run.spec, trial), HOLDOUT: run.spec[HOLDOUT]}, run.inputs) for run in self.first
+        ]
         return {run_path(run): run for run in runs}

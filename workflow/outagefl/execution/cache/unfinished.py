@@ -3,7 +3,7 @@
 import json
 from pathlib import Path
 
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.store.run_folder import checkpoint_file
 from outagefl.study.typed_run import AnyRun
 
@@ -23,7 +23,7 @@ def saved_round(root: Path, path: str) -> int:
         return 0
 
 
-def share_left(root: Path, path: str, run: Run) -> float:
+def share_left(root: Path, path: str, run: PlannedRun) -> float:
     """Return the share of a run's rounds that come after its checkpoint."""
     saved = saved_round(root, path)
     return 1 - saved / total_rounds(run.settings) if saved else 1.0

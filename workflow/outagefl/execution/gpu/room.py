@@ -10,7 +10,7 @@ from pathlib import Path
 
 from outagefl.data import image_data
 from outagefl.errors import ConfigError
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.costs import online_share, published_images
 from outagefl.execution.gpu.devices import visible_devices
@@ -53,7 +53,7 @@ def require_room(plan: Plan, root: Path, jobs: JobsPerGpu) -> None:
     )
 
 
-def _least_bytes(plan: Plan, run: Run, root: Path, sizes: dict[str, tuple[int, int]]) -> int:
+def _least_bytes(plan: Plan, run: PlannedRun, root: Path, sizes: dict[str, tuple[int, int]]) -> int:
     """Return a lower bound of a run's memory on the GPU, or 0. ``sizes`` caches the results of ``_sizes``."""
     with suppress(Exception, SystemExit):  # the run itself reports a faulty plug-in, with its place
         spec = typed_run(candidate_specs(run.spec)[0])
@@ -65,7 +65,7 @@ def _least_bytes(plan: Plan, run: Run, root: Path, sizes: dict[str, tuple[int, i
     return 0
 
 
-def _sizes(plan: Plan, run: Run, root: Path) -> tuple[int, int]:
+def _sizes(plan: Plan, run: PlannedRun, root: Path) -> tuple[int, int]:
     """Return the number of trained parameters of a run's network, and the bytes of its training samples."""
     from outagefl.execution.training.tiny_round import probe_spec  # noqa: PLC0415 (torch takes seconds)
     from outagefl.simulation.training.initialisation import initial_model  # noqa: PLC0415

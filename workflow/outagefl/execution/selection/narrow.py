@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from outagefl.execution.cache.jobs import seconds_of_runs
-from outagefl.execution.cache.plan import Experiment, Plan, with_needs
+from outagefl.execution.cache.plan import Plan, PlannedExperiment, with_needs
 from outagefl.execution.cache.source_needs import is_absent
 from outagefl.execution.selection.budget import Budget, hours_unit
 from outagefl.execution.selection.chances import chance_notes
@@ -94,7 +94,7 @@ def _needs_only(piece: Piece, runs: Collection[str]) -> bool:
     return all(member.path in runs for member in piece.members)
 
 
-def _cell(experiment: Experiment, run: ExperimentRun) -> Cell:
+def _cell(experiment: PlannedExperiment, run: ExperimentRun) -> Cell:
     return (experiment.study, experiment.name, run.method, *run.factors.values())
 
 

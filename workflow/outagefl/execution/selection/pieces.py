@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from enum import IntEnum
 from typing import NamedTuple
 
-from outagefl.execution.cache.plan import Experiment, Plan
+from outagefl.execution.cache.plan import Plan, PlannedExperiment
 from outagefl.study.expand import ExperimentRun
 from outagefl.study.formats.claim import PROTOCOL, Claim
 from outagefl.study.settings import ResolvedStudy, Settings
@@ -17,7 +17,7 @@ RunFilter = Callable[[Mapping[str, str], str], bool]  # takes a run's factor lev
 class Member(NamedTuple):
     """A run of an experiment, with its path."""
 
-    experiment: Experiment
+    experiment: PlannedExperiment
     path: str
     run: ExperimentRun
 
@@ -89,7 +89,7 @@ def pieces_of(plan: Plan, settings: Settings, claims: Claims) -> list[Piece]:
 
 
 def _parts(
-    study: ResolvedStudy, experiments: Mapping[str, Experiment], claims: Mapping[str, Claim]
+    study: ResolvedStudy, experiments: Mapping[str, PlannedExperiment], claims: Mapping[str, Claim]
 ) -> Iterator[tuple[str, Worth, list[Member]]]:
     """Yield the name, the worth and the runs of each claim, result and experiment of a study."""
 

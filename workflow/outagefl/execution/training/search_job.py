@@ -15,7 +15,7 @@ from statistics import fmean
 from typing import Any
 
 from outagefl.errors import DataError, TrainingError
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.cache.tuning import RangeSearch
 from outagefl.execution.store.run_folder import is_finished
 from outagefl.files import write_json
@@ -25,7 +25,7 @@ from outagefl.simulation.scores import Candidate, Choice, diverged, merit, read_
 
 log = logging.getLogger(__name__)
 
-Trainer = Callable[[Mapping[str, Run]], None]  # trains the given runs that are not yet cached
+Trainer = Callable[[Mapping[str, PlannedRun]], None]  # trains the given runs that are not yet cached
 
 INFEASIBLE_RUNS = ".infeasible"  # the folder of these notes, below the results folder
 
@@ -127,7 +127,7 @@ def run_search(planned: RangeSearch, root: Path, train: Trainer) -> Choice:
 
 
 @dataclass(frozen=True)
-class Progress:
+class SearchProgress:
     """How far a search has come.
 
     Attributes:
@@ -136,7 +136,7 @@ class Progress:
 
     """
 
-    runs: dict[str, Run]
+    runs: dict[str, PlannedRun]
     further: int
 
     def left(self, root: Path) -> int:
@@ -148,7 +148,7 @@ class _MissingRunError(Exception):
     """The cache lacks a run, so the following trials are not known yet."""
 
 
-def progress(path: str, planned: RangeSearch, root: Path) -> Progress:
+def progress(path: str, planned: RangeSearch, root: Path) -> SearchProgress:
     """Replay a search on the cached runs, without training any.
 
     Args:
@@ -157,25 +157,25 @@ def progress(path: str, planned: RangeSearch, root: Path) -> Progress:
         root: The results folder.
 
     """
-    known: dict[str, Run] = {}
+    known: dict[str, PlannedRun] = {}
 
-    def require_finished(runs: Mapping[str, Run]) -> None:
+    def require_finished(runs: Mapping[str, PlannedRun]) -> None:
         known.update(runs)
         if not all(is_finished(root / run) for run in runs):
             raise _MissingRunError
 
     with suppress(DataError):  # there is no choice file yet, or a damaged one, which `verify` reports
-        return Progress(trial_runs(path, planned, root), 0)
+        return SearchProgress(trial_runs(path, planned, root), 0)
     try:
         run_search(planned, root, require_finished)
     except (_MissingRunError, DataError):
-        return Progress(known, planned.most_runs - len(known))
+        return SearchProgress(known, planned.most_runs - len(known))
     except TrainingError:  # no trial can work, which the search's job reports
-        return Progress(known, 0)
-    return Progress(known, 0)
+        return SearchProgress(known, 0)
+    return SearchProgress(known, 0)
 
 
-def trial_runs(path: str, planned: RangeSearch, root: Path) -> dict[str, Run]:
+def trial_runs(path: str, planned: RangeSearch, root: Path) -> dict[str, PlannedRun]:
     """Return the runs of all trials that a finished search lists in its choice file.
 
     Args:

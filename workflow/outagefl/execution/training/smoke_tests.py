@@ -19,7 +19,7 @@ import pandas as pd
 from outagefl import components
 from outagefl.data import image_data
 from outagefl.errors import OutageflError
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.cache.plan import Plan, with_needs
 from outagefl.execution.provenance.warnings import nobody_online
 from outagefl.execution.training.scratch_inputs import ScratchInputs, line_in_plugin, quietly
@@ -108,7 +108,7 @@ class SmokeTests:
                     if member.seed == experiment.members[0][1].seed:
                         self._try_run(plan, replace(plan.runs[path], spec=member.spec, method=member.method))
 
-    def _try_run(self, plan: Plan, real: Run) -> None:
+    def _try_run(self, plan: Plan, real: PlannedRun) -> None:
         run = replace(real, spec=probe_spec(real.spec))
         tiny = self._data_of(plan, run)
         if tiny and run.spec["model"] != candidate_specs(real.spec)[0]["model"]:
@@ -170,7 +170,7 @@ class SmokeTests:
         if planned.what == "partition" and (folder := self._inputs.file(plan, planned.needs["dataset"])):
             check_partition(load_partition(file), image_data.load(folder), planned.spec["clients"])
 
-    def _data_of(self, plan: Plan, run: Run) -> TinyData | None:
+    def _data_of(self, plan: Plan, run: PlannedRun) -> TinyData | None:
         """Return a few of a run's samples, or None if its data set is absent or its inputs have failed."""
         with self._noted(f"studies.{run.spec['study']}: dataset {run.spec['dataset']['kind']!r}"):
             folder, partition = (self._inputs.file(plan, run.inputs[what]) for what in ("dataset", "partition"))
@@ -187,7 +187,7 @@ class SmokeTests:
         # Some networks cannot train on a batch of one sample, so a client that has only one is represented.
         return replace(tiny, smallest=1) if min(map(len, partition.train)) == 1 else tiny
 
-    def _try_network(self, run: Run, tiny: TinyData) -> str | None:
+    def _try_network(self, run: PlannedRun, tiny: TinyData) -> str | None:
         """Describe the fastest back ends for a run's network, or return None unless it trains under a plain rule."""
         spec = _with_plain_rule(shrunk(run.spec, CLIENTS))
         training = spec["training"] | {"learning_rate": None}
@@ -206,13 +206,13 @@ class SmokeTests:
             self._working[key] = fastest[0]
         return self._working.get(key)
 
-    def _note_backends(self, run: Run, fastest: str) -> None:
+    def _note_backends(self, run: PlannedRun, fastest: str) -> None:
         reason = why_plain(run.settings, self._backend)
         network = f"model {run.spec['model']['kind']!r} on {run.spec['dataset']['kind']}"
         line = f"{network}: {f'autograd, because {reason}' if reason else fastest}"
         self.backends += [line] if self._is_new("back end", line) else []
 
-    def _try_score(self, plan: Plan, run: Run, tiny: TinyData) -> None:
+    def _try_score(self, plan: Plan, run: PlannedRun, tiny: TinyData) -> None:
         """Check that the score is defined on the real test samples."""
         described = [run.spec.get(field) for field in ("objective", "evaluated", "evaluation")]
         if not run.spec.get("objective") or not self._is_new("score", run.inputs["partition"], described):
@@ -227,7 +227,7 @@ class SmokeTests:
                 )
                 self.warnings += [f"{place}: {each}" for each in found if self._is_new("warning", place, each)]
 
-    def _try_clock(self, plan: Plan, run: Run, tiny: TinyData) -> None:
+    def _try_clock(self, plan: Plan, run: PlannedRun, tiny: TinyData) -> None:
         """Check that updates can arrive with the run's real devices, availability, sample counts and network."""
         spec = run.settings
         if any(key.startswith("clock.") for key in run.spec.get("tuning", {}).get("axes", ())):
@@ -249,7 +249,7 @@ class SmokeTests:
             note = f"{spec.study}: {describe_durations(workload, spec.clock.get('deadline') if spec.clock else None)}"
             self.notes += [note] if note not in self.notes else []
 
-    def _try_rule(self, plan: Plan, run: Run, tiny: TinyData | None) -> None:
+    def _try_rule(self, plan: Plan, run: PlannedRun, tiny: TinyData | None) -> None:
         """Run a round with a run's rule. ``tiny`` is None unless the run's network is known to train on it."""
         spec, has_probability = run.spec, "probability" in run.inputs
         family, kind = f"{spec['engine']} rule", spec["rule"]["kind"]
@@ -277,7 +277,7 @@ class SmokeTests:
             doubts = [each for each in probe.warnings if each.startswith(components.LOCAL_TRAINING)]
             self.warnings += [f"{place}: {each}" for each in doubts if self._is_new("warning", kind, each)]
 
-    def _at_real_size(self, plan: Plan, run: Run, tiny: TinyData | None) -> partial[pd.DataFrame]:
+    def _at_real_size(self, plan: Plan, run: PlannedRun, tiny: TinyData | None) -> partial[pd.DataFrame]:
         """Return a round with all of a run's clients and its graph, and with its network if that works and is small."""
         spec = shrunk(run.spec, run.spec["clients"])
         if not (tiny and _is_small(run, tiny)):
@@ -305,7 +305,7 @@ def _needs_network(spec: Spec) -> bool:
     return not hooks_in(spec).isdisjoint({components.LOCAL_TRAINING, "personal_model", "private_parameters"})
 
 
-def _is_small(run: Run, tiny: TinyData) -> bool:
+def _is_small(run: PlannedRun, tiny: TinyData) -> bool:
     module = network_builder(run.settings, tiny.data)()
     return sum(each.numel() for each in module.parameters()) * run.settings.clients <= MOST_NUMBERS
 

@@ -23,7 +23,7 @@ from outagefl.data.notes import notes_to_json
 from outagefl.errors import DataError, InfeasibleError, OutageflError, TrainingError
 from outagefl.execution.cache.collisions import require_stored_as
 from outagefl.execution.cache.jobs import batching_key
-from outagefl.execution.cache.keys import Run, run_code, run_path, run_revision
+from outagefl.execution.cache.keys import PlannedRun, run_code, run_path, run_revision
 from outagefl.execution.cache.plan import Plan, make_input
 from outagefl.execution.cache.unfinished import total_rounds
 from outagefl.execution.gpu.fast_path import FastPath, GpuLostError, needs_check
@@ -97,7 +97,7 @@ def make_inputs(plan: Plan, root: Path, device: str, sources: Mapping[str, Path]
 
 
 def train_missing(
-    runs: Mapping[str, Run], root: Path, device: str, checkpoint_minutes: float = 0, backend: str = "auto"
+    runs: Mapping[str, PlannedRun], root: Path, device: str, checkpoint_minutes: float = 0, backend: str = "auto"
 ) -> None:
     """Train the missing runs of a job. It is safe to kill the process, or to start another on the same runs.
 
@@ -152,7 +152,7 @@ def train_missing(
 
 
 def train_together(
-    runs: Mapping[str, Run], root: Path, device: str, checkpoint_minutes: float = 0, backend: str = "auto"
+    runs: Mapping[str, PlannedRun], root: Path, device: str, checkpoint_minutes: float = 0, backend: str = "auto"
 ) -> dict[str, BaseException]:
     """Train the missing runs among ``runs`` as one batch, and return the error of each failed run by path.
 
@@ -177,7 +177,7 @@ def train_together(
 
 def train(
     path: str,
-    run: Run,
+    run: PlannedRun,
     root: Path,
     device: str,
     checkpoint_minutes: float = 0,
@@ -261,7 +261,9 @@ def train(
     discard(file)
 
 
-def _takes_plain_path(runs: Mapping[str, Run], root: Path, device: str, backend: str, paths: Sequence[str]) -> bool:
+def _takes_plain_path(
+    runs: Mapping[str, PlannedRun], root: Path, device: str, backend: str, paths: Sequence[str]
+) -> bool:
     """Return whether the compatible runs at ``paths`` train with plain PyTorch. This may run the fast path's check."""
     if not needs_check(device, backend):
         return backend == "autograd"
@@ -281,7 +283,7 @@ def _takes_plain_path(runs: Mapping[str, Run], root: Path, device: str, backend:
     return fast_path.outcome().backend == "autograd"
 
 
-def _tuned_spec(run: Run, root: Path) -> Spec:
+def _tuned_spec(run: PlannedRun, root: Path) -> Spec:
     """Return the run's spec with its tuned hyperparameters filled in, which is what the engine trains."""
     return with_value(run.spec, read_choice(root / run.inputs["choice"])["value"] if "choice" in run.inputs else {})
 
@@ -296,7 +298,7 @@ def peak_memory_mb() -> int:
     return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // (1024**2 if sys.platform == "darwin" else 1024)
 
 
-def checksums(path: str, metrics: Path, run: Run, root: Path) -> dict[str, dict[str, str]]:
+def checksums(path: str, metrics: Path, run: PlannedRun, root: Path) -> dict[str, dict[str, str]]:
     """Return the entries ``made`` and ``from`` of a run's record: the checksums of its metrics and inputs, by path.
 
     Args:
@@ -376,7 +378,7 @@ def _error_of(call: Callable[[], None]) -> BaseException | None:
     return None
 
 
-def _is_missing(path: str, run: Run, root: Path) -> bool:
+def _is_missing(path: str, run: PlannedRun, root: Path) -> bool:
     """Return whether a run must be trained. If its folder lacks some files, remove the folder."""
     if run_path(run) != path:
         raise DataError(
@@ -427,12 +429,12 @@ def _for_log(error: BaseException) -> str:
     return f"{error}\n{''.join(format_exception(error)).rstrip()}"
 
 
-def _describe_run(path: str, run: Run, root: Path) -> str:
+def _describe_run(path: str, run: PlannedRun, root: Path) -> str:
     method = run.method or run.spec["rule"]["kind"]
     return f"study {run.spec['study']}, method {method}, seed {run.spec['seed']} ({root / path})"
 
 
-def _summarise_failures(failures: Mapping[str, str], runs: Mapping[str, Run], root: Path) -> str:
+def _summarise_failures(failures: Mapping[str, str], runs: Mapping[str, PlannedRun], root: Path) -> str:
     """List the failed runs by study, method, seed and path. Runs with the same cause are grouped above that cause."""
     causes: dict[str, list[str]] = {}
     for path, cause in failures.items():

@@ -6,7 +6,7 @@ import pandas as pd
 
 from outagefl.analysis.measurements.runs import factors, read_index
 from outagefl.analysis.steps.planning import PARTIAL
-from outagefl.analysis.steps.stored.listings import Listing, Row, Setup, cell_digest, cell_of, data_behind
+from outagefl.analysis.steps.stored.listings import ListedRun, Listing, Setup, cell_digest, cell_of, data_behind
 from outagefl.execution.provenance.records import Records
 from outagefl.execution.store.folders import LISTINGS
 from outagefl.execution.store.run_store import RunStore
@@ -46,13 +46,13 @@ def _read(records: Records, path: str) -> pd.DataFrame | None:
     return read_index(records.at(path))
 
 
-def _rows_and_cells(index: pd.DataFrame, store: RunStore) -> tuple[list[Row], dict[str, str]]:
+def _rows_and_cells(index: pd.DataFrame, store: RunStore) -> tuple[list[ListedRun], dict[str, str]]:
     rows, cells = [], {}
     names = factors(index)
     for row in index.to_dict("records"):
         run = store.verified(row["run"])
         levels = {name: row[name] for name in names}
         cell = cell_of(ExperimentRun(levels, row["method"], row["seed"], run.spec))
-        rows.append(Row(cell, int(row["seed"]), row["run"]))
+        rows.append(ListedRun(cell, int(row["seed"]), row["run"]))
         cells[cell] = cell_digest(run.spec, run.revision)
     return rows, cells

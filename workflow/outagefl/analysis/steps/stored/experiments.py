@@ -15,7 +15,7 @@ from outagefl.analysis.steps.stored.merge import listings_of, merge
 from outagefl.analysis.steps.stored.merge import without_outputs as without_outputs  # noqa: PLC0414 (released here)
 from outagefl.conversion import as_model
 from outagefl.errors import ConfigError, DataError
-from outagefl.execution.cache.plan import Experiment, Plan
+from outagefl.execution.cache.plan import Plan, PlannedExperiment
 from outagefl.execution.provenance.records import Record, cache_entry
 from outagefl.execution.store.conflicts import first_conflicts
 from outagefl.execution.store.folders import LISTINGS, is_recorded
@@ -132,7 +132,7 @@ class Stored:
                     ]
                     further_runs = self._experiment_runs(rows.reindex(columns=index.columns))
                 analysis = self._analysis(study, name, project)
-                experiment = Experiment(
+                experiment = PlannedExperiment(
                     study, name, declared.title, analysis, self._experiment_runs(index), further_runs, is_partial
                 )
                 plan.experiments[f"{study}/{name}"] = experiment

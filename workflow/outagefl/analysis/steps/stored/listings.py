@@ -73,7 +73,7 @@ class Setup:
 
 
 @dataclass(frozen=True)
-class Row:
+class ListedRun:
     """A recorded run at its place in an experiment. ``cell`` comes from ``cell_of``."""
 
     cell: str
@@ -102,7 +102,7 @@ class Listing:
     only: list[str]
     cells: dict[str, str]
     has_all_cells: bool
-    rows: list[Row]
+    rows: list[ListedRun]
     data: dict[str, str]
 
     @property
@@ -192,7 +192,7 @@ def cell_digest(spec: Spec, revision: Mapping[str, str]) -> str:
     return short_hash([{**spec, "seed": None}, revision])
 
 
-def data_behind(rows: Iterable[Row], records: Records) -> dict[str, str]:
+def data_behind(rows: Iterable[ListedRun], records: Records) -> dict[str, str]:
     """Return the cache key of each data set and trace that some runs have read, by its path without the key."""
     by_content = {file.path: file.same_as for file in known_files(records.results)}
     folders = tuple(f"{INPUTS}{what}/" for what in SOURCED)
@@ -214,7 +214,7 @@ def read_listings(folder: Path) -> Iterator[Listing]:
         content = _read(file)
         if (name := Path(content["setup"]).name) not in setups:
             setups[name] = Setup(**_read(folder / LISTINGS / name))
-        listing = Listing(**content | {"setup": setups[name], "rows": [Row(**row) for row in content["rows"]]})
+        listing = Listing(**content | {"setup": setups[name], "rows": [ListedRun(**row) for row in content["rows"]]})
         if folder / listing.file != file:
             raise DataError(f"{file}: renamed; expected it as {folder / listing.file}")
         yield listing
@@ -262,3 +262,6 @@ def joined(lists: Iterable[Iterable[Any]]) -> list[Any]:
 def _is_analysed_otherwise(old: Listing, new: Listing) -> bool:
     """Return whether the same runs are recorded again because their study or its claims have changed."""
     return new.covers(old) and (old.setup.content, old.setup.claims) != (new.setup.content, new.setup.claims)
+
+
+Row = ListedRun  # former name

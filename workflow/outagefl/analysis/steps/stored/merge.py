@@ -9,7 +9,7 @@ from typing import Any
 
 from outagefl.analysis.steps.planning import PARTIAL
 from outagefl.analysis.steps.stored.earlier_indexes import earlier_listings
-from outagefl.analysis.steps.stored.listings import Listing, Row, Setup, joined, read_listings
+from outagefl.analysis.steps.stored.listings import ListedRun, Listing, Setup, joined, read_listings
 from outagefl.data.notes import format_count, format_names
 from outagefl.execution.selection.entries import OnlyEntry
 from outagefl.execution.store.run_store import RunStore
@@ -24,7 +24,7 @@ class MergedScale:
         settings: The resolved configuration.
         claims: The claims by study and id.
         full: The studies as their files declare them.
-        indexes: The rows of each index, as from ``Experiment.rows``, by its folder below that of the scale.
+        indexes: The rows of each index, as from ``PlannedExperiment.rows``, by its folder below that of the scale.
         notes: Which listed runs are left out, and why.
     """
 
@@ -36,13 +36,13 @@ class MergedScale:
 
 
 @dataclass(frozen=True)
-class _Experiment:
+class _MergedExperiment:
     """The cells of an experiment that have the same ``seeds``. The ``further`` runs have those of interim analyses."""
 
     listings: list[Listing]
     seeds: list[int]
-    members: list[Row]
-    further: list[Row]
+    members: list[ListedRun]
+    further: list[ListedRun]
     is_whole: bool
 
     @property
@@ -50,10 +50,10 @@ class _Experiment:
         return self.listings[0].setup.study
 
     @property
-    def rows(self) -> list[Row]:
+    def rows(self) -> list[ListedRun]:
         return [*self.members, *self.further]
 
-    def index(self, rows: Iterable[Row]) -> list[dict[str, str]]:
+    def index(self, rows: Iterable[ListedRun]) -> list[dict[str, str]]:
         first = {"study": self.study, "experiment": self.listings[0].experiment}
         return [{**first, **json.loads(row.cell), "seed": str(row.seed), "run": row.run} for row in rows]
 
@@ -112,7 +112,7 @@ def _selection(listing: Listing, setups: Iterable[Setup]) -> list[str]:
     return [entry for entry in listing.only if OnlyEntry.parse(entry).study_or_group not in others]
 
 
-def _largest_experiment(listings: Sequence[Listing], removed: set[str], notes: list[str]) -> _Experiment:
+def _largest_experiment(listings: Sequence[Listing], removed: set[str], notes: list[str]) -> _MergedExperiment:
     """Merge the group of agreeing listings that has most runs, and add a note for each listing of the others."""
     candidates = [_experiment(group, removed) for group in _agreeing_groups(listings)]
     largest = max(candidates, key=lambda each: len(each.members))
@@ -140,7 +140,7 @@ def _agreeing_groups(listings: Iterable[Listing]) -> list[list[Listing]]:
     return groups
 
 
-def _notes_on_unpaired_runs(experiments: Mapping[str, _Experiment]) -> Iterator[str]:
+def _notes_on_unpaired_runs(experiments: Mapping[str, _MergedExperiment]) -> Iterator[str]:
     """Count the runs that wait for further seeds. A shared run counts once, and not if another experiment shows it."""
     shown = {row.run for each in experiments.values() for row in each.rows}
     for name, experiment in experiments.items():
@@ -151,14 +151,14 @@ def _notes_on_unpaired_runs(experiments: Mapping[str, _Experiment]) -> Iterator[
             yield f"Left out of {name}, until all cells have the same seeds: {format_count(len(unpaired), 'run')}."
 
 
-def _experiment(listings: list[Listing], removed: set[str]) -> _Experiment:
+def _experiment(listings: list[Listing], removed: set[str]) -> _MergedExperiment:
     """Choose the seeds with which the most runs can be paired, and keep the cells that have them all."""
     most_cells_first = sorted(listings, key=lambda each: (-len(each.cells), each.written))
     cells = joined(each.cells for each in most_cells_first)
     oldest_first = [row for each in reversed(listings) for row in each.rows]
     rows = {(row.cell, row.seed): row for row in oldest_first if row.run not in removed}
 
-    def members(seeds: Sequence[int]) -> list[Row]:
+    def members(seeds: Sequence[int]) -> list[ListedRun]:
         """Return the runs with these seeds of each cell that has all of them."""
         paired = []
         for cell in cells:
@@ -174,7 +174,7 @@ def _experiment(listings: list[Listing], removed: set[str]) -> _Experiment:
     further = [row for row in map(rows.get, of_analyses) if row and row.cell in kept and row.seed not in seeds]
     is_whole = any(each.has_all_cells and kept in (set(cells), set(each.cells)) for each in listings)
     is_whole = is_whole and (len(listings) == 1 or _has_all_methods_everywhere(kept))
-    return _Experiment(listings, seeds, members(seeds), further, is_whole)
+    return _MergedExperiment(listings, seeds, members(seeds), further, is_whole)
 
 
 def _places_of_further_seeds(listing: Listing) -> list[tuple[str, int]]:
@@ -218,7 +218,7 @@ def _full_study(setups: Sequence[Setup]) -> dict[str, Any] | None:
     return _gathered([each.full for each in setups], ("methods", "experiments")) or None
 
 
-def _study(setups: Sequence[Setup], experiments: Iterable[_Experiment]) -> dict[str, Any]:
+def _study(setups: Sequence[Setup], experiments: Iterable[_MergedExperiment]) -> dict[str, Any]:
     """Return the first of a study's setups, with the experiments, methods and added rows of all."""
     contents = [each.content for each in setups]
     study = _gathered(contents, ("methods", "styles", "results", "add_to"))
@@ -232,7 +232,7 @@ def _study(setups: Sequence[Setup], experiments: Iterable[_Experiment]) -> dict[
     return study | {"experiments": study["experiments"] | declared}
 
 
-def _declaration(experiment: _Experiment, study: Mapping[str, Any]) -> dict[str, Any]:
+def _declaration(experiment: _MergedExperiment, study: Mapping[str, Any]) -> dict[str, Any]:
     """Declare an experiment so that it keeps its own seeds and analysis in the merged study."""
     newest = experiment.listings[0]
     declared, own = newest.declared, newest.setup.content
