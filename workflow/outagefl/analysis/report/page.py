@@ -30,8 +30,8 @@ from outagefl.analysis.wording.advice import read_advice
 from outagefl.analysis.wording.claims import headline_claims, notices
 from outagefl.analysis.wording.ranking import describe_ranking
 from outagefl.conversion import accepts_mappings, as_model
-from outagefl.execution.provenance.lineage import CHOICES
 from outagefl.execution.provenance.records import RUNS, Record, Records
+from outagefl.execution.store.lineage import CHOICES
 from outagefl.files import replacing
 from outagefl.study import always_online
 from outagefl.study.config import read_yaml

@@ -18,7 +18,6 @@ from outagefl.execution.cache import retrain_reasons, reuse
 from outagefl.execution.cache.collisions import require_stored_as
 from outagefl.execution.cache.fingerprint import SCRIPTS
 from outagefl.execution.cache.jobs import manifest, require_sources
-from outagefl.execution.cache.plan import finished_runs
 from outagefl.execution.gpu.devices import commit_to_gpus
 from outagefl.execution.gpu.room import require_room
 from outagefl.execution.orchestration import events, idle_cores, patches
@@ -28,6 +27,7 @@ from outagefl.execution.orchestration.pipeline import Pipeline, remove_leftovers
 from outagefl.execution.orchestration.results_lock import lock_results
 from outagefl.execution.project import RESULTS, SNAPSHOTS, Project
 from outagefl.execution.provenance.report_snapshots import snapshot_replaced_report
+from outagefl.execution.store.run_store import RunStore
 from outagefl.study.config import read_yaml
 from outagefl.study.validation.sizes import check_content
 
@@ -98,7 +98,7 @@ def _before_dag(workflow: Any, project: Project, pipeline: Pipeline) -> None:
         if project.config.offline:  # after the targets, because a misspelt one selects the whole scale
             require_sources(pipeline.plan, RESULTS)
         _refuse_arrays(workflow)
-        for path in sorted(finished_runs(pipeline.plan.runs, RESULTS)):
+        for path in sorted(RunStore.at(RESULTS).finished(pipeline.plan.runs)):
             require_stored_as(path, pipeline.plan.runs[path].spec, RESULTS)
         copied = reuse.outdated_entries(pipeline.plan, RESULTS)
     if RerunTrigger.PARAMS not in workflow.rerun_triggers:

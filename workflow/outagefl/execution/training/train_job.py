@@ -16,7 +16,6 @@ from traceback import format_exception
 from typing import Any
 
 import pyarrow as pa
-import pyarrow.parquet as pq
 import torch
 
 from outagefl.data import image_data
@@ -24,15 +23,25 @@ from outagefl.data.notes import notes_to_json
 from outagefl.errors import DataError, InfeasibleError, OutageflError, TrainingError
 from outagefl.execution.cache.collisions import require_stored_as
 from outagefl.execution.cache.jobs import batching_key
-from outagefl.execution.cache.keys import Run, run_code, run_path, run_revision
-from outagefl.execution.cache.plan import Plan, checkpoint_file, is_finished, make_input
+from outagefl.execution.cache.keys import PlannedRun, run_code, run_path, run_revision
+from outagefl.execution.cache.plan import Plan, make_input
 from outagefl.execution.cache.unfinished import total_rounds
 from outagefl.execution.gpu.fast_path import FastPath, GpuLostError, needs_check
 from outagefl.execution.gpu.memory import is_out_of_memory
 from outagefl.execution.orchestration.job_log import PROGRESS, format_error, logged_score
 from outagefl.execution.provenance.input_summaries import summarise_prepared
 from outagefl.execution.provenance.libraries import imported_libraries
-from outagefl.execution.provenance.records import allocation, checksum, environment, processor, with_checksum
+from outagefl.execution.provenance.records import (
+    RUN_METRICS,
+    allocation,
+    checksum,
+    environment,
+    metrics_file,
+    processor,
+)
+from outagefl.execution.store.metric_rows import write_rows
+from outagefl.execution.store.run_folder import checkpoint_file, is_finished, write_record
+from outagefl.execution.store.run_record import RunRecord
 from outagefl.execution.training.checkpoints import RunCheckpoint, discard
 from outagefl.execution.training.final_models import FinalModels
 from outagefl.execution.training.interrupts import Interrupted, deferred
@@ -88,7 +97,7 @@ def make_inputs(plan: Plan, root: Path, device: str, sources: Mapping[str, Path]
 
 
 def train_missing(
-    runs: Mapping[str, Run], root: Path, device: str, checkpoint_minutes: float = 0, backend: str = "auto"
+    runs: Mapping[str, PlannedRun], root: Path, device: str, checkpoint_minutes: float = 0, backend: str = "auto"
 ) -> None:
     """Train the missing runs of a job. It is safe to kill the process, or to start another on the same runs.
 
@@ -143,7 +152,7 @@ def train_missing(
 
 
 def train_together(
-    runs: Mapping[str, Run], root: Path, device: str, checkpoint_minutes: float = 0, backend: str = "auto"
+    runs: Mapping[str, PlannedRun], root: Path, device: str, checkpoint_minutes: float = 0, backend: str = "auto"
 ) -> dict[str, BaseException]:
     """Train the missing runs among ``runs`` as one batch, and return the error of each failed run by path.
 
@@ -168,7 +177,7 @@ def train_together(
 
 def train(
     path: str,
-    run: Run,
+    run: PlannedRun,
     root: Path,
     device: str,
     checkpoint_minutes: float = 0,
@@ -210,47 +219,51 @@ def train(
     table = pa.Table.from_pandas(metrics, preserve_index=False)
     with replacing(folder) as new:
         new.mkdir()
-        pq.write_table(table, new / "metrics.parquet", compression="zstd")
+        write_rows(new, table)
         kept = checkpoint.final.write(new)
         if spec.keep and not kept:
             log.warning("%s has diverged, so it keeps no %s", folder.name, " or ".join(spec.keep))
         code = run_code(run.spec)
-        record = {
-            "spec": run.spec,
-            "inputs": run.inputs,
-            "choice": choice,  # the result of tuning on validation seeds, if the run has tuned values
-            "objective": objective,
-            "data_digest": _digest_once(inputs["dataset"].absolute()),
-            "data_note": data.note,
-            "data_notes": notes_to_json(data.notes),
-            "warnings": checkpoint.warnings,
-            "diverged": bool(metrics["value"][metrics["metric"] == "diverged"].any()),
-            "nobody_online": "availability" in inputs and not read("availability", inputs["availability"]).any(),
-            "allocation": allocation(),
-            "code": code,
-            "revision": run_revision(run.spec),
-            "device": device_name(device),
-            "processor": f"{processor()} ({torch.backends.cpu.get_cpu_capability()})",
-            "backend": checkpoint.backend,
-            "fast_path": asdict(outcome) if outcome else None,
-            "determinism": current_mode(),
-            "precision": in_effect(spec.training.precision, resolve(device), checkpoint.backend),
+        sums = checksums(path, new / RUN_METRICS, run, root)
+        record = RunRecord(
+            spec=run.spec,
+            inputs=run.inputs,
+            choice=choice,
+            objective=objective,
+            data_digest=_digest_once(inputs["dataset"].absolute()),
+            data_note=data.note,
+            data_notes=notes_to_json(data.notes),
+            warnings=checkpoint.warnings,
+            diverged=bool(metrics["value"][metrics["metric"] == "diverged"].any()),
+            nobody_online="availability" in inputs and not read("availability", inputs["availability"]).any(),
+            allocation=allocation(),
+            code=code,
+            revision=run_revision(run.spec),
+            device=device_name(device),
+            processor=f"{processor()} ({torch.backends.cpu.get_cpu_capability()})",
+            backend=checkpoint.backend,
+            fast_path=asdict(outcome) if outcome else None,
+            determinism=current_mode(),
+            precision=in_effect(spec.training.precision, resolve(device), checkpoint.backend),
             # The number of runs that shared the device. Other back ends train batched runs one after another.
-            "packed_runs": packed if checkpoint.backend == Stacked.name else 1,
+            packed_runs=packed if checkpoint.backend == Stacked.name else 1,
             **environment(started, imported_libraries(code)),
-            "kept": kept,
-            "resumed_from": checkpoint.resumed_from,
-            "devices_before": checkpoint.devices_before,
-            "seconds_before": checkpoint.seconds_before,
-            "cpu_seconds": checkpoint.cpu_seconds,
-            "peak_memory_mb": peak_memory_mb(),
-            **checksums(path, new / "metrics.parquet", run, root),
-        }
-        write_json(new / "run.json", with_checksum(record))
+            kept=kept,
+            resumed_from=checkpoint.resumed_from,
+            devices_before=checkpoint.devices_before,
+            seconds_before=checkpoint.seconds_before,
+            cpu_seconds=checkpoint.cpu_seconds,
+            peak_memory_mb=peak_memory_mb(),
+            made=sums["made"],
+            made_from=sums["from"],
+        )
+        write_record(new, record.to_json())
     discard(file)
 
 
-def _takes_plain_path(runs: Mapping[str, Run], root: Path, device: str, backend: str, paths: Sequence[str]) -> bool:
+def _takes_plain_path(
+    runs: Mapping[str, PlannedRun], root: Path, device: str, backend: str, paths: Sequence[str]
+) -> bool:
     """Return whether the compatible runs at ``paths`` train with plain PyTorch. This may run the fast path's check."""
     if not needs_check(device, backend):
         return backend == "autograd"
@@ -270,7 +283,7 @@ def _takes_plain_path(runs: Mapping[str, Run], root: Path, device: str, backend:
     return fast_path.outcome().backend == "autograd"
 
 
-def _tuned_spec(run: Run, root: Path) -> Spec:
+def _tuned_spec(run: PlannedRun, root: Path) -> Spec:
     """Return the run's spec with its tuned hyperparameters filled in, which is what the engine trains."""
     return with_value(run.spec, read_choice(root / run.inputs["choice"])["value"] if "choice" in run.inputs else {})
 
@@ -285,7 +298,7 @@ def peak_memory_mb() -> int:
     return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // (1024**2 if sys.platform == "darwin" else 1024)
 
 
-def checksums(path: str, metrics: Path, run: Run, root: Path) -> dict[str, dict[str, str]]:
+def checksums(path: str, metrics: Path, run: PlannedRun, root: Path) -> dict[str, dict[str, str]]:
     """Return the entries ``made`` and ``from`` of a run's record: the checksums of its metrics and inputs, by path.
 
     Args:
@@ -295,7 +308,7 @@ def checksums(path: str, metrics: Path, run: Run, root: Path) -> dict[str, dict[
         root: The results folder.
     """
     return {
-        "made": {f"results/{path}/metrics.parquet": checksum(metrics)},
+        "made": {metrics_file(path): checksum(metrics)},
         "from": {f"results/{where}": _checksum_once((root / where).absolute()) for where in run.inputs.values()},
     }
 
@@ -365,7 +378,7 @@ def _error_of(call: Callable[[], None]) -> BaseException | None:
     return None
 
 
-def _is_missing(path: str, run: Run, root: Path) -> bool:
+def _is_missing(path: str, run: PlannedRun, root: Path) -> bool:
     """Return whether a run must be trained. If its folder lacks some files, remove the folder."""
     if run_path(run) != path:
         raise DataError(
@@ -416,15 +429,17 @@ def _for_log(error: BaseException) -> str:
     return f"{error}\n{''.join(format_exception(error)).rstrip()}"
 
 
-def _describe_run(path: str, run: Run, root: Path) -> str:
+def _describe_run(path: str, run: PlannedRun, root: Path) -> str:
     method = run.method or run.spec["rule"]["kind"]
     return f"study {run.spec['study']}, method {method}, seed {run.spec['seed']} ({root / path})"
 
 
-def _summarise_failures(failures: Mapping[str, str], runs: Mapping[str, Run], root: Path) -> str:
+def _summarise_failures(failures: Mapping[str, str], runs: Mapping[str, PlannedRun], root: Path) -> str:
     """List the failed runs by study, method, seed and path. Runs with the same cause are grouped above that cause."""
     causes: dict[str, list[str]] = {}
     for path, cause in failures.items():
         causes.setdefault(cause, []).append(_describe_run(path, runs[path], root))
     lines = [f"{len(failures)} of {len(runs)} run{'s' * (len(runs) != 1)} failed, {len(runs) - len(failures)} finished"]
-    return "\n".join([*lines, *(line for cause, names in causes.items() for line in (*names, f"    {cause}"))])
+    for cause, names in causes.items():
+        lines += [*names, f"    {cause}"]
+    return "\n".join(lines)
