@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from outagefl.analysis.steps.planning import CLAIM_DETAILS
+from outagefl.analysis.steps.kinds.claims import CLAIM_DETAILS
 from outagefl.analysis.steps.stored.remake import remake
 from tests.latex import compile_paper
 from tests.paths import REPOSITORY

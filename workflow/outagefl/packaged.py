@@ -14,18 +14,18 @@ CONFIG = ROOT / "config"
 FOLDERS = ("config", "profiles", "report")
 
 
-def find(path: Path | str) -> Path:
+def find(path: Path | str, project: Path = Path()) -> Path:
     """Return the user's file at a path such as ``config/costs.yaml``, or else the packaged one.
 
-    If neither exists, the path is returned unchanged.
+    If neither exists, the path is returned unchanged. The path of the user's file is relative to ``project``.
     """
     path = Path(path)
     has_packaged = any(map(path.is_relative_to, FOLDERS)) and (ROOT / path).exists()
     if not has_packaged:
         return path
     folder, *inside = path.parts
-    is_old_copy = folder == CONFIG.name and is_superseded(Path(folder), "/".join(inside))
-    return ROOT / path if is_old_copy or not os.path.lexists(path) else path
+    is_old_copy = folder == CONFIG.name and is_superseded(project / folder, "/".join(inside))
+    return ROOT / path if is_old_copy or not os.path.lexists(project / path) else path
 
 
 def is_packaged(file: Path) -> bool:

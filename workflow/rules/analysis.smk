@@ -1,8 +1,9 @@
 # Turns the runs of an experiment into paired tests, tables and figures. Each result gets a provenance record.
 #
-# workflow/outagefl/analysis/steps/planning.py plans a step for each of these jobs, with the options that the study sets. The
-# script receives the step as the parameter `work`. That module also lists each step's output paths, because commands
-# need them without Snakemake. tests/workflow/test_rules.py checks that they equal the outputs of the rules.
+# Each job is a step that a class in workflow/outagefl/analysis/steps/kinds/ defines, and that planning.py beside that
+# folder plans with the options of the study. The script receives the step as the parameter `work`. The class also lists
+# the output paths, because commands need them without Snakemake. tests/workflow/test_rules.py checks that they equal the
+# outputs of the rules.
 
 
 # Writes the index of an experiment's runs. All other analysis reads this index, so `-R analysis` repeats all of it.

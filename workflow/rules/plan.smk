@@ -12,7 +12,8 @@ from outagefl.execution.orchestration.results_lock import check_folders
 
 if workflow.is_main_process:  # a job on a cluster does not plan
     from outagefl.analysis.claims.baseline_cells import baseline_cells
-    from outagefl.analysis.steps.planning import CLAIM_DETAILS, refuse_removed_results, result_steps
+    from outagefl.analysis.steps.kinds.claims import CLAIM_DETAILS
+    from outagefl.analysis.steps.planning import refuse_removed_results, result_steps
     from outagefl.execution.costs import unshared_seconds
 
 patches.shorten_python_path()
@@ -33,9 +34,8 @@ def pipeline_of(project):
     plan = project.plan()
     settings = project.resolved
     first = [run for cell in baseline_cells(settings, plan, project.folder) for run in cell.runs]
-    seconds = unshared_seconds(
-        plan, settings.device
-    )  # as on a cluster, whose jobs have a time limit
+    # Runs are packed into jobs by their time on a cluster, whose jobs have a time limit.
+    seconds = unshared_seconds(plan, settings.device)
     cache_jobs = jobs.plan_jobs(plan, RESULTS, jobs.size_of_jobs(settings), seconds, first)
     limits = workflow.resource_settings
     if limits.nodes:  # the setting `jobs`, which only a cluster has
@@ -117,7 +117,7 @@ def untracked(value):
 def step_params(name):
     """Return a step's parameters: tracked digests of its code and settings, and the untracked step itself."""
     return {
-        "code": lambda w: PIPELINE.step(name.format(**w)).params["code"]["digest"],
+        "code": lambda w: PIPELINE.step(name.format(**w)).code["digest"],
         "settings": lambda w: PIPELINE.step(name.format(**w)).settings_digest,
         "work": lambda w, output: vars(PIPELINE.step(name.format(**w))),
     }

@@ -1,7 +1,5 @@
 """List the papers' tables and figures with their state."""
 
-from outagefl.analysis.tables.standard.contents import Entry, write_contents
-from outagefl.execution.provenance.steps import script_step
+from outagefl.analysis.steps.kinds.contents import ContentsStep
 
-with script_step(snakemake) as step:
-    write_contents(snakemake.output.csv, [Entry(**entry) for entry in step.params["entries"]])
+ContentsStep.run_job(snakemake)

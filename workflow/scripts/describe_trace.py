@@ -1,7 +1,5 @@
 """Describe one trace in a table and a figure."""
 
-from outagefl.analysis.steps.description import write_description
-from outagefl.execution.provenance.steps import script_step
+from outagefl.analysis.steps.kinds.description import DescriptionStep
 
-with script_step(snakemake) as step:
-    write_description(step.output, step.input, step.params["what"], step.params["title"])
+DescriptionStep.run_job(snakemake)

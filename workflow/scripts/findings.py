@@ -1,7 +1,5 @@
 """Collect the findings of all theory checks."""
 
-from outagefl.analysis.steps.findings import write_findings
-from outagefl.execution.provenance.steps import script_step
+from outagefl.analysis.steps.kinds.findings import FindingsStep
 
-with script_step(snakemake) as step:
-    write_findings(step.output, snakemake.input.findings, step.params["scale"])
+FindingsStep.run_job(snakemake)

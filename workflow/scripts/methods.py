@@ -1,9 +1,5 @@
 """Write a study's methods paragraph and its references."""
 
-from pathlib import Path
+from outagefl.analysis.steps.kinds.methods import MethodsStep
 
-from outagefl.analysis.steps.methods import write_methods
-from outagefl.execution.provenance.steps import script_step
-
-with script_step(snakemake) as step:
-    write_methods(step, Path("results"))
+MethodsStep.run_job(snakemake)

@@ -1,7 +1,5 @@
 """Save the resolved configuration."""
 
-from outagefl.analysis.steps.configuration import write_configuration
-from outagefl.execution.provenance.steps import script_step
+from outagefl.analysis.steps.kinds.configuration import ConfigurationStep
 
-with script_step(snakemake) as step:
-    write_configuration(snakemake.output.config, step.params["settings"])
+ConfigurationStep.run_job(snakemake)

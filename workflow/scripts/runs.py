@@ -1,7 +1,5 @@
 """Merge the indexes of all experiments; a factor that an experiment does not have stays empty."""
 
-from outagefl.analysis.steps.indexes import merge_indexes
-from outagefl.execution.provenance.steps import script_step
+from outagefl.analysis.steps.kinds.merged_index import MergedIndexStep
 
-with script_step(snakemake) as step:
-    merge_indexes(snakemake.output.csv, snakemake.input.indexes)
+MergedIndexStep.run_job(snakemake)

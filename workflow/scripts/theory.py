@@ -1,7 +1,5 @@
 """Run one theory check, and write its findings, its figure and the values in the figure."""
 
-from outagefl.analysis.steps.theory import write_planned_check
-from outagefl.execution.provenance.steps import script_step
+from outagefl.analysis.steps.kinds.theory import TheoryStep
 
-with script_step(snakemake) as step:
-    write_planned_check(step)
+TheoryStep.run_job(snakemake)

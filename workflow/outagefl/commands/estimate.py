@@ -21,6 +21,7 @@ from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import Any
 
+from outagefl.analysis.steps.job_count import count_result_jobs
 from outagefl.commands.common.arguments import RESULTS, add_config, add_cores, format_bytes, given_settings, show
 from outagefl.commands.common.missing_sources import without_missing_files
 from outagefl.commands.costs import complete_costs, price_for_budget, runs_and_trials
@@ -42,9 +43,6 @@ from outagefl.execution.thread_shares import speedup
 from outagefl.study.claim_files import claims_by_study
 from outagefl.study.folders import StudyLocator
 from outagefl.study.settings import Settings
-
-JOBS_PER_EXPERIMENT = 2  # its index and its comparisons
-JOBS_PER_SCALE = 5  # the configuration, the index of all runs, the findings, the claims and the report
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -78,10 +76,11 @@ def count_cores(cores: str) -> int:
     import joblib  # noqa: PLC0415 (slow, and most commands count no cores)
 
     available: int = joblib.cpu_count()  # it respects the affinity and a container's quota
-    count = available if cores == "all" else int(cores) if cores.isdecimal() else 0
-    if not count:
+    if cores == "all":
+        return available
+    if not cores.isdecimal() or not int(cores):
         raise ConfigError(f"--cores {cores}: expected all or a number above 0")
-    return count
+    return int(cores)
 
 
 @dataclass(frozen=True)
@@ -193,7 +192,9 @@ def estimate(settings: Settings, plan: Plan, cores: int) -> str:
     work = _Work(settings, plan)
     on_gpu = work.model.device == "cuda"
     missing, everything = work.missing(), work.everything()
-    heading = ("modelled GPU time" if work.modelled else "GPU time") if on_gpu else "CPU time"
+    heading = "CPU time"
+    if on_gpu:
+        heading = "modelled GPU time" if work.modelled else "GPU time"
     lines = [f"What is missing at scale {settings.scale}:\n", f"{_table(missing, heading, on_gpu)}\n"]
     if missing["all"].seconds < everything["all"].seconds:
         lines += ["Everything, including what is finished:\n", f"{_table(everything, heading, on_gpu)}\n"]
@@ -209,11 +210,7 @@ def estimate(settings: Settings, plan: Plan, cores: int) -> str:
             "The estimate assumes that each unfinished tuning search uses its whole budget; a search may end much "
             "earlier."
         )
-    unmade = [path for path, made in plan.inputs.items() if made.source and not (RESULTS / path).exists()]
-    if downloads := [f"{name} {format_bytes(count)}" for name, count in missing_downloads(plan).items()]:
-        lines.append(f"Downloads (an upper bound where no size is published): {', '.join(downloads)}.")
-        if prepared := sum(input_bytes(plan, path) for path in unmade if plan.inputs[path].what == "dataset"):
-            lines.append(f"Prepared data sets take another {format_bytes(prepared)} of disk space.")
+    lines += _download_lines(plan)
     if work.origins:
         lines.append(f"Times were measured on {' and on '.join(work.origins)}.")
     if on_gpu:
@@ -221,6 +218,19 @@ def estimate(settings: Settings, plan: Plan, cores: int) -> str:
     else:
         lines.append("`outagefl costs` measures the times on this machine. `--device cuda` estimates GPU hours.")
     return "\n".join(lines)
+
+
+def _download_lines(plan: Plan) -> list[str]:
+    """Say how much is still to be downloaded, and how much space the data sets made from it take."""
+    downloads = [f"{name} {format_bytes(count)}" for name, count in missing_downloads(plan).items()]
+    if not downloads:
+        return []
+    lines = [f"Downloads (an upper bound where no size is published): {', '.join(downloads)}."]
+    unmade = [path for path, made in plan.inputs.items() if made.source and not (RESULTS / path).exists()]
+    prepared = sum(input_bytes(plan, path) for path in unmade if plan.inputs[path].what == "dataset")
+    if prepared:
+        lines.append(f"Prepared data sets take another {format_bytes(prepared)} of disk space.")
+    return lines
 
 
 def _modelled_wall_times(work: _Work, places: int) -> list[str]:
@@ -285,32 +295,18 @@ def summary(settings: Settings, plan: Plan, cores: int) -> dict[str, Any]:
 def _other_jobs(settings: Settings, plan: Plan, start: float, *, only_missing: bool) -> _Total:
     """Return the costs of the jobs for inputs, theory, tables and figures. Only the start of each job is timed."""
 
-    def counts(path: str) -> bool:
-        return not only_missing or not (RESULTS / path).exists()
+    def is_due(path: Path | str) -> bool:
+        return not only_missing or not Path(path).exists()
 
-    scale = settings.scale
-    experiments = [
-        experiment
-        for name, experiment in plan.whole_experiments.items()
-        if counts(f"{scale}/{name}/comparisons.csv") or any(counts(run) for run, _ in experiment.members)
-    ]
-    partial = [each for each in plan.experiments.values() if each.is_partial]  # these get only an index
-    indices = sum(any(counts(run) for run, _ in each.members) for each in partial)
-    outputs = sum(len(each.analysis.get(key, [])) for each in experiments for key in ("figures", "tables"))
     checks = {f"{name}/{check}" for name, study in settings.study_settings.items() for check in study.theory}
     if settings.only:
         claims = claims_by_study(settings, StudyLocator.of(settings.content, CONFIG))
         checks &= scope_of(settings.only, settings, claims).checks
-    jobs = (
-        sum(any(map(counts, paths)) for paths in input_jobs(plan).values())
-        + sum(map(counts, plan.choices))
-        + sum(counts(f"{scale}/{check.replace('/', '/theory/')}.csv") for check in checks)
-        + outputs
-        + indices
-        + JOBS_PER_EXPERIMENT * len(experiments)
-        + JOBS_PER_SCALE * (bool(experiments or indices) or counts(f"{scale}/report.html"))
-    )
-    disk = sum(input_bytes(plan, path) for path in plan.inputs if counts(path))
+    due_inputs = {path for path in plan.inputs if is_due(RESULTS / path)}
+    for_inputs = sum(not due_inputs.isdisjoint(paths) for paths in input_jobs(plan).values())
+    for_choices = sum(is_due(RESULTS / path) for path in plan.choices)
+    jobs = for_inputs + for_choices + count_result_jobs(settings.scale, plan, checks, is_due)
+    disk = sum(input_bytes(plan, path) for path in due_inputs)
     return _Total(jobs=jobs, seconds=jobs * start, longest=start if jobs else 0, disk_bytes=disk)
 
 

@@ -7,7 +7,7 @@ top of the new folder combines their evidence.
 """
 
 import argparse
-from itertools import chain, count
+from collections.abc import Sequence
 from pathlib import Path
 
 from outagefl.analysis.report.summary.studies import read_summaries
@@ -36,8 +36,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 @sigterm_as_interrupt()
 def execute(arguments: argparse.Namespace) -> int:
     """Write the new folder, whole or not at all, and print each scale's notes, answers and report."""
-    numbered = chain([OUTPUT], (f"{OUTPUT}-{number}" for number in count(2)))
-    output = arguments.output or next(path for path in map(Path, numbered) if not path.exists())
+    output = arguments.output or _unused_folder()
     if output.exists() and (not output.is_dir() or any(output.iterdir()) or output.samefile(".")):
         raise ConfigError(f"--output: {output} exists; expected a new folder")
     with open_results(arguments.stored) as source:
@@ -55,14 +54,33 @@ def execute(arguments: argparse.Namespace) -> int:
         with replacing(output.resolve()) as new:
             notes = {folder.name: remake(folder, new, scopes.get(folder)) for folder in scopes or folders}
             papers = write_combined(new / REPORT, new / "results", notes) if len(notes) > 1 and not only else []
-    for scale, lines in notes.items():
-        made = output / "results" / scale
-        if others := [each for each in read_summaries(made) if not (papers and each.is_packaged)]:
-            lines.extend(["", format_summaries(others, is_stored=True), ""])
-        show("\n".join([*lines, *(selection_lines(made, only) if only else ()), f"Report: {made / REPORT}"]))
+    for scale, of_scale in notes.items():
+        _show_scale(output / "results" / scale, of_scale, only, has_combined_report=bool(papers))
     if papers:
         show(f"\n{format_summaries(papers, is_stored=True)}\n\nReport of all scales: {output / REPORT}")
     return 0
+
+
+def _unused_folder() -> Path:
+    """Return the first of the default output folders that does not exist."""
+    folder, number = Path(OUTPUT), 1
+    while folder.exists():
+        number += 1
+        folder = Path(f"{OUTPUT}-{number}")
+    return folder
+
+
+def _show_scale(made: Path, notes: Sequence[str], only: Sequence[str], *, has_combined_report: bool) -> None:
+    """Print a scale's notes, answers and report. The packaged papers of a combined report are summarised later."""
+    lines = list(notes)
+    summaries = read_summaries(made)
+    if has_combined_report:
+        summaries = [summary for summary in summaries if not summary.is_packaged]
+    if summaries:
+        lines += ["", format_summaries(summaries, is_stored=True), ""]
+    if only:
+        lines += selection_lines(made, only)
+    show("\n".join([*lines, f"Report: {made / REPORT}"]))
 
 
 def _has_experiments(folder: Path) -> bool:

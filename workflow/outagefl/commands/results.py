@@ -4,8 +4,9 @@ import argparse
 import math
 import os
 import shutil
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from pathlib import Path
+from typing import Any
 
 from outagefl.analysis.claims.outcomes import describe_outcome
 from outagefl.analysis.claims.verdicts import from_table
@@ -22,12 +23,11 @@ from outagefl.conversion import as_model
 from outagefl.execution.project import main_settings
 from outagefl.execution.provenance.records import Records
 from outagefl.execution.provenance.steps import describe_changes, listed
-from outagefl.study.added_methods import differences_name
 from outagefl.study.config import parse_scalars, read_yaml
 from outagefl.study.display import label
 from outagefl.study.folders import FULL_SCALE, REHEARSAL
 from outagefl.study.settings import RecordedSettings
-from outagefl.study.styles import styles_of, use_styles
+from outagefl.study.styles import Styles, styles_of, use_styles
 
 DESCRIPTIONS = "describe/report.html"
 REPORT = "report.html"
@@ -45,12 +45,11 @@ def execute(arguments: argparse.Namespace) -> int:
     """Print the summary of the results that were named."""
     folder = stored_folder(arguments)
     show_results(folder)
-    stored = read_yaml(folder / "config.yaml") if (folder / "config.yaml").is_file() else {}
+    stored = _stored_configuration(folder)
     if stored.get("local") or stored.get("reuse") or stored.get("warnings"):
         tree = Records(folder.absolute().parent)
-        _, warnings = what_was_read(
-            tree, tree.behind(tree.made(folder.absolute().name), strict=False), as_model(RecordedSettings, stored)
-        )
+        behind = tree.behind(tree.made(folder.absolute().name), strict=False)
+        _, warnings = what_was_read(tree, behind, as_model(RecordedSettings, stored))
         for warning in warnings:
             show(warning)
     return 0
@@ -83,8 +82,7 @@ def show_results(results: Path) -> None:
         show(f"{results}: no results yet; `outagefl reproduce` makes them")
     if note := note_on_figures(results):
         show(note)
-    stored = read_yaml(results / "config.yaml") if (results / "config.yaml").is_file() else {}
-    for line in selection_lines(results, stored.get("only") or ()):
+    for line in selection_lines(results, _stored_configuration(results).get("only") or ()):
         show(line)
     for name in files:
         if name != INDEX or REPORT not in files:
@@ -99,25 +97,41 @@ def selection_lines(results: Path, only: Iterable[str]) -> Iterator[str]:
     Without a selection, the tables that need no training get a line too.
     """
     names = {entry.partition(":")[0] for entry in only}
-    for claim in from_table(read_claims(results / CLAIMS)) if names and (results / CLAIMS).is_file() else ():
+    if names and (results / CLAIMS).is_file():
+        yield from _claim_lines(results / CLAIMS, names)
+    entries = current_contents(results)
+    studies = _stored_configuration(results).get("study_settings", {}) if entries else {}
+    named = [entry for entry in entries if f"{entry.study}/{entry.name}" in names]
+    others = [entry for entry in entries if entry not in named]
+    for entry in (*named, *others):
+        is_computed_table = not names and entry.state == COMPUTED and entry.file.endswith(".csv")
+        if entry.is_written and (entry.trained or is_computed_table or entry in named):
+            yield f"{results / entry.file}: {entry.label}, {entry.describe_state()}"
+            declaration = studies.get(entry.study, {}).get("results", {}).get(entry.name, {})
+            if entry.trained and declaration.get("differences"):
+                yield from _gains(results / entry.file, styles_of(studies.values()))
+
+
+def _stored_configuration(results: Path) -> dict[str, Any]:
+    """Read the configuration with which a scale's results were made. Empty if there is none."""
+    file = results / "config.yaml"
+    return read_yaml(file) if file.is_file() else {}
+
+
+def _claim_lines(file: Path, names: Collection[str]) -> Iterator[str]:
+    """Yield the outcome of each claim that is named as ``<study>/<id>``."""
+    for claim in from_table(read_claims(file)):
         if f"{claim.study}/{claim.id}" in names:
             variant = ", ".join(filter(None, [claim.protocol, claim.hyperparameters]))
             heading = f"{claim.id} ({variant})" if variant else claim.id
             yield f'Claim {heading}, "{claim.text}": {describe_outcome(claim)}'
-    for entry in sorted(current_contents(results), key=lambda each: f"{each.study}/{each.name}" not in names):
-        is_computed_table = not names and entry.state == COMPUTED and entry.file.endswith(".csv")
-        if entry.is_written and (entry.trained or is_computed_table or f"{entry.study}/{entry.name}" in names):
-            yield f"{results / entry.file}: {entry.label}, {entry.describe_state()}"
-            if entry.trained and entry.file.endswith(f"{differences_name('')}.csv"):
-                yield from _gains(results, entry.file)
 
 
-def _gains(results: Path, file: str) -> Iterator[str]:
-    """Yield the gains of added methods, which no summary has: over all settings, or in the only one."""
-    table = read_table(results / file, "a table of differences", (), texts=("method", "setting", "baseline"))
-    if "difference" not in table:  # a user's result that merely has such a name
+def _gains(file: Path, styles: Styles) -> Iterator[str]:
+    """Yield the gains in a table of differences, which no summary has: over all settings, or in the only one."""
+    table = read_table(file, "a table of differences", (), texts=("method", "setting", "baseline"))
+    if "difference" not in table:  # an earlier configuration has written another table under this name
         return
-    styles = styles_of(read_yaml(results / "config.yaml")["study_settings"].values())
     for row in table.drop_duplicates(["method", "baseline"]).to_dict("records"):
         with use_styles(styles):
             pair = f"{label(row['method'])} over {label(row['baseline'])}"

@@ -2,11 +2,13 @@
 
 import argparse
 import json
-from collections.abc import Collection
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
-from outagefl.analysis.steps.planning import RULES, refuse_removed_results, result_steps
+from outagefl.analysis.steps.definition import ResultStep
+from outagefl.analysis.steps.planning import plan_results, refuse_removed_results
 from outagefl.commands.common.arguments import RESULTS, add_config, given_settings, show
 from outagefl.commands.common.launch import pending
 from outagefl.errors import ConfigError, DataError, unknown
@@ -38,35 +40,44 @@ def execute(arguments: argparse.Namespace) -> int:
     project = Project.resolve(given_settings(arguments))
     plan = project.plan()
     targets = [arguments.target.removeprefix("./")] if arguments.target else []
-    steps = result_steps(project.resolved, plan, project.folder, targets)
+    steps = plan_results(project.resolved, plan, project.folder, targets)
     files = [path for step in steps.values() for path in step.output.values()]
-    reasons: dict[str, list[str]] = {}
-    compared = plan if plan.stores else Plan(plan.catalog, stores=recorded_at_hand())
     jobs = pending(project, *_files_of(arguments.target, plan, project.scale, files))
-    order = {name: place for place, name in enumerate(steps)}
-    for job in sorted(jobs, key=lambda job: (order.get(job.name, -1), job.name)):
-        for path in job.missing:
-            why = why_run(path, plan.runs[path], RESULTS, compared) if path in plan.runs else _why_input(path, plan)
-            if path in plan.searches:
-                why = _why_search(path, plan)
-            reasons.setdefault(f"{job.name.partition('/')[0]}: {why}", []).append(path)
-        if step := steps.get(job.name):
-            reasons.setdefault(f"{RULES.get(step.script, step.script)}: {_why_step(step, job)}", []).append(
-                next(iter(step.output.values()))
-            )
+    reasons = _paths_by_reason(jobs, plan, steps)
     for note in reuse_notes(plan):
         show(note.removesuffix(ASK_WHY))
     if reasons:
         show("\n".join(f"{len(paths)} × {reason}\n    {listed(paths)}" for reason, paths in reasons.items()))
         missing = [path for job in jobs for path in job.missing]
         show(f"Runs to train: {sum(path in plan.runs for path in missing):,} of {len(plan.runs):,}.")
-        if searches := [path for path in missing if path in plan.searches]:
+        searches = [path for path in missing if path in plan.searches]
+        if searches:
             most = sum(progress(path, plan.searches[path], RESULTS).left(RESULTS) for path in searches)
             show(f"Runs of tuning trials to train: at most {most:,}.")
     else:
         target = arguments.target or "everything"
         show(f"Nothing would be run: {target} is up to date with the configuration, code and data.")
     return 0
+
+
+def _paths_by_reason(jobs: Iterable[Event], plan: Plan, steps: Mapping[str, ResultStep]) -> dict[str, list[str]]:
+    """Group what some jobs make by their rule and reason. The cache comes first, and then the steps in their order."""
+    compared = plan if plan.stores else Plan(plan.catalog, stores=recorded_at_hand())
+    order = {name: place for place, name in enumerate(steps)}
+    reasons: defaultdict[str, list[str]] = defaultdict(list)
+    for job in sorted(jobs, key=lambda job: (order.get(job.name, -1), job.name)):
+        for path in job.missing:
+            if path in plan.searches:
+                why = _why_search(path, plan)
+            elif path in plan.runs:
+                why = why_run(path, plan.runs[path], RESULTS, compared)
+            else:
+                why = _why_input(path, plan)
+            reasons[f"{job.name.partition('/')[0]}: {why}"].append(path)
+        if step := steps.get(job.name):
+            first_output, *_ = step.output.values()
+            reasons[f"{step.rule}: {_why_step(step.to_step(), job)}"].append(first_output)
+    return reasons
 
 
 def _why_search(path: str, plan: Plan) -> str:
@@ -86,20 +97,19 @@ def _why_input(path: str, plan: Plan) -> str:
 
 def _why_step(step: Step, job: Event) -> str:
     """Snakemake's reason. It sees only digests of code and settings, so the step's record says what differs."""
-    if missing := [path for path in step.output.values() if not Path(path).exists()]:
+    missing = [path for path in step.output.values() if not Path(path).exists()]
+    if missing:
         return "it does not exist yet" if len(missing) == len(step.output) else f"missing: {listed(missing)}"
     try:
         record = read(step.record_file)
     except InvalidRecordError:
         return "no record says how it was made"
-    if edited := differing_keys(planned_digests(step.params["code"]), record.code):
+    if edited := differing_keys(planned_digests(step.code), record.code):
         return f"made with different code: {listed(edited)}"
     if changed := list(describe_changes(record.content["settings"], step.settings)):
-        return (
-            "its list of runs has changed"
-            if "rows" in step.params
-            else f"made with different settings: {listed(changed, 8)}"
-        )
+        if step.lists_runs:
+            return "its list of runs has changed"
+        return f"made with different settings: {listed(changed, 8)}"
     return _snakemakes_reason(job)
 
 
@@ -118,7 +128,8 @@ def _files_of(target: str | None, plan: Plan, scale: str, files: Collection[str]
     if target in plan.experiments:
         return [path for path in files if path.startswith(f"results/{scale}/{target}/")]
     path = target.removeprefix("./").rstrip("/")
-    if (run := path.removeprefix("results/")) in plan.runs:
+    run = path.removeprefix("results/")
+    if run in plan.runs:
         return [metrics_file(run)]
     if path not in files:
         refuse_removed_results([path])
@@ -165,11 +176,14 @@ def why_run(path: str, run: Run, root: Path, plan: Plan | None = None) -> str:
 def _why_new(path: str, run: Run, root: Path, plan: Plan | None) -> str:
     setting = Path(path).name.rpartition("-")[0]
     stores = plan.stores if plan else ()
+    places = [("finished run", root)]
+    places += [(f"run in {store.given}", store.root) for store in stores]
     candidates = []
-    for place, results in (("finished run", root), *((f"run in {each.given}", each.root) for each in stores)):
+    for place, results in places:
         for record in map(_record, (results / path).parent.glob(f"{setting}-????????/run.json")):
             comparable = plan.with_data_at(run, record["inputs"].get("dataset")) if plan else run
-            if (found := differences(record, comparable)) or REUSED_FROM not in record:
+            found = differences(record, comparable)
+            if found or REUSED_FROM not in record:
                 candidates.append((found, place))
     if candidates:
         nearest, place = min(candidates, key=lambda each: len(each[0]))
@@ -177,7 +191,14 @@ def _why_new(path: str, run: Run, root: Path, plan: Plan | None) -> str:
             return f"new; the {place} fits, and --reuse takes it if it has the values that the results need"
         return f"new; the nearest {place} has {'; '.join(nearest)}"
     pattern = f"{setting.rpartition('-s')[0]}-s*-????????/run.json"
-    others = [file for each in (root, *(store.root for store in stores)) for file in (each / path).parent.glob(pattern)]
-    if seeds := sorted({int(file.parent.name.split("-")[-2][1:]) for file in others}):
+    others = [file.parent.name for _, results in places for file in (results / path).parent.glob(pattern)]
+    seeds = sorted(set(map(_seed_of, others)))
+    if seeds:
         return f"new; this setting has not been run with this seed (finished seeds: {listed(list(map(str, seeds)), 8)})"
     return "new; no run with this setting has finished"
+
+
+def _seed_of(folder: str) -> int:
+    """Return the seed in the name of a run's folder, which ends in ``-s<seed>-<cache key>``."""
+    *_, seed, _key = folder.split("-")
+    return int(seed.removeprefix("s"))

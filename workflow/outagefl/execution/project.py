@@ -170,7 +170,7 @@ class Project:
         plugins.use(content["settings"].get("plugins", []))
         return cls(content["main"], content["settings"], Path(content["folder"]))
 
-    def share(self) -> Path:
+    def share(self, working_folder: Path = Path()) -> Path:
         """Write a snapshot of the project, which all child processes inherit.
 
         Jobs that wait in a queue are then unaffected by later edits of the configuration files.
@@ -179,7 +179,7 @@ class Project:
             A file with the main configuration, for Snakemake's ``--configfile``.
         """
         content = {"main": self.main, "settings": self.settings, "folder": str(self.folder)}
-        snapshot = SNAPSHOTS / short_hash(content)
+        snapshot = working_folder / SNAPSHOTS / short_hash(content)
         write_json(snapshot / "project.json", content)
         write_json(snapshot / "config.json", self.main)
         os.environ[VARIABLE] = str((snapshot / "project.json").absolute())

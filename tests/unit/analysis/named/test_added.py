@@ -16,11 +16,11 @@ from outagefl.analysis.report.sections import read_legend, read_notes
 from outagefl.analysis.steps.added_methods import extended_result, extended_study
 from outagefl.analysis.steps.checks.named_results import check_listed
 from outagefl.analysis.steps.checks.table_layout import _declared_cells
-from outagefl.analysis.steps.named import write_named_result
-from outagefl.analysis.steps.planning import result_steps
+from outagefl.analysis.steps.planning import plan_results, result_steps
 from outagefl.analysis.tables.engine.grid import TableGrid
 from outagefl.errors import ConfigError
 from outagefl.execution.project import Project
+from outagefl.execution.provenance.steps import CURRENT
 from outagefl.study.config import read_study
 from outagefl.study.formats.result import NamedResult
 from tests.support import paper_study
@@ -54,8 +54,9 @@ def write(project, name):
         score = SCORES[run.method][run.spec["seed"] - 100]
         metrics(score / 100, np.ones((ROUNDS, CLIENTS), bool)).to_parquet(stored / "metrics.parquet")
         (stored / "run.json").write_text(json.dumps({"spec": run.spec, "data_note": ""}))
-    (step,) = (each for each in steps_of(project, plan).values() if each.wildcards.get("result") == name)
-    write_named_result(step, Path("results").absolute())
+    steps = plan_results(project.resolved, plan, project.folder).values()
+    (step,) = (each for each in steps if each.wildcards.get("result") == name)
+    step.make(CURRENT)
     return {suffix: Path(path) for suffix, path in step.output.items()}
 
 

@@ -11,7 +11,7 @@ import pytest
 from outagefl.analysis.figures.engine import drawing
 from outagefl.analysis.figures.engine import inputs as figure_inputs
 from outagefl.analysis.figures.engine import named as figure
-from outagefl.analysis.steps.checks.figure_layout import sample_specs
+from outagefl.analysis.figures.engine.input_specs import sample_specs
 from outagefl.data.image_data import PreparedData
 from outagefl.simulation.scenario import inputs
 from outagefl.study.formats.result import NamedResult

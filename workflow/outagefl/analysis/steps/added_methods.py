@@ -6,6 +6,7 @@ from typing import Any
 from outagefl.errors import ConfigError
 from outagefl.study.config import merge
 from outagefl.study.expand import StudyContent, shown_methods
+from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.result_table import METHOD, TableBlock
 from outagefl.study.settings import ResolvedStudy
 
@@ -39,7 +40,7 @@ def extended_result(study: str, name: str, declared: ResolvedStudy, full: StudyC
     shown = result.methods or list(dict.fromkeys(shown_methods(result, full["experiments"])))
     if result.methods:
         content["methods"] = [*shown, *added]
-    blocks = result.table.blocks if result.table else result.figure.bars if result.figure else []
+    blocks = _blocks_of(result)
     if blocks and not any(map(_lists_methods, blocks)):
         if _combines_methods(blocks[0], shown):
             raise ConfigError(
@@ -57,13 +58,22 @@ def extended_result(study: str, name: str, declared: ResolvedStudy, full: StudyC
     return content
 
 
+def _blocks_of(result: NamedResult) -> Sequence[TableBlock]:
+    """Return the blocks of a table, or the panels of a figure of bars. Other results have none."""
+    if result.table:
+        return result.table.blocks
+    return result.figure.bars if result.figure else []
+
+
 def _lists_methods(block: TableBlock) -> bool:
     """Return whether a further method would get rows or columns of its own, with a baseline if they need one."""
     return METHOD in block.columns or (METHOD in block.rows and not isinstance(block.baseline, dict))
 
 
 def _combines_methods(block: TableBlock, methods: Sequence[str]) -> bool:
-    grouped = {member for groups in block.groups.values() for members in groups.values() for member in members}
+    grouped: set[str] = set()
+    for groups in block.groups.values():
+        grouped.update(*groups.values())
     return METHOD in block.placed or not grouped.isdisjoint(methods)
 
 

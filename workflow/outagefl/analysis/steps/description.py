@@ -15,7 +15,7 @@ def write_description(output: Mapping[str, str], inputs: Mapping[str, str], what
     """Write the table and the figure that describe one input.
 
     Args:
-        output: The paths to write, under the keys that ``outputs.DESCRIBED`` lists for ``what``.
+        output: The paths to write, under the keys that ``kinds.description.DESCRIBED`` lists for ``what``.
         inputs: The paths of the prepared inputs, by kind. A partition also needs its data set.
         what: The kind of input to describe: ``dataset``, ``partition`` or ``trace``.
         title: The text that begins the note in the figure's caption.

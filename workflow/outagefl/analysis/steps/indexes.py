@@ -27,7 +27,9 @@ def write_index(target: Path | str, rows: Iterable[Mapping[str, Any]], root: Pat
     index = pd.DataFrame(list(rows), dtype=object)
     checksums = {run: checksum(root / run / "metrics.parquet") for run in index["run"].unique()}
     index["checksum"] = index["run"].map(checksums)
-    if origins := {run: read_record(root / run, REUSED_FROM) for run in checksums if is_reused(root / run)}:
+    reused = [run for run in checksums if is_reused(root / run)]
+    if reused:
+        origins = {run: read_record(root / run, REUSED_FROM) for run in reused}
         index[REUSED_FROM] = index["run"].map(origins)
     write_csv(index, target)
 

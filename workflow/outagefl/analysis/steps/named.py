@@ -1,13 +1,14 @@
 """Write the files of a named result."""
 
 import shutil
-from dataclasses import replace
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from outagefl.analysis.figures.engine.distinct_styles import distinct_looks
 from outagefl.analysis.figures.engine.drawing import add_to_caption, save, theme
 from outagefl.analysis.figures.engine.named import draw
-from outagefl.analysis.measurements.cells import Cell, Cells
+from outagefl.analysis.measurements.cells import Cells
 from outagefl.analysis.measurements.fidelity import AS_PUBLISHED, Fidelity, run_differences
 from outagefl.analysis.measurements.runs import data_note, read_record
 from outagefl.analysis.tables.engine.named import tabulate
@@ -15,59 +16,74 @@ from outagefl.analysis.tables.engine.writers import Table, write_csv, write_html
 from outagefl.analysis.tables.standard.differences import tabulate_differences
 from outagefl.analysis.tables.standard.theory import tabulate_check
 from outagefl.analysis.wording.added_methods import added_notes
-from outagefl.conversion import as_model
-from outagefl.execution.provenance.steps import Step
 from outagefl.files import replacing
 from outagefl.study.expand import ExperimentRun
 from outagefl.study.formats.result import NamedResult
-from outagefl.study.settings import ExperimentAnalysis
 
 REHEARSAL = "a rehearsal of a few rounds, which says nothing about the paper"
 
 
-def write_named_result(step: Step, root: Path) -> None:
-    """Write the table or figure of a step that ``analysis.steps.planning`` has planned.
+@dataclass(frozen=True)
+class NamedFiles:
+    """The files of one named result, and the three ways to fill them.
 
-    Args:
-        step: The step.
-        root: The results folder.
+    Attributes:
+        output: The paths to write, by suffix.
+        study: The study's name.
+        name: The result's name in the study.
+        result: Its declaration.
     """
-    result = as_model(NamedResult, step.params["result"])
-    study, name = step.wildcards["study"], step.wildcards["result"]
-    if result.quantities:
-        table = tabulate_check(str(step.input["values"]), result.quantities, f"studies.{study}.results.{name}")
-        _write_table(table, result, step, [f"Data: {step.params['data']}."] if "data" in step.params else [])
-        return
-    if result.theory:
-        for suffix, target in step.output.items():
+
+    output: Mapping[str, str]
+    study: str
+    name: str
+    result: NamedResult
+
+    def show_runs(self, cells: Cells, *, is_rehearsal: bool) -> None:
+        """Write the table or figure of the runs in some cells."""
+        notes = []
+        if data := data_note(cells.index(), cells.root):
+            notes.append(f"Data: {data}.")
+        deviations = REHEARSAL if is_rehearsal else _deviations(cells)
+        if deviations:
+            notes.append(f"The runs are {deviations}.")
+        notes += added_notes(cells)
+        if self.result.differences:
+            self._write_table(tabulate_differences(self.result.differences, cells), notes)
+        elif self.result.table:
+            self._write_table(tabulate(self.result, cells), notes)
+        else:
+            self._draw(cells, notes)
+
+    def tabulate_check(self, values: Path, data: str) -> None:
+        """Write a table of quantities from the values of a theory check. ``data`` is a note on the check's data."""
+        where = f"studies.{self.study}.results.{self.name}"
+        table = tabulate_check(str(values), self.result.quantities, where)
+        self._write_table(table, [f"Data: {data}."] if data else [])
+
+    def copy(self, sources: Mapping[str, str]) -> None:
+        """Copy the figure of a theory check, given its paths by suffix."""
+        for suffix, target in self.output.items():
             with replacing(target) as new:
-                shutil.copyfile(str(step.input[suffix]), new)
-        return
-    analysis = as_model(ExperimentAnalysis, step.params["analysis"])
-    cells = Cells(study, step.params["full"], analysis, [Cell(**row) for row in step.params["rows"]], root)
-    data = data_note(cells.index(), root)
-    deviations = REHEARSAL if step.params["is_rehearsal"] else _deviations(cells)
-    notes = [f"Data: {data}." if data else "", f"The runs are {deviations}." if deviations else ""]
-    notes += added_notes(cells)
-    if result.differences:
-        _write_table(tabulate_differences(result.differences, cells), result, step, notes)
-    elif result.table:
-        _write_table(tabulate(result, cells), result, step, notes)
-    else:
-        with theme(), distinct_looks(list(dict.fromkeys(cell.method for cell in cells.cells))):
-            figure = draw(result, cells)
+                shutil.copyfile(sources[suffix], new)
+
+    def _draw(self, cells: Cells, notes: list[str]) -> None:
+        methods = list(dict.fromkeys(cell.method for cell in cells.cells))
+        with theme(), distinct_looks(methods):
+            figure = draw(self.result, cells)
         add_to_caption(figure, " ".join(filter(None, notes)))
-        save(figure, step.output["pdf"], step.output["png"])
+        save(figure, self.output["pdf"], self.output["png"])
 
-
-def _write_table(table: Table, result: NamedResult, step: Step, notes: list[str]) -> None:
-    study, name = step.wildcards["study"], step.wildcards["result"]
-    heading, explanation = result.heading(name), " ".join(filter(None, [table.caption, result.note, *notes]))
-    source = "" if result.differences else f" ({heading} in the source)"
-    caption = f"{result.title}{source}. {explanation}"  # LaTeX gives the table its own number
-    write_csv(table.tidy, step.output["csv"])
-    write_latex(table.shown, step.output["tex"], caption, f"{study}-{name}".replace("_", "-"), table.marks)
-    write_html(table.shown, step.output["html"], f"{heading}: {result.title}. {explanation}", table.marks)
+    def _write_table(self, table: Table, notes: list[str]) -> None:
+        result = self.result
+        heading = result.heading(self.name)
+        explanation = " ".join(filter(None, [table.caption, result.note, *notes]))
+        source = "" if result.differences else f" ({heading} in the source)"
+        caption = f"{result.title}{source}. {explanation}"  # LaTeX gives the table its own number
+        latex_label = f"{self.study}-{self.name}".replace("_", "-")
+        write_csv(table.tidy, self.output["csv"])
+        write_latex(table.shown, self.output["tex"], caption, latex_label, table.marks)
+        write_html(table.shown, self.output["html"], f"{heading}: {result.title}. {explanation}", table.marks)
 
 
 def _deviations(cells: Cells) -> str:

@@ -2,20 +2,21 @@
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from typing import Any
 
-from outagefl import packaged
 from outagefl.analysis.measurements.cells import Cell, CellFinder
 from outagefl.analysis.steps.added_methods import extended_result, extended_study
+from outagefl.analysis.steps.definition import PUBLISHED
 from outagefl.analysis.tables.standard.contents import Entry
 from outagefl.execution.cache.plan import Experiment, Plan
+from outagefl.execution.provenance.steps import CURRENT, ProjectFolder
 from outagefl.execution.selection.levels import conditions_of
 from outagefl.study.expand import ExperimentRun, StudyContent, analysis_of, shown_methods
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.settings import ResolvedStudy, Settings
 from outagefl.study.theory_checks import replays_outages
 
-PUBLISHED = ("published", "curves")  # the keys of an analysis that name files
 NO_TRACES = "It needs recorded traces, and none was read for these results."
 
 
@@ -59,6 +60,7 @@ def planned_results(
     full: Mapping[str, StudyContent],
     checks: Collection[str],
     wanted: WantedResults | None = None,
+    project: ProjectFolder = CURRENT,
 ) -> Iterator[PlannedResult]:
     """Yield the named results of all studies, in their order.
 
@@ -70,40 +72,78 @@ def planned_results(
         full: The content of each study's file.
         checks: The theory checks that are computed, as ``<study>/<check>``.
         wanted: The results to write. By default these are all.
+        project: The folder in which published values are looked for.
     """
     for study, declared in settings.study_settings.items():
-        if not declared.results:
-            continue
-        experiments = [each for each in plan.experiments.values() if each.study == study]
-        of_paper = [each for each in experiments if not declared.methods_added_in(each.name)]
-        finder = CellFinder(study, full[study], of_paper)
-        for name, result in declared.results.items():
-            is_named = wanted is None or f"{study}/{name}" in wanted.names
-            is_computed = f"{study}/{result.theory}" in checks
-            if result.theory and not is_computed and (is_named or result.theory not in declared.theory):
-                check = declared.content.get("theory", {}).get(result.theory)
-                if check and replays_outages(check):
-                    entry = replace(Entry.of(study, name, result, []), file="", omitted=NO_TRACES, is_written=False)
-                    yield PlannedResult(entry, result, [], {}, [])
-                continue  # otherwise a scale has removed its check
-            if is_named or experiments:
-                cells = _with_added_cells(study, name, declared, full[study], experiments) or finder.cells(result)
-                if wanted and (entries := wanted.narrowed.get(f"{study}/{name}")):
-                    cells = [cell if _is_selected(cell, entries) else replace(cell, runs=()) for cell in cells]
-                entry = Entry.of(study, name, result, cells)
-            else:  # counting the cells is much faster than resolving their settings
-                cells = []
-                entry = Entry.of_methods(study, name, result, shown_methods(result, full[study]["experiments"]))
-            if result.is_audit(full[study]) and not any(cell.runs for cell in cells):
-                continue
-            is_filled = wanted is not None and wanted.with_filled and (entry.trained or is_computed)
-            if result.omitted or not (is_named or is_filled):
-                yield PlannedResult(replace(entry, is_written=False), result, cells, {}, [])
-                continue
-            analysis = _analysis(study, declared, full[study], result, plan)
-            paths = [each.get(key) for each in (analysis, declared.content["analysis"]) for key in PUBLISHED]
-            files = [str(file) for file in map(packaged.find, dict.fromkeys(filter(None, paths))) if file.is_file()]
-            yield PlannedResult(entry, result, cells, analysis, files)
+        if declared.results:
+            planner = _StudyPlanner(study, declared, full[study], plan, checks, wanted, project)
+            yield from filter(None, map(planner.plan_result, declared.results))
+
+
+@dataclass(frozen=True)
+class _StudyPlanner:
+    """Plans the named results of one study. The attributes are those of ``planned_results``."""
+
+    study: str
+    declared: ResolvedStudy
+    full: StudyContent
+    plan: Plan
+    checks: Collection[str]
+    wanted: WantedResults | None
+    project: ProjectFolder
+
+    @cached_property
+    def _experiments(self) -> list[Experiment]:
+        return [each for each in self.plan.experiments.values() if each.study == self.study]
+
+    @cached_property
+    def _finder(self) -> CellFinder:
+        of_paper = [each for each in self._experiments if not self.declared.methods_added_in(each.name)]
+        return CellFinder(self.study, self.full, of_paper)
+
+    def plan_result(self, name: str) -> PlannedResult | None:
+        """Plan a result. Return None if it is not even listed."""
+        result = self.declared.results[name]
+        is_named = self.wanted is None or f"{self.study}/{name}" in self.wanted.names
+        is_computed = f"{self.study}/{result.theory}" in self.checks
+        if result.theory and not is_computed and (is_named or result.theory not in self.declared.theory):
+            return self._without_its_check(name, result)
+        if is_named or self._experiments:
+            cells = self._cells(name, result)
+            entry = Entry.of(self.study, name, result, cells)
+        else:  # counting the cells is much faster than resolving their settings
+            cells = []
+            entry = Entry.of_methods(self.study, name, result, shown_methods(result, self.full["experiments"]))
+        if result.is_audit(self.full) and not any(cell.runs for cell in cells):
+            return None
+        is_filled = self.wanted is not None and self.wanted.with_filled and (entry.trained or is_computed)
+        if result.omitted or not (is_named or is_filled):
+            return PlannedResult(replace(entry, is_written=False), result, cells, {}, [])
+        analysis = _analysis(self.study, self.declared, self.full, result, self.plan)
+        return PlannedResult(entry, result, cells, analysis, self._published_files(analysis))
+
+    def _without_its_check(self, name: str, result: NamedResult) -> PlannedResult | None:
+        """List a result whose theory check lacks its traces. Return None if a scale has removed the check."""
+        check = self.declared.content.get("theory", {}).get(result.theory)
+        if not check or not replays_outages(check):
+            return None
+        entry = replace(Entry.of(self.study, name, result, []), file="", omitted=NO_TRACES, is_written=False)
+        return PlannedResult(entry, result, [], {}, [])
+
+    def _cells(self, name: str, result: NamedResult) -> list[Cell]:
+        """Return the cells of a result. Those outside the part that ``--only`` selects have no runs."""
+        with_added = _with_added_cells(self.study, name, self.declared, self.full, self._experiments)
+        cells = with_added or self._finder.cells(result)
+        selection = self.wanted.narrowed.get(f"{self.study}/{name}") if self.wanted else None
+        if not selection:
+            return cells
+        return [cell if _is_selected(cell, selection) else replace(cell, runs=()) for cell in cells]
+
+    def _published_files(self, analysis: Mapping[str, Any]) -> list[str]:
+        """Return the existing files of published values and curves that an analysis or the study names."""
+        names = [each.get(key) for each in (analysis, self.declared.content["analysis"]) for key in PUBLISHED]
+        paths = [self.project.find(name) for name in dict.fromkeys(names) if name]
+        return [path for path in paths if self.project.at(path).is_file()]
 
 
 def _is_selected(cell: Cell, entries: Sequence[str]) -> bool:

@@ -2,6 +2,7 @@
 
 import sys
 from collections.abc import Mapping
+from functools import lru_cache
 from importlib import import_module
 from pathlib import Path
 from typing import Any
@@ -11,23 +12,14 @@ from outagefl.analysis.figures.engine.drawing import add_data_note, save, theme
 from outagefl.analysis.figures.engine.figure_text import drawn_by
 from outagefl.analysis.tables.engine.writers import write_csv
 from outagefl.analysis.theory.result import run, tabulate
-from outagefl.execution.provenance.steps import Step
 from outagefl.randomness import generator
 from outagefl.study.display import label
-from outagefl.study.theory_checks import replays_outages, traces_of
 
 
-def write_planned_check(step: Step, computed: dict[str, Any] | None = None) -> None:
-    """Run the check of a step. Its input files replace the options that describe them; see also ``write_check``."""
-    settings = step.params["settings"]
-    if replays_outages(settings):
-        availabilities = dict(settings["availabilities"])
-        for name in traces_of(settings):
-            file = step.input.get(f"trace {name}")
-            availabilities[name] = {**availabilities[name], "trace": Path(str(file))} if file else None
-        settings = {**settings, "availabilities": availabilities, "published": step.input["published"]}
-    study, check = step.wildcards["study"], step.wildcards["check"]
-    write_check(step.output, settings, study, check, computed=computed, data=step.params.get("data", ""))
+@lru_cache(1)
+def computed_for(_project: Path) -> dict[str, Any]:
+    """Return the checks that this process has computed for a project's folder, so that its scales can share them."""
+    return {}
 
 
 def write_check(

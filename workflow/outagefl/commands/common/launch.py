@@ -88,13 +88,15 @@ class Launch:
         """Whether the user's options ask Snakemake for only a part of the workflow."""
         return bool(self.parsed and (self.parsed.targets or self.parsed.until or self.parsed.omit_from))
 
-    def command(self, *first: str) -> list[str]:
+    def command(self, *first: str, folder: Path = Path()) -> list[str]:
         """Share the project with child processes, and return Snakemake's command line.
 
         Args:
             *first: Targets or options to put before all other options.
+            folder: Snakemake's working folder.
         """
-        return [sys.executable, "-m", "snakemake", *first, *self.options, "--configfile", str(self.project.share())]
+        configuration = self.project.share(folder)
+        return [sys.executable, "-m", "snakemake", *first, *self.options, "--configfile", str(configuration)]
 
     def run(self, plan: Plan, *targets: str) -> int:
         """Make the targets, by default the report, while showing progress. Return Snakemake's exit status."""

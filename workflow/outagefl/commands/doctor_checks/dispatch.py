@@ -3,7 +3,6 @@
 import os
 import re
 from collections.abc import Iterator
-from contextlib import chdir
 from dataclasses import replace
 from pathlib import Path
 
@@ -83,8 +82,7 @@ def run_workflow(launch: Launch, tiny: Project, folder: Path) -> int:
     """
     options = [*launch.options, "--snakefile", str(STUDIES / "Snakefile"), "--directory", str(folder.absolute())]
     options += [*_absolute_path_options(launch), "--retries", "0"]
-    with chdir(folder):
-        *command, configuration = replace(launch, project=tiny, options=options).command()
+    command = replace(launch, project=tiny, options=options).command(folder=folder.absolute())
     states: dict[int, str] = {}
     logs: dict[int, str] = {}
 
@@ -115,7 +113,6 @@ def run_workflow(launch: Launch, tiny: Project, folder: Path) -> int:
         view = View()
         os.environ[events.VARIABLE] = "1"
         # Start in the user's folder, because the paths in their options are relative to it.
-        command.append(str((folder / configuration).absolute()))
         return follow(command, read, lines, view, stdout=True, terminate=terminate_with_jobs)
 
 

@@ -15,6 +15,7 @@ for a job that writes its checkpoints after Ctrl-C has ended the server.
 import ast
 import atexit
 import gc
+import inspect
 import io
 import json
 import os
@@ -57,6 +58,7 @@ LATE_IMPORTS = {
     "figure.py": _DRAWING,
     "theory.py": _DRAWING,
 }
+STEP_KINDS = "outagefl.analysis.steps.kinds."  # these modules import their writers late, so the server does it for them
 
 
 class Request(NamedTuple):
@@ -194,6 +196,15 @@ def _imports(script: Path) -> Iterator[str]:
         if isinstance(node, ast.Import):
             yield from (alias.name for alias in node.names)
         elif isinstance(node, ast.ImportFrom) and node.module:
+            yield node.module
+            if node.module.startswith(STEP_KINDS):
+                yield from _all_imports(node.module)
+
+
+def _all_imports(module: str) -> Iterator[str]:
+    """Yield the modules from which a module imports names, also inside its functions."""
+    for node in ast.walk(ast.parse(inspect.getsource(import_module(module)))):
+        if isinstance(node, ast.ImportFrom) and node.module:
             yield node.module
 
 

@@ -9,15 +9,15 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any
+from typing import Any, Self
 
 from outagefl import packaged
 from outagefl.data.notes import format_names
 from outagefl.errors import DataError, OutageflError
-from outagefl.execution.cache.fingerprint import planned_digests
+from outagefl.execution.cache.fingerprint import Code, planned_digests
 from outagefl.execution.orchestration.job_log import format_error, logged
 from outagefl.execution.provenance.records import checksum, environment, with_checksum
-from outagefl.files import wait_for_file, write_json
+from outagefl.files import RESULTS, wait_for_file, write_json
 from outagefl.study.config import differences
 from outagefl.study.styles import use_styles
 
@@ -29,15 +29,54 @@ OUTSIDE = "source"  # records use this name for any file outside the project
 
 
 @dataclass(frozen=True)
+class ProjectFolder:
+    """Where the files of steps lie. Steps name them relative to the project, such as ``results/quick/runs.csv``.
+
+    Attributes:
+        project: The project's folder.
+        results: The folder that stands for ``results/``. For recorded runs it has another name and place.
+    """
+
+    project: Path
+    results: Path
+
+    @classmethod
+    def of(cls, project: Path) -> Self:
+        """Describe a project that has its results in the usual place."""
+        return cls(project, project / RESULTS)
+
+    def at(self, path: str | Path) -> Path:
+        """Return the location of a file that a step names."""
+        name = os.fspath(path)
+        if name.startswith("results/"):
+            return self.results / name.removeprefix("results/")
+        return self.project / name
+
+    def files(self, paths: Mapping[str, str]) -> dict[str, str]:
+        """Return the locations of several files, under the same keys."""
+        return {key: str(self.at(path)) for key, path in paths.items()}
+
+    def find(self, path: str) -> str:
+        """Return a step's name for a file such as ``config/published/sfg.csv``: the project's, or else the packaged."""
+        return str(packaged.find(path, self.project))
+
+
+CURRENT = ProjectFolder.of(Path())  # Snakemake and its jobs work in the project's folder
+
+
+@dataclass(frozen=True)
 class Step:
     """One unit of work: the files that it makes, the files that it reads, and its parameters.
 
+    Rules, jobs and records know all steps in this form. ``analysis.steps.kinds`` has the typed form of result steps.
+
     Attributes:
         name: The kind of the step, followed by its subject, such as ``figure/quick/sfg/outages/self_weight``.
-        output: The paths of the outputs by name, relative to the working directory.
+        output: The paths of the outputs by name, relative to the project's folder.
         input: The paths of the inputs by name.
         params: The settings, and under ``code`` the result of ``fingerprint.step_code``.
         wildcards: The parts of the subject that the script needs, such as ``experiment``.
+        unrecorded: What else the script needs. It does not enter the record, and changing it reruns no job.
     """
 
     name: str
@@ -45,6 +84,7 @@ class Step:
     input: Mapping[str, str | list[str]]
     params: Mapping[str, Any]
     wildcards: Mapping[str, str] = field(default_factory=dict)
+    unrecorded: Mapping[str, Any] = field(default_factory=dict)
 
     @property
     def script(self) -> str:
@@ -59,17 +99,32 @@ class Step:
     @property
     def inputs(self) -> list[str]:
         """The paths of all inputs."""
-        return [path for paths in self.input.values() for path in ([paths] if isinstance(paths, str) else paths)]
+        inputs: list[str] = []
+        for paths in self.input.values():
+            inputs += [paths] if isinstance(paths, str) else paths
+        return inputs
+
+    @property
+    def code(self) -> Code:
+        """The code that the step runs, as it was when the step was planned."""
+        code: Code = self.params["code"]
+        return code
+
+    @property
+    def lists_runs(self) -> bool:
+        """Whether its settings have a hash in place of a list of runs."""
+        return "rows" in self.params
 
     @property
     def settings(self) -> dict[str, Any]:
         """The parameters that the record stores as settings, in the form that they have after reading it back."""
-        return dict(json.loads(json.dumps({key: self.params[key] for key in self.params if key not in NOT_SETTINGS})))
+        settings = {key: value for key, value in self.params.items() if key not in NOT_SETTINGS}
+        return dict(json.loads(json.dumps(settings)))
 
     @property
     def settings_digest(self) -> str:
         """A digest of the settings and of the inputs' names. It does not depend on the location of the project."""
-        content = json.dumps([self.settings, sorted(_recorded_names(self))], sort_keys=True)
+        content = json.dumps([self.settings, sorted(_recorded_names(self, CURRENT))], sort_keys=True)
         return hashlib.sha256(content.encode()).hexdigest()
 
 
@@ -91,8 +146,12 @@ def script_step(snakemake: Any) -> Iterator[Step]:
 
 
 @contextmanager
-def recording(step: Step) -> Iterator[dict[str, Any]]:
+def recording(step: Step, folder: ProjectFolder = CURRENT) -> Iterator[dict[str, Any]]:
     """Check a step's inputs and code, run the body, and then write the step's provenance record.
+
+    Args:
+        step: The step.
+        folder: The project's folder.
 
     Yields:
         A dictionary to which the body may add fields for the record.
@@ -103,21 +162,22 @@ def recording(step: Step) -> Iterator[dict[str, Any]]:
     started = time.time()
     log.info("makes %s", step.name)
     for path in step.inputs:
-        if not wait_for_file(Path(path)):
+        if not wait_for_file(folder.at(path)):
             raise DataError(f"{path}: missing; start Snakemake again to make it")
-    planned_digests(step.params["code"])
+    planned_digests(step.code)
     added: dict[str, Any] = {}
     with use_styles(step.params.get("styles", {})):
         yield added
-    write_record(step, started, **added)
+    write_record(step, started, folder, **added)
 
 
-def write_record(step: Step, started: float, **added: Any) -> None:
+def write_record(step: Step, started: float, folder: ProjectFolder = CURRENT, **added: Any) -> None:
     """Write the provenance record of a step whose files have been made.
 
     Args:
         step: The finished step.
         started: When the step began, in seconds since the epoch.
+        folder: The project's folder.
         **added: Further fields for the record.
 
     Raises:
@@ -127,19 +187,29 @@ def write_record(step: Step, started: float, **added: Any) -> None:
         "script": step.script,
         "wildcards": dict(step.wildcards),
         "settings": step.settings,
-        "made": {path: checksum(Path(path)) for path in step.output.values()},
-        "from": {name: checksum(Path(path)) for name, path in _recorded_names(step).items()},
-        "code": planned_digests(step.params["code"]),
+        "made": {path: checksum(folder.at(path)) for path in step.output.values()},
+        "from": {name: checksum(folder.at(path)) for name, path in _recorded_names(step, folder).items()},
+        "code": planned_digests(step.code),
         **added,
         **environment(started),
     }
-    write_json(step.record_file, with_checksum(content))
+    write_json(folder.at(step.record_file), with_checksum(content))
 
 
-def _recorded_names(step: Step) -> dict[str, str]:
+def _recorded_names(step: Step, folder: ProjectFolder) -> dict[str, str]:
     """Map the name that a record uses for each input to the input's path."""
-    paths = {packaged.portable(path): path for path in step.inputs}
-    return {OUTSIDE if os.path.isabs(name) or name.startswith("..") else name: path for name, path in paths.items()}
+    return {_recorded_name(path, folder): path for path in step.inputs}
+
+
+def _recorded_name(path: str, folder: ProjectFolder) -> str:
+    """Name an input so that the name depends on the place of neither the project nor the package."""
+    if path.startswith("results/"):  # a shortcut, since there are thousands of these paths
+        return path
+    location = os.path.join(folder.project, path)
+    in_package = packaged.portable(location)
+    if in_package != location:
+        return in_package
+    return OUTSIDE if os.path.isabs(path) or path.startswith("..") else path
 
 
 def differing_keys(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[str]:

@@ -16,7 +16,7 @@ from numpy.typing import NDArray
 
 from outagefl import components
 from outagefl.analysis.figures.engine import drawing
-from outagefl.analysis.steps.checks.figure_layout import sample_specs
+from outagefl.analysis.figures.engine.input_specs import sample_specs
 from outagefl.data.image_data import PreparedData
 from outagefl.simulation.scenario import inputs
 from outagefl.simulation.scenario.partitions import Partition, label_counts

@@ -3,18 +3,17 @@
 from collections.abc import Sequence
 
 from outagefl.analysis.figures.engine.grid import Panel, grid, level_of
+from outagefl.analysis.figures.engine.input_specs import ANY_STUDY, sample_specs
 from outagefl.analysis.measurements import requirements
 from outagefl.analysis.measurements.cells import Cell, CellFinder
 from outagefl.analysis.measurements.score import Score
 from outagefl.analysis.steps.checks.table_layout import checked_grid
 from outagefl.errors import ConfigError, bad_value, require_known
-from outagefl.study.expand import StudyContent, experiment_runs
+from outagefl.study.expand import StudyContent
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.result_figure import EXPERIMENT, METHOD, METRIC, FigureLayout, InputSample
 from outagefl.study.lookup import get_dotted
-from outagefl.study.typed_run import Spec
 
-ANY_STUDY = "study"  # a study's name changes nothing that is checked or drawn here
 BY_OWNER = ("by_user", "by_writer")  # the partitions that need more of a data set than the sizes of its classes
 
 
@@ -49,26 +48,6 @@ def check(result: NamedResult, study: StudyContent, where: str) -> None:
                 _require_own_places(layout, panel, f"{where}.figure")
 
 
-def sample_specs(sample: InputSample, study: StudyContent, where: str) -> list[Spec]:
-    """Return the spec of the first seed for each of a sample's dynamics, or a single spec if it has none.
-
-    Raises:
-        ConfigError: If the sample's setting or dynamics make no valid run. The message begins with ``where``.
-    """
-    experiment = {
-        "methods": list(study["methods"])[:1],
-        "setting": sample.setting,
-        "factors": {"availability": sample.dynamics} if sample.dynamics else {},
-        "skip": True,
-    }
-    try:
-        runs = list(experiment_runs(ANY_STUDY, {**study, "experiments": {"sample": experiment}}, "sample"))
-    except ConfigError as error:
-        place = f"studies.{ANY_STUDY}.experiments.sample"
-        raise ConfigError(str(error).replace(place, where)) from None
-    return [run.spec for run in runs if run.seed == runs[0].seed]
-
-
 def _check_inputs(sample: InputSample, study: StudyContent, where: str) -> None:
     for spec in sample_specs(sample, study, where):
         if sample.show != "classes" and get_dotted(spec, "availability.probability") is None:
@@ -79,7 +58,7 @@ def _check_inputs(sample: InputSample, study: StudyContent, where: str) -> None:
 
 def _check_names(layout: FigureLayout, cells: Sequence[Cell], where: str) -> None:
     factors = {factor for cell in cells for factor in cell.levels}
-    in_all = [factor for factor in factors if all(factor in cell.levels for cell in cells)]
+    in_all = factors.intersection(*(cell.levels for cell in cells))
     for key, names in layout.places.items():
         valid = [*factors, METRIC] if key in ("rows", "columns") else in_all
         require_known("factor", names, [*valid, METHOD, EXPERIMENT], f"{where}.{key}")

@@ -1,8 +1,7 @@
 """Check the named results of a study against the study, before anything is trained."""
 
 from outagefl.analysis.steps.added_methods import extended_result, extended_study
-from outagefl.analysis.steps.checks import figure_layout as figure_check
-from outagefl.analysis.steps.checks import table_layout as table_check
+from outagefl.analysis.steps.checks import figure_layout, table_layout
 from outagefl.errors import require_known
 from outagefl.study.expand import StudyContent, level_label
 from outagefl.study.formats.result import NamedResult
@@ -19,9 +18,9 @@ def check_result(result: NamedResult, full: StudyContent, where: str) -> None:
     """
     check_names(result, full, where)
     if result.table:
-        table_check.check(result, full, where)
+        table_layout.check(result, full, where)
     if result.figure:
-        figure_check.check(result, full, where)
+        figure_layout.check(result, full, where)
 
 
 def check_listed(study: str, name: str, declared: ResolvedStudy, full: StudyContent) -> None:
@@ -32,7 +31,7 @@ def check_listed(study: str, name: str, declared: ResolvedStudy, full: StudyCont
         full = extended_study(name, declared, full)
     check_names(result, full, f"studies.{study}.results.{name}")
     if name in declared.add_to and result.figure and not result.figure.bars:
-        figure_check.check(result, full, f"studies.{study}.add_to.{name}")
+        figure_layout.check(result, full, f"studies.{study}.add_to.{name}")
 
 
 def check_names(result: NamedResult, full: StudyContent, where: str) -> None:

@@ -52,7 +52,8 @@ def _needs_of_outputs(experiment: Experiment) -> Iterator[tuple[str, Requirement
         for kind in filter(partial(components.is_packaged, family), analysis.get(key, [])):
             for requirement in requirements.of_output(kind, analysis):
                 yield f"{key}: {kind!r}", requirement, runs
-            if (of_some := requirements.OF_SOME_RUNS.get(kind)) and not any(of_some.is_met(run.spec) for run in runs):
+            of_some = requirements.OF_SOME_RUNS.get(kind)
+            if of_some and not any(of_some.is_met(run.spec) for run in runs):
                 yield f"{key}: {kind!r}", of_some, runs
     if "accuracy_table" in analysis.get("tables", []) and AREA in analysis.get("metrics", []):
         yield f"metrics: {AREA!r}", requirements.EQUAL_TIMES, runs

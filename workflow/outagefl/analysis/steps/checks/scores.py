@@ -30,11 +30,8 @@ def require_suitable_scores(settings: Settings, plan: Plan, claims: ClaimEntries
         score = Score.of(objective.score)
         if not score.is_percent and not has_margin(study, experiment.name):
             raise ConfigError(missing_margin(f"studies.{experiment.study}.analysis.{MARGIN}", score))
-        if (
-            not score.is_percent
-            and experiment.analysis.get("published")
-            and "points" not in study.get("calibration", {})
-        ):
+        has_tolerance = score.is_percent or "points" in study.get("calibration", {})
+        if experiment.analysis.get("published") and not has_tolerance:
             raise ConfigError(
                 f"studies.{experiment.study}.calibration.points is missing (expected: by how much a baseline's "
                 f"{score.heading} may differ from its published value; only scores in % have a default)"
@@ -50,7 +47,8 @@ def common_objective(runs: Iterable[ExperimentRun], where: str) -> ObjectiveInfo
     """Return the objective of an experiment's first run. Raise ConfigError if another run has a different score."""
     specs = {canonical_json(run.spec.get("objective")): run.spec for run in runs}
     objectives = [planned_objective(spec) for spec in specs.values()]
-    if len(scores := dict.fromkeys(objective.score for objective in objectives)) > 1:
+    scores = dict.fromkeys(objective.score for objective in objectives)
+    if len(scores) > 1:
         raise ConfigError(
             f"{where}: its runs have different scores, {' and '.join(map(describe_metric, scores))}, and so cannot be "
             "compared; expected an experiment for each score"
@@ -81,8 +79,9 @@ def _check_targets(experiment: Experiment, score: Score, where: str) -> None:
         for target in each["accuracy"]:
             score.require_possible(target, f"{where}.targets.{dataset}.accuracy")
     if score != ACCURACY and "rounds_to_target" in analysis.get("tables", []):
-        for dataset in sorted({run.spec["dataset"]["kind"] for _, run in experiment.members} - targets.keys()):
+        datasets = {run.spec["dataset"]["kind"] for _, run in experiment.members}
+        if without_targets := datasets - targets.keys():
             raise ConfigError(
-                f"{where}.targets.{dataset} is missing (expected: the values of the {score.label} for the table "
-                "rounds_to_target; only accuracy has defaults)"
+                f"{where}.targets.{min(without_targets)} is missing (expected: the values of the {score.label} for "
+                "the table rounds_to_target; only accuracy has defaults)"
             )

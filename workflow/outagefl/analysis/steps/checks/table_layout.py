@@ -89,7 +89,10 @@ def _check_names(layout: TableBlock, cells: Sequence[Cell], factors: Sequence[st
 
 def _check_metrics(layout: TableBlock, result: NamedResult, study: StudyContent, where: str) -> None:
     methods = [*(layout.methods or shown_methods(result, study["experiments"]))]
-    methods += layout.baseline.values() if isinstance(layout.baseline, dict) else filter(None, [layout.baseline])
+    if isinstance(layout.baseline, dict):
+        methods += layout.baseline.values()
+    elif layout.baseline:
+        methods.append(layout.baseline)
     for engine, metric in product(engines_of(study, dict.fromkeys(methods)), layout.metrics):
         recorded = declared_constant("engine", engine, "METRICS", ())
         is_missing = metric in OF_SOME_ENGINES and OF_SOME_ENGINES[metric] not in recorded

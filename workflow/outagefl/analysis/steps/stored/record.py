@@ -10,7 +10,9 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from pathlib import Path
 
-from outagefl.analysis.steps.planning import result_steps
+from outagefl.analysis.steps.kinds.claims import ClaimsStep
+from outagefl.analysis.steps.kinds.configuration import ConfigurationStep
+from outagefl.analysis.steps.planning import plan_results
 from outagefl.analysis.steps.stored.index_files import write_indexes
 from outagefl.analysis.steps.stored.listings import (
     Listing,
@@ -122,12 +124,10 @@ def _runs_of(experiment: Experiment) -> set[str]:
 def _listings(project: Project, plan: Plan, present: set[str], records: Records) -> Iterator[Listing]:
     settings = project.resolved
     finished = finished_plan(plan, settings, claims_by_study(settings, project.shelf), present)
-    steps = result_steps(settings, replace(plan, experiments=finished.experiments), project.folder)
-    claims, configuration = (steps[f"{kind}/{project.scale}"].params for kind in ("claims", "config"))
-    setups = {
-        study: Setup.of(study, configuration["settings"], claims["claims"], claims["full"])
-        for study in settings.studies
-    }
+    steps = plan_results(settings, replace(plan, experiments=finished.experiments), project.folder).values()
+    (claims,) = (step for step in steps if isinstance(step, ClaimsStep))
+    (configuration,) = (step for step in steps if isinstance(step, ConfigurationStep))
+    setups = {study: Setup.of(study, configuration.settings, claims.claims, claims.full) for study in settings.studies}
     listed = _to_list(plan, finished.experiments, present)
     for experiment in (each for name, each in plan.experiments.items() if name in listed):
         specs = {cell_of(run): run.spec for _, run in experiment.members}

@@ -19,6 +19,7 @@ from outagefl.study.config import read_claims, read_study, read_yaml
 from outagefl.study.expand import StudyContent
 from outagefl.study.formats.claim import Claim
 from outagefl.study.resolve import COMPONENTS, walk_components
+from outagefl.study.typed_run import Spec
 from outagefl.study.validation.checks import check
 
 # Claims that only earlier releases had. Any other stored claim that this release lacks belongs to a user.
@@ -112,26 +113,33 @@ def stub_plugins(plan: Plan) -> Iterator[None]:
 
     Stubs are enough to resolve the full study, and therefore to determine the fidelity of the runs.
     """
-    used: dict[str, dict[str, dict[str, None]]] = {}  # family → kind → options, in order
-    for spec in (run.spec for experiment in plan.experiments.values() for _, run in experiment.members):
-        parts = [
-            part
-            for field in COMPONENTS
-            if field in spec and field != "rule"
-            for part in walk_components(field, spec[field])
-        ]
-        for family, settings in [(f"{spec['engine']} rule", spec["rule"]), *parts]:
-            options = used.setdefault(family, {}).setdefault(settings["kind"], {})
-            options.update(dict.fromkeys(key for key in settings if key != "kind"))
     with ExitStack() as stack:
-        for family, kinds in used.items():
+        for family, kinds in _used_components(plan).items():
             absent = [kind for kind, options in kinds.items() if _is_absent(family, kind, options)]
             has_modules = components.FAMILIES[family][1] is not None
             if absent and has_modules:
-                stack.enter_context(
-                    components.defined(family, [_stub_component(family, kind, kinds[kind]) for kind in absent])
-                )
+                stubs = [_stub_component(family, kind, kinds[kind]) for kind in absent]
+                stack.enter_context(components.defined(family, stubs))
         yield
+
+
+def _used_components(plan: Plan) -> dict[str, dict[str, list[str]]]:
+    """Return the names of the options that a plan's runs give to each component, by family and kind."""
+    used: dict[str, dict[str, list[str]]] = {}
+    for experiment in plan.experiments.values():
+        for _, run in experiment.members:
+            for family, settings in _components_of(run.spec):
+                options = used.setdefault(family, {}).setdefault(settings["kind"], [])
+                options += [key for key in settings if key != "kind" and key not in options]
+    return used
+
+
+def _components_of(spec: Spec) -> Iterator[tuple[str, Mapping[str, Any]]]:
+    """Yield the family and the settings of each component of a run, including the nested ones."""
+    yield f"{spec['engine']} rule", spec["rule"]
+    for field in COMPONENTS:
+        if field in spec and field != "rule":
+            yield from walk_components(field, spec[field])
 
 
 def _is_absent(family: str, kind: str, options: Iterable[str]) -> bool:

@@ -4,13 +4,14 @@ from collections.abc import Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from outagefl.analysis.steps.planning import typed_claims
 from outagefl.analysis.steps.stored.experiments import Stored
 from outagefl.analysis.steps.stored.registry import claims_of, full_studies
 from outagefl.errors import ConfigError, faults_named
 from outagefl.execution.selection.names import named_pieces
 from outagefl.execution.selection.pieces import pieces_of
 from outagefl.execution.selection.scope import Scope, scope_of
-from outagefl.study.formats.claim import Claim
+from outagefl.study.settings import Settings
 from outagefl.study.styles import packaged_studies
 
 
@@ -27,20 +28,14 @@ def scopes_by_folder(folders: Sequence[Path], only: Sequence[str]) -> dict[Path,
             stored = Stored(folder.absolute())
             plan, settings = stored.plan(Path(scratch), may_be_empty=True), stored.resolved
             entries = claims_of(stored, full_studies(stored), None)
-        claims = {study: {name: Claim(**each) for name, each in own.items()} for study, own in entries.items()}
+        claims = typed_claims(entries)
         pieces = pieces_of(plan, settings, claims)
         found = []
         for entry, reasons in refusals.items():
             try:
-                if (study := entry.partition("/")[0]) in packaged_studies().keys() - settings.study_settings.keys():
-                    raise ConfigError(f"only: {entry}: scale {stored.scale} has no stored results of {study}")
+                _require_study(entry, settings)
                 named_pieces([entry], pieces, settings, claims)
-                scope = scope_of([entry], settings, claims)
-                if ":" in entry and (scope.experiments or not scope.results):
-                    raise ConfigError(
-                        f"only: {entry}: a report narrows only single tables and figures, and uses all stored runs of "
-                        f"a claim or experiment; expected {entry.partition(':')[0]}"
-                    )
+                _require_whole_or_single(entry, scope_of([entry], settings, claims))
             except ConfigError as error:
                 reasons.append(str(error))
             else:
@@ -51,3 +46,20 @@ def scopes_by_folder(folders: Sequence[Path], only: Sequence[str]) -> dict[Path,
         if len(reasons) == len(folders):
             raise ConfigError(max(reasons, key=len))  # that of a scale which has the study, and so can suggest names
     return scopes
+
+
+def _require_study(entry: str, settings: Settings) -> None:
+    """Raise ConfigError if an entry names a packaged study that a stored scale lacks."""
+    study = entry.partition("/")[0]
+    if study in packaged_studies() and study not in settings.study_settings:
+        raise ConfigError(f"only: {entry}: scale {settings.scale} has no stored results of {study}")
+
+
+def _require_whole_or_single(entry: str, scope: Scope) -> None:
+    """Raise ConfigError if an entry selects a part of anything but a single table or figure."""
+    name, colon, _ = entry.partition(":")
+    if colon and (scope.experiments or not scope.results):
+        raise ConfigError(
+            f"only: {entry}: a report narrows only single tables and figures, and uses all stored runs of "
+            f"a claim or experiment; expected {name}"
+        )
