@@ -32,7 +32,7 @@ BINS = 20
 
 
 def draw(sample: InputSample, study: StudyContent) -> Figure:
-    """Draw a sample that has passed ``figure_check.check``."""
+    """Draw a sample that has passed the check of its layout."""
     specs = sample_specs(sample, study, "inputs")
     if sample.show == "availability":
         return _availability(specs, sample.dynamics or [], sample.probabilities or [])
