@@ -16,7 +16,7 @@ from numpy.typing import NDArray
 
 from outagefl import components
 from outagefl.analysis.figures.engine import drawing
-from outagefl.analysis.steps.checks.figure_layout import sample_specs
+from outagefl.analysis.figures.engine.input_specs import sample_specs
 from outagefl.data.image_data import PreparedData
 from outagefl.simulation.scenario import inputs
 from outagefl.simulation.scenario.partitions import Partition, label_counts
@@ -32,7 +32,7 @@ BINS = 20
 
 
 def draw(sample: InputSample, study: StudyContent) -> Figure:
-    """Draw a sample that has passed ``steps.checks.figure_layout``."""
+    """Draw a sample that has passed the check of its layout."""
     specs = sample_specs(sample, study, "inputs")
     if sample.show == "availability":
         return _availability(specs, sample.dynamics or [], sample.probabilities or [])
