@@ -10,7 +10,7 @@ import numpy as np
 import pandas as pd
 
 from outagefl.analysis.claims import evidence
-from outagefl.analysis.claims.judgement import Analysis, decide
+from outagefl.analysis.claims.judgement import InterimAnalysis, decide
 from outagefl.analysis.claims.verdicts import DIRECTION_ONLY, LARGER, NEGLIGIBLE, REPRODUCED, SIZE_OPEN
 from outagefl.study.formats.claim import Claim
 from outagefl.study.sequential import Design
@@ -182,7 +182,7 @@ def values(truth: Truth, methods: Sequence[str], seeds: int, rng: np.random.Gene
     return frame.assign(seed=np.tile(np.arange(seeds), len(cells)), value=found.ravel())
 
 
-def analyses(world: World, looks: Sequence[int], studies: int, place: int) -> Iterator[list[Analysis]]:
+def analyses(world: World, looks: Sequence[int], studies: int, place: int) -> Iterator[list[InterimAnalysis]]:
     """What each of so many ``studies`` says of the claim at a ``place`` of its family, at each of its ``looks``."""
     claim = Claim(**world.claim)
     most = max(looks)
@@ -191,7 +191,7 @@ def analyses(world: World, looks: Sequence[int], studies: int, place: int) -> It
     for _, named in every:
         named.update({name: each.sort_index(level="seed", kind="stable") for name, each in named.items()})
 
-    def analysis(study: int, seeds: int) -> Analysis:
+    def analysis(study: int, seeds: int) -> InterimAnalysis:
         parts = []
         for levels, named in every:
             part = type(named)()
@@ -199,7 +199,7 @@ def analyses(world: World, looks: Sequence[int], studies: int, place: int) -> It
                 per_seed = len(contrast) // (most * studies)
                 part[name] = contrast.iloc[study * most * per_seed : (study * most + seeds) * per_seed]
             parts.append((levels, part))
-        return Analysis(
+        return InterimAnalysis(
             evidence.assess_evidence(claim, evidence.comparisons(claim, parts), MARGIN), Design(tuple(looks))
         )
 

@@ -14,14 +14,16 @@ from pathlib import Path
 import pandas as pd
 
 from outagefl import packaged
-from outagefl.analysis.claims.outcomes import FAILS, HOLDS, SMALLER, UNDECIDED, describe_outcome, outcome
+from outagefl.analysis.claims.outcomes import FAILS, HOLDS, SMALLER, UNDECIDED, outcome
+from outagefl.analysis.claims.stored import read_claims
 from outagefl.analysis.claims.verdicts import FINDING, ClaimResult, from_table
 from outagefl.analysis.report.combined import claims_of_scales
 from outagefl.analysis.report.shipped import CLAIMS, SHIPPED, shipped_folders
 from outagefl.analysis.tables.engine.writers import DASH
-from outagefl.analysis.tables.standard.claims import read_claims, sort_claims
+from outagefl.analysis.tables.standard.claims import sort_claims
 from outagefl.analysis.tables.standard.contents import COMPLETE, CONTENTS, NOT_TRAINED, PARTIAL, Entry, read_contents
 from outagefl.analysis.wording.claims import format_number, unit
+from outagefl.analysis.wording.outcomes import describe_outcome
 from outagefl.errors import require_known
 from outagefl.study.config import read_study, read_yaml
 from outagefl.study.display import label
@@ -41,8 +43,9 @@ def coverage(*studies: str) -> Rows:
         states = Counter(each.state for each in _papers_results(name) if each.cells)
         own = _claims(name)
         by_runs = [each for each in own if each.says != FINDING]
-        groups = ((HOLDS, SMALLER), (FAILS,), (UNDECIDED,))
-        tested = [[each for each in by_runs if outcome(each) in group] for group in groups]
+        tested = []
+        for group in ((HOLDS, SMALLER), (FAILS,), (UNDECIDED,)):
+            tested.append([each for each in by_runs if outcome(each) in group])
         results = [f"{states[COMPLETE]} of {states.total()}", str(states[PARTIAL])]
         share = f"{sum(map(len, tested))} of {len(by_runs)}"
         yield [own[0].paper.partition(":")[0], *results, share, *map(_count, tested)]
@@ -131,17 +134,19 @@ def _papers_results(names: str) -> list[Entry]:
     """Return a study's results without those of our audits, each from the folder that fills most of it."""
     places = _locate_all(names)
     settings = read_study(packaged.CONFIG / "studies" / f"{places[0][1]}.yaml")
-    entries = [each for folder, study in places for each in read_contents(folder / CONTENTS) if each.study == study]
-    own = {each.name: each for each in sorted(entries, key=lambda each: each.trained)}.values()
+    entries = []
+    for folder, study in places:
+        entries += [each for each in read_contents(folder / CONTENTS) if each.study == study]
+    entries.sort(key=lambda each: each.trained)
+    own = {each.name: each for each in entries}.values()  # the last entry of a name is the fullest
     return [each for each in own if not NamedResult.model_validate(settings["results"][each.name]).is_audit(settings)]
 
 
 def _claims(names: str) -> list[ClaimResult]:
     """Return the results of a study's claims, taking each claim from the scale that tests it best."""
     places = _locate_all(names)
-    return from_table(
-        sort_claims(claims_of_scales(places[0][1], [read_claims(folder / CLAIMS) for folder, _ in places]))
-    )
+    tables = [read_claims(folder / CLAIMS) for folder, _ in places]
+    return from_table(sort_claims(claims_of_scales(places[0][1], tables)))
 
 
 def _number(value: float) -> str:

@@ -75,7 +75,8 @@ def _table(heading: list[str], rows: list[list[str]]) -> str:
 def _recorded() -> dict[tuple[str, str], Entry]:
     """Return the state of each result in the evidence that fills most of it."""
     files = [folder / CONTENTS for folder in shipped_folders() if (folder / CONTENTS).is_file()]
-    entries = sorted((entry for file in files for entry in read_contents(file)), key=lambda entry: entry.trained)
+    entries = [entry for file in files for entry in read_contents(file)]
+    entries.sort(key=lambda entry: entry.trained)
     return {(entry.study, entry.name): entry for entry in entries}
 
 

@@ -6,14 +6,15 @@ from dataclasses import dataclass
 import numpy as np
 import pandas as pd
 
-from outagefl.analysis.claims.calibration import Basis, Comparison, Measured, calibrate_basis
+from outagefl.analysis.claims.calibration import Basis, Measured, calibrate_basis
+from outagefl.analysis.claims.calibration_check import PublishedComparison
 from outagefl.analysis.claims.verdicts import MISSED
 from outagefl.study.expand import canonical_json
 from outagefl.study.formats.claim import Claim
 from outagefl.study.formats.study import Calibration
 from power.scores import CHANCE, Cell, Scores
 
-Comparisons = dict[str, list[Comparison]]  # by experiment
+Comparisons = dict[str, list[PublishedComparison]]  # by experiment
 
 
 @dataclass(frozen=True)
@@ -64,7 +65,7 @@ def compare(
                     if result := measured.against(entry, tolerance):
                         described = ("", cell.run.method, entry["metric"], entry["target"], entry["mean"])
                         comparisons[name].append(
-                            Comparison(*described, *result, published.seeds, levels, False, task_of(cell))
+                            PublishedComparison(*described, *result, published.seeds, levels, False, task_of(cell))
                         )
     return found
 
@@ -102,7 +103,9 @@ def is_withheld(claim: Claim, basis: Basis, tolerance: Calibration, comparisons:
 
 def with_faulty(faithful: Comparisons, faulty: Comparisons, method: str) -> Comparisons:
     """Return the comparisons of a reproduction in which only this baseline has the fault."""
-    return {
-        name: [each for each in own if each.method != method] + [each for each in faulty[name] if each.method == method]
-        for name, own in faithful.items()
-    }
+    mixed = {}
+    for name, own in faithful.items():
+        of_others = [each for each in own if each.method != method]
+        of_faulty = [each for each in faulty[name] if each.method == method]
+        mixed[name] = of_others + of_faulty
+    return mixed

@@ -11,8 +11,8 @@ import numpy as np
 import pandas as pd
 
 from outagefl.analysis.claims import outcomes
-from outagefl.analysis.claims.judgement import Analysis, Judgement, decide
-from outagefl.analysis.claims.selection import select_runs
+from outagefl.analysis.claims.judgement import InterimAnalysis, Judgement, decide
+from outagefl.analysis.claims.selection import find_runs
 from outagefl.commands.common.further_seeds import urgency
 from outagefl.execution.costs import rough_seconds
 from outagefl.execution.project import Project
@@ -63,20 +63,17 @@ class PaperPlan:
             first = [(path, run) for path, run in each.members if run.seed == each.members[0][1].seed]
             self.cells[each.study][each.name] = [Cell(run, each.analysis_settings) for _, run in first]
             self.cell_hours |= {cell_key(run): seconds[path] / 3600 for path, run in first}
-        tested = [
-            ((study, name), claim.without(self.collapsed(study)))
-            for study, own in claims.items()
-            for name, claim in own.items()
-            if claim.experiment in self.cells[study]
-        ]
-        tested = [(key, claim) for key, claim in tested if self._has_cells(key[0], claim)]
+        tested = []
+        for study_name, own in claims.items():
+            for name, declared in own.items():
+                claim = declared.without(self.collapsed(study_name))
+                if claim.experiment in self.cells[study_name] and self._has_cells(study_name, claim):
+                    tested.append(((study_name, name), claim))
         self.claims = dict(sorted(tested, key=lambda item: worth_of(item[1])))
 
     def _has_cells(self, study: str, claim: Claim) -> bool:
         cells = self.cells[study][claim.experiment]
-        _, missing = select_runs(
-            claim, pd.DataFrame([{**each.run.factors, "method": each.run.method} for each in cells])
-        )
+        _, missing = find_runs(claim, pd.DataFrame([{**each.run.factors, "method": each.run.method} for each in cells]))
         return not missing
 
     def collapsed(self, study: str) -> list[str]:
@@ -173,7 +170,7 @@ class Simulation:
 
     def _reproduce(self, number: int, truths: Mapping[Key, Truth], withheld: set[Key]) -> Reproduction:
         """Judge all claims, and add seeds for open ones as `reproduce` does while the hours last."""
-        analyses: dict[Key, list[Analysis]] = {key: [] for key in self.claims}
+        analyses: dict[Key, list[InterimAnalysis]] = {key: [] for key in self.claims}
         requests = {key: each.design.counts[0] for key, each in self.claims.items()}
         further: dict[tuple[str, int], float] = {}  # the hours of each further run, by cell and seed
         judged: dict[Key, Judgement] = {}
@@ -198,14 +195,14 @@ class Simulation:
 
 
 def _judge(
-    analyses: Mapping[Key, list[Analysis]], claims: Mapping[Key, Claim], withheld: set[Key]
+    analyses: Mapping[Key, list[InterimAnalysis]], claims: Mapping[Key, Claim], withheld: set[Key]
 ) -> dict[Key, Judgement]:
     """Judge the claims that are not withheld, family by family."""
     families: dict[tuple[str, str], list[Key]] = {}
     for key in analyses.keys() - withheld:
         families.setdefault((key[0], claims[key].family), []).append(key)
-    return {
-        key: judgement
-        for keys in families.values()
-        for key, judgement in zip(keys, decide([analyses[key] for key in keys]), strict=True)
-    }
+    judged: dict[Key, Judgement] = {}
+    for keys in families.values():
+        judgements = decide([analyses[key] for key in keys])
+        judged.update(zip(keys, judgements, strict=True))
+    return judged

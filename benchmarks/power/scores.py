@@ -8,7 +8,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from outagefl.analysis.claims.calibration import ROUNDS
+from outagefl.analysis.claims.calibration_check import ROUNDS
 from outagefl.analysis.measurements.published import published_for, read_curves, read_published, stated
 from outagefl.study.expand import ExperimentRun, canonical_json
 from outagefl.study.formats.study import Analysis

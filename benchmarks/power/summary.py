@@ -80,7 +80,10 @@ def calibration_rows(simulation: Simulation) -> Iterator[Row]:
         caught, bystanders = [], []
         for study in studies:
             cells = [cell for own in plan.cells[study].values() for cell in own]
-            published = {cell.run.method for cell in cells if (cell.marks if fault.slower > 1 else cell.entries)}
+            if fault.slower > 1:  # only published rounds can show that a baseline is slow
+                published = {cell.run.method for cell in cells if cell.marks}
+            else:
+                published = {cell.run.method for cell in cells if cell.entries}
             faulty = simulation.comparisons(study, fault)
             for method in published.intersection(plan.tolerance(study).baselines).difference(plan.collapsed(study)):
                 resting = simulation.resting_on(study, method)

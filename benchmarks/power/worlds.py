@@ -8,7 +8,7 @@ import pandas as pd
 from scipy import stats
 
 from outagefl.analysis.claims import evidence
-from outagefl.analysis.claims.judgement import Analysis
+from outagefl.analysis.claims.judgement import InterimAnalysis
 from outagefl.analysis.stats.contrasts import Candidates, Contrasts
 from outagefl.analysis.stats.effects import Contrast
 from outagefl.study.formats.claim import EFFECT, WINS, Claim
@@ -80,7 +80,7 @@ class SimulatedClaim:
             return dict.fromkeys(self._right, bound)
         return self._right | {min(self._right, key=lambda key: abs(self._right[key] - bound)): bound}
 
-    def analysis(self, truth: Truth, reproduction: int, seeds: int) -> Analysis:
+    def analysis(self, truth: Truth, reproduction: int, seeds: int) -> InterimAnalysis:
         """Test the claim on the first seeds of one reproduction."""
         true_values = self._true_values(truth)
         parts = []
@@ -94,7 +94,7 @@ class SimulatedClaim:
                 part[name] = own + shift if shift else own
             parts.append((level, part))
         compared = evidence.comparisons(self.claim, parts)
-        return Analysis(evidence.assess_evidence(self.claim, compared, self._margin), self.design)
+        return InterimAnalysis(evidence.assess_evidence(self.claim, compared, self._margin), self.design)
 
 
 def _centre(contrast: Contrast) -> float:

@@ -3,8 +3,7 @@
 import numpy as np
 import pandas as pd
 
-from outagefl.analysis.claims.evaluation import COLUMNS
-from outagefl.analysis.claims.verdicts import FINDING, NOT_RUN
+from outagefl.analysis.claims.verdicts import COLUMNS, FINDING, NOT_RUN
 from outagefl.study.config import read_claims, read_yaml
 from tests.paths import CONFIG
 

@@ -32,7 +32,7 @@ def test_evidence_is_recorded_and_then_quoted_apart_from_what_was_measured(finis
     outagefl(finished, "evidence", "--output", "docs/evidence", "--figure", "sfg/outages/self_weight")
     assert {file.name for file in folder.iterdir()} == {
         *("README.md", "claims.csv", "scores.csv", "stability.csv", "origin.csv", "calibration.csv", "config.yaml"),
-        *("claims.png", "stability.png", "sfg-outages-self_weight.png"),
+        *("claims.json", "claims.png", "stability.png", "sfg-outages-self_weight.png"),
     }
     scores = pd.read_csv(folder / "scores.csv")
     assert set(scores["run"]) == finished.metrics().keys()

@@ -36,6 +36,12 @@ class Compatibility(Protocol):
     def upgrade_stored_analysis(self, analysis: Mapping[str, Any]) -> dict[str, Any]:
         """Return the analysis of stored results with today's names for its tables and figures."""
 
+    def upgrade_claims_table(self, table: Any) -> Any:
+        """Return the data frame of a stored ``claims.csv`` with the columns that its release did not write."""
+
+    def claim_grounds(self, result: Any) -> Any:
+        """Return the ``Grounds`` of a ``ClaimResult`` that an earlier release stored only with its sentences."""
+
     def old_format_advice(self, content: Any, kind: str) -> str:
         """Return the text to append to a file's error if the file has an old format, or else an empty string."""
 

@@ -7,12 +7,13 @@ import pandas as pd
 import pytest
 
 from outagefl.analysis.claims.calibration import matches_published_round
-from outagefl.analysis.claims.evaluation import Experiment, evaluate
+from outagefl.analysis.claims.selection import TrainedExperiment
 from outagefl.analysis.figures import accuracy_over_time, paired_differences, sensitivity
 from outagefl.analysis.measurements import measures, runs
 from outagefl.analysis.measurements.score import Score
 from outagefl.analysis.report.summary.methods import read_methods
 from outagefl.analysis.stats import advice, judge, ranking
+from outagefl.analysis.steps.claims import evaluate
 from outagefl.analysis.steps.comparisons import write_comparisons
 from outagefl.analysis.steps.stored.agreement import Agreement
 from outagefl.analysis.tables import accuracy_table, outage_cost, tuned_values
@@ -107,7 +108,9 @@ def test_an_error_gets_the_ranking_and_the_recommendation_of_the_accuracy(by_acc
 def test_a_claim_about_the_score_has_the_verdict_that_it_has_with_accuracy(statistic, by_accuracy, by_rmse):
     def result(experiment, margin, unit):
         claim = {"experiment": "main", "published": None, "unit": unit, "statistic": statistic}
-        return evaluate({"mine": {"C": claim}}, {"mine/main": Experiment(*experiment, 0.1, margin)}, None, "").iloc[0]
+        return evaluate(
+            {"mine": {"C": claim}}, {"mine/main": TrainedExperiment(*experiment, 0.1, margin)}, None, ""
+        ).iloc[0]
 
     expected, found = result(by_accuracy, 0.5, "points"), result(by_rmse, 0.005, "kW")
     assert found["verdict"] == expected["verdict"] != "unresolved"

@@ -3,7 +3,7 @@
 import pytest
 
 from outagefl.analysis.claims.calibration import compare
-from outagefl.analysis.claims.selection import Experiment
+from outagefl.analysis.claims.selection import TrainedExperiment
 from outagefl.analysis.measurements.published import published_for, read_curves, read_published
 from outagefl.analysis.measurements.runs import read_index
 from outagefl.study.config import merge, read_study
@@ -57,7 +57,7 @@ def test_a_value_of_several_tables_is_found_once():
 def test_only_released_runs_pass_calibration(tmp_path, protocol, passed):
     settings = [({"protocol": protocol}, spec_of("dflaa", "swift", protocol=protocol))]
     index = read_index(write_server_runs(tmp_path, {"swift": [[0.72]]}, rounds=[20], settings=settings))
-    experiment = Experiment(index, tmp_path, 0.1, 0.5, published=str(CONFIG / "published" / "dflaa.csv"))
+    experiment = TrainedExperiment(index, tmp_path, 0.1, 0.5, published=str(CONFIG / "published" / "dflaa.csv"))
     assert [each.passed for each in compare(experiment)] == passed
 
 

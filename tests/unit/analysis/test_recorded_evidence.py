@@ -11,6 +11,7 @@ from statsmodels.stats.weightstats import DescrStatsW
 
 from outagefl.__main__ import main
 from outagefl.analysis.claims.outcomes import FAILS, HOLDS, UNDECIDED, outcome
+from outagefl.analysis.claims.stored import read_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, from_table
 from outagefl.analysis.report import shipped as files
 from outagefl.analysis.report.shipped import SHIPPED
@@ -18,7 +19,6 @@ from outagefl.analysis.report.summary.quote import recorded_findings
 from outagefl.analysis.steps import theory
 from outagefl.analysis.steps.stored.listings import read_listings
 from outagefl.analysis.steps.stored.merge import merge
-from outagefl.analysis.tables.standard.claims import read_claims
 from outagefl.commands.verify import check
 from outagefl.compat.answers import recorded_beside
 from outagefl.errors import ConfigError

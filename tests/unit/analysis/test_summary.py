@@ -12,6 +12,7 @@ import yaml
 from outagefl.analysis.claims import outcomes
 from outagefl.analysis.claims.verdicts import VERDICTS, ClaimResult, to_table
 from outagefl.analysis.measurements import runs
+from outagefl.analysis.report.cards import Card
 from outagefl.analysis.report.summary.finding import findings
 from outagefl.analysis.report.summary.studies import read_summaries
 from outagefl.analysis.report.summary.terminal import format_summaries
@@ -20,6 +21,7 @@ from outagefl.analysis.stats.judge import NOT_TUNED
 from outagefl.analysis.tables.engine.writers import write_csv
 from outagefl.analysis.tables.standard import claims as verdict_table
 from outagefl.analysis.wording.claims import capitalised, format_number
+from outagefl.commands.claims import format_claims
 from outagefl.commands.results import show_results
 from outagefl.errors import DataError
 from outagefl.study.config import read_yaml
@@ -41,6 +43,12 @@ def plain(text):
 
 def finding(*claims):
     return findings(to_table(claims))["mine"]
+
+
+def listed(*claims):
+    """The outcome of each claim, by id, as ``outagefl claims`` lists it."""
+    rows = [re.split(" {2,}", line) for line in format_claims(to_table(claims), 200).splitlines()]
+    return {row[0]: row[1] for row in rows if len(row) > 1 and row[0] != "claim"}
 
 
 def store(folder, studies, claims=None, settings=("only",), tuned=False, baselines="a"):
@@ -195,10 +203,17 @@ def test_the_main_result_hides_no_other():
         "The explanation does not hold. Ablation",
     ]
     assert found.tally == "Of 4 claims tested by training, 1 holds, 2 do not hold, 1 is undecided."
-    assert found.details["Claims that do not hold"].startswith("A: Mine wins. O: ")
-    agreeing = finding(LEAD, replace(ablation, verdict="reproduced"))
-    assert len(agreeing.statements) == 1
-    assert agreeing.details["Ablation"].startswith("The explanation holds. Ablation")
+    assert listed(LEAD, ablation, other) == {"C": "holds", "A": "does not hold", "O": "does not hold"}
+    agreeing = replace(ablation, verdict="reproduced")
+    assert len(finding(LEAD, agreeing).statements) == 1
+    assert listed(LEAD, agreeing)["A"] == "holds"
+
+
+def test_a_card_states_each_refuted_headline_claim_once():
+    ablation = replace(LEAD, id="A", role="reason", headline="ablation", verdict="not reproduced")
+    side = replace(ablation, id="S", role="", headline="side effect")
+    [statement] = Card.refutations(finding(LEAD, ablation, side))
+    assert str(statement).startswith("Does not hold. Side effect is")
 
 
 def test_an_ablation_that_holds_does_not_hide_one_that_fails():
@@ -207,7 +222,7 @@ def test_an_ablation_that_holds_does_not_hide_one_that_fails():
     found = finding(LEAD, holding, failing)
     shown = [plain(each).partition(" is ")[0] for each in found.statements]
     assert shown == ["Holds. The gain", "The explanation does not hold. Second ablation"]
-    assert re.findall(r"(\w+) ablation", found.details["Ablation"]) == ["First", "Second"]
+    assert listed(LEAD, holding, failing) == {"C": "holds", "A": "holds", "B": "does not hold"}
 
 
 @pytest.mark.parametrize(
@@ -268,10 +283,10 @@ def test_incomplete_tuning_has_its_remedy_even_if_the_note_names_no_method():
 
 
 def test_a_failed_claim_of_the_theory_is_marked_since_the_tally_leaves_it_out():
-    theory = ClaimResult(id="T", study="mine", family="other", text="It converges", verdict="not reproduced", n=0)
+    theory = ClaimResult(id="T", study="mine", family="other", says="finding", verdict="not reproduced", n=0)
     found = finding(LEAD, replace(LEAD, id="O", role=""), theory)
     assert found.tally == "Of 2 claims tested by training, 2 hold."
-    assert found.details["Claims that do not hold"] == "T (theory): It converges."
+    assert listed(LEAD, theory)["T"] == "does not hold (theory)"
 
 
 def test_the_tally_says_how_many_claims_ran_in_some_of_their_settings():
@@ -320,9 +335,10 @@ def test_the_variants_of_a_method_are_not_averaged(tmp_path, levels):
     assert "57.0" in format_summaries([study])
 
 
-def test_an_uncertain_size_says_what_would_confirm_it():
-    found = finding(replace(LEAD, verdict="direction holds, size open", size_low=3, size_high=5))
-    assert "between 3.0 and 5.0" in found.details["Size"]
+def test_an_uncertain_size_is_said_in_the_summary(tmp_path):
+    uncertain = replace(LEAD, verdict="direction holds, size open", size_low=3, size_high=5)
+    text = format_summaries(read_summaries(store(tmp_path, mine(), to_table([uncertain]))))
+    assert "Holds (size uncertain). The gain is 2.0 points" in plain(text)
 
 
 def test_of_several_main_claims_the_first_with_a_verdict_leads():

@@ -5,10 +5,11 @@ import pytest
 import yaml
 
 from outagefl.analysis.claims import outcomes
-from outagefl.analysis.claims.evaluation import Experiment, evaluate
+from outagefl.analysis.claims.selection import TrainedExperiment
 from outagefl.analysis.claims.verdicts import from_table
 from outagefl.analysis.measurements.fidelity import FullExperiment
 from outagefl.analysis.stats.judge import judged_comparisons
+from outagefl.analysis.steps.claims import evaluate
 from outagefl.commands.new import files_of
 from outagefl.execution.project import Project
 from outagefl.execution.training.train_job import make_inputs, train_missing
@@ -35,7 +36,7 @@ def test_the_baseline_at_twice_its_rate_neither_holds_nor_is_better(tmp_path, mo
     index["checksum"] = [checksum(tmp_path / run / "metrics.parquet") for run in index["run"]]
 
     full = FullExperiment("mine", "main", read_study(folder / "study.yaml"))
-    experiments = {"mine/main": Experiment(index, tmp_path, 0.1, 0.5, full=full)}
+    experiments = {"mine/main": TrainedExperiment(index, tmp_path, 0.1, 0.5, full=full)}
     untuned, tuned = from_table(evaluate({"mine": yaml.safe_load(files["claims.yaml"])}, experiments, None, "quick"))
     assert untuned.ours > 1
     assert outcomes.describe_outcome(untuned) == "not tested (no equal tuning)"

@@ -5,6 +5,7 @@ import pytest
 import torch
 
 from outagefl.analysis.measurements.fidelity import REDUCED, FullExperiment
+from outagefl.analysis.wording.differences import describe_differences
 from outagefl.data import holdout, image_data
 from outagefl.errors import ConfigError, DataError
 from outagefl.simulation.training.batches import ImageLoader
@@ -95,7 +96,9 @@ def fidelity_of_table_2(**override):
 
 
 def test_runs_with_measured_statistics_say_so_and_may_still_compare_methods():
-    assert "normalised" not in fidelity_of_table_2().differences
+    assert "normalised" not in describe_differences(fidelity_of_table_2().differences)
     fidelity = fidelity_of_table_2(presets={"task": {"cifar10": {"dataset": "cifar10"}}})
-    assert "normalised by their own mean and standard deviation instead of the authors'" in fidelity.differences
+    assert "normalised by their own mean and standard deviation instead of the authors'" in describe_differences(
+        fidelity.differences
+    )
     assert (fidelity.level, fidelity.full_settings, fidelity.stand_in) == (REDUCED, True, False)

@@ -8,7 +8,7 @@ import pandas as pd
 import pytest
 
 from outagefl.analysis.claims.evidence import assess_evidence, comparisons, contrasts, in_unit
-from outagefl.analysis.claims.selection import Experiment, by_protocol, select_runs
+from outagefl.analysis.claims.selection import TrainedExperiment, by_protocol, find_runs
 from outagefl.analysis.measurements.published import fits, read_published
 from outagefl.study.config import load, read_claims, read_yaml
 from outagefl.study.expand import experiment_runs
@@ -90,8 +90,8 @@ def from_tables(study: str, claim: dict) -> float:
     claim = Claim(**claim)
     facts = tabled(study, claim.measure)
     keys = [key for key in facts if key not in ("table", "method", "metric", "target", "mean", "sd")]
-    experiment = Experiment(runs(study, claim.experiment), None, 0.1, 0.5, protocols=["released"])
-    rows, gap = select_runs(claim, next(by_protocol(claim, experiment))[1])
+    experiment = TrainedExperiment(runs(study, claim.experiment), None, 0.1, 0.5, protocols=["released"])
+    rows, gap = find_runs(claim, next(by_protocol(claim, experiment))[1])
     for factor, levels in claim.required_levels.items():
         rows = rows[rows[factor].isin(levels)]
     values = []

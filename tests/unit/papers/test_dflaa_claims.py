@@ -6,8 +6,9 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis.claims.evaluation import Experiment, evaluate
+from outagefl.analysis.claims.selection import RunFacts, TrainedExperiment
 from outagefl.analysis.measurements.runs import factors
+from outagefl.analysis.steps.claims import evaluate
 from outagefl.study.config import read_claims
 from tests.paths import REPOSITORY
 
@@ -15,7 +16,7 @@ CLAIMS = read_claims(REPOSITORY / "config" / "claims.yaml")["dflaa"]
 LOSSES, SEEDS = ("0.1", "0.5"), range(6)
 
 
-class Known(Experiment):
+class Known(TrainedExperiment):
     """An experiment whose accuracies scatter by 0.1 points around the truth: method → by loss, of each protocol."""
 
     def __init__(self, **protocols):
@@ -31,8 +32,8 @@ class Known(Experiment):
     def values(self, rows, measure):
         return rows[[*factors(rows.drop(columns="value")), "method", "seed"]].assign(value=rows["value"])
 
-    def facts(self, rows):
-        return {"ran": "emnist", "data": "", "diverged": ""}
+    def run_facts(self, rows):
+        return RunFacts(ran="emnist")
 
 
 def verdicts(name, **protocols):

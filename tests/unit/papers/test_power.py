@@ -6,7 +6,7 @@ import pytest
 from statsmodels.stats.multitest import multipletests
 
 from outagefl.analysis.claims import evidence
-from outagefl.analysis.claims.judgement import Analysis, decide
+from outagefl.analysis.claims.judgement import InterimAnalysis, decide
 from outagefl.analysis.claims.samples import Mean
 from outagefl.execution.project import Project
 from outagefl.execution.selection.chances import CHANCES
@@ -22,7 +22,9 @@ from power.worlds import Truth
 def test_headline_claims_take_holms_correction_and_the_others_that_of_benjamini_and_hochberg(headline, method):
     claim = Claim(published=None, unit="points", headline=headline)
     samples = [Mean("", mean + np.array([-1, -0.5, 0, 0.5, 1])) for mean in (0.2, 1, 1.2, 1.4, 3)]
-    analyses = [Analysis(evidence.assess_evidence(claim, [each], 0.5), Design.of(claim, [5])) for each in samples]
+    analyses = [
+        InterimAnalysis(evidence.assess_evidence(claim, [each], 0.5), Design.of(claim, [5])) for each in samples
+    ]
     corrected = [each.corrected.p for each in decide([[analysis] for analysis in analyses])]
     assert corrected == pytest.approx(multipletests([each.p_values.p for each in analyses], method=method)[1])
 

@@ -169,7 +169,7 @@ def test_a_measure_keeps_working_when_a_release_adds_one_of_its_name(folder):
 
 def test_the_study_names_the_protocols_that_decide():
     index = pd.DataFrame({"protocol": ["code", "paper", "text"]})
-    experiment = selection.Experiment(index, Path(), 1, 1, protocols=["text", "code"])
+    experiment = selection.TrainedExperiment(index, Path(), 1, 1, protocols=["text", "code"])
     claim = Claim(None, "%", statistic={"kind": "value"})
     assert [level for level, _ in selection.by_protocol(claim, experiment)] == ["text", "code"]
 

@@ -7,14 +7,16 @@ import pandas as pd
 import pytest
 
 from outagefl.analysis.claims import verdicts
-from outagefl.analysis.claims.evaluation import Claim, Experiment, evaluate
+from outagefl.analysis.claims.selection import TrainedExperiment
 from outagefl.analysis.figures import sensitivity
 from outagefl.analysis.measurements import runs
 from outagefl.analysis.measurements.fidelity import FullExperiment
 from outagefl.analysis.measurements.searches import Search, searches
 from outagefl.analysis.report.summary.finding import findings
+from outagefl.analysis.steps.claims import evaluate
 from outagefl.analysis.tables import tuned_values
 from outagefl.analysis.tables.standard import claims as verdict_table
+from outagefl.analysis.wording.differences import describe_differences
 from outagefl.data import holdout, image_data
 from outagefl.data.catalog import sources
 from outagefl.data.datasets import digits
@@ -26,6 +28,7 @@ from outagefl.files import checksum
 from outagefl.packaged import CONFIG
 from outagefl.study import expand, sequential, tuning
 from outagefl.study.config import load
+from outagefl.study.formats.claim import Claim
 
 RATE = "training.learning_rate"
 TUNE = {"space": {RATE: [1 / 256, 1 / 16, 1, 16, 256]}, "seeds": [1000]}
@@ -112,7 +115,7 @@ def test_a_claim_is_judged_untuned_and_tuned(trained):
 
     def judged(index):
         of_paper = FullExperiment("fedswe", "copies", {**study(), "own_settings": False})
-        experiment = Experiment(index, root, 0.25, 0.5, full=of_paper)
+        experiment = TrainedExperiment(index, root, 0.25, 0.5, full=of_paper)
         return evaluate({"fedswe": {"C1": LEAD}}, {"fedswe/copies": experiment}, None, "quick")
 
     table = judged(index)
@@ -131,7 +134,7 @@ def test_a_claim_is_judged_untuned_and_tuned(trained):
 def test_tuning_the_local_steps_is_a_demonstration():
     settings = study({"space": {"training.steps": [1, 2]}, "keep_untuned": False})
     fidelity = FullExperiment("fedswe", "copies", settings).fidelity(members(settings), {}, 0.25, "")
-    assert (fidelity.level, fidelity.differences) == ("demonstration", "local steps tuned")
+    assert (fidelity.level, describe_differences(fidelity.differences)) == ("demonstration", "local steps tuned")
 
 
 def test_table_and_figure_show_every_trial(trained):

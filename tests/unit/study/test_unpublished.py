@@ -7,6 +7,7 @@ import pytest
 
 from outagefl.analysis.measurements.cells import CellFinder
 from outagefl.analysis.measurements.fidelity import FullExperiment
+from outagefl.analysis.wording.differences import describe_differences
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.chosen_values import describe_choices
 from outagefl.execution.project import Project
@@ -154,14 +155,17 @@ def test_a_rehearsal_shortens_the_candidates_and_recommends_nothing():
 )
 def test_only_the_declared_values_are_as_published(override, level, words):
     found = fidelity(override)
-    assert (found.level, found.differences) == (level, words)
+    assert (found.level, describe_differences(found.differences)) == (level, words)
 
 
 def test_runs_are_compared_with_the_stored_outcome():
     store(0.1)
-    assert fidelity({}).differences == ""
+    assert describe_differences(fidelity({}).differences) == ""
     guessed = fidelity({"use_choices": False})
-    assert (guessed.level, guessed.differences) == ("as published", "learning rate 0.2, which the paper leaves open")
+    assert (guessed.level, describe_differences(guessed.differences)) == (
+        "as published",
+        "learning rate 0.2, which the paper leaves open",
+    )
 
 
 @pytest.mark.parametrize(("stored", "use_choices"), [(False, True), (True, True), (True, False)])

@@ -13,10 +13,11 @@ from collections.abc import Iterator, Sequence
 
 import pandas as pd
 
+from outagefl.analysis.claims.stored import read_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, TUNING_INCOMPLETE, ClaimResult, from_table
 from outagefl.analysis.report.summary.finding import findings
 from outagefl.analysis.tables.engine.writers import DASH
-from outagefl.analysis.tables.standard.claims import LEGEND, name, numbers, read_claims, short_outcome, sort_claims
+from outagefl.analysis.tables.standard.claims import LEGEND, name, numbers, short_outcome, sort_claims
 from outagefl.analysis.wording.claims import calibration, describe_basis, describe_fidelity, notices
 from outagefl.commands.common.arguments import add_folder, show
 from outagefl.commands.results import stored_folder
@@ -41,7 +42,9 @@ def format_claims(claims: pd.DataFrame, width: int) -> str:
     if claims.empty:
         return "These studies make no claims."
     legend = f'{LEGEND} "p" tests for the claim, "p against" for its opposite, and "p size" for its published size.'
-    lines = [line for notice in (*notices(claims), legend) for line in (*textwrap.wrap(notice, width), "")]
+    lines = []
+    for notice in (*notices(claims), legend):
+        lines += [*textwrap.wrap(notice, width), ""]
     found = findings(claims)
     for study, of_study in claims[claims["family"] != ERRATA].groupby("study", sort=False):
         tested = of_study[of_study["verdict"] != NOT_RUN]
@@ -77,9 +80,10 @@ def _cells(row: ClaimResult, *, for_scripts: bool) -> tuple[str, ...]:
 
 def _aligned(rows: Sequence[Sequence[str]], width: int) -> Iterator[str]:
     # A column without any value, such as the p-values of a demonstration, only makes the lines longer.
-    filled = [place for place in range(len(rows[0])) if any(row[place] != DASH for row in rows[1:])]
-    rows = [[row[place] for place in filled] for row in rows]
-    longest = [max(len(row[place]) for row in rows) for place in range(len(rows[0]))]
+    columns = list(zip(*rows, strict=True))
+    filled = [place for place, column in enumerate(columns) if set(column[1:]) - {DASH}]
+    longest = [max(map(len, columns[place])) for place in filled]
     for row in rows:
-        line = "  ".join(cell.ljust(room) for cell, room in zip(row, longest, strict=True)).rstrip()
+        cells = [row[place].ljust(room) for place, room in zip(filled, longest, strict=True)]
+        line = "  ".join(cells).rstrip()
         yield line if len(line) <= width else line[: width - 1] + "…"

@@ -15,14 +15,14 @@ from typing import Any
 
 import pandas as pd
 
-from outagefl.analysis.claims.early_calibration import EarlyCalibration
-from outagefl.analysis.claims.outcomes import describe_outcome
 from outagefl.analysis.claims.registry import declared_claims
-from outagefl.analysis.claims.selection import select_runs
+from outagefl.analysis.claims.selection import find_runs
+from outagefl.analysis.claims.stored import read_claims
 from outagefl.analysis.claims.verdicts import from_table
 from outagefl.analysis.measurements.requirements import COSTS
 from outagefl.analysis.measurements.runs import elapsed_seconds, no_update_note
-from outagefl.analysis.tables.standard.claims import read_claims
+from outagefl.analysis.steps.checks.early_calibration import EarlyCalibration
+from outagefl.analysis.wording.outcomes import describe_outcome
 from outagefl.commands.common.arguments import RESULTS, show
 from outagefl.commands.common.data_first import prepare_data
 from outagefl.commands.common.further_seeds import affordable_seeds, next_interim_analysis
@@ -160,7 +160,7 @@ def describe_planned_claims(settings: Settings, plan: Plan, registry: Mapping[st
                 continue
             collapses = settings.study_settings[study].collapses_in([experiment.name])
             expected = claim.without([method for methods in collapses.values() for method in methods])
-            _, gap = select_runs(expected, pd.DataFrame(experiment.rows(experiment.members)))
+            _, gap = find_runs(expected, pd.DataFrame(experiment.rows(experiment.members)))
             counts = interim_seed_counts(settings.study_settings[study], experiment.name)
             if not gap and len(counts) > 1:
                 yield f"  {study}: {claim.headline}: {', '.join(map(str, counts))} seeds"

@@ -7,7 +7,7 @@ import shutil
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
-from outagefl.analysis.claims.outcomes import describe_outcome
+from outagefl.analysis.claims.stored import read_claims
 from outagefl.analysis.claims.verdicts import from_table
 from outagefl.analysis.figures.engine.missing_fonts import note_on_figures
 from outagefl.analysis.measurements.runs import read_table
@@ -15,8 +15,8 @@ from outagefl.analysis.report.shipped import CLAIMS
 from outagefl.analysis.report.sources import what_was_read
 from outagefl.analysis.report.summary.studies import StudySummary, read_summaries
 from outagefl.analysis.report.summary.terminal import REHEARSED, WIDTH, format_summaries
-from outagefl.analysis.tables.standard.claims import read_claims
 from outagefl.analysis.tables.standard.contents import COMPUTED, current_contents
+from outagefl.analysis.wording.outcomes import describe_outcome
 from outagefl.commands.common.arguments import add_folder, given_settings, results_folder, show
 from outagefl.conversion import as_model
 from outagefl.execution.project import main_settings

@@ -456,6 +456,23 @@ MOVED = {
     "analysis.figures.accuracy_over_time.THIN": "analysis.figures.engine.curves.PUBLISHED_CURVE",
     "analysis.figures.accuracy_over_time.MARK": "analysis.figures.engine.curves.PUBLISHED_VALUE",
     "analysis.figures.standard.claims.SENTENCE": "compat.constants.SENTENCE",
+    "analysis.claims.calibration.Comparison": "analysis.claims.calibration_check.PublishedComparison",
+    "analysis.claims.calibration.Outcome": "analysis.claims.calibration_check.CalibrationCheck",
+    **_moved("analysis.claims.calibration", "analysis.wording.calibration", "NAMED_VALUES format_round"),
+    "analysis.claims.evaluation.COLUMNS": "analysis.claims.verdicts.COLUMNS",
+    "analysis.claims.evaluation.Experiment": "analysis.claims.selection.TrainedExperiment",
+    "analysis.claims.evaluation.evaluate": "analysis.steps.claims.evaluate",
+    **_moved("analysis.claims.outcomes", "analysis.wording.outcomes", "MEANINGS describe_outcome qualifier"),
+    "analysis.claims.selection.select_runs": "compat.claim_texts.select_runs",
+    "analysis.claims.verdicts.CALIBRATIONS": "analysis.wording.calibration.CALIBRATIONS",
+    "analysis.claims.verdicts.MEANINGS": "compat.claim_texts.VERDICT_MEANINGS",
+    "analysis.measurements.fidelity.COVERAGE": "compat.claim_texts.COVERAGE",
+    "analysis.measurements.fidelity.MEANINGS": "compat.claim_texts.FIDELITY_MEANINGS",
+    **_moved("analysis.measurements.fidelity", "analysis.wording.differences", "NAMES OWN_SETTINGS"),
+    **_moved("analysis.tables.standard.claims", "analysis.claims.stored", "REQUIRED read_claims"),
+    **_moved("analysis.wording.claims", "compat.answers", "conditions describe_value"),
+    "analysis.wording.claims.has_verdict": "analysis.claims.outcomes.has_verdict",
+    "analysis.wording.claims.headline_claims": "analysis.claims.verdicts.headline_claims",
     **_moved("analysis.interactive.table", "compat.constants", "TUNED_NOTE UNTUNED_NOTE VERDICT"),
     "execution.cache.own_networks.FILE": "compat.constants.FILE",
     "analysis.steps.figure.TITLE_WIDTH": "compat.constants.TITLE_WIDTH",
@@ -470,6 +487,9 @@ MOVED = {
 RENAMED_MEMBERS = {
     # 3a0e9c69
     **{f"analysis.theory.{check}": {"play": "run_rounds"} for check in ("interpolation", "scalar_toy", "speed_up")},
+    "analysis.claims.judgement": {"Analysis": "InterimAnalysis"},
+    "analysis.claims.selection": {"Experiment": "TrainedExperiment"},
+    "analysis.report.summary.finding": {"Finding": "StudyFinding"},
     "data.image_data": {"Images": "DataSplits", "ImageData": "PreparedData"},
     "rank.description": {"describe_fleet": "describe_trace"},
     "execution.replayed_trace": {"Fleet": "ReplayedTrace", "read_fleet": "read_replayed_trace"},
@@ -483,11 +503,17 @@ RENAMED_MEMBERS = {
     "simulation.training.backends.convolutions": {"knows": "supports"},
     "simulation.training.pack": {"Pack.play": "run_all", "seat": "current_run"},
 }
-# A module → the methods that its classes get from compat.methods.
+# A module → the methods that its classes get from compat.methods, or from the module that METHOD_HOMES names.
 RESTORED_METHODS = {
+    "analysis.claims.calibration_check": ("PublishedComparison.describe",),
+    "analysis.claims.selection": ("TrainedExperiment.facts",),
+    "analysis.report.summary.finding": ("StudyFinding.details",),
     "simulation.training.buffers": ("Buffers.attach", "Buffers.store"),
     "simulation.training.network": ("FlatNetwork.backpropagate",),
 }
+METHOD_HOMES = dict.fromkeys(
+    ("PublishedComparison.describe", "TrainedExperiment.facts", "StudyFinding.details"), "claim_texts"
+)
 REPLACED = {
     # 93484b3
     "rules.gossip_view.read_age": "simulation.rules.gossip_view.GossipView.age",
@@ -515,7 +541,7 @@ REPLACED = {
         for name in ("job_file", "read_runs", "read_steps", "write_jobs")
     },
     # a1b42fe: these have no object of the same meaning today
-    "analysis.claims.Experiment": "analysis.claims.selection.Experiment",
+    "analysis.claims.Experiment": "analysis.claims.selection.TrainedExperiment",
     "data.datasets.own_images.FORM": "data.image_sources.class_folders",
     "study.checks.SCHEMAS": "study.formats.json_schema.schema",
     # fff6f82: errors have kinds, so no pattern of their wording is needed
@@ -543,7 +569,7 @@ CHANGED_CALLS = {
     "commands.common.progress.job_seconds": "job_seconds",
     "commands.doctor_checks.capacity.capacity": "capacity",
     "execution.cache.jobs.plan_jobs": "plan_jobs",
-    **{f"analysis.wording.claims.{name}": "of_claim_result" for name in ("conditions", "describe_value")},
+    **{f"compat.answers.{name}": "of_claim_result" for name in ("conditions", "describe_value")},
     **{f"compat.answers.{name}": "of_claim_result" for name in ("answer", "verdict_label")},
 }
 # Attributes of views, as plug-ins spell them.

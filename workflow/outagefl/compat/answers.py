@@ -8,24 +8,25 @@ from typing import Any, NamedTuple
 import pandas as pd
 
 from outagefl.analysis.claims import verdicts
-from outagefl.analysis.claims.verdicts import ClaimResult
+from outagefl.analysis.claims.outcomes import has_verdict
+from outagefl.analysis.claims.stored import read_claims
+from outagefl.analysis.claims.verdicts import ClaimResult, headline_claims
 from outagefl.analysis.measurements import fidelity
 from outagefl.analysis.report.shipped import CLAIMS, shipped_folders
+from outagefl.analysis.report.summary.finding import by_strength
 from outagefl.analysis.report.summary.quote import read_origins
-from outagefl.analysis.tables.standard.claims import read_claims
+from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK
 from outagefl.analysis.wording.claims import (
     WIDTH,
     calibration,
     capitalised,
-    conditions,
     describe_fidelity,
-    describe_value,
-    has_verdict,
-    headline_claims,
+    format_number,
     notices,
+    unit,
 )
-from outagefl.study.display import counted
-from outagefl.study.formats.claim import EFFECT
+from outagefl.study.display import counted, label
+from outagefl.study.formats.claim import EFFECT, PROTOCOLS
 
 STYLES: dict[str, dict[str, Any]] = {  # Okabe and Ito's colours; the markers repeat what they encode
     verdicts.REPRODUCED: {"color": "#0072b2", "marker": "o"},
@@ -116,11 +117,9 @@ def papers(evaluated: pd.DataFrame) -> Iterator[Paper]:
     """Yield the answer of each study that has a claim with the role ``lead``.
 
     Args:
-        evaluated: The table of results from ``evaluation.evaluate``.
+        evaluated: The table of results from ``verdicts.to_table``.
     """
-    claims = sorted(
-        headline_claims(evaluated), key=lambda each: (each.verdict == verdicts.NOT_RUN, not has_verdict(each))
-    )
+    claims = by_strength(headline_claims(evaluated))
     for study in evaluated["study"].unique():
         # Later entries overwrite earlier ones, so reversing keeps the first claim of each role.
         by_role = {each.role: each for each in reversed(claims) if each.study == study}
@@ -187,6 +186,43 @@ def verdict_label(result: ClaimResult) -> str:
     return f"{text}, but {result.diverged}" if result.diverged else text
 
 
+def describe_value(result: ClaimResult, *, interval: bool = True) -> str:
+    """Format our value as the end of a sentence, followed by the published value if they are comparable.
+
+    Args:
+        result: The result of a claim.
+        interval: Whether to include the confidence interval.
+
+    Returns:
+        A text that begins with a colon, or an empty text if nothing was measured.
+    """
+    if math.isnan(result.ours):
+        return ""
+    text = f": {format_number(result.ours)}{NO_BREAK}{unit(result)}"
+    if interval and not math.isnan(result.low):
+        level = "interval" if math.isnan(result.level) else f"{100 * result.level:.4g}{NO_BREAK}% CI"
+        text += f" ({level} {format_number(result.low)} to {format_number(result.high)})"
+    if has_verdict(result) and not math.isnan(result.published):
+        text += f", published {format_number(result.published)}"
+    return text
+
+
+def conditions(result: ClaimResult) -> str:
+    """Describe the data, size, seeds and computing time behind a claim. A claim that was not run gets a dash."""
+    if not result.n:
+        return DASH
+    protocol = "" if result.protocol in ("", PROTOCOLS[0]) else f"protocol: {label(result.protocol, 'protocol')}"
+    seeds = counted(f"{result.n:.0f}", "seeds")
+    return "; ".join(filter(None, [result.ran, result.data, protocol, seeds, _training_time(result)]))
+
+
+def _training_time(result: ClaimResult) -> str:
+    """Describe the CPU time of training, or the elapsed time if the runs did not record their CPU time."""
+    if not math.isnan(result.cpu_minutes):
+        return f"{format_number(result.cpu_minutes)} CPU-minutes"
+    return "" if math.isnan(result.minutes) else f"{format_number(result.minutes)} minutes of elapsed time"
+
+
 def headings(answered: Sequence[Paper]) -> tuple[str, ...]:
     """Return the column headings of the table of answers. They are questions only if every paper has a verdict."""
     all_have_verdicts = all(paper.lead.has_verdict for paper in answered)
@@ -197,7 +233,7 @@ def format_answers(evaluated: pd.DataFrame, width: int = WIDTH, recorded: Mappin
     """Format the table of answers for a terminal, with one paragraph per paper.
 
     Args:
-        evaluated: The table of results from ``evaluation.evaluate``.
+        evaluated: The table of results from ``verdicts.to_table``.
         width: The line width in characters.
         recorded: Maps a study to its answer from the runs that ship with the package. That answer is shown below the
             one that was measured here.

@@ -8,6 +8,7 @@ import pandas as pd
 
 from outagefl.analysis.claims import evidence, selection
 from outagefl.analysis.stats.effects import Contrast
+from outagefl.compat import claim_texts
 from outagefl.study.formats.claim import EFFECT, WINS, Claim
 
 Row = dict[str, Any]
@@ -48,13 +49,13 @@ def restrictions(claim: Mapping[str, Any]) -> dict[str, list[str]]:
 
 def by_protocol(index: pd.DataFrame, protocol: str) -> Iterator[tuple[str, pd.DataFrame]]:
     """``claim_runs.by_protocol`` for a claim that names no protocol."""
-    experiment = selection.Experiment(index, Path(), tail=1, margin=0, protocol=protocol)
+    experiment = selection.TrainedExperiment(index, Path(), tail=1, margin=0, protocol=protocol)
     return selection.by_protocol(_typed({"statistic": {"kind": "value"}}), experiment)
 
 
 def select_runs(claim: Mapping[str, Any], index: pd.DataFrame) -> tuple[pd.DataFrame, str]:
     """``claim_runs.select_runs``."""
-    return selection.select_runs(_typed(claim), index)
+    return claim_texts.select_runs(_typed(claim), index)
 
 
 def contrasts(claim: Mapping[str, Any], values: pd.DataFrame) -> dict[str, Contrast]:

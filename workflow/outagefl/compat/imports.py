@@ -10,7 +10,16 @@ from types import ModuleType
 from typing import Any
 
 from outagefl.compat import calls
-from outagefl.compat.aliases import CHANGED_CALLS, GUIDE, MOVED, RENAMED_MEMBERS, REPLACED, RESTORED, RESTORED_METHODS
+from outagefl.compat.aliases import (
+    CHANGED_CALLS,
+    GUIDE,
+    METHOD_HOMES,
+    MOVED,
+    RENAMED_MEMBERS,
+    REPLACED,
+    RESTORED,
+    RESTORED_METHODS,
+)
 
 PREFIX = "outagefl."
 _ALL = MOVED | REPLACED
@@ -113,7 +122,7 @@ class _LoaderWithOldModules(SourceFileLoader):
                 setattr(owner, name, vars(owner)[new])
         for method in RESTORED_METHODS.get(module.__name__.removeprefix(PREFIX), ()):
             class_name, _, name = method.partition(".")
-            setattr(getattr(module, class_name), name, _RestoredMethod(name))
+            setattr(getattr(module, class_name), name, _RestoredMethod(METHOD_HOMES.get(method, "methods"), name))
         for function, adapter in CHANGED_CALLS.items():
             inside, _, name = function.rpartition(".")
             if PREFIX + inside == module.__name__:
@@ -121,13 +130,14 @@ class _LoaderWithOldModules(SourceFileLoader):
 
 
 class _RestoredMethod:
-    """A method of ``compat.methods``, imported on first use so that runs load no code outside their cache keys."""
+    """A method from ``compat``, imported on first use so that runs load no code outside their cache keys."""
 
-    def __init__(self, name: str) -> None:
+    def __init__(self, home: str, name: str) -> None:
+        self._home = home
         self._name = name
 
     def __get__(self, instance: object, owner: type | None = None) -> Any:
-        return pkgutil.resolve_name(f"{PREFIX}compat.methods:{self._name}").__get__(instance, owner)
+        return pkgutil.resolve_name(f"{PREFIX}compat.{self._home}:{self._name}").__get__(instance, owner)
 
 
 def _adapted(function: Callable[..., Any], adapter: Callable[..., Any]) -> Callable[..., Any]:

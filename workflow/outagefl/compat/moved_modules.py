@@ -3,6 +3,7 @@
 MODULES = {
     "analysis.claims.answers": "analysis.wording.claims",
     "analysis.claims.calibration_table": "analysis.tables.standard.calibration",
+    "analysis.claims.early_calibration": "analysis.steps.checks.early_calibration",
     "analysis.claims.fidelity": "analysis.measurements.fidelity",
     "analysis.claims.stability_figure": "analysis.figures.standard.stability",
     "analysis.claims.verdict_figure": "analysis.figures.standard.claims",

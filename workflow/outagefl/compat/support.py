@@ -52,6 +52,18 @@ class EarlierReleases:
                 current |= aliases.IMPLIED.get(kind, {})
         return current
 
+    def upgrade_claims_table(self, table: Any) -> Any:
+        """Apply ``compat.stored_claims.with_all_columns``."""
+        from outagefl.compat.stored_claims import with_all_columns
+
+        return with_all_columns(table)
+
+    def claim_grounds(self, result: Any) -> Any:
+        """Apply ``compat.stored_claims.grounds_from_sentences``."""
+        from outagefl.compat.stored_claims import grounds_from_sentences
+
+        return grounds_from_sentences(result)
+
     def old_format_advice(self, content: Any, kind: str) -> str:
         """Apply ``compat.settings.advice``."""
         from outagefl.compat.settings import advice

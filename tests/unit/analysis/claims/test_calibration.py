@@ -10,20 +10,23 @@ import pytest
 
 from outagefl.analysis.claims import registry
 from outagefl.analysis.claims.calibration import matches_published_round
-from outagefl.analysis.claims.evaluation import Claim, Experiment, compare_with_published, evaluate
+from outagefl.analysis.claims.evaluation import compare_with_published
+from outagefl.analysis.claims.selection import TrainedExperiment
+from outagefl.analysis.claims.stored import read_claims
 from outagefl.analysis.claims.verdicts import from_table, to_table
 from outagefl.analysis.figures import accuracy_over_time
 from outagefl.analysis.measurements.fidelity import FullExperiment
 from outagefl.analysis.report.shipped import SHIPPED
+from outagefl.analysis.steps.claims import evaluate
 from outagefl.analysis.tables.engine.writers import write_csv
 from outagefl.analysis.tables.standard import calibration as calibration_table
-from outagefl.analysis.tables.standard.claims import read_claims
 from outagefl.commands import claims as claims_command
 from outagefl.compat import answers
 from outagefl.errors import ConfigError
 from outagefl.files import checksum
 from outagefl.study.config import load, read_study, read_yaml
 from outagefl.study.expand import analysis_of, check_declarations, experiment_runs
+from outagefl.study.formats.claim import Claim
 from outagefl.study.formats.study import Calibration
 from outagefl.study.validation.published_values import published_notes, replacement_notes
 from tests.unit.analysis.claims.test_evaluation import TIMES, experiment, gain, of, table
@@ -147,7 +150,7 @@ def packaged_runs(root, study, settings, name, accuracy):
         {"study_settings": {study: settings}}, f"{study}/{name}", analysis_of(study, settings, name)
     )
     tolerance = Calibration(**full.get("calibration", {}))
-    return Experiment(
+    return TrainedExperiment(
         pd.DataFrame(rows), root, **options, full=FullExperiment(study, name, full), calibration=tolerance
     )
 

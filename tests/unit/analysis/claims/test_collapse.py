@@ -5,10 +5,11 @@ from dataclasses import replace
 import pytest
 
 from outagefl.analysis.claims import stability
-from outagefl.analysis.claims.evaluation import evaluate
-from outagefl.analysis.claims.outcomes import describe_outcome
+from outagefl.analysis.claims.reasons import MissingRuns
 from outagefl.analysis.claims.verdicts import from_table
+from outagefl.analysis.steps.claims import evaluate
 from outagefl.analysis.tables import accuracy_table
+from outagefl.analysis.wording.outcomes import describe_outcome
 from outagefl.commands.claims import format_claims
 from outagefl.study.config import load
 from tests.unit.analysis.claims.test_calibration import CLAIMS, packaged_runs, published
@@ -77,4 +78,5 @@ def test_fedswes_main_claim_is_judged_without_gfedavg_once_its_cell_shows_the_co
 
     (unshown,) = from_table(evaluate(claims, {"fedswe/dynamics": both["fedswe/dynamics"]}, None, "paper"))
     assert not unshown.n
+    assert unshown.reason(MissingRuns).collapse_experiment == "fedswe/gfedavg"
     assert "fedswe/gfedavg" in unshown.note

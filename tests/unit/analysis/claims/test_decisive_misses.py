@@ -4,7 +4,8 @@ import math
 
 import pytest
 
-from outagefl.analysis.claims.calibration import Basis, Comparison, calibrate_basis
+from outagefl.analysis.claims.calibration import Basis, calibrate_basis
+from outagefl.analysis.claims.calibration_check import PublishedComparison
 from outagefl.analysis.claims.verdicts import CALIBRATED, MISSED
 from outagefl.study.formats.claim import Claim
 from outagefl.study.formats.study import Calibration
@@ -29,7 +30,7 @@ def comparisons(missed):
                     passed = position >= missed.get((method, task, metric), 0)
                     target = 20.0 * (position + 1) if metric == "rounds" else math.nan
                     described = (setting, method, metric, target, 60, 60 if passed else 40, passed)
-                    made.append(Comparison(*described, 3, levels(task, setting), False, task))
+                    made.append(PublishedComparison(*described, 3, levels(task, setting), False, task))
     return made
 
 

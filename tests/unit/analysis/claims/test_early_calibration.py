@@ -8,7 +8,7 @@ import pytest
 
 from outagefl.analysis.claims import calibration
 from outagefl.analysis.claims.baseline_cells import baseline_cells
-from outagefl.analysis.claims.early_calibration import EarlyCalibration
+from outagefl.analysis.steps.checks.early_calibration import EarlyCalibration
 from outagefl.execution.project import RESULTS, Project
 from tests.support import own_study
 from tests.support.synthetic_runs import metrics

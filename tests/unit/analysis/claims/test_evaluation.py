@@ -9,11 +9,13 @@ import pandas as pd
 import pytest
 import yaml
 
-from outagefl.analysis.claims.evaluation import COLUMNS, Claim, Experiment, evaluate
 from outagefl.analysis.claims.evidence import contrasts
-from outagefl.analysis.claims.verdicts import SIZE_OPEN
+from outagefl.analysis.claims.selection import TrainedExperiment
+from outagefl.analysis.claims.verdicts import COLUMNS, SIZE_OPEN
 from outagefl.analysis.measurements.runs import read_index
+from outagefl.analysis.steps.claims import evaluate
 from outagefl.errors import ConfigError
+from outagefl.study.formats.claim import Claim
 from tests.paths import REPOSITORY
 from tests.support.synthetic_runs import write_runs
 
@@ -36,7 +38,7 @@ def experiment(folder, gains=METHODS, seeds=6, settings=SETTINGS, note="", margi
     index = read_index(write_runs(folder, gains, settings=settings, seeds=seeds))
     for run in index["run"]:
         (folder / run / "run.json").write_text(json.dumps({"spec": SPEC, "data_note": note, **TIMES}))
-    return Experiment(index, folder, tail=0.1, margin=margin, **more)
+    return TrainedExperiment(index, folder, tail=0.1, margin=margin, **more)
 
 
 def table(claims, found, findings=None, scale="quick"):
@@ -275,7 +277,7 @@ def test_a_run_that_never_reaches_its_target_confirms_no_bound(tmp_path, method,
 GRID = [{"topology": where, "level": level} for where in ("ring", "regular4") for level in ("0", "1", "2")]
 
 
-class Levels(Experiment):
+class Levels(TrainedExperiment):
     """Runs in which sfg_cut gains 4 points at level 0, and so many at 1 and 2."""
 
     gains = (4.0, 2.0, 0.5)

@@ -8,9 +8,11 @@ from functools import cache
 import numpy as np
 import pytest
 
-from outagefl.analysis.claims.selection import Experiment
-from outagefl.analysis.measurements.fidelity import OWN_SETTINGS, FullExperiment, theory_check_fidelity
+from outagefl.analysis.claims.selection import TrainedExperiment
+from outagefl.analysis.measurements.differences import ChangedSetting, OwnSettings
+from outagefl.analysis.measurements.fidelity import FullExperiment, theory_check_fidelity
 from outagefl.analysis.measurements.runs import read_index, read_record
+from outagefl.analysis.wording.differences import describe_differences
 from outagefl.data.notes import Note, NoteKind
 from outagefl.study.config import load, read_yaml
 from outagefl.study.expand import LAST_ROUND, analysis_of, experiment_runs
@@ -48,17 +50,16 @@ def test_a_precision_that_the_device_did_not_use_is_no_difference():
     root = REPOSITORY / "recorded"
     index = read_index(root / "paper/dflaa/soft_dsgd/runs.csv")
     assert read_record(root / index["run"][0], "spec")["training"]["precision"] == "tf32"
-    recorded = Experiment(index, root, LAST_ROUND, 0.5, full=full("dflaa", "soft_dsgd"))
+    recorded = TrainedExperiment(index, root, LAST_ROUND, 0.5, full=full("dflaa", "soft_dsgd"))
     found = recorded.fidelity(Claim(None, "%", statistic={"kind": "value", "method": "dflaa"}), index, "paper")
     assert found.stand_in
-    assert "precision" not in found.differences
+    assert "precision" not in describe_differences(found.differences)
 
 
 def test_own_settings_are_the_last_of_the_differences():
-    """``answers.describe_fidelity`` relies on this order."""
     found = theory_check_fidelity({"draws": 1}, "toy", {"own_settings": True, "theory": {"toy": {"draws": 2}}})
     assert found.own_settings
-    assert found.differences.split("; ") == ["draws 1 instead of 2", OWN_SETTINGS]
+    assert found.differences == (ChangedSetting("reduced", "draws", "1", "2"), OwnSettings("as published"))
 
 
 @pytest.mark.slow
@@ -79,7 +80,7 @@ def test_these_scales_train_no_demonstration(scale, study, offline):
         assert len({run.seed for run in runs}) >= 5
         first = [run for run in runs if run.seed == runs[0].seed]
         found = full(study, name).fidelity(first, {}, analysis_of(study, settings, name)["tail"], "")
-        assert found.level in ("reduced", "as published"), found.differences
+        assert found.level in ("reduced", "as published"), describe_differences(found.differences)
 
 
 @pytest.mark.parametrize(("study", "name"), [("fedswe", "dynamics"), ("sfg", "outages"), ("dflaa", "loss")])
@@ -115,18 +116,20 @@ def test_full_cpu_trains_the_papers_own_runs(study, name):
 def test_overrides_count(override, level, words):
     found = fidelity("fedswe", **override)
     assert found.level == level
-    assert found.differences.startswith(words)
+    assert describe_differences(found.differences).startswith(words)
 
 
 def test_another_scoring_window_is_named_with_that_of_the_paper():
-    assert re.search(r"last 20 rounds\D+last 50 rounds", fidelity("fedswe", analysis={"tail": 20}).differences)
+    assert re.search(
+        r"last 20 rounds\D+last 50 rounds", describe_differences(fidelity("fedswe", analysis={"tail": 20}).differences)
+    )
 
 
 def test_a_part_of_the_settings_is_reduced_unless_the_claim_is_about_that_part():
     emnist = {"ablation": {"factors": {"task": ["emnist"]}}}
     found = fidelity("dflaa", experiments=emnist)
     assert (found.level, found.coverage) == ("reduced", (4, 8))
-    assert re.match(r"4 of \D*8 settings", found.differences)
+    assert re.match(r"4 of \D*8 settings", describe_differences(found.differences))
     assert fidelity("dflaa", about={"task": ["emnist"]}, experiments=emnist).level == "as published"
 
 

@@ -3,7 +3,8 @@
 import numpy as np
 import pytest
 
-from outagefl.analysis.claims.evaluation import Experiment, evaluate
+from outagefl.analysis.claims.selection import TrainedExperiment
+from outagefl.analysis.steps.claims import evaluate
 from tests.support.fleet_runs import write_experiment
 
 FAST = [{"accuracy": [30, 60], "seconds": 10 + seed} for seed in range(7)]  # 40 to 64 s to reach 60 %
@@ -18,7 +19,7 @@ def judged(root, other, **changes):
         "published": None,
         "unit": "s",
     }
-    experiment = Experiment(write_experiment(root, {"fast": FAST, "other": other}), root, tail=0.1, margin=0.5)
+    experiment = TrainedExperiment(write_experiment(root, {"fast": FAST, "other": other}), root, tail=0.1, margin=0.5)
     return evaluate({"mine": {"T": claim | changes}}, {"mine/fleet": experiment}, None, "quick").iloc[0]
 
 

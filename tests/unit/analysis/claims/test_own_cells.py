@@ -2,7 +2,7 @@
 
 import pytest
 
-from outagefl.analysis.claims.evaluation import evaluate
+from outagefl.analysis.steps.claims import evaluate
 from outagefl.errors import ConfigError
 from outagefl.study.config import load
 from outagefl.study.validation.checks import check

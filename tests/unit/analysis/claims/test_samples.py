@@ -5,6 +5,7 @@ import pandas as pd
 import pytest
 from statsmodels.stats.weightstats import DescrStatsW
 
+from outagefl.analysis.claims.reasons import NoSpread
 from outagefl.analysis.claims.samples import Mean, sample_from_contrast
 
 
@@ -30,4 +31,4 @@ def test_tied_seeds_go_to_the_sign_test(seeds, value):
     assert [sample.below(value + 0.5), sample.above(value - 0.5)] == pytest.approx([0.5**seeds] * 2)
     assert sample.above(value) == sample.below(value) == 1
     assert sample.interval(0.95) == pytest.approx([value if seeds >= 6 else np.nan] * 2, nan_ok=True)
-    assert "sign test" in sample.note
+    assert sample.remarks == (NoSpread(),)

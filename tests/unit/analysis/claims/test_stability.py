@@ -3,9 +3,9 @@
 import pandas as pd
 import pytest
 
-from outagefl.analysis.claims.evaluation import evaluate
 from outagefl.analysis.claims.stability import by_length, read_stability
 from outagefl.analysis.figures.standard import stability as stability_figure
+from outagefl.analysis.steps.claims import evaluate
 from outagefl.analysis.tables.engine.writers import write_csv
 from tests.unit.analysis.claims.test_evaluation import experiment, gain, of
 

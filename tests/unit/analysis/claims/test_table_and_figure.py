@@ -10,10 +10,19 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis.claims.evaluation import COLUMNS
-from outagefl.analysis.claims.verdicts import MISPRINT, NOT_RUN, VERDICTS, WITHHELD, ClaimResult, from_table, to_table
+from outagefl.analysis.claims.stored import read_claims
+from outagefl.analysis.claims.verdicts import (
+    COLUMNS,
+    MISPRINT,
+    NOT_RUN,
+    VERDICTS,
+    WITHHELD,
+    ClaimResult,
+    from_table,
+    to_table,
+)
 from outagefl.analysis.tables.engine.writers import write_csv
-from outagefl.analysis.tables.standard.claims import read_claims, sort_claims
+from outagefl.analysis.tables.standard.claims import sort_claims
 from outagefl.commands.claims import format_claims
 from outagefl.commands.results import show_results
 from outagefl.errors import ConfigError, DataError

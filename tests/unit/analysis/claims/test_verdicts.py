@@ -10,25 +10,26 @@ from hypothesis import given
 from hypothesis import strategies as st
 from scipy import stats
 
-from outagefl.analysis.claims import evaluation
 from outagefl.analysis.claims.judgement import seeds_needed
 from outagefl.analysis.claims.samples import Wins
+from outagefl.analysis.claims.selection import RunFacts, TrainedExperiment
 from outagefl.analysis.claims.verdicts import SIZE_OPEN, from_table, to_table
 from outagefl.analysis.figures.standard.claims import draw
 from outagefl.analysis.stats.effects import ALPHA
+from outagefl.analysis.steps.claims import evaluate
 from simulated_studies import FAMILIES, KINDS, SIZES, World, simulate
 
 BASE = 50.0
 
 
-class Given(evaluation.Experiment):
+class Given(TrainedExperiment):
     """An experiment whose index has the values."""
 
     def values(self, runs, measure):
         return runs
 
-    def facts(self, runs):
-        return {}
+    def run_facts(self, runs):
+        return RunFacts()
 
 
 def results(gains, looks=(), levels=({},), kind="gain", **claim):
@@ -43,7 +44,7 @@ def results(gains, looks=(), levels=({},), kind="gain", **claim):
     statistic = {"kind": kind, "method": list(gains), "baseline": "base"}
     claim = {"experiment": "e", "published": None, "unit": "points", "statistic": statistic, **claim}
     experiment = Given(pd.DataFrame(rows), None, 0.1, 0.5, "", looks)
-    return from_table(evaluation.evaluate({"s": {"C": claim}}, {"s/e": experiment}, None, "quick"))
+    return from_table(evaluate({"s": {"C": claim}}, {"s/e": experiment}, None, "quick"))
 
 
 def judged(gains, **more):

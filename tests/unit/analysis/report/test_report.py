@@ -17,7 +17,7 @@ from matplotlib.lines import Line2D
 from PIL import Image
 
 from outagefl import components
-from outagefl.analysis.claims.outcomes import MEANINGS, OUTCOMES
+from outagefl.analysis.claims.outcomes import OUTCOMES
 from outagefl.analysis.claims.verdicts import NOT_RUN
 from outagefl.analysis.figures.engine import drawing
 from outagefl.analysis.measurements import fidelity
@@ -26,6 +26,7 @@ from outagefl.analysis.report.repetitions import Shortener
 from outagefl.analysis.report.sections import Item, commit_name, environment
 from outagefl.analysis.tables.engine.writers import html_table, write_csv, write_html
 from outagefl.analysis.tables.standard.claims import page_rows
+from outagefl.analysis.wording.outcomes import MEANINGS
 from outagefl.errors import DataError
 from outagefl.execution.provenance.records import Record
 from tests.support.recorded_results import REPOSITORY
@@ -195,15 +196,15 @@ def test_the_page_lists_errata_apart_from_the_claims(tmp_path):
     assert before.count('<span class="unit">headline</span>') == 1
 
 
-@pytest.mark.parametrize("meanings", [MEANINGS, fidelity.MEANINGS])
-def test_the_manual_says_of_verdicts_what_the_page_says(meanings):
+def test_the_manual_says_of_verdicts_what_the_page_says():
     """Both sides are read here, so a rewording only has to be made in both. The table's layout is free."""
     manual = (REPOSITORY / "docs/explanation/verdicts.md").read_text()
     tables = [
         [tuple(cell.strip(" `*") for cell in row.strip("|").split("|")) for row in table.splitlines()[2:]]
         for table in re.findall(r"(?:^\|.*\n)+", manual, re.MULTILINE)
     ]
-    assert list(meanings.items()) in tables
+    assert list(MEANINGS.items()) in tables
+    assert list(fidelity.LEVELS) in [[row[0] for row in table] for table in tables]
 
 
 @pytest.mark.parametrize(("family", "rule"), [("figure", "figure"), ("table", "table"), ("theory check", "theory")])

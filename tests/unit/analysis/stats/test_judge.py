@@ -7,7 +7,7 @@ import pandas as pd
 import pytest
 import yaml
 
-from outagefl.analysis.claims.evaluation import Claim, Experiment, evaluate
+from outagefl.analysis.claims.selection import TrainedExperiment
 from outagefl.analysis.measurements import runs
 from outagefl.analysis.measurements.fidelity import AS_PUBLISHED, Fidelity, FullExperiment, theory_check_fidelity
 from outagefl.analysis.report.summary.finding import findings
@@ -15,12 +15,14 @@ from outagefl.analysis.report.summary.methods import read_methods
 from outagefl.analysis.report.summary.studies import read_summaries
 from outagefl.analysis.report.summary.terminal import format_summaries
 from outagefl.analysis.stats import advice, judge, ranking
+from outagefl.analysis.steps.claims import evaluate
 from outagefl.analysis.steps.comparisons import write_comparisons
 from outagefl.analysis.tables import ranking as ranking_table
 from outagefl.analysis.tables import wins
 from outagefl.analysis.tables.engine.writers import write_csv
 from outagefl.conversion import as_model
 from outagefl.interactive.compare import _results
+from outagefl.study.formats.claim import Claim
 from outagefl.study.settings import ExperimentAnalysis
 from tests.support.synthetic_runs import server_spec, write_server_runs
 from tests.support.tuned_runs import RATE, choice, write_experiment
@@ -110,11 +112,13 @@ def test_all_three_give_the_same_runs_the_same_verdict(tmp_path, level, behind, 
     ],
 )
 def test_a_claim_in_own_settings_agrees_with_the_table(tmp_path, monkeypatch, level, lead, choices, of_claim, of_pair):
-    monkeypatch.setattr(Experiment, "fidelity", lambda *_: Fidelity(AS_PUBLISHED, own_settings=True))
+    monkeypatch.setattr(TrainedExperiment, "fidelity", lambda *_: Fidelity(AS_PUBLISHED, own_settings=True))
     index, *_ = reproduce(tmp_path, {level: {"a": BASE, "b": BASE + lead + NOISE / 10}}, choices)
     statistic = {"kind": "gain", "method": "b", "baseline": "a"}
     claim = Claim(None, "points", headline="Lead", role="lead", experiment="main", statistic=statistic)
-    claims = evaluate({"mine": {"C": claim}}, {"mine/main": Experiment(index, tmp_path, 0.1, 0.5)}, None, "quick")
+    claims = evaluate(
+        {"mine": {"C": claim}}, {"mine/main": TrainedExperiment(index, tmp_path, 0.1, 0.5)}, None, "quick"
+    )
     assert re.match(of_claim, str(findings(claims)["mine"].statements[0]))
     pair = judge.judged_comparisons(index, tmp_path, 0.1, ["a"], 0.5).iloc[-1]
     assert judge.Verdict(pair["verdict"], pair["reason"]).outcome == of_pair
@@ -131,11 +135,13 @@ def test_a_claim_in_own_settings_agrees_with_the_table(tmp_path, monkeypatch, le
     ],
 )
 def test_an_untuned_lead_holds_only_at_the_settings_of_a_paper(tmp_path, monkeypatch, stated, cited, outcome):
-    monkeypatch.setattr(Experiment, "fidelity", lambda self, *_: theory_check_fidelity({}, "", self.full.settings))
+    monkeypatch.setattr(
+        TrainedExperiment, "fidelity", lambda self, *_: theory_check_fidelity({}, "", self.full.settings)
+    )
     index, *_ = reproduce(tmp_path, {"untuned": {"a": BASE, "b": BASE + 5 + NOISE / 10}})
     claim = {"published": None, "unit": "points", "headline": "Lead", "role": "lead", "experiment": "main", **cited}
     claim["statistic"] = {"kind": "gain", "method": "b", "baseline": "a"}
-    experiment = Experiment(index, tmp_path, 0.1, 0.5, full=FullExperiment("mine", "main", stated))
+    experiment = TrainedExperiment(index, tmp_path, 0.1, 0.5, full=FullExperiment("mine", "main", stated))
     claims = evaluate({"mine": {"C": claim}}, {"mine/main": experiment}, None, "quick")
     assert str(findings(claims)["mine"].statements[0]).startswith(outcome)
 
@@ -206,7 +212,9 @@ def focus(root, *, has_claim):
             **{"says": "effect", "published": None, "unit": "points"},
             statistic={"kind": "ordering", "order": ["focus", ["scaffold", "fedau"]]},
         )
-        claims = evaluate({"mine": {"C": claim}}, {"mine/main": Experiment(index, root, 0.1, 0.5)}, None, "quick")
+        claims = evaluate(
+            {"mine": {"C": claim}}, {"mine/main": TrainedExperiment(index, root, 0.1, 0.5)}, None, "quick"
+        )
         write_csv(claims, root / "quick/claims.csv")
     return " ".join(format_summaries(read_summaries(folder.parents[1])).split())
 

@@ -11,13 +11,13 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
+from outagefl.analysis.claims.stored import read_claims
 from outagefl.analysis.claims.verdicts import REPRODUCED, ClaimResult, from_table, to_table
 from outagefl.analysis.measurements.runs import level_names, read_index, read_table
 from outagefl.analysis.report.sections import read_csv
 from outagefl.analysis.steps.indexes import merge_indexes
 from outagefl.analysis.tables.engine.layout import wide
 from outagefl.analysis.tables.engine.writers import html_table, write_csv, write_latex, write_long_latex
-from outagefl.analysis.tables.standard.claims import read_claims
 from outagefl.analysis.theory.result import Finding, read_findings, tabulate
 from outagefl.analysis.wording.latex import SPELLINGS, latex
 from outagefl.commands.common.display import display

@@ -1,6 +1,7 @@
 """Find the planned runs that can reveal a wrong setting: those of baselines with published values.
 
-They train first (``execution.cache.jobs``), and ``early_calibration`` compares them as soon as they are finished.
+They train first (``execution.cache.jobs``), and ``steps.checks.early_calibration`` compares them as soon as they are
+finished.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -71,7 +72,8 @@ def baseline_cells(settings: Settings, plan: Plan, folder: Path) -> list[Baselin
             if run.method in baselines and run.factors.get(tuning.FACTOR) != tuning.TUNED and is_published(run):
                 task = canonical_json([experiment.study, run.spec["dataset"], run.spec["model"]])
                 by_task.setdefault(task, []).append(cell)
-    return [cell for cell in chain.from_iterable(zip_longest(*by_task.values())) if cell]
+    in_turns = chain.from_iterable(zip_longest(*by_task.values()))
+    return [cell for cell in in_turns if cell]
 
 
 def _cells(name: str, experiment: Experiment) -> Iterator[BaselineCell]:

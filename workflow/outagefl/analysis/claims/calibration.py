@@ -6,13 +6,15 @@ claim. ``docs/explanation/verdicts.md`` explains the rules.
 """
 
 import math
-from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections import Counter
+from collections.abc import Hashable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from typing import Any
 
 import pandas as pd
 
-from outagefl.analysis.claims.selection import Experiment
+from outagefl.analysis.claims.calibration_check import ROUNDS, CalibrationCheck, Levels, PublishedComparison
+from outagefl.analysis.claims.selection import TrainedExperiment
 from outagefl.analysis.claims.verdicts import CALIBRATED, MISSED, NOTHING_PUBLISHED
 from outagefl.analysis.measurements import runs
 from outagefl.analysis.measurements.fidelity import has_same_length, has_same_scenario
@@ -20,75 +22,9 @@ from outagefl.analysis.measurements.published import published_for, read_publish
 from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.stats.effects import Seeds
 from outagefl.study import tuning
-from outagefl.study.display import label
 from outagefl.study.expand import ExperimentRun, canonical_json
 from outagefl.study.formats.claim import PROTOCOL, Claim
 from outagefl.study.formats.study import Calibration
-
-ROUNDS = "rounds"  # the metric of a published "first round at a target"
-NAMED_VALUES = 3  # how many values a claim's row names; calibration.csv lists all of them
-
-Levels = tuple[tuple[str, str], ...]  # the factors of a setting, each with its level
-
-
-@dataclass(frozen=True)
-class Comparison:
-    """One published value of a method beside ours.
-
-    Attributes:
-        setting: The setting's name, for readers.
-        method: The method's name in the study.
-        metric: ``test`` or ``train`` for a final score, ``rounds`` for the first round at ``target``.
-        target: The score that ``rounds`` refers to, otherwise NaN.
-        published: The paper's value.
-        ours: Our value, from the mean over seeds. NaN if the runs stand in for the paper's with another data set or
-            network, so that no published value describes them.
-        passed: Whether our value is within the study's tolerance.
-        seeds: The number of seeds behind our value.
-        levels: The setting's levels, without that of tuning.
-        is_tuned: Whether the runs had tuned hyperparameters.
-        task: Data set, network and protocol. Other experiments with the same task share a failed calibration.
-        score: What the runs are scored by.
-    """
-
-    setting: str
-    method: str
-    metric: str
-    target: float
-    published: float
-    ours: float
-    passed: bool
-    seeds: int
-    levels: Levels
-    is_tuned: bool
-    task: str
-    score: Score = ACCURACY
-
-    def describe(self) -> str:
-        """Describe both values in one phrase: ``SWIFT (packet loss = 0.5) 68.1 %, published 67.3 %``."""
-        name = f"{label(self.method)} ({self.setting})"
-        if math.isnan(self.ours):
-            return f"{name} has published values only for another data set or network"
-        if self.metric == ROUNDS:
-            ours = format_round(self.ours, prefix="round ")
-            published = format_round(self.published, prefix="round ")
-            return f"{name} first at {self.score.amount(self.target)}: {ours}, published {published}"
-        on_training_data = " on training data" if self.metric == "train" else ""
-        ours, published = self.score.amount(self.ours, 1), self.score.amount(self.published, 1)
-        return f"{name} {ours}{on_training_data}, published {published}"
-
-
-@dataclass(frozen=True)
-class Outcome:
-    """The calibration of one claim.
-
-    Attributes:
-        status: One of ``verdicts.CALIBRATIONS``.
-        baselines: A text that gives the baselines' values beside the published ones.
-    """
-
-    status: str
-    baselines: str = ""
 
 
 @dataclass(frozen=True)
@@ -129,7 +65,7 @@ class Basis:
 
     Attributes:
         settings: The levels of each of its settings.
-        tasks: Its data sets with their networks and protocols, as in ``Comparison.task``.
+        tasks: Its data sets with their networks and protocols, as in ``PublishedComparison.task``.
         is_tuned: Whether its runs had tuned hyperparameters.
     """
 
@@ -138,7 +74,7 @@ class Basis:
     is_tuned: bool
 
 
-def compare(experiment: Experiment) -> list[Comparison]:
+def compare(experiment: TrainedExperiment) -> list[PublishedComparison]:
     """Compare an experiment's runs with every published value that applies to them.
 
     Only the seeds of the first interim analysis count, so that adding seeds never changes the outcome.
@@ -157,7 +93,9 @@ def compare(experiment: Experiment) -> list[Comparison]:
     return [each for _, seeds in groups for each in _compare_method(experiment, seeds, published)]
 
 
-def _compare_method(experiment: Experiment, rows: pd.DataFrame, published: pd.DataFrame) -> Iterator[Comparison]:
+def _compare_method(
+    experiment: TrainedExperiment, rows: pd.DataFrame, published: pd.DataFrame
+) -> Iterator[PublishedComparison]:
     """Compare one method in one setting, given its rows of the index (one per seed)."""
     first = rows.to_dict("records")[0]
     levels = _levels(first, runs.factors(rows))
@@ -170,8 +108,8 @@ def _compare_method(experiment: Experiment, rows: pd.DataFrame, published: pd.Da
     is_tuned = first.get(tuning.FACTOR) == tuning.TUNED
     is_complete = has_same_length(ours, full)
 
-    def comparison(entry: Mapping[Hashable, Any], value: float, passed: bool) -> Comparison:
-        return Comparison(
+    def comparison(entry: Mapping[Hashable, Any], value: float, passed: bool) -> PublishedComparison:
+        return PublishedComparison(
             setting=first["setting"],
             method=first["method"],
             metric=entry["metric"],
@@ -198,8 +136,9 @@ def _compare_method(experiment: Experiment, rows: pd.DataFrame, published: pd.Da
         experiment.score,
     )
     for entry in applicable:
-        # Tuning for the final accuracy may change the early speed.
-        if not (is_tuned and entry["metric"] == ROUNDS) and (result := measured.against(entry, experiment.calibration)):
+        if is_tuned and entry["metric"] == ROUNDS:  # tuning for the final accuracy may change the early speed
+            continue
+        if result := measured.against(entry, experiment.calibration):
             yield comparison(entry, *result)
 
 
@@ -227,10 +166,8 @@ def matches_published_round(
     Returns:
         Whether the curve agrees, or None if it ends too early to decide.
     """
-    if (
-        runs.first_round(curve, target + score.sign * tolerance.points, score)
-        < published_round / tolerance.round_factor
-    ):
+    clearly_reached = runs.first_round(curve, target + score.sign * tolerance.points, score)
+    if clearly_reached < published_round / tolerance.round_factor:
         return False
     if math.isinf(published_round):
         return True if is_complete else None
@@ -246,8 +183,12 @@ def matches_published_round(
 
 
 def calibrate(
-    claim: Claim, experiment: Experiment, rows: pd.DataFrame, own: Sequence[Comparison], of_study: Sequence[Comparison]
-) -> Outcome:
+    claim: Claim,
+    experiment: TrainedExperiment,
+    rows: pd.DataFrame,
+    own: Sequence[PublishedComparison],
+    of_study: Sequence[PublishedComparison],
+) -> CalibrationCheck:
     """Decide whether the runs of a claim are calibrated.
 
     Args:
@@ -258,34 +199,37 @@ def calibrate(
         of_study: The comparisons of all experiments of the study.
     """
     if not of_study:
-        return Outcome(NOTHING_PUBLISHED)
-    records = rows.drop_duplicates([*runs.factors(rows), "method"]).to_dict("records")
-    basis = Basis(
-        settings=frozenset(_levels(row, runs.factors(rows)) for row in records),
-        tasks=frozenset(_task(experiment, row) for row in records),
-        is_tuned=any(row.get(tuning.FACTOR) == tuning.TUNED for row in records),
-    )
+        return CalibrationCheck(NOTHING_PUBLISHED)
+    factors = runs.factors(rows)
+    records = rows.drop_duplicates([*factors, "method"]).to_dict("records")
+    settings = frozenset(_levels(row, factors) for row in records)
+    tasks = frozenset(_task(experiment, row) for row in records)
+    is_tuned = any(row.get(tuning.FACTOR) == tuning.TUNED for row in records)
+    basis = Basis(settings, tasks, is_tuned)
     return calibrate_basis(claim, basis, experiment.calibration, own, of_study)
 
 
 def calibrate_basis(
-    claim: Claim, basis: Basis, tolerance: Calibration, own: Sequence[Comparison], of_study: Sequence[Comparison]
-) -> Outcome:
+    claim: Claim,
+    basis: Basis,
+    tolerance: Calibration,
+    own: Sequence[PublishedComparison],
+    of_study: Sequence[PublishedComparison],
+) -> CalibrationCheck:
     """Decide as ``calibrate`` does, given what the claim rests on and the study's tolerances. No run is read."""
     in_same_settings = [each for each in own if each.levels in basis.settings]
     if chosen := _of_baselines(claim, tolerance, _for_tuning(in_same_settings, basis.is_tuned)):
         decisive = _decisive_misses(claim, chosen)
-        return Outcome(MISSED if decisive else CALIBRATED, summarise(decisive or chosen, tolerance).baselines)
+        return replace(summarise(decisive or chosen, tolerance), status=MISSED if decisive else CALIBRATED)
     # Nothing is published for these settings. If the same data and network miss elsewhere, they are no better here.
     with_same_task = [each for each in of_study if each.task in basis.tasks]
     chosen = _of_baselines(claim, tolerance, _for_tuning(with_same_task, basis.is_tuned))
     if not (decisive := _decisive_misses(claim, chosen)):
-        return Outcome(NOTHING_PUBLISHED)
-    elsewhere = summarise(decisive, tolerance).baselines
-    return Outcome(MISSED, f"with the same data and network in another setting, {elsewhere}")
+        return CalibrationCheck(NOTHING_PUBLISHED)
+    return replace(summarise(decisive, tolerance), is_elsewhere=True)
 
 
-def _decisive_misses(claim: Claim, comparisons: Sequence[Comparison]) -> list[Comparison]:
+def _decisive_misses(claim: Claim, comparisons: Sequence[PublishedComparison]) -> list[PublishedComparison]:
     """Return the missed values that withhold a claim's verdict, given the comparisons of the baselines that count.
 
     Among many accuracies, some miss by chance. So a baseline fails on a data set only if it misses half of them there.
@@ -293,53 +237,44 @@ def _decisive_misses(claim: Claim, comparisons: Sequence[Comparison]) -> list[Co
     baselines that fails withholds it. Baselines that only stand in for its own show a fault of the whole setting if
     half of them fail.
     """
-    groups: dict[tuple[str, str], list[Comparison]] = {}
+    groups: dict[tuple[str, str], list[PublishedComparison]] = {}
     for each in comparisons:
         groups.setdefault((each.task, each.method), []).append(each)
     failed = {key: own for key, own in groups.items() if _fails(own)}
-
-    def baselines(keys: Iterable[tuple[str, str]], task: str) -> int:
-        return sum(of_task == task for of_task, _ in keys)
-
-    return [
-        each
-        for (task, method), own in failed.items()
-        if method in claim.methods or 2 * baselines(failed, task) >= baselines(groups, task)
-        for each in own
-        if not each.passed
-    ]
+    baselines_by_task = Counter(task for task, _ in groups)
+    failures_by_task = Counter(task for task, _ in failed)
+    decisive = []
+    for (task, method), own in failed.items():
+        if method in claim.methods or 2 * failures_by_task[task] >= baselines_by_task[task]:
+            decisive += [each for each in own if not each.passed]
+    return decisive
 
 
-def _fails(comparisons: Sequence[Comparison]) -> bool:
+def _fails(comparisons: Sequence[PublishedComparison]) -> bool:
     """Return whether a baseline misses one of these rounds, or half of these accuracies."""
     accuracies = [each.passed for each in comparisons if each.metric != ROUNDS]
     misses_accuracies = bool(accuracies) and 2 * accuracies.count(False) >= len(accuracies)
     return misses_accuracies or any(each.metric == ROUNDS and not each.passed for each in comparisons)
 
 
-def summarise(comparisons: Sequence[Comparison], tolerance: Calibration) -> Outcome:
-    """Summarise comparisons as one outcome, which is a miss if any value misses.
+def summarise(comparisons: Sequence[PublishedComparison], tolerance: Calibration) -> CalibrationCheck:
+    """Summarise comparisons as one check, which is a miss if any value misses.
 
-    The text names the values that miss, or all values if none does. Test accuracies come first, and the largest
+    It keeps the values that miss, or all values if none does. Test accuracies come first, and the largest
     deviations first among them.
     """
 
-    def distance(each: Comparison) -> float:
+    def distance(each: PublishedComparison) -> float:
         return 0.0 if each.metric == ROUNDS or math.isnan(each.ours) else abs(each.ours - each.published)
 
     missed = [each for each in comparisons if not each.passed]
     shown = sorted(missed or comparisons, key=lambda each: (each.metric != "test", -distance(each)))
-    phrases = list(dict.fromkeys(each.describe() for each in shown))
-    if more := phrases[NAMED_VALUES:]:
-        phrases[NAMED_VALUES:] = [f"and {len(more)} more"]
-    has_rounds = any(each.metric == ROUNDS for each in shown[:NAMED_VALUES])
-    in_rounds = f" and a factor of {tolerance.round_factor:g} in rounds" if has_rounds else ""
-    score = comparisons[0].score if comparisons else ACCURACY
-    phrases.append(f"tolerance {score.gain_amount(tolerance.points)}{in_rounds}")
-    return Outcome(MISSED if missed else CALIBRATED, "; ".join(phrases))
+    return CalibrationCheck(MISSED if missed else CALIBRATED, tuple(shown), tolerance)
 
 
-def _of_baselines(claim: Claim, calibration: Calibration, comparisons: Sequence[Comparison]) -> list[Comparison]:
+def _of_baselines(
+    claim: Claim, calibration: Calibration, comparisons: Sequence[PublishedComparison]
+) -> list[PublishedComparison]:
     """Keep the comparisons of the claim's own baselines or, if they have none, of the study's other baselines.
 
     The method under test never counts. Otherwise a method that falls far short of its published value would make the
@@ -352,7 +287,7 @@ def _of_baselines(claim: Claim, calibration: Calibration, comparisons: Sequence[
     return [each for each in of_baselines if each.method in claim.methods] or of_baselines
 
 
-def _for_tuning(comparisons: Sequence[Comparison], is_tuned: bool) -> list[Comparison]:
+def _for_tuning(comparisons: Sequence[PublishedComparison], is_tuned: bool) -> list[PublishedComparison]:
     """Select the comparisons that count for an untuned or a tuned claim.
 
     Published values belong to the paper's hyperparameters, and a tuned baseline may well exceed them. So the untuned
@@ -361,7 +296,7 @@ def _for_tuning(comparisons: Sequence[Comparison], is_tuned: bool) -> list[Compa
     """
     if not any(each.is_tuned for each in comparisons):
         return list(comparisons)
-    by_method: dict[tuple[Levels, str, str], list[Comparison]] = {}
+    by_method: dict[tuple[Levels, str, str], list[PublishedComparison]] = {}
     for each in comparisons:
         by_method.setdefault((each.levels, each.task, each.method), []).append(each)
     chosen = []
@@ -383,12 +318,7 @@ def _levels(row: Mapping[Hashable, Any], factors: Sequence[str]) -> Levels:
     return tuple((factor, row[factor]) for factor in factors if factor != tuning.FACTOR)
 
 
-def _task(experiment: Experiment, row: Mapping[Hashable, Any]) -> str:
+def _task(experiment: TrainedExperiment, row: Mapping[Hashable, Any]) -> str:
     """Identify a run's data set, network and protocol by one string."""
     spec = runs.read_record(experiment.root / row["run"], "spec")
     return canonical_json([spec.get("dataset"), spec.get("model"), row.get(PROTOCOL, experiment.protocol)])
-
-
-def format_round(number: float, prefix: str = "") -> str:
-    """Format the first round at a target accuracy, after ``prefix``. An infinite round becomes ``never``."""
-    return "never" if math.isinf(number) else f"{prefix}{number:.0f}"

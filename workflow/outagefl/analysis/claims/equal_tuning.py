@@ -4,13 +4,12 @@ A paper's claim is about the paper's hyperparameters, so it needs no tuning. Whe
 method may lead only because it takes larger steps.
 """
 
-import math
 from collections.abc import Iterable
 from dataclasses import replace
 
 import pandas as pd
 
-from outagefl.analysis.claims import selection, verdicts
+from outagefl.analysis.claims import reasons, selection, verdicts
 from outagefl.analysis.claims.judgement import PValues
 from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.stats import judge
@@ -21,7 +20,9 @@ _COSTS = ("total_time", "total_bytes", "wasted_share")  # measures that do not d
 _OF_TESTS = (*PValues._fields, "size_low", "size_high", "seeds_needed")
 
 
-def with_origin_of_settings(experiment: selection.Experiment, claims: Iterable[Claim]) -> selection.Experiment:
+def with_origin_of_settings(
+    experiment: selection.TrainedExperiment, claims: Iterable[Claim]
+) -> selection.TrainedExperiment:
     """Fill in ``own_settings`` if the study does not state it: the settings are its own unless it cites a paper.
 
     Args:
@@ -36,34 +37,30 @@ def with_origin_of_settings(experiment: selection.Experiment, claims: Iterable[C
 
 
 def limit_verdict(
-    claim: Claim, result: ClaimResult, experiment: selection.Experiment, runs: pd.DataFrame
-) -> tuple[ClaimResult, str]:
-    """Take back a verdict that the tuning of the claim's runs cannot support.
-
-    Returns:
-        The result, and a note with the reason if its verdict has changed.
-    """
+    claim: Claim, result: ClaimResult, experiment: selection.TrainedExperiment, runs: pd.DataFrame
+) -> ClaimResult:
+    """Take back a verdict that the tuning of the claim's runs cannot support, and attach the reason."""
     compares_methods = "baseline" in claim.statistic or "order" in claim.statistic
     if not result.own_settings or not compares_methods or claim.measure["kind"] in _COSTS:
-        return result, ""
+        return result
     if not result.is_tuned:
-        return _withheld(result), judge.describe_reason(judge.NOT_TUNED)
+        return _withheld(result, reasons.NotTuned())
     rows = selection.with_all_factors(runs, experiment, result.protocol, result.hyperparameters)
     tunings = judge.tuning_by_method(rows, experiment.root)
-    if flaws := [f"{label(method)} ({each.flaw})" for method, each in tunings.items() if each.flaw]:
-        return _withheld(result), f"tuning is incomplete for {', '.join(flaws)}, so {judge.COMPLETE_SPACE}"
+    flaws = [reasons.MethodFlaw(label(method), each.flaw) for method, each in tunings.items() if each.flaw]
+    if flaws:
+        return _withheld(result, reasons.IncompleteTuning(tuple(flaws)))
     is_lead = claim.says == EFFECT and not claim.ratio
     if is_lead and selection.has_score_unit(claim.measure, experiment.score.name):
         error = max(each.error for each in tunings.values())
         if _could_overturn(error, result):
-            note = f"{judge.TUNING_ERROR} ({experiment.score.number(max(error, result.within), 1)})"
-            return replace(result, verdict=verdicts.TOO_CLOSE, seeds_needed=math.nan), note
-    return result, ""
+            return result.undecided_because(reasons.WithinTuningError(max(error, result.within), experiment.score))
+    return result
 
 
-def _withheld(result: ClaimResult) -> ClaimResult:
+def _withheld(result: ClaimResult, reason: reasons.Reason) -> ClaimResult:
     untested = {name: getattr(ClaimResult, name) for name in _OF_TESTS}
-    return replace(result, verdict=verdicts.TUNING_INCOMPLETE, **untested)
+    return replace(result, verdict=verdicts.TUNING_INCOMPLETE, **untested).with_reasons(reason)
 
 
 def _could_overturn(error: float, result: ClaimResult) -> bool:

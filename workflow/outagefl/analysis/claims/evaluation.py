@@ -1,22 +1,32 @@
 """Test the published claims against our runs.
 
-``evaluate`` drives the steps that the docstring of the package ``analysis.claims`` lists. It first analyses every claim
+``judge_claims`` drives the steps that the docstring of ``analysis.claims`` lists. It first analyses every claim
 on its own, and then judges the claims of each family together, because their p-values are corrected together.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
 
 from outagefl import components
-from outagefl.analysis.claims import calibration, collapse, equal_tuning, evidence, own_cells, selection, verdicts
-from outagefl.analysis.claims.judgement import Analysis, Judgement, decide
+from outagefl.analysis.claims import (
+    calibration,
+    collapse,
+    equal_tuning,
+    evidence,
+    own_cells,
+    reasons,
+    selection,
+    verdicts,
+)
+from outagefl.analysis.claims.calibration_check import PublishedComparison
+from outagefl.analysis.claims.judgement import InterimAnalysis, Judgement, decide
 from outagefl.analysis.claims.samples import Sample
-from outagefl.analysis.claims.selection import Experiment
-from outagefl.analysis.claims.verdicts import COLUMNS, ClaimResult
+from outagefl.analysis.claims.selection import TrainedExperiment
+from outagefl.analysis.claims.verdicts import ClaimResult, Grounds
 from outagefl.analysis.measurements.fidelity import AS_PUBLISHED, DEMONSTRATION, REDUCED, Fidelity
 from outagefl.analysis.measurements.measures import InsufficientDataError
 from outagefl.analysis.measurements.searches import searches
@@ -30,8 +40,6 @@ from outagefl.study.formats.claim import Claim
 from outagefl.study.sequential import Design
 from outagefl.study.styles import use_styles
 
-__all__ = ["COLUMNS", "Claim", "ClaimResult", "Experiment", "evaluate"]
-
 CLOSE_FROM = 10  # seeds; with fewer, an undecided claim indicates a small sample, not a small effect
 
 
@@ -41,15 +49,28 @@ class _AnalysedClaim:
 
     claim: Claim
     result: ClaimResult
-    experiment: Experiment
-    analyses: Sequence[Analysis]
+    experiment: TrainedExperiment
+    analyses: Sequence[InterimAnalysis]
     runs: Sequence[pd.DataFrame]
 
 
-Comparisons = Mapping[str, Sequence[calibration.Comparison]]  # by "study/experiment"
+class _Family(NamedTuple):
+    """What the claims share whose p-values are corrected together.
+
+    Withheld verdicts assert nothing, so they form their own family and cost the other claims no power. Tuned results
+    also form their own, so that adding tuning leaves the untuned verdicts unchanged.
+    """
+
+    study: str
+    name: str
+    is_withheld: bool
+    is_tuned: bool
 
 
-def compare_with_published(experiments: Mapping[str, Experiment]) -> Comparisons:
+Comparisons = Mapping[str, Sequence[PublishedComparison]]  # by "study/experiment"
+
+
+def compare_with_published(experiments: Mapping[str, TrainedExperiment]) -> Comparisons:
     """Compare the runs of each "study/experiment" with the published values."""
     comparisons = {}
     for name, experiment in experiments.items():
@@ -58,16 +79,16 @@ def compare_with_published(experiments: Mapping[str, Experiment]) -> Comparisons
     return comparisons
 
 
-def evaluate(
+def judge_claims(
     claims: Mapping[str, Mapping[str, Claim | Mapping[str, Any]]],
-    experiments: Mapping[str, Experiment],
+    experiments: Mapping[str, TrainedExperiment],
     findings: pd.DataFrame | None,
     scale: str,
     titles: Mapping[str, str] | None = None,
     checks: Mapping[str, Fidelity] | None = None,
     comparisons: Comparisons | None = None,
-) -> pd.DataFrame:
-    """Evaluate all claims.
+) -> list[ClaimResult]:
+    """Judge all claims.
 
     Args:
         claims: Maps a study to its claims by id.
@@ -79,46 +100,54 @@ def evaluate(
         comparisons: The result of ``compare_with_published``, if the caller has it already.
 
     Returns:
-        One row per claim, protocol and tuning, in the registry's order, with the fields of ``ClaimResult``.
+        One result per claim, protocol and tuning, in the registry's order. It has its grounds, but no sentences.
 
     Raises:
         ConfigError: If a claim names a finding that its theory check does not have.
     """
     comparisons = compare_with_published(experiments) if comparisons is None else comparisons
+    titles = titles or {}
+    checks = checks or {}
     entries: list[ClaimResult | _AnalysedClaim] = []
     for study, of_study in claims.items():
         typed = {name: given if isinstance(given, Claim) else Claim(**given) for name, given in of_study.items()}
         for name, claim in typed.items():
-            result = _initial_result(claim, name, study, (titles or {}).get(study, study), scale)
+            result = _initial_result(claim, name, study, titles.get(study, study), scale)
             if claim.finding:
-                fidelity = (checks or {}).get(f"{study}/{claim.finding['check']}", Fidelity())
+                fidelity = checks.get(f"{study}/{claim.finding['check']}", Fidelity())
                 entries.append(_judge_by_theory(claim, result, findings, fidelity))
             else:
                 if experiment := experiments.get(f"{study}/{claim.experiment}"):
                     experiment = equal_tuning.with_origin_of_settings(experiment, typed.values())
                 with use_styles(experiment.styles if experiment else {}):  # studies may label one name differently
                     entries += _under_each_protocol(claim, result, experiment, comparisons)
+    return _judge_by_family(entries)
+
+
+def _judge_by_family(entries: Sequence[ClaimResult | _AnalysedClaim]) -> list[ClaimResult]:
+    """Replace each analysed claim by its result. Entries that are results already stay as they are."""
     results: dict[int, ClaimResult] = {}
-    families: dict[tuple[str, str, bool, bool], dict[int, _AnalysedClaim]] = {}
+    families: dict[_Family, dict[int, _AnalysedClaim]] = {}
     for position, entry in enumerate(entries):
         if isinstance(entry, ClaimResult):
             results[position] = entry
         else:
-            # Withheld verdicts assert nothing, so they form their own family and cost the other claims no power.
-            # Tuned results also form their own, so that adding tuning leaves the untuned verdicts unchanged.
             result = entry.result
-            key = (result.study, result.family, result.verdict in verdicts.WITHHELD, result.is_tuned)
+            key = _Family(result.study, result.family, result.verdict in verdicts.WITHHELD, result.is_tuned)
             families.setdefault(key, {})[position] = entry
     for family in families.values():
         judgements = decide([analysed.analyses for analysed in family.values()])
         for (position, analysed), judgement in zip(family.items(), judgements, strict=True):
             with use_styles(analysed.experiment.styles):
                 results[position] = _with_verdict(analysed, judgement)
-    return verdicts.to_table(results[position] for position in sorted(results))
+    return [results[position] for position in sorted(results)]
 
 
 def _initial_result(claim: Claim, name: str, study: str, title: str, scale: str) -> ClaimResult:
     """Create a claim's result with what is known before anything is measured."""
+    published = np.nan if claim.published is None else claim.published
+    within = np.nan if claim.within is None else claim.within
+    notes = (reasons.GivenNote(claim.note),) if claim.note else ()
     return ClaimResult(
         id=name,
         study=study,
@@ -129,17 +158,13 @@ def _initial_result(claim: Claim, name: str, study: str, title: str, scale: str)
         text=claim.text,
         source=claim.source,
         says=verdicts.FINDING if claim.finding else claim.says,
-        published=np.nan if claim.published is None else claim.published,
+        published=published,
         unit=claim.unit,
-        within=np.nan if claim.within is None else claim.within,
+        within=within,
         scale=scale,
         experiment=verdicts.THEORY + claim.finding["check"] if claim.finding else claim.experiment,
-        note=claim.note,
+        typed_grounds=Grounds(notes),
     )
-
-
-def _with_notes(result: ClaimResult, *notes: str) -> ClaimResult:
-    return replace(result, note="; ".join(filter(None, [*notes, result.note])))
 
 
 def _with_fidelity(result: ClaimResult, fidelity: Fidelity) -> ClaimResult:
@@ -147,11 +172,11 @@ def _with_fidelity(result: ClaimResult, fidelity: Fidelity) -> ClaimResult:
     return replace(
         result,
         fidelity=fidelity.level,
-        differences=fidelity.differences,
         settings_run=settings_run,
         settings_claimed=settings_claimed,
         own_settings=fidelity.own_settings,
         stand_in=fidelity.stand_in,
+        typed_grounds=replace(result.grounds, differences=fidelity.differences),
     )
 
 
@@ -186,19 +211,22 @@ def _judge_by_theory(
         verdict = verdicts.MISPRINT if claim.misprint else verdicts.NOT_REPRODUCED
     result = replace(result, verdict=verdict, ours=first["computed"], low=first["low"], high=first["high"])
     result = _with_fidelity(result, fidelity)
-    elsewhere = f"the paper has it right elsewhere: {claim.misprint}" if claim.misprint else ""
-    return _with_notes(result, elsewhere, first["note"] if pd.notna(first["note"]) else "")
+    if pd.notna(first["note"]) and first["note"]:
+        result = result.with_reasons(reasons.GivenNote(first["note"]))
+    if claim.misprint:
+        result = result.with_reasons(reasons.Misprint(claim.misprint))
+    return result
 
 
 def _under_each_protocol(
-    claim: Claim, result: ClaimResult, experiment: Experiment | None, comparisons: Comparisons
+    claim: Claim, result: ClaimResult, experiment: TrainedExperiment | None, comparisons: Comparisons
 ) -> Iterator[ClaimResult | _AnalysedClaim]:
     """Yield, per protocol and tuning, the analysed claim or a result that says why it was not run.
 
     There is always at least one entry.
     """
     if claim.scale not in ("", result.scale) and not _has_full_schedule(claim, experiment):
-        yield _with_notes(result, f"needs the full setting, scale {claim.scale}")
+        yield result.with_reasons(reasons.NeedsScale(claim.scale))
     elif experiment is None:
         yield result
     else:
@@ -209,22 +237,25 @@ def _under_each_protocol(
                 judged, variant = collapse.without_collapsed(claim, variant, experiment, runs, of_study)
                 try:
                     yield _analyse(judged, variant, experiment, runs, comparisons)
+                except reasons.UntestableError as error:
+                    yield variant.with_reasons(error.reason)
                 except InsufficientDataError as error:
-                    yield _with_notes(variant, str(error))
+                    yield variant.with_reasons(reasons.TooLittleData(str(error)))
 
 
-def _of_study(study: str, comparisons: Comparisons) -> list[calibration.Comparison]:
-    return [each for name in comparisons if name.startswith(f"{study}/") for each in comparisons[name]]
+def _of_study(study: str, comparisons: Comparisons) -> list[PublishedComparison]:
+    own = [name for name in comparisons if name.startswith(f"{study}/")]
+    return [each for name in own for each in comparisons[name]]
 
 
-def _has_full_schedule(claim: Claim, experiment: Experiment | None) -> bool:
+def _has_full_schedule(claim: Claim, experiment: TrainedExperiment | None) -> bool:
     """Return whether the runs of another scale may judge a claim about the full setting.
 
     ``_analyse`` later reports any reduction that still rules them out.
     """
     if claim.scale != FULL_SCALE or experiment is None or experiment.full is None:
         return False
-    runs, missing = selection.select_runs(claim, experiment.index)
+    runs, missing = selection.find_runs(claim, experiment.index)
     if missing:
         return False
     by_protocol = selection.by_protocol(claim, replace(experiment, index=runs))
@@ -241,19 +272,21 @@ def _admits(claim: Claim, fidelity: Fidelity) -> bool:
 
 
 def _analyse(
-    claim: Claim, result: ClaimResult, experiment: Experiment, index: pd.DataFrame, comparisons: Comparisons
+    claim: Claim, result: ClaimResult, experiment: TrainedExperiment, index: pd.DataFrame, comparisons: Comparisons
 ) -> _AnalysedClaim:
     """Test a claim at each interim analysis whose runs are complete.
 
     Raises:
-        TooLittleError: If the runs cannot test the claim.
+        UntestableError: If the runs cannot test the claim.
+        InsufficientDataError: If they are too few or too short for its measure or statistic.
     """
-    runs, missing = selection.select_runs(claim, index)
-    if missing:
-        raise InsufficientDataError(f"{missing} of {claim.experiment} here{collapse.remedy(claim, experiment)}")
+    runs, gap = selection.find_runs(claim, index)
+    if gap:
+        remedy = collapse.experiment_showing_collapse(claim, experiment)
+        raise reasons.UntestableError(reasons.MissingRuns(gap, claim.experiment, remedy))
     fidelity = experiment.fidelity(claim, runs, result.protocol)
     if claim.scale == FULL_SCALE and fidelity.level == REDUCED and not _admits(claim, fidelity):
-        raise InsufficientDataError(f"needs the full setting, but has {fidelity.differences}")
+        raise reasons.UntestableError(reasons.NeedsFullSetting(fidelity.differences))
     result = _with_fidelity(result, fidelity)
     if claim.pooled and fidelity.coverage:
         rows = selection.with_all_factors(runs, experiment, result.protocol, result.hyperparameters)
@@ -268,11 +301,11 @@ def _analyse(
         assessed = evidence.assess_evidence(claim, compared, experiment.margin)
         if result.verdict in verdicts.WITHHELD:  # the published size belongs to another experiment
             assessed = replace(assessed, size=None)
-        analyses.append(Analysis(assessed, design))
+        analyses.append(InterimAnalysis(assessed, design))
     return _AnalysedClaim(claim, result, experiment, analyses, parts)
 
 
-def _contrasts(claim: Claim, experiment: Experiment, runs: pd.DataFrame) -> list[tuple[str, Contrasts]]:
+def _contrasts(claim: Claim, experiment: TrainedExperiment, runs: pd.DataFrame) -> list[tuple[str, Contrasts]]:
     """Measure the runs and return ``evidence.contrasts``, with NaN where a run ended too early to decide its pair."""
     values = experiment.values(runs, claim.measure)
     by_level = list(evidence.contrasts(claim, values, experiment.sign(claim)))
@@ -285,24 +318,28 @@ def _contrasts(claim: Claim, experiment: Experiment, runs: pd.DataFrame) -> list
 
 
 def _check_preconditions(
-    claim: Claim, result: ClaimResult, experiment: Experiment, runs: pd.DataFrame, comparisons: Comparisons
+    claim: Claim, result: ClaimResult, experiment: TrainedExperiment, runs: pd.DataFrame, comparisons: Comparisons
 ) -> ClaimResult:
     """Add the calibration to a result, and withhold its verdict if the runs cannot judge the paper."""
     if result.fidelity == DEMONSTRATION:
         return replace(result, verdict=verdicts.DEMONSTRATION)
     rows = selection.with_all_factors(runs, experiment, result.protocol, result.hyperparameters)
     own = comparisons[f"{result.study}/{claim.experiment}"]
-    outcome = calibration.calibrate(claim, experiment, rows, own, _of_study(result.study, comparisons))
-    result = replace(result, calibration=outcome.status, baselines=outcome.baselines)
-    open_searches = [each for each in searches(rows, experiment.root) if each.edges] if result.is_tuned else []
+    check = calibration.calibrate(claim, experiment, rows, own, _of_study(result.study, comparisons))
+    result = replace(result, calibration=check.status, typed_grounds=replace(result.grounds, calibration=check))
+    open_searches = _open_searches(rows, experiment) if result.is_tuned else ()
     if open_searches:
-        edges = dict.fromkeys(f"{label(each.method)} ({each.edges})" for each in open_searches)
-        result = _with_notes(
-            result, f"best trial on the edge of the search: {', '.join(edges)}, so allow more trials or give ranges"
-        )
-    if outcome.status == verdicts.MISSED:
+        result = result.with_reasons(reasons.OpenSearches(open_searches))
+    if check.status == verdicts.MISSED:
         return replace(result, verdict=verdicts.UNCALIBRATED)
     return replace(result, verdict=verdicts.TUNING_INCOMPLETE) if open_searches else result
+
+
+def _open_searches(rows: pd.DataFrame, experiment: TrainedExperiment) -> tuple[reasons.MethodFlaw, ...]:
+    """Return the methods whose best trial lies on the edge of a search, each with these edges."""
+    found = searches(rows, experiment.root)
+    flaws = [reasons.MethodFlaw(label(search.method), search.edges) for search in found if search.edges]
+    return tuple(dict.fromkeys(flaws))
 
 
 def _with_verdict(analysed: _AnalysedClaim, judgement: Judgement) -> ClaimResult:
@@ -318,14 +355,14 @@ def _with_verdict(analysed: _AnalysedClaim, judgement: Judgement) -> ClaimResult
     if size := evidence.bounds(claim, analysed.experiment.margin).size:
         result = replace(result, size_low=evidence.in_unit(claim, size[0]), size_high=evidence.in_unit(claim, size[1]))
     result = replace(result, verdict=verdict, seeds_needed=judgement.seeds_needed(), **judgement.corrected._asdict())
-    return _with_notes(*equal_tuning.limit_verdict(claim, result, analysed.experiment, analysed.runs[0]))
+    return equal_tuning.limit_verdict(claim, result, analysed.experiment, analysed.runs[0])
 
 
 def _with_measurements(analysed: _AnalysedClaim, judgement: Judgement) -> ClaimResult:
     """Fill in the numbers of the interim analysis at which a claim stopped.
 
     If the claim has several comparisons, the row shows the one that its size refers to, such as the lead over the best
-    baseline. If a different comparison determines the deciding p-value, the note gives that one too.
+    baseline. If a different comparison determines the deciding p-value, a reason gives that one too.
     """
     claim = analysed.claim
     analysis = judgement.analysis
@@ -345,15 +382,23 @@ def _with_measurements(analysed: _AnalysedClaim, judgement: Judgement) -> ClaimR
         within=evidence.equivalence_margin(claim, analysed.experiment.margin),
         comparison=shown.name if count > 1 else "",
         next_seeds=next_seeds or np.nan,
-        **analysed.experiment.facts(analysed.runs[analysed.analyses.index(analysis)]),
     )
-    notes = [f"{'best' if claim.any else 'worst'} of {count} comparisons: {shown.name}"] if count > 1 else []
+    runs = analysed.runs[analysed.analyses.index(analysis)]
+    result = _with_run_facts(result, analysed.experiment.run_facts(runs))
+    remarks: list[reasons.Reason] = []
+    if count > 1:
+        remarks.append(reasons.ShownComparison(shown.name, count, is_best=claim.any))
     if judgement.decisive is not shown and result.verdict not in verdicts.WITHHELD:
-        notes.append(_deciding_note(claim, judgement.decisive, level))
-    return _with_notes(result, *notes, shown.note)
+        remarks.append(_deciding_comparison(claim, judgement.decisive, level))
+    return result.with_reasons(*remarks, *shown.remarks)
 
 
-def _deciding_note(claim: Claim, decisive: Sample, level: float) -> str:
+def _with_run_facts(result: ClaimResult, facts: selection.RunFacts) -> ClaimResult:
+    grounds = replace(result.grounds, data_sets=facts.data_sets, diverged=facts.diverged)
+    result = replace(result, ran=facts.ran, data=facts.data, minutes=facts.minutes, cpu_minutes=facts.cpu_minutes)
+    return result.with_grounds(grounds)
+
+
+def _deciding_comparison(claim: Claim, decisive: Sample, level: float) -> reasons.DecidingComparison:
     value, low, high = (evidence.in_unit(claim, each) for each in (decisive.value, *decisive.interval(level)))
-    interval = "" if np.isnan(low) else f" [{low:.3g}, {high:.3g}]"
-    return f"the deciding p-value is that of {decisive.name}: {value:.3g}{interval}"
+    return reasons.DecidingComparison(decisive.name, value, low, high)

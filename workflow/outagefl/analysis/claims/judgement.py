@@ -36,7 +36,7 @@ class PValues(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Analysis:
+class InterimAnalysis:
     """The evidence on a claim at one interim analysis, with the sequential design that plans the analyses."""
 
     evidence: Evidence
@@ -65,7 +65,7 @@ class Judgement:
     verdict: str
     decisive: Sample
     corrected: PValues
-    analysis: Analysis
+    analysis: InterimAnalysis
     tests: int
 
     @property
@@ -85,7 +85,7 @@ class Judgement:
         return seeds_needed(self.decisive.n, smaller_p, self.analysis.design.share(ALPHA) / self.tests)
 
 
-def decide(family: Sequence[Sequence[Analysis]]) -> list[Judgement]:
+def decide(family: Sequence[Sequence[InterimAnalysis]]) -> list[Judgement]:
     """Judge the claims of a family. Each claim stops at the first interim analysis that settles it.
 
     Args:
@@ -94,7 +94,7 @@ def decide(family: Sequence[Sequence[Analysis]]) -> list[Judgement]:
     return sequential.stop_early(family, _judge_together, lambda judgement: judgement.is_open)
 
 
-def _judge_together(family: Sequence[Analysis]) -> list[Judgement]:
+def _judge_together(family: Sequence[InterimAnalysis]) -> list[Judgement]:
     """Judge one analysis of each claim, with the family's correction applied to each kind of p-value."""
     correct = effects.holm if family[0].design.is_headline else _benjamini_hochberg
     by_claim = np.array([[each.design.corrected(p) for p in each.p_values] for each in family])

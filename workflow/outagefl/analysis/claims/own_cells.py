@@ -9,22 +9,18 @@ from dataclasses import replace
 
 import pandas as pd
 
-from outagefl.analysis.claims import evidence
-from outagefl.analysis.claims.selection import Experiment
+from outagefl.analysis.claims import evidence, reasons
+from outagefl.analysis.claims.selection import TrainedExperiment
 from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.measurements import runs
-from outagefl.analysis.measurements.measures import InsufficientDataError
 from outagefl.analysis.measurements.published import published_for, read_published
 from outagefl.analysis.stats.effects import DECIMALS
 from outagefl.study.expand import ExperimentRun
 from outagefl.study.formats.claim import EFFECT, WINS, Claim
 
-OF_PART = "the published value is that of the settings that were run"
-UNPUBLISHED = "the paper gives no value for the settings that were run"
-
 
 def for_part(
-    claim: Claim, result: ClaimResult, experiment: Experiment, rows: pd.DataFrame
+    claim: Claim, result: ClaimResult, experiment: TrainedExperiment, rows: pd.DataFrame
 ) -> tuple[Claim, ClaimResult]:
     """Restate a pooled claim and its result for the settings that were run.
 
@@ -35,25 +31,26 @@ def for_part(
         rows: The rows of the experiment's index that the claim rests on, with all factors.
 
     Raises:
-        InsufficientDataError: The paper claims nothing about this part.
+        UntestableError: The paper claims nothing about this part.
     """
     no_effect = 1 if claim.ratio else 0
     published = _published_statistic(claim, experiment, rows)
     if claim.says in (EFFECT, WINS) and published <= no_effect:
-        raise InsufficientDataError("the paper itself has no such effect in the settings that were run")
-    note = f"{UNPUBLISHED}, so only the direction is tested"
+        raise reasons.UntestableError(reasons.NoPublishedEffectInPart())
     if claim.says == WINS:  # the means of cells do not say how many pairs were won
-        claim, published = replace(claim, size_within=0), math.nan
+        restated = replace(claim, size_within=0)
+        published = math.nan
     elif not math.isnan(published):
-        claim, note = replace(claim, published=published), OF_PART
+        restated = replace(claim, published=published)
     elif claim.says == EFFECT:
-        claim = replace(claim, published=None, within=no_effect)
+        restated = replace(claim, published=None, within=no_effect)
     else:
-        raise InsufficientDataError(UNPUBLISHED)
-    return claim, replace(result, published=published, note="; ".join(filter(None, [note, result.note])))
+        raise reasons.UntestableError(reasons.NoPublishedValueForPart())
+    reason = reasons.DirectionOnlyForPart() if math.isnan(published) else reasons.PublishedValueOfPart()
+    return restated, replace(result, published=published).with_reasons(reason)
 
 
-def _published_statistic(claim: Claim, experiment: Experiment, rows: pd.DataFrame) -> float:
+def _published_statistic(claim: Claim, experiment: TrainedExperiment, rows: pd.DataFrame) -> float:
     """Apply a claim's statistic to the published scores of its cells. Return NaN if a cell has none."""
     if not experiment.published or not experiment.full:
         return math.nan

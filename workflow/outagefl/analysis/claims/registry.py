@@ -60,23 +60,28 @@ def declared_claims(config: Settings, folder: Path) -> ClaimEntries:
         check(registry, "claims", str(path))
         require_known("study", registry, locator.studies, str(path))
         ids = [name for claims in (*chosen.values(), *registry.values()) for name in claims]
-        if duplicates := [name for name in ids if ids.count(name) > 1]:
+        duplicates = [name for name in ids if ids.count(name) > 1]
+        if duplicates:
             raise ConfigError(f"{path}: the id {duplicates[0]!r} stands twice")
         for study in [study for study in registry if study in config.studies]:
             declared = as_model(Study, read_study(locator.study(study)))
             if packaged.is_packaged(path) and not packaged.is_packaged(locator.study(study)):
-                # The user's copy of the study may be older than some experiments and checks.
-                registry[study] = {
-                    name: each
-                    for name, each in registry[study].items()
-                    if each.get("experiment") in declared.experiments
-                    or each.get("finding", {}).get("check") in declared.theory
-                }
+                registry[study] = _supported_by(declared, registry[study])
             scales, has_objective = locator.scales, _has_objective(declared)
             for name, claim in registry[study].items():
                 _check_claim(Claim(**claim), declared, scales, f"{path}: {study}.{name}", has_objective=has_objective)
             chosen[study] = chosen.get(study, {}) | registry[study]
     return chosen
+
+
+def _supported_by(study: Study, claims: Mapping[str, Any]) -> dict[str, Any]:
+    """Keep the claims whose experiment or theory check a study has. A user's copy may be older than some of them."""
+    supported = {}
+    for name, claim in claims.items():
+        check_name = claim.get("finding", {}).get("check")
+        if claim.get("experiment") in study.experiments or check_name in study.theory:
+            supported[name] = claim
+    return supported
 
 
 def claim_modules(registry: ClaimEntries) -> set[str]:
@@ -86,12 +91,10 @@ def claim_modules(registry: ClaimEntries) -> set[str]:
         registry: Maps a study to its claims by id.
     """
     entries = [entry for claims in registry.values() for entry in claims.values()]
-    return {
-        components.module_name(family, entry[family]["kind"])
-        for entry in entries
-        for family in components.OF_CLAIMS
-        if family in entry
-    }
+    modules = set()
+    for family in components.OF_CLAIMS:
+        modules |= {components.module_name(family, entry[family]["kind"]) for entry in entries if family in entry}
+    return modules
 
 
 @accepts_mappings(config=Settings, analysis=ExperimentAnalysis)
@@ -104,7 +107,7 @@ def experiment_settings(config: Settings, name: str, analysis: ExperimentAnalysi
         analysis: The experiment's analysis settings.
 
     Returns:
-        Keyword arguments for ``selection.Experiment``.
+        Keyword arguments for ``selection.TrainedExperiment``.
     """
     study, experiment = name.split("/")
     declared = config.study_settings[study]
@@ -160,7 +163,8 @@ def _check_claim(claim: Claim, study: Study, scales: Iterable[str], where: str, 
     require_known(f"method of {claim.experiment}", claim.methods, experiment.methods, f"{where}.statistic")
     _reject_self_comparison(claim, f"{where}.statistic")
     baselines = study.calibration.baselines if study.calibration else []
-    if claim.role == "lead" and (tested := [name for name in claim.subjects if name in baselines]):
+    tested = [name for name in claim.subjects if name in baselines]
+    if claim.role == "lead" and tested:
         raise ConfigError(
             f"{where}: tests {tested[0]!r}, which the study lists under calibration.baselines; "
             "expected there only the methods that it is compared with"
@@ -184,7 +188,8 @@ def check_measure(claim: Claim, engine: str | Mapping[str, str], objective: Obje
     engines = {"": engine} if isinstance(engine, str) else engine
     if "metric" in claim.measure:
         is_mixed = len(set(engines.values())) > 1
-        for each in dict.fromkeys([engines[name] for name in claim.methods if name in engines] or engines.values()):
+        of_claim = [engines[name] for name in claim.methods if name in engines]
+        for each in dict.fromkeys(of_claim or engines.values()):
             what = f"{each} metric" if is_mixed else "metric"
             require_known(what, [claim.measure["metric"]], recordable(each, objective), f"{where}.measure.metric")
     if "target" in claim.measure:

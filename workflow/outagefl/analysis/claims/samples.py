@@ -8,6 +8,8 @@ import numpy as np
 from scipy.special import stdtr, stdtrit
 from statsmodels.stats.proportion import binom_test, proportion_confint
 
+from outagefl.analysis.claims import reasons
+from outagefl.analysis.claims.reasons import Reason
 from outagefl.analysis.stats import effects
 from outagefl.analysis.stats.effects import ALPHA, Contrast
 
@@ -21,13 +23,13 @@ class Sample(Protocol):
         name: The name of the comparison, for readers.
         value: The point estimate.
         n: The number of seeds.
-        note: What a reader must know about the test.
+        remarks: What a reader must know about the test.
     """
 
     name: str
     value: float
     n: int
-    note: str
+    remarks: tuple[Reason, ...]
 
     def above(self, bound: float) -> float:
         """Return the one-sided p-value for the alternative that the true value is above the bound."""
@@ -46,12 +48,10 @@ def sample_from_contrast(name: str, contrast: Contrast) -> Sample:
     """
     values = effects.seed_means(contrast.to_numpy(float), contrast.index.get_level_values("seed"))
     if not np.isfinite(values).all():
-        note = "some runs never get there: the median is shown, and the sign test counts seeds"
-        if undecided := int(np.isnan(values).sum()):
-            note += f", of which {undecided} of {len(values)} favour neither side"
-        return Median(name, values, note)
+        undecided = int(np.isnan(values).sum())
+        return Median(name, values, reasons.TargetNotReached(undecided, len(values)))
     if len(values) > 1 and not effects.has_spread(values):
-        return Median(name, values, "the same for every seed: the sign test counts seeds")
+        return Median(name, values, reasons.NoSpread())
     return Mean(name, values)
 
 
@@ -65,7 +65,7 @@ class Mean(Sample):
         self.name = name
         self.value = float(values.mean())
         self.n = len(values)
-        self.note = "one seed: no interval and no test" if self.n < 2 else ""
+        self.remarks = (reasons.OneSeed(),) if self.n < 2 else ()
         self._error = math.sqrt(values.var(ddof=1) / self.n) if effects.has_spread(values) else math.nan
 
     def above(self, bound: float) -> float:
@@ -88,13 +88,13 @@ class Median(Sample):
     A seed in which neither method reaches the target (NaN) counts as a trial, but for neither side.
     """
 
-    def __init__(self, name: str, values: effects.Seeds, note: str) -> None:
+    def __init__(self, name: str, values: effects.Seeds, reason: Reason) -> None:
         known = values[~np.isnan(values)]
         with np.errstate(invalid="ignore"):  # the median of -inf and +inf is NaN
             self.value = float(np.median(known)) if len(known) else np.nan
         self.name = name
         self.n = len(values)
-        self.note = note
+        self.remarks = (reason,)
         self._ascending = np.sort(known)
 
     def above(self, bound: float) -> float:
@@ -131,10 +131,9 @@ class Wins(Sample):
         self.n = seeds.nunique()
         self._successes = round(self.value / 100 * self.n, effects.DECIMALS)
         self._ahead, self._behind = effects.count_wins_and_losses(contrast, seeds)
-        self.note = f"{won} of {len(contrast)} pairs" + (f", {equal} equal" if equal else "")
-        self.note += f"; by seed {self._ahead} won, {self._behind} lost"
-        if (smallest := effects.sign_test(self._ahead + self._behind, 0)) >= ALPHA:
-            self.note += f": too few to decide, no p-value of a sign test over them is below {smallest:g}"
+        smallest_p = effects.sign_test(self._ahead + self._behind, 0)
+        too_large_p = smallest_p if smallest_p >= ALPHA else None
+        self.remarks = (reasons.CountedWins(len(contrast), won, equal, self._ahead, self._behind, too_large_p),)
 
     def above(self, bound: float) -> float:
         """Return the p-value of the exact binomial test for a share above the bound."""
@@ -166,7 +165,7 @@ class Best(Sample):
         self.name = best.name
         self.value = best.value
         self.n = best.n
-        self.note = "; ".join(filter(None, [f"best of {len(candidates)} methods: {best.name}", best.note]))
+        self.remarks = (reasons.BestCandidate(best.name, len(candidates)), *best.remarks)
         self._candidates = candidates
 
     def above(self, bound: float) -> float:

@@ -12,6 +12,7 @@ import numpy as np
 import pandas as pd
 
 from outagefl import components
+from outagefl.analysis.claims import reasons
 from outagefl.analysis.measurements.fidelity import Fidelity, FullExperiment
 from outagefl.analysis.measurements.runs import (
     cpu_seconds,
@@ -29,7 +30,7 @@ from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.errors import DataError
 from outagefl.simulation.metric_info import PREFIXES, SCORE, stands_for_score
 from outagefl.study import tuning
-from outagefl.study.display import describe_runs
+from outagefl.study.display import describe_runs, label
 from outagefl.study.expand import ExperimentRun
 from outagefl.study.formats.claim import POINTS, PROTOCOL, PROTOCOLS, WINS, Claim
 from outagefl.study.formats.study import Calibration
@@ -39,7 +40,19 @@ from outagefl.study.typed_run import Spec
 
 
 @dataclass(frozen=True)
-class Experiment:
+class RunFacts:
+    """How the runs behind a result were made. ``ClaimResult`` and ``Grounds`` explain the fields of the same names."""
+
+    ran: str = ""
+    data: str = ""
+    data_sets: tuple[str, ...] = ()
+    diverged: str = ""
+    minutes: float = np.nan
+    cpu_minutes: float = np.nan
+
+
+@dataclass(frozen=True)
+class TrainedExperiment:
     """The runs of one experiment, and the settings with which its claims are judged.
 
     Attributes:
@@ -107,16 +120,19 @@ class Experiment:
             values = with_diverged_last(values, runs, self.root)
         return runs[[*factors(runs), "method", "seed"]].assign(value=values)
 
-    def facts(self, runs: pd.DataFrame) -> dict[str, Any]:
-        """Describe some runs by fields of ``ClaimResult``: their data and size, time, notes and divergence."""
-        specs = [read_record(self.root / run, "spec") for run in runs["run"].unique()]
-        diverged = divergence_note(runs, self.root)
-        notes = {"data": data_note(runs, self.root), "diverged": f"training diverged: {diverged}" if diverged else ""}
-        times = {
-            "minutes": elapsed_seconds(runs["run"].unique(), self.root) / 60,
-            "cpu_minutes": cpu_seconds(runs["run"].unique(), self.root) / 60,
-        }
-        return {"ran": describe_runs(specs), **times, **notes}
+    def run_facts(self, runs: pd.DataFrame) -> RunFacts:
+        """Read the data, size, computing time and divergence of some runs."""
+        paths = runs["run"].unique()
+        specs = [read_record(self.root / run, "spec") for run in paths]
+        data_sets = dict.fromkeys(label(spec["dataset"]["kind"]) for spec in specs)
+        return RunFacts(
+            ran=describe_runs(specs),
+            data=data_note(runs, self.root),
+            data_sets=tuple(data_sets),
+            diverged=divergence_note(runs, self.root),
+            minutes=elapsed_seconds(paths, self.root) / 60,
+            cpu_minutes=cpu_seconds(paths, self.root) / 60,
+        )
 
     def fidelity(self, claim: Claim, runs: pd.DataFrame, protocol: str) -> Fidelity:
         """Determine how far the runs of a claim under one protocol are from the paper's."""
@@ -164,7 +180,7 @@ def _measure(folder: Path, checksum: str, tail: float, measure: str) -> float:
     return value
 
 
-def by_protocol(claim: Claim, experiment: Experiment) -> Iterator[tuple[str, pd.DataFrame]]:
+def by_protocol(claim: Claim, experiment: TrainedExperiment) -> Iterator[tuple[str, pd.DataFrame]]:
     """Yield each protocol with its runs.
 
     The runs are not split if the protocol is not a factor of the experiment, or if the claim itself refers to that
@@ -177,7 +193,8 @@ def by_protocol(claim: Claim, experiment: Experiment) -> Iterator[tuple[str, pd.
         yield ", ".join(claim.restrictions.get(PROTOCOL, [])), index
     else:
         levels = list(index[PROTOCOL].unique())
-        for level in [level for level in experiment.protocols if level in levels] or levels:
+        judged = [level for level in experiment.protocols if level in levels]
+        for level in judged or levels:
             yield level, index[index[PROTOCOL] == level].drop(columns=PROTOCOL)
 
 
@@ -190,7 +207,9 @@ def by_tuning(index: pd.DataFrame) -> Iterator[tuple[str, pd.DataFrame]]:
         yield str(level), runs.drop(columns=tuning.FACTOR)
 
 
-def with_all_factors(runs: pd.DataFrame, experiment: Experiment, protocol: str, hyperparameters: str) -> pd.DataFrame:
+def with_all_factors(
+    runs: pd.DataFrame, experiment: TrainedExperiment, protocol: str, hyperparameters: str
+) -> pd.DataFrame:
     """Restore the factor columns that ``by_protocol`` and ``by_tuning`` have dropped.
 
     Args:
@@ -204,40 +223,51 @@ def with_all_factors(runs: pd.DataFrame, experiment: Experiment, protocol: str, 
     return runs.assign(**dropped)[experiment.index.columns]
 
 
-def select_runs(claim: Claim, index: pd.DataFrame) -> tuple[pd.DataFrame, str]:
+def find_runs(claim: Claim, index: pd.DataFrame) -> tuple[pd.DataFrame, reasons.Gap | None]:
     """Select the rows of an index that a claim is about.
 
     Returns:
-        The runs, and a text that names what the claim needs but was not run. The text is empty if nothing is missing.
+        The runs, and the first thing that the claim needs but was not run. That is None if nothing is missing.
     """
-    methods = claim.methods
-    if absent := [name for name in methods if name not in set(index["method"])]:
-        return index, f"{absent[0]} is not among the methods"
-    for factor in claim.factors:
-        if factor not in index:
-            return index, f"{factor} is not among the factors"
-    for factor, needed in claim.required_levels.items():
-        if absent := [level for level in needed if level not in set(index[factor])]:
-            return index, f"{absent[0]} is not among the levels of {factor}"
+    if gap := _missing_name(claim, index):
+        return index, gap
     for factor, levels in claim.restrictions.items():
         index = index[index[factor].isin(levels)]
         if index.empty:
-            return index, f"none of {', '.join(levels)} is among the levels of {factor}"
+            return index, reasons.NoClaimedLevel(factor, tuple(levels))
     factor = claim.statistic.get("factor", "")
     if factor and index[factor].nunique() < 2:
-        return index, f"there is one level of {factor}"
-    runs = _complete_settings(index[index["method"].isin(methods)], methods, factor)
-    return runs, "not all that it compares is among the trained runs" if runs.empty else ""
+        return index, reasons.SingleLevel(factor)
+    runs = _complete_settings(index[index["method"].isin(claim.methods)], claim.methods, factor)
+    return runs, reasons.NoCompleteSetting() if runs.empty else None
+
+
+def _missing_name(claim: Claim, index: pd.DataFrame) -> reasons.Gap | None:
+    """Return the first method, factor or level that a claim needs and an index lacks."""
+    for method in claim.methods:
+        if method not in set(index["method"]):
+            return reasons.MissingMethod(method)
+    for factor in claim.factors:
+        if factor not in index:
+            return reasons.MissingFactor(factor)
+    for factor, needed in claim.required_levels.items():
+        for level in needed:
+            if level not in set(index[factor]):
+                return reasons.MissingLevel(factor, level)
+    return None
 
 
 def _complete_settings(runs: pd.DataFrame, methods: Sequence[str], factor: str) -> pd.DataFrame:
     """Keep the settings that have every method, at every level of the compared ``factor`` if there is one.
 
-    A whole experiment has no others. The part of one that a selection has trained may.
+    In a whole experiment all settings are complete, but a selection may have trained only a part of one.
     """
     compared = ["method", *filter(None, [factor])]
-    needed = len(set(methods)) * (runs[factor].nunique() if factor and len(runs) else 1)
+    level_count = runs[factor].nunique() if factor and len(runs) else 1
+    needed = len(set(methods)) * level_count
     others = [name for name in factors(runs) if name != factor]
     settings = runs[others].apply(tuple, axis="columns") if others and len(runs) else pd.Series("", runs.index)
-    counts = settings[~runs.duplicated([*others, *compared]).to_numpy()].value_counts()
-    return runs[settings.isin(counts.index[counts == needed]).to_numpy()]
+    is_first_seed = ~runs.duplicated([*others, *compared]).to_numpy()
+    counts = settings[is_first_seed].value_counts()
+    complete = counts.index[counts == needed]
+    return runs[settings.isin(complete).to_numpy()]

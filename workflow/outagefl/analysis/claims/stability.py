@@ -11,11 +11,11 @@ from typing import Any
 import pandas as pd
 
 from outagefl.analysis.claims import collapse, evidence, selection, verdicts
-from outagefl.analysis.claims.selection import Experiment
+from outagefl.analysis.claims.selection import TrainedExperiment
+from outagefl.analysis.claims.stored import read_claims
 from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.measurements.runs import curve, factors, read_table, with_diverged_last
 from outagefl.analysis.stats.effects import ALPHA
-from outagefl.analysis.tables.standard.claims import read_claims
 from outagefl.simulation.scores import final
 from outagefl.study.formats.claim import HEADLINE, Claim
 from outagefl.study.styles import use_styles
@@ -27,7 +27,7 @@ COLUMNS = [*OF_CLAIM, *MEASURED]
 
 
 def by_length(
-    evaluated: pd.DataFrame, claims: Mapping[str, Mapping[str, Any]], experiments: Mapping[str, Experiment]
+    evaluated: pd.DataFrame, claims: Mapping[str, Mapping[str, Any]], experiments: Mapping[str, TrainedExperiment]
 ) -> pd.DataFrame:
     """Compute the effect of each measured headline claim about a final value, at each length in ``PERCENTS``.
 
@@ -35,7 +35,7 @@ def by_length(
     Bonferroni-corrected for their number.
 
     Args:
-        evaluated: The table of results from ``evaluation.evaluate``.
+        evaluated: The table of results from ``verdicts.to_table``.
         claims: Maps a study to its claims by id.
         experiments: Maps "study/experiment" to its runs.
     """
@@ -48,9 +48,8 @@ def by_length(
         facts = {key: getattr(result, key) for key in OF_CLAIM}
         with use_styles(experiment.styles):
             claim = collapse.as_judged(claim, result)
-            rows += [
-                facts | effect for effect in _effects_by_length(claim, experiment, _runs_of(claim, result, experiment))
-            ]
+            runs = _runs_of(claim, result, experiment)
+            rows += [facts | effect for effect in _effects_by_length(claim, experiment, runs)]
     return pd.DataFrame(rows, columns=COLUMNS)
 
 
@@ -72,14 +71,16 @@ def _measured_headlines(evaluated: pd.DataFrame) -> pd.DataFrame:
     return evaluated[(evaluated["family"] == HEADLINE) & (evaluated["n"] > 0)]
 
 
-def _runs_of(claim: Claim, result: ClaimResult, experiment: Experiment) -> pd.DataFrame:
+def _runs_of(claim: Claim, result: ClaimResult, experiment: TrainedExperiment) -> pd.DataFrame:
     """Return the runs of the interim analysis at which a claim stopped."""
-    index = dict(selection.by_protocol(claim, experiment))[result.protocol]
-    runs, _ = selection.select_runs(claim, dict(selection.by_tuning(index))[result.hyperparameters])
-    return runs[runs["seed"].isin(sorted(set(runs["seed"]))[: int(result.n)])]
+    of_protocol = dict(selection.by_protocol(claim, experiment))[result.protocol]
+    of_tuning = dict(selection.by_tuning(of_protocol))[result.hyperparameters]
+    runs, _ = selection.find_runs(claim, of_tuning)
+    seeds = sorted(set(runs["seed"]))[: int(result.n)]
+    return runs[runs["seed"].isin(seeds)]
 
 
-def _effects_by_length(claim: Claim, experiment: Experiment, runs: pd.DataFrame) -> Iterator[dict[str, Any]]:
+def _effects_by_length(claim: Claim, experiment: TrainedExperiment, runs: pd.DataFrame) -> Iterator[dict[str, Any]]:
     """Yield the claim's effect at each length, skipping lengths at which some run has no new evaluation."""
     claim = experiment.with_margin(claim)
     frames = [curve(experiment.root / run, claim.measure["metric"]) for run in runs["run"]]

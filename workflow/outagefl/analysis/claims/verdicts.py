@@ -4,69 +4,79 @@
 """
 
 from collections.abc import Iterable
-from dataclasses import asdict, dataclass, fields
+from dataclasses import dataclass, field, fields, replace
 from math import isnan, nan
+from typing import Any, Self, TypeVar
 
 import pandas as pd
 
+from outagefl import hooks
+from outagefl.analysis.claims.calibration_check import CalibrationCheck
+from outagefl.analysis.claims.reasons import Reason, Undecided
 from outagefl.analysis.measurements import fidelity
+from outagefl.analysis.measurements.differences import Difference
+from outagefl.study.formats.claim import HEADLINE, PROTOCOLS
 from outagefl.study.tuning import TUNED
 
-REPRODUCED = "reproduced"
-SIZE_OPEN = "direction holds, size open"
-LARGER = "larger than published"
-DIRECTION_ONLY = "direction only"
-NEGLIGIBLE = "negligible"
-NOT_REPRODUCED = "not reproduced"
-UNRESOLVED = "unresolved"
-TOO_CLOSE = "too close to call here"
-UNCALIBRATED = "uncalibrated"
-TUNING_INCOMPLETE = "tuning incomplete"
-DEMONSTRATION = fidelity.DEMONSTRATION
+REPRODUCED = "reproduced"  # the effect has the claimed direction and size, or a bound, value or statement holds
+SIZE_OPEN = "direction holds, size open"  # significant, but the size is neither confirmed nor ruled out
+LARGER = "larger than published"  # significantly above the range of the published size
+DIRECTION_ONLY = "direction only"  # significant, but significantly below the range of the published size
+NEGLIGIBLE = "negligible"  # significant, but significantly below the smallest effect of interest
+NOT_REPRODUCED = "not reproduced"  # the effect is absent or reversed, or a bound, value or statement fails
+UNRESOLVED = "unresolved"  # these seeds do not decide
+TOO_CLOSE = "too close to call here"  # the study's most seeds do not decide, or a ``reasons.Undecided`` applies
+UNCALIBRATED = "uncalibrated"  # the baselines miss their published values
+TUNING_INCOMPLETE = "tuning incomplete"  # a better value of a hyperparameter may have been missed
+DEMONSTRATION = fidelity.DEMONSTRATION  # measured under another schedule or scenario than the paper's
 NOT_RUN = "not run at this scale"
-MISPRINT = "misprint"
-MEANINGS = {  # in the order in which they are shown
-    REPRODUCED: "the effect is significant, and equivalent to the published size or, without one, significantly above "
-    "the smallest effect of interest. Or a bound, a value or a statement of the theory holds",
-    SIZE_OPEN: "the effect is significant, but its size is neither confirmed nor ruled out",
-    LARGER: "the effect is significantly above the range of the published size",
-    DIRECTION_ONLY: "the effect is significant, but significantly below the range of the published size",
-    NEGLIGIBLE: "the effect is significant, but significantly below the smallest effect of interest",
-    NOT_REPRODUCED: "the effect is significantly below the smallest effect of interest, or reversed. Or a bound, a "
-    "value or a statement of the theory fails",
-    UNRESOLVED: "with so many seeds the data do not decide",
-    TOO_CLOSE: "inconclusive at the largest sample size that the study allows, with 10 seeds or more. Or the effect "
-    "is within the tuning error",
-    UNCALIBRATED: "the baselines miss their published values, so the runs are another experiment. The effect is a "
-    "finding about our setting, and neither supports nor refutes the claim",
-    TUNING_INCOMPLETE: "a method's best trial lies on the edge of its search, so a better value may lie beyond. Or "
-    "the study has its own settings, and a step size was not tuned. The claim is not tested",
-    DEMONSTRATION: "measured under another schedule or scenario than the paper's. It neither supports nor refutes "
-    "the claim",
-    NOT_RUN: "its experiment, methods, levels or full setting are not part of the scale",
-    MISPRINT: "an erratum: the same paper has it right elsewhere. It counts as no claim",
-}
-VERDICTS = tuple(MEANINGS)
+MISPRINT = "misprint"  # the same paper has it right elsewhere, so it counts as no claim
+VERDICTS = (  # in the order in which they are shown
+    *(REPRODUCED, SIZE_OPEN, LARGER, DIRECTION_ONLY, NEGLIGIBLE, NOT_REPRODUCED, UNRESOLVED, TOO_CLOSE),
+    *(UNCALIBRATED, TUNING_INCOMPLETE, DEMONSTRATION, NOT_RUN, MISPRINT),
+)
 WITHHELD = (UNCALIBRATED, TUNING_INCOMPLETE, DEMONSTRATION)  # the effect is measured, but the claim is not tested
 
 # The outcomes of calibration, see ``calibration``.
 CALIBRATED = "passed"
 MISSED = "missed"
 NOTHING_PUBLISHED = "no published values"
-CALIBRATIONS = {
-    CALIBRATED: "the baselines reach their published values",
-    MISSED: "the baselines miss their published values",
-    NOTHING_PUBLISHED: "the runs could not be calibrated, since we have no published values for their baselines",
-    fidelity.NOT_RECORDED: "the release that stored this result did not calibrate it",
-}
 
 FINDING = "finding"  # the value of ``says`` for a claim that a theory check decides by computation
 THEORY = "theory: "  # such a claim's ``experiment`` is this prefix followed by the name of the check
 
+_Kind = TypeVar("_Kind", bound=Reason)
+
+
+@dataclass(frozen=True)
+class Grounds:
+    """The typed facts behind the sentences of a result. Code decides by these, and never by a sentence.
+
+    Attributes:
+        reasons: What explains the verdict and the numbers. Those of later steps come first.
+        differences: How the runs differ from the paper's, the most serious first.
+        data_sets: The labels of the runs' data sets.
+        left_out: The labels of the collapsed baselines without which the claim was judged.
+        diverged: The methods with diverged runs, from ``runs.divergence_note``.
+        calibration: Our baselines beside their published values. None in a result that was read from a file, because
+            ``calibration.csv`` stores these values.
+    """
+
+    reasons: tuple[Reason, ...] = ()
+    differences: tuple[Difference, ...] = ()
+    data_sets: tuple[str, ...] = ()
+    left_out: tuple[str, ...] = ()
+    diverged: str = ""
+    calibration: CalibrationCheck | None = field(default=None, compare=False, metadata={"stored": False})
+
 
 @dataclass(frozen=True)
 class ClaimResult:
-    """The result of one claim under one protocol. A missing text is empty, and a missing number is NaN."""
+    """The result of one claim under one protocol. A missing text is empty, and a missing number is NaN.
+
+    Every field but the last is a column of ``claims.csv``. The evaluation leaves ``note``, ``differences``,
+    ``baselines``, ``diverged`` and ``left_out`` empty. ``wording.reasons.with_sentences`` fills them from ``grounds``.
+    """
 
     id: str = ""
     study: str = ""
@@ -106,7 +116,7 @@ class ClaimResult:
     p_size_against: float = nan
     next_seeds: float = nan  # the number of seeds of the next interim analysis, if the claim needs one
     hyperparameters: str = ""  # tuned or untuned, in an experiment with ``tune``
-    calibration: str = ""  # one of CALIBRATIONS; empty for theory and demonstrations
+    calibration: str = ""  # the outcome of calibration; empty for theory and demonstrations
     baselines: str = ""  # the baselines' values beside the published ones
     cpu_minutes: float = nan  # the CPU time of training; NaN for runs of releases that did not record it
     settings_run: float = nan  # how many of the claim's settings were run, if not all were
@@ -114,6 +124,29 @@ class ClaimResult:
     own_settings: bool = False  # whether the paper gives no settings, so that the study's full settings are our own
     stand_in: bool = False  # whether the data only stand in for the paper's
     left_out: str = ""  # the labels of the collapsed baselines without which the claim was judged
+    typed_grounds: Grounds | None = None  # None if an earlier release stored only the sentences
+
+    @property
+    def grounds(self) -> Grounds:
+        """The typed facts behind the sentences, whichever release made the result."""
+        grounds: Grounds = self.typed_grounds or hooks.compatibility().claim_grounds(self)
+        return grounds
+
+    def with_grounds(self, grounds: Grounds) -> Self:
+        """Return the result with other grounds."""
+        return replace(self, typed_grounds=grounds)
+
+    def with_reasons(self, *reasons: Reason) -> Self:
+        """Return the result with further reasons, which go before those that it has."""
+        return self.with_grounds(replace(self.grounds, reasons=(*reasons, *self.grounds.reasons)))
+
+    def undecided_because(self, reason: Undecided) -> Self:
+        """Return the result with its verdict taken back, for a reason that more seeds would not remove."""
+        return replace(self, verdict=TOO_CLOSE, seeds_needed=nan).with_reasons(reason)
+
+    def reason(self, kind: type[_Kind]) -> _Kind | None:
+        """Return the first reason of this class, or None if there is none."""
+        return next((each for each in self.grounds.reasons if isinstance(each, kind)), None)
 
     @property
     def is_theory(self) -> bool:
@@ -136,17 +169,32 @@ class ClaimResult:
         return self.hyperparameters == TUNED
 
 
-COLUMNS = [each.name for each in fields(ClaimResult)]
+GROUNDS = "typed_grounds"  # the column that a table of results has in memory, beyond those of ``claims.csv``
+COLUMNS = [each.name for each in fields(ClaimResult) if each.name != GROUNDS]
 NUMBERS = [each.name for each in fields(ClaimResult) if each.type is float]
 TEXTS = [each.name for each in fields(ClaimResult) if each.type is str]
 
 
 def to_table(results: Iterable[ClaimResult]) -> pd.DataFrame:
-    """Convert results to the rows of ``claims.csv``."""
-    return pd.DataFrame(map(asdict, results), columns=COLUMNS).astype(dict.fromkeys(NUMBERS, float))
+    """Convert results to a table with the ``COLUMNS`` of ``claims.csv``, and their grounds under ``GROUNDS``."""
+    table = pd.DataFrame(map(vars, results), columns=[*COLUMNS, GROUNDS])
+    return table.astype(dict.fromkeys(NUMBERS, float))
 
 
 def from_table(table: pd.DataFrame) -> list[ClaimResult]:
     """Convert the rows of a table to results. Missing columns and empty cells get their defaults."""
-    rows = table.reindex(columns=COLUMNS).to_dict("records")
-    return [ClaimResult(**{str(key): value for key, value in row.items() if pd.notna(value)}) for row in rows]
+    results = []
+    for row in table.reindex(columns=[*COLUMNS, GROUNDS]).to_dict("records"):
+        filled: dict[str, Any] = {str(column): value for column, value in row.items() if pd.notna(value)}
+        results.append(ClaimResult(**filled))
+    return results
+
+
+def headline_claims(evaluated: pd.DataFrame) -> list[ClaimResult]:
+    """Return one protocol's results of each headline claim: ``paper`` if it was run, otherwise the first."""
+    claims = [each for each in from_table(evaluated) if each.family == HEADLINE]
+    protocol_of: dict[tuple[str, str], str] = {}
+    for each in claims:
+        if (each.study, each.id) not in protocol_of or each.protocol == PROTOCOLS[0]:
+            protocol_of[each.study, each.id] = each.protocol
+    return [each for each in claims if each.protocol == protocol_of[each.study, each.id]]

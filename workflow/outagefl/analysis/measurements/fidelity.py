@@ -13,8 +13,23 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
-from outagefl.analysis.measurements.runs import last_rounds
-from outagefl.analysis.measurements.searches import key_name
+from outagefl.analysis.measurements.differences import (
+    ROUNDING,
+    ChangedSetting,
+    ComponentValue,
+    DataNote,
+    DeclaredDemonstration,
+    Difference,
+    NoFullSetting,
+    OtherCandidates,
+    OtherNormalisation,
+    OtherScoringWindow,
+    OwnSettings,
+    PartOfSettings,
+    SettingValue,
+    TunedSetting,
+    UnpublishedValue,
+)
 from outagefl.data.notes import marks_stand_in, typed_notes
 from outagefl.errors import ConfigError
 from outagefl.study.display import label
@@ -25,24 +40,12 @@ from outagefl.study.spec import DEFAULTS
 from outagefl.study.tuning import tuned_keys
 from outagefl.study.unpublished import Unpublished, without_mark
 
-AS_PUBLISHED = "as published"
-REDUCED = "reduced"
-DEMONSTRATION = "demonstration"
-MEANINGS = {  # from the closest to the paper to the furthest
-    AS_PUBLISHED: "the runs have the study's full settings",
-    REDUCED: "the schedule, clients and availability are the paper's. The network, batch, data or evaluation is "
-    "smaller or a stand-in, only some of the claim's settings were run, or the methods were tuned",
-    DEMONSTRATION: "the schedule or the scenario differs too, so the runs say nothing about the paper",
-}
-LEVELS = tuple(MEANINGS)
+AS_PUBLISHED = "as published"  # the runs have the study's full settings
+REDUCED = "reduced"  # the schedule and the scenario are the paper's, but something is smaller, tuned or a stand-in
+DEMONSTRATION = "demonstration"  # the schedule or the scenario differs too, so the runs say nothing about the paper
+LEVELS = (AS_PUBLISHED, REDUCED, DEMONSTRATION)  # from the closest to the paper to the furthest
 NOT_RECORDED = "not recorded"  # in tables of releases that did not compute it
-COVERAGE = "of the claim's"  # part of the text that says how many of a claim's settings were run
-OWN_SETTINGS = "the source gives no settings, so the full ones are our own"
-OWN_STATISTICS = "their own mean and standard deviation"
-AUTHORS_CONSTANTS = "the authors' constants"
-LEFT_OPEN = "which the paper leaves open"
 
-ROUNDING = ("training.precision",)  # keys that only affect floating-point rounding
 # Keys that only add recorded metrics.
 RECORDING = ("evaluation.by_client", "evaluation.global_model", "evaluation.costs", "evaluation.consensus")
 LENGTHS = ("rounds", "horizon")
@@ -64,71 +67,23 @@ TUNABLE = (
     *("rule.", "server_learning_rate", "training.learning_rate"),
     *("training.momentum", "training.weight_decay", "training.clip_norm"),
 )
-NAMES = {
-    "dataset": "data set",
-    "model": "network",
-    "horizon": "simulated seconds",
-    "chunk": "parameters in a packet",
-    "slot_minutes": "minutes in a slot of availability",
-    "clock.share": "share of stragglers",
-    "clock.late": "handling of late clients",
-    "devices.samples_per_second": "samples a second",
-    "devices.compute_spread": "spread of compute speeds",
-    "devices.bandwidth_spread": "spread of bandwidths",
-    "devices.download_mbps": "download Mbit/s",
-    "devices.upload_mbps": "upload Mbit/s",
-    "evaluation.by_client": "evaluation by client",
-    "evaluation.global_model": "evaluation of the global model",
-    "evaluation.costs": "recording of steps and traffic",
-    "evaluation.consensus": "recording of the consensus distance",
-    "round_seconds": "seconds in a round",
-    "offline": "work of offline clients",
-    "training.order": "order of batches",
-    "training.steps": "local steps",
-    "partition.test_images": "test images of a client",
-    "evaluation.every": "evaluation interval",
-    "evaluation.last": "densely evaluated rounds",
-    "evaluation.images": "evaluated test images",
-    "evaluation.train_images": "evaluated training images",
-}
-
-
-@dataclass(frozen=True)
-class Difference:
-    """One way in which runs differ from the paper's.
-
-    Attributes:
-        level: The best of ``LEVELS`` that runs with this difference can have.
-        words: The description for readers.
-        coverage: If only some of a claim's settings were run, their number and the number of all its settings.
-        own_settings: Whether this is the caveat that the paper gives no settings.
-        stand_in: Whether this says that the data stand in for the paper's.
-        shifts_all: Whether it is expected to shift the scores of all methods alike, as stand-in data do.
-    """
-
-    level: str
-    words: str
-    coverage: tuple[int, int] | None = None
-    own_settings: bool = False
-    stand_in: bool = False
-    shifts_all: bool = False
 
 
 @dataclass(frozen=True)
 class Fidelity:
-    """How far some runs are from the paper's. The texts are empty if there is no paper to compare with.
+    """How far some runs are from the paper's. The level is empty if there is no paper to compare with.
 
     Attributes:
         level: One of ``LEVELS``.
-        differences: The descriptions of all differences, separated by semicolons.
+        differences: All differences, the most serious first.
         coverage: If only some of a claim's settings were run, their number and the number of all its settings.
-        own_settings: Whether the paper gives no settings. If so, that caveat is the last of the differences.
+        own_settings: Whether the paper gives no settings.
         full_settings: Whether the settings that were run are the paper's, apart from the data or their normalisation.
         stand_in: Whether the data only stand in for the paper's.
     """
 
     level: str = ""
-    differences: str = ""
+    differences: tuple[Difference, ...] = ()
     coverage: tuple[int, int] | None = None
     own_settings: bool = False
     full_settings: bool = False
@@ -136,16 +91,22 @@ class Fidelity:
 
     @classmethod
     def of(cls, differences: Iterable[Difference]) -> "Fidelity":
-        """Combine differences. The most serious one sets the level, and the most serious are listed first."""
+        """Combine differences. The most serious one sets the level."""
         ordered = sorted(dict.fromkeys(differences), key=lambda each: -LEVELS.index(each.level))
+        parts = [(each.run, each.claimed) for each in ordered if isinstance(each, PartOfSettings)]
+        notes = [each for each in ordered if isinstance(each, DataNote)]
         return cls(
             level=ordered[0].level if ordered else AS_PUBLISHED,
-            differences="; ".join(each.words for each in ordered),
-            coverage=next((each.coverage for each in ordered if each.coverage), None),
-            own_settings=any(each.own_settings for each in ordered),
-            full_settings=all(each.level == AS_PUBLISHED or each.shifts_all or each.coverage for each in ordered),
-            stand_in=any(each.stand_in for each in ordered),
+            differences=tuple(ordered),
+            coverage=next(iter(parts), None),
+            own_settings=any(isinstance(each, OwnSettings) for each in ordered),
+            full_settings=all(map(_keeps_full_settings, ordered)),
+            stand_in=any(note.is_stand_in for note in notes),
         )
+
+
+def _keeps_full_settings(difference: Difference) -> bool:
+    return difference.level == AS_PUBLISHED or difference.shifts_all or isinstance(difference, PartOfSettings)
 
 
 @dataclass(frozen=True)
@@ -210,32 +171,26 @@ class FullExperiment:
             tail: The share or number of last rounds over which the runs are scored.
             data_note: The notes on the runs' data, joined by ``data.notes.JoinedNotes`` so that they keep their kinds.
         """
-        claimed = [
-            member
-            for member in self.members
-            if all(member.factors[factor] in about[factor] for factor in about.keys() & member.factors.keys())
-        ]
+        claimed = [member for member in self.members if _has_levels(member, about)]
         differences: list[Difference] = []
         covered = set()
         for run in runs:
             counterpart = _nearest_run(run, claimed or self.members)
             if counterpart is None:
-                return Fidelity(DEMONSTRATION, f"the study's file has no full setting for {label(run.method)}")
+                return Fidelity.of([NoFullSetting(DEMONSTRATION, label(run.method))])
             differences += run_differences(run, counterpart)
             covered.add(tuple(counterpart.factors.values()))
         differences = [each for each in differences if each not in self._own_tuning]
         settings = {tuple(member.factors.values()) for member in claimed}
         if len(covered) < len(settings):
-            words = f"{len(covered)} {COVERAGE} {len(settings)} settings"
-            differences.insert(0, Difference(REDUCED, words, coverage=(len(covered), len(settings))))
+            differences.insert(0, PartOfSettings(REDUCED, len(covered), len(settings)))
         full_tail = analysis_of(self.study, self.settings, self.name)["tail"]
         if tail != full_tail:
-            words = f"scored on the {last_rounds(tail)} instead of the {last_rounds(full_tail)}"
-            differences.append(Difference(REDUCED, words))
+            differences.append(OtherScoringWindow(REDUCED, tail, full_tail))
         for note in typed_notes(data_note):
             stand_in = marks_stand_in(note)
             level = REDUCED if stand_in else AS_PUBLISHED
-            differences.append(Difference(level, note.text, stand_in=stand_in, shifts_all=stand_in))
+            differences.append(DataNote(level, note.text, stand_in))
         return Fidelity.of([*differences, *_caveats(self.settings)])
 
 
@@ -266,8 +221,13 @@ def has_same_scenario(run: ExperimentRun, full: ExperimentRun) -> bool:
 def _caveats(study: StudyContent) -> list[Difference]:
     """Return the limits that the study's file itself declares."""
     if reason := study.get("demonstration"):
-        return [Difference(DEMONSTRATION, reason)]
-    return [Difference(AS_PUBLISHED, OWN_SETTINGS, own_settings=True)] if study.get("own_settings") else []
+        return [DeclaredDemonstration(DEMONSTRATION, reason)]
+    return [OwnSettings(AS_PUBLISHED)] if study.get("own_settings") else []
+
+
+def _has_levels(run: ExperimentRun, levels: Mapping[str, Sequence[str]]) -> bool:
+    """Return whether a run has one of the given levels of each factor that it varies."""
+    return all(run.factors[factor] in levels[factor] for factor in levels.keys() & run.factors.keys())
 
 
 def _nearest_run(run: ExperimentRun, full: Iterable[ExperimentRun]) -> ExperimentRun | None:
@@ -305,24 +265,22 @@ def _normalisation_difference(ours: Mapping[str, Any], papers: Mapping[str, Any]
     has_same_images = without_option(ours, NORMALISATION)["dataset"] == without_option(papers, NORMALISATION)["dataset"]
     if constants == expected or not has_same_images:
         return None
-    used = "other constants" if constants else OWN_STATISTICS
-    words = f"images normalised by {used} instead of {AUTHORS_CONSTANTS if expected else OWN_STATISTICS}"
-    return Difference(REDUCED, words, shifts_all=True)
+    return OtherNormalisation(REDUCED, we_have_constants=bool(constants), paper_has_constants=bool(expected))
 
 
 def _tuning_difference(key: str, ours: Mapping[str, Any], unpublished: Unpublished | None) -> Difference | None:
     """Return the difference that it makes to tune a key, or None if the study's file chooses its value in this way."""
-    name = _display_name(key)
     if not shared_setting(ours):
         return _tuned(key)
     tried = [trial[key] for trial in choice_of(ours)["trials"]]
     if unpublished and unpublished.key == key and set(tried).issubset(unpublished.candidates):
         return None
-    return Difference(DEMONSTRATION, f"{name} chosen from candidates that the study's file does not have")
+    return OtherCandidates(DEMONSTRATION, key)
 
 
 def _tuned(key: str) -> Difference:
-    return Difference(REDUCED if key.startswith(TUNABLE + REDUCTIONS) else DEMONSTRATION, f"{_display_name(key)} tuned")
+    level = REDUCED if key.startswith(TUNABLE + REDUCTIONS) else DEMONSTRATION
+    return TunedSetting(level, key)
 
 
 def _unpublished_differences(
@@ -333,13 +291,9 @@ def _unpublished_differences(
     expected = guess if unpublished.chosen is None else unpublished.chosen
     for difference in _differences(value, expected, unpublished.key):
         if value in (guess, *unpublished.candidates):
-            yield Difference(AS_PUBLISHED, f"{_display_name(unpublished.key)} {value}, {LEFT_OPEN}")
+            yield UnpublishedValue(AS_PUBLISHED, unpublished.key, str(value))
         else:
             yield difference
-
-
-def _display_name(key: str) -> str:
-    return NAMES.get(key) or key_name(key)
 
 
 def _differences(ours: Any, full: Any, key: str = "") -> Iterator[Difference]:
@@ -358,18 +312,19 @@ def _differences(ours: Any, full: Any, key: str = "") -> Iterator[Difference]:
         level = AS_PUBLISHED
     elif key in REDUCTIONS:
         level = REDUCED
-    yield Difference(level, f"{_display_name(key)} {_display_value(ours, key)} instead of {_display_value(full, key)}")
+    yield ChangedSetting(level, key, _setting_value(ours, key), _setting_value(full, key))
 
 
-def _display_value(value: Any, key: str) -> str:
+def _setting_value(value: Any, key: str) -> SettingValue:
+    """Reduce the value of a key to what tells it apart. Only the components of ``REDUCTIONS`` keep their options."""
     if value is None:
-        return "all" if key.endswith("images") else "none"
+        return None
     if not isinstance(value, Mapping):
         return str(value)
     kind = label(str(value.get("kind", "")))
     if key not in REDUCTIONS:
-        return kind
+        return ComponentValue(kind)
     if kind == "cnn" and not value.get("channels"):
         kind = "dense"
-    options = ", ".join(f"{name} {each}" for name, each in value.items() if name != "kind" and each != [])
-    return f"{kind} ({options})" if options else kind
+    options = [(name, str(each)) for name, each in value.items() if name != "kind" and each != []]
+    return ComponentValue(kind, tuple(options))

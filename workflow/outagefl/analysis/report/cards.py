@@ -6,7 +6,7 @@ from typing import Any
 
 from outagefl.analysis.report.sections import Group, Item, Section, read_image
 from outagefl.analysis.report.shipped import CURVES
-from outagefl.analysis.report.summary.finding import Finding, Statement
+from outagefl.analysis.report.summary.finding import Statement, StudyFinding
 from outagefl.analysis.report.summary.studies import StudySummary
 from outagefl.study.formats.claim import HEADLINE
 
@@ -32,7 +32,7 @@ class Card:
     picture: Item | None = None
 
     @staticmethod
-    def refutations(finding: Finding) -> list[Statement]:
+    def refutations(finding: StudyFinding) -> list[Statement]:
         """Return the headline claims that runs refute, apart from those among the finding's own statements."""
         stated = {each.id for each in (finding.lead, *finding.others)}
         refuted = [each for each in finding.failed if each.n and each.family == HEADLINE]
@@ -66,9 +66,11 @@ def _pictures(summary: StudySummary, section: Section) -> Iterator[Item]:
         if (group := groups.get(experiment)) and (figure := curves_of(group)):
             yield replace(figure, title=": ".join(filter(None, [group.kind, group.title])))
 
-    for claim in (summary.finding.lead, *summary.finding.others) if summary.finding else ():
-        yield from curves(claim.experiment)
-    named = [each for each in groups["results"].items if each.image] if "results" in groups else []
+    if summary.finding:
+        for claim in (summary.finding.lead, *summary.finding.others):
+            yield from curves(claim.experiment)
+    papers_results = groups["results"].items if "results" in groups else []
+    named = [each for each in papers_results if each.image]
     yield from (each for each in named if each.origin["runs"])
     if summary.experiment in groups and not groups[summary.experiment].kind:
         yield from curves(summary.experiment)

@@ -10,13 +10,13 @@ from pathlib import Path
 import pandas as pd
 from markupsafe import escape
 
+from outagefl.analysis.claims.outcomes import has_verdict
 from outagefl.analysis.claims.verdicts import NOT_RUN, ClaimResult, from_table
 from outagefl.analysis.report import sections
 from outagefl.analysis.report.cards import Card
 from outagefl.analysis.report.page import DATA_NOTES, Content, read_content, write_page
 from outagefl.analysis.report.summary.finding import findings
 from outagefl.analysis.report.summary.studies import StudySummary
-from outagefl.analysis.wording.claims import has_verdict
 from outagefl.conversion import as_model
 from outagefl.execution.provenance.records import Records
 from outagefl.study.config import read_yaml
@@ -45,8 +45,10 @@ def write_combined(target: Path, results: Path, notes: Mapping[str, Sequence[str
     settings = {scale: as_model(RecordedSettings, read_yaml(results / scale / "config.yaml")) for scale in scales}
     papers = sorted({study for content in scales.values() for study in _papers(content)})
     sources = {study: _sources(study, scales) for study in papers}
-    claims = pd.concat(claims_of_scales(study, [scales[scale].claims for scale in sources[study]]) for study in papers)
-    claims = claims.reset_index(drop=True)
+    tables = []
+    for study in papers:
+        tables.append(claims_of_scales(study, [scales[scale].claims for scale in sources[study]]))
+    claims = pd.concat(tables, ignore_index=True)
     found = findings(claims)
     cards, studies = [], []
     for study in papers:
@@ -60,16 +62,18 @@ def write_combined(target: Path, results: Path, notes: Mapping[str, Sequence[str
     used = {scale: scales[scale] for own in sources.values() for scale in own}
     judged = claims[claims["verdict"] != NOT_RUN]
     experiments = set(zip(judged["scale"], judged["study"] + "/" + judged["experiment"], strict=True))
+    calibration, warnings = [], []
+    for scale, of_scale in used.items():
+        calibration += [row for row in of_scale.calibration if (scale, row["experiment"]) in experiments]
+        warnings += [f"Scale {scale}: {warning}" for warning in of_scale.warnings]
     content = Content(
         scales=list(scales),
         studies=studies,
         cards=cards,
         claims=claims,
-        calibration=[
-            row for scale in used for row in used[scale].calibration if (scale, row["experiment"]) in experiments
-        ],
+        calibration=calibration,
         facts=_facts(used),
-        warnings=[f"Scale {scale}: {warning}" for scale in used for warning in used[scale].warnings],
+        warnings=warnings,
         plots=[],
     )
     write_page(target, content, is_stored=True)
@@ -90,11 +94,11 @@ def _sources(study: str, scales: Mapping[str, Content]) -> list[str]:
 
     A smaller scale that judges nothing is used only if there is no other, so its numbers do not pass for evidence.
     """
-    judged = {
-        scale: [each for each in from_table(content.claims) if each.study == study and each.n and has_verdict(each)]
-        for scale, content in scales.items()
-        if study in _papers(content)
-    }
+    judged = {}
+    for scale, content in scales.items():
+        if study in _papers(content):
+            own = [each for each in from_table(content.claims) if each.study == study]
+            judged[scale] = [each for each in own if each.n and has_verdict(each)]
 
     def merit(scale: str) -> tuple[bool, bool, int]:
         return any(each.role == "lead" for each in judged[scale]), scale == FULL_SCALE, len(judged[scale])

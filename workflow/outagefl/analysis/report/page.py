@@ -12,8 +12,8 @@ from typing import Any
 import pandas as pd
 from markupsafe import Markup
 
-from outagefl.analysis.claims import outcomes
-from outagefl.analysis.claims.verdicts import NOT_RUN
+from outagefl.analysis.claims.stored import read_claims
+from outagefl.analysis.claims.verdicts import NOT_RUN, headline_claims
 from outagefl.analysis.figures.standard.claims import MARKS
 from outagefl.analysis.measurements.runs import read_index
 from outagefl.analysis.report import TEMPLATES, sections
@@ -25,8 +25,9 @@ from outagefl.analysis.report.summary.studies import read_summaries
 from outagefl.analysis.report.summary.terminal import NO_EVIDENCE, REHEARSED
 from outagefl.analysis.stats import advice, ranking
 from outagefl.analysis.tables.standard import calibration as calibration_table
-from outagefl.analysis.tables.standard.claims import page_rows, read_claims
-from outagefl.analysis.wording.claims import headline_claims, notices
+from outagefl.analysis.tables.standard.claims import page_rows
+from outagefl.analysis.wording.claims import notices
+from outagefl.analysis.wording.outcomes import MEANINGS
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.execution.provenance.lineage import CHOICES
 from outagefl.execution.provenance.records import RUNS, Record, Records
@@ -157,7 +158,7 @@ def write_page(target: Path, content: Content, *, is_stored: bool, rankings: Seq
         rows=page_rows(content.claims[~is_erratum], places),
         errata=page_rows(content.claims[is_erratum], places),
         notices=notices(content.claims),
-        meanings=outcomes.MEANINGS,
+        meanings=MEANINGS,
         no_evidence=NO_EVIDENCE,
         shorten=Shortener(content.facts.get(DATA_NOTES, [])),
     )

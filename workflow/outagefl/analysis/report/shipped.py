@@ -8,6 +8,7 @@ from outagefl.files import checksum
 SHIPPED = packaged.ROOT / "docs" / "evidence"
 CALIBRATION = "calibration.csv"  # our value beside each published one
 CLAIMS = "claims.csv"
+GROUNDS = "claims.json"  # the typed reasons behind the sentences of the claims
 CURVES = "accuracy_over_time"  # the figure that a summary shows
 PAPERS_FIGURES = "figure_*"  # a summary shows the first of these if the study has no curves
 ORIGIN = "origin.csv"  # a row for each study: who trained its runs, on what, and the command that repeats them
@@ -20,5 +21,9 @@ def shipped_folders() -> list[Path]:
 
 def shipped_checksums() -> list[str]:
     """Return the checksums of the files that reports show, so that new evidence makes the reports out of date."""
-    patterns = (CLAIMS, ORIGIN, f"*-{CURVES}.png", f"*-{PAPERS_FIGURES}.png")
-    return [checksum(file) for folder in shipped_folders() for each in patterns for file in sorted(folder.glob(each))]
+    patterns = (CLAIMS, GROUNDS, ORIGIN, f"*-{CURVES}.png", f"*-{PAPERS_FIGURES}.png")
+    shown = []
+    for folder in shipped_folders():
+        for pattern in patterns:
+            shown += sorted(folder.glob(pattern))
+    return [checksum(file) for file in shown]

@@ -6,8 +6,9 @@ from typing import Any
 
 import pandas as pd
 
-from outagefl.analysis.claims import stability
-from outagefl.analysis.claims.evaluation import Experiment, compare_with_published, evaluate
+from outagefl.analysis.claims import stability, stored, verdicts
+from outagefl.analysis.claims.evaluation import Comparisons, compare_with_published, judge_claims
+from outagefl.analysis.claims.selection import TrainedExperiment
 from outagefl.analysis.figures.engine.drawing import save, theme
 from outagefl.analysis.figures.standard import stability as stability_figure
 from outagefl.analysis.figures.standard.claims import draw
@@ -15,9 +16,12 @@ from outagefl.analysis.measurements import fidelity
 from outagefl.analysis.measurements.runs import read_index
 from outagefl.analysis.tables.engine.writers import write_csv, write_html, write_long_latex
 from outagefl.analysis.tables.standard import calibration as calibration_table
-from outagefl.analysis.tables.standard import claims as verdict_table
+from outagefl.analysis.tables.standard.claims import PRINTED, WIDTHS, caption, claims_table
 from outagefl.analysis.theory.result import read_findings
+from outagefl.analysis.wording.reasons import with_sentences
+from outagefl.study.formats.claim import Claim
 from outagefl.study.formats.study import Calibration
+from outagefl.study.styles import use_styles
 
 
 def write_claims(
@@ -28,10 +32,11 @@ def write_claims(
     Args:
         output: The paths to write, under the keys ``csv``, ``html``, ``tex`` and, optionally, ``calibration``. The
             keys ``pdf``, ``png``, ``stability_csv``, ``stability_pdf`` and ``stability_png`` may be left out together.
+            ``claims.json`` is always written beside the ``csv`` file.
         indexes: The paths of the experiments' indexes of runs.
         findings: The paths of the theory checks' findings.
         root: The folder that the runs' paths are relative to.
-        params: ``claims``, ``scale`` and ``titles`` are passed to ``evaluation.evaluate``. ``experiments`` and
+        params: ``claims``, ``scale`` and ``titles`` are passed to ``evaluate``. ``experiments`` and
             ``checks`` hold the settings at this scale. ``full`` maps each study to the content of its file.
     """
     full = params["full"]
@@ -40,7 +45,9 @@ def write_claims(
         settings = params["experiments"][f"{study}/{name}"]
         reference = fidelity.FullExperiment(study, name, full[study])
         calibration = Calibration.model_validate(full[study].get("calibration", {}))
-        experiments[f"{study}/{name}"] = Experiment(index, root, **settings, full=reference, calibration=calibration)
+        experiments[f"{study}/{name}"] = TrainedExperiment(
+            index, root, **settings, full=reference, calibration=calibration
+        )
     checks = {
         f"{study}/{name}": fidelity.theory_check_fidelity(options, name, full[study])
         for study, of_study in params["checks"].items()
@@ -52,11 +59,11 @@ def write_claims(
     evaluated = evaluate(params["claims"], experiments, theory, params["scale"], params["titles"], checks, comparisons)
     if "calibration" in output:
         write_csv(calibration_table.to_table(comparisons), output["calibration"])
-    write_csv(evaluated, output["csv"])
-    shown = verdict_table.claims_table(evaluated)
-    caption = verdict_table.caption(evaluated)
-    write_html(shown, output["html"], caption)
-    write_long_latex(shown[list(verdict_table.PRINTED)], output["tex"], caption, "claims", verdict_table.WIDTHS)
+    write_verdicts(evaluated, Path(output["csv"]))
+    shown = claims_table(evaluated)
+    text = caption(evaluated)
+    write_html(shown, output["html"], text)
+    write_long_latex(shown[list(PRINTED)], output["tex"], text, "claims", WIDTHS)
     if "png" not in output:
         return
     with theme():
@@ -65,6 +72,33 @@ def write_claims(
     by_length = stability.by_length(evaluated, params["claims"], experiments)
     write_csv(by_length, output["stability_csv"])
     stability_figure.write(by_length, output["stability_pdf"], output["stability_png"])
+
+
+def evaluate(
+    claims: Mapping[str, Mapping[str, Claim | Mapping[str, Any]]],
+    experiments: Mapping[str, TrainedExperiment],
+    findings: pd.DataFrame | None,
+    scale: str,
+    titles: Mapping[str, str] | None = None,
+    checks: Mapping[str, fidelity.Fidelity] | None = None,
+    comparisons: Comparisons | None = None,
+) -> pd.DataFrame:
+    """Judge all claims, and return the table of their results with the reasons put into words.
+
+    The arguments and errors are those of ``evaluation.judge_claims``.
+    """
+    results = []
+    for result in judge_claims(claims, experiments, findings, scale, titles, checks, comparisons):
+        experiment = experiments.get(f"{result.study}/{result.experiment}")
+        with use_styles(experiment.styles if experiment else {}):
+            results.append(with_sentences(result))
+    return verdicts.to_table(results)
+
+
+def write_verdicts(evaluated: pd.DataFrame, path: Path) -> None:
+    """Write a table of results as ``claims.csv``, with their typed grounds in the JSON file beside it."""
+    stored.write_grounds(verdicts.from_table(evaluated), stored.grounds_file(path))
+    write_csv(evaluated[verdicts.COLUMNS], path)
 
 
 def _by_experiment(indexes: Iterable[str]) -> dict[tuple[str, str], pd.DataFrame]:

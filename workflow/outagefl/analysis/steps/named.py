@@ -15,6 +15,7 @@ from outagefl.analysis.tables.engine.writers import Table, write_csv, write_html
 from outagefl.analysis.tables.standard.differences import tabulate_differences
 from outagefl.analysis.tables.standard.theory import tabulate_check
 from outagefl.analysis.wording.added_methods import added_notes
+from outagefl.analysis.wording.differences import describe_differences
 from outagefl.conversion import as_model
 from outagefl.execution.provenance.steps import Step
 from outagefl.files import replacing
@@ -78,4 +79,4 @@ def _deviations(cells: Cells) -> str:
             ours = ExperimentRun(cell.levels, cell.method, seed, read_record(cells.root / path, "spec"))
             differences += run_differences(ours, replace(ours, seed=cell.spec["seed"], spec=cell.spec))
     fidelity = Fidelity.of(each for each in differences if each.level != AS_PUBLISHED)
-    return f"not as in the paper ({fidelity.differences})" if fidelity.differences else ""
+    return f"not as in the paper ({describe_differences(fidelity.differences)})" if fidelity.differences else ""

@@ -14,10 +14,12 @@ from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
 from outagefl.analysis.claims import outcomes, verdicts
-from outagefl.analysis.claims.verdicts import ClaimResult
+from outagefl.analysis.claims.outcomes import has_verdict
+from outagefl.analysis.claims.verdicts import ClaimResult, headline_claims
 from outagefl.analysis.figures.engine import drawing
 from outagefl.analysis.figures.engine.figure_text import line_count, literal
-from outagefl.analysis.wording.claims import describe_basis, format_number, has_verdict, headline_claims, notices, unit
+from outagefl.analysis.wording.claims import describe_basis, format_number, notices, unit
+from outagefl.analysis.wording.outcomes import describe_outcome
 from outagefl.study.formats.claim import EFFECT, RATIO, WINS
 
 MARKS: dict[str, dict[str, Any]] = {  # Okabe and Ito's colours; the markers repeat what they encode
@@ -69,7 +71,7 @@ def draw(evaluated: pd.DataFrame) -> Figure:
     published value. The caveats go into the caption.
 
     Args:
-        evaluated: The table of results from ``evaluation.evaluate``.
+        evaluated: The table of results from ``verdicts.to_table``.
     """
     claims = [each for each in headline_claims(evaluated) if each.verdict not in (verdicts.NOT_RUN, verdicts.MISPRINT)]
     claims = [each if has_verdict(each) else replace(each, published=math.nan) for each in claims]
@@ -117,7 +119,8 @@ def _caveats(claims: Sequence[ClaimResult]) -> str:
     """Return what was run for each paper, followed by the caveats of these results."""
     sentences = []
     for paper in dict.fromkeys(claim.paper for claim in claims):
-        if facts := describe_basis([claim for claim in claims if claim.paper == paper]):
+        own = [claim for claim in claims if claim.paper == paper]
+        if facts := describe_basis(own):
             sentences.append(f"{paper.partition(':')[0]}: {facts}.")
     return " ".join([*sentences, *notices(verdicts.to_table(claims))])
 
@@ -139,9 +142,13 @@ def _legend_entries(claims: Sequence[ClaimResult]) -> list[Artist]:
 
 def _texts(claim: ClaimResult) -> tuple[str, str]:
     """Return the wrapped texts on the left and on the right of a claim's row."""
-    name = claim.headline + (" (equal tuning)" if claim.is_tuned else "") + (" (theory)" if claim.is_theory else "")
+    name = claim.headline
+    if claim.is_tuned:
+        name += " (equal tuning)"
+    if claim.is_theory:
+        name += " (theory)"
     value = "" if math.isnan(claim.ours) else f"{format_number(claim.ours)} {unit(claim)}\n"
-    outcome = outcomes.describe_outcome(claim, claim.diverged)
+    outcome = describe_outcome(claim, claim.diverged)
     return literal(name, HEADLINE), literal(value + outcome, RESULT)
 
 

@@ -36,7 +36,8 @@ def draw(table: pd.DataFrame) -> Figure:
         figure.text(0.5, 0.5, "No headline claim about a final value was run.", ha="center")
         return figure
     table = table.assign(line=[_line_label(row) for _, row in table.iterrows()])
-    line_styles = dict(zip(table["line"].unique(), zip(cycle(COLOURS), cycle(MARKERS)), strict=False))
+    colours_and_markers = zip(cycle(COLOURS), cycle(MARKERS))
+    line_styles = dict(zip(table["line"].unique(), colours_and_markers, strict=False))
     claims = [rows for _, rows in table.groupby(["study", "id"], sort=False)]
     titles = ["{study}, {id}: {headline}".format_map(rows.iloc[0]) for rows in claims]
     figure, panels = drawing.panels(titles, "% of the run's length", "", height=HEIGHT, sharey=False)
@@ -49,9 +50,10 @@ def draw(table: pd.DataFrame) -> Figure:
         for name, rows in of_claim.groupby("line", sort=False):
             colour, marker = line_styles[name]
             dash = "--" if rows["fidelity"].iloc[0] == DEMONSTRATION else "-"
-            [entries[str(name)]] = axes.plot(
+            [line] = axes.plot(
                 rows["percent"], rows["ours"], color=colour, marker=marker, markersize=3.5, linestyle=dash, label=name
             )
+            entries[str(name)] = line
             if len(rows) > 1:
                 axes.fill_between(rows["percent"], rows["low"], rows["high"], color=colour, alpha=0.15, linewidth=0)
             else:

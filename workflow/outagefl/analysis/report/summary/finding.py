@@ -3,32 +3,23 @@
 A claim may have a ``role``: ``lead`` is the study's main result, and ``reason`` asks whether its idea causes it.
 """
 
-import math
 from collections import Counter
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
 import pandas as pd
 
 from outagefl.analysis.claims import outcomes, verdicts
 from outagefl.analysis.claims.claimed_range import ClaimedRange
-from outagefl.analysis.claims.verdicts import ClaimResult
+from outagefl.analysis.claims.outcomes import has_verdict, lacks_tuning
+from outagefl.analysis.claims.verdicts import ClaimResult, headline_claims
 from outagefl.analysis.measurements import fidelity
+from outagefl.analysis.measurements.differences import PartOfSettings
 from outagefl.analysis.report.summary.sentence import describe_measurement
 from outagefl.analysis.report.summary.tuning_effect import Lead, tuning_effect
-from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK
-from outagefl.analysis.wording.claims import (
-    calibration,
-    capitalised,
-    conditions,
-    describe_fidelity,
-    describe_incomplete_tuning,
-    format_number,
-    has_verdict,
-    headline_claims,
-    lacks_tuning,
-    unit,
-)
-from outagefl.data.notes import phrases
+from outagefl.analysis.tables.engine.writers import NO_BREAK
+from outagefl.analysis.wording.claims import capitalised, describe_incomplete_tuning, format_number, unit
+from outagefl.analysis.wording.outcomes import describe_outcome
 from outagefl.study.display import counted
 
 _CALIBRATION = {
@@ -37,7 +28,6 @@ _CALIBRATION = {
     verdicts.NOTHING_PUBLISHED: "the study lists no published baselines",
 }
 _NO_LONGER_SHOWN = "With equal tuning, the runs no longer support the claim"  # of a bound or a value
-_PRECISION = "precision "  # begins a difference that only affects rounding
 _AS_VERB = dict.fromkeys((outcomes.UNDECIDED, outcomes.NOT_TESTED), "is ")
 _VERBS = {  # in the singular and in the plural
     outcomes.HOLDS: ("holds", "hold"),
@@ -66,9 +56,9 @@ class Statement:
     def of(cls, result: ClaimResult) -> "Statement":
         """Put a result into words."""
         is_demonstration = result.fidelity == fidelity.DEMONSTRATION
-        label = "" if is_demonstration else f"{capitalised(outcomes.describe_outcome(result))}."
+        label = "" if is_demonstration else f"{capitalised(describe_outcome(result))}."
         if label and result.role == "reason":  # it follows the main claim, whose outcome may be another
-            label = f"The explanation {_AS_VERB.get(outcomes.outcome(result), '')}{outcomes.describe_outcome(result)}."
+            label = f"The explanation {_AS_VERB.get(outcomes.outcome(result), '')}{describe_outcome(result)}."
         measured = f"{describe_measurement(result)} {describe_incomplete_tuning(result)}".strip()
         return cls(outcomes.outcome(result), label, measured)
 
@@ -77,7 +67,7 @@ class Statement:
 
 
 @dataclass(frozen=True)
-class Finding:
+class StudyFinding:
     """The result of a study's main claim.
 
     Attributes:
@@ -132,21 +122,21 @@ class Finding:
         lead = self.lead
         if not lead.n:
             return ""
-        data = ("stand-in " if lead.stand_in else "") + lead.ran.partition("; ")[0]
-        runs = f"{counted(f'{lead.n:.0f}', 'seeds')} on {data}"
+        data = ", ".join(lead.grounds.data_sets)
+        if lead.stand_in:
+            data = f"stand-in {data}"
+        seeds = counted(f"{lead.n:.0f}", "seeds")
+        runs = f"{seeds} on {data}"
         if lead.fidelity == fidelity.DEMONSTRATION:
             return f"A demonstration ({runs}), not a test."
         text = f"From {runs}"
         if lead.is_own_question:
             return f"{text}."
-        beyond_data = set(phrases(lead.differences)) - set(phrases(lead.data))
-        harmless = {each for each in beyond_data if each.startswith(_PRECISION) or each.endswith(fidelity.LEFT_OPEN)}
-        if self.has_verdict:  # its outcome already says how many settings were run
-            harmless |= {each for each in beyond_data if fidelity.COVERAGE in each}
-        if lead.fidelity == fidelity.REDUCED and beyond_data - harmless:
+        is_reduced = _has_reduced_setting(lead)
+        if is_reduced:
             text += ", in a reduced setting"
         if lead.own_settings:
-            text += " of our own" if text.endswith("setting") else ", in a setting of our own"
+            text += " of our own" if is_reduced else ", in a setting of our own"
         text = "; ".join(filter(None, [text, _CALIBRATION.get(lead.calibration)])) + "."
         if lead.calibration == verdicts.NOTHING_PUBLISHED and not lead.own_settings and not self._is_tuned:
             text += " The methods were not tuned, so set `own_settings: true` unless their settings are a paper's."
@@ -164,51 +154,48 @@ class Finding:
                 parts.append(f"{count} {verbs[count > 1]}{remark}")
         return f"Of {self.counts.total()} claims tested by training, {', '.join(parts)}."
 
-    @property
-    def details(self) -> dict[str, str]:
-        """Everything else that a careful reader asks about the main result, by heading."""
-        lead = self.lead
-        ablations = " ".join(str(Statement.of(each)) for each in self.others if each.role != "lead")
-        texts = {
-            "Claim": f"{lead.text} ({lead.source})" if lead.source else lead.text,
-            "Comparison shown": lead.comparison,
-            "Confidence level": "" if math.isnan(lead.level) else f"{100 * lead.level:.4g}{NO_BREAK}%",
-            "Size": _describe_size(lead),
-            "Ablation": ablations,
-            "Claims that do not hold": " ".join(map(_describe_claim, self.failed)),
-            "Runs of this comparison": conditions(lead),
-            f"Differences from the {'full study' if lead.is_own_question else 'paper'}": describe_fidelity(lead),
-            "Calibration": calibration(lead),
-            "Note": capitalised(lead.note),
-        }
-        return {heading: text for heading, text in texts.items() if text and text != DASH}
 
-
-def findings(evaluated: pd.DataFrame) -> dict[str, Finding]:
+def findings(evaluated: pd.DataFrame) -> dict[str, StudyFinding]:
     """Return the finding of each study that has a claim with the role ``lead``.
 
     Of several such claims, the first with a verdict is taken, or else the first that was run.
 
     Args:
-        evaluated: The table of results from ``evaluation.evaluate``.
+        evaluated: The table of results from ``verdicts.to_table``.
     """
-    claims = sorted(
-        headline_claims(evaluated), key=lambda each: (each.verdict == verdicts.NOT_RUN, not has_verdict(each))
-    )
+    headlines = by_strength(headline_claims(evaluated))
     judged = [each for each in verdicts.from_table(evaluated) if has_verdict(each)]
     found = {}
     for study in evaluated["study"].unique():
-        own = [each for each in claims if each.study == study]
+        own = [each for each in headlines if each.study == study]
         if leads := _first_lead(own):
-            others = [*leads[1:], *(each for each in own if each.role == "reason")]
-            trained = [each for each in judged if each.study == study and each.n]
-            counts = Counter(map(outcomes.outcome, trained))
-            partial = Counter(outcomes.outcome(each) for each in trained if each.is_partial)
-            failed = tuple(each for each in judged if each.study == study and outcomes.outcome(each) == outcomes.FAILS)
-            found[study] = Finding(
-                leads[0], tuple(each for each in others if each.verdict != verdicts.NOT_RUN), counts, failed, partial
-            )
+            ablations = [each for each in own if each.role == "reason"]
+            own_judged = [each for each in judged if each.study == study]
+            found[study] = _finding(leads[0], [*leads[1:], *ablations], own_judged)
     return found
+
+
+def by_strength(results: Iterable[ClaimResult]) -> list[ClaimResult]:
+    """Sort results: those with a verdict, those that were only measured, then those that were not run."""
+    return sorted(results, key=lambda each: (each.verdict == verdicts.NOT_RUN, not has_verdict(each)))
+
+
+def _finding(lead: ClaimResult, others: Sequence[ClaimResult], judged: Sequence[ClaimResult]) -> StudyFinding:
+    """Build a finding from the main claim, those that go with it, and all the study's results that have a verdict."""
+    were_run = tuple(each for each in others if each.verdict != verdicts.NOT_RUN)
+    trained = [each for each in judged if each.n]
+    counts = Counter(map(outcomes.outcome, trained))
+    partial = Counter(outcomes.outcome(each) for each in trained if each.is_partial)
+    failed = tuple(each for each in judged if outcomes.outcome(each) == outcomes.FAILS)
+    return StudyFinding(lead, were_run, counts, failed, partial)
+
+
+def _has_reduced_setting(result: ClaimResult) -> bool:
+    """Return whether the runs are reduced in a way that neither the outcome nor the description of the data tells."""
+    changes = [each for each in result.grounds.differences if each.alters_setting]
+    if has_verdict(result):  # its outcome already says how many settings were run
+        changes = [each for each in changes if not isinstance(each, PartOfSettings)]
+    return result.fidelity == fidelity.REDUCED and bool(changes)
 
 
 def _first_lead(results: list[ClaimResult]) -> list[ClaimResult]:
@@ -237,20 +224,3 @@ def _as_lead(result: ClaimResult) -> Lead:
         is_shown = claimed.contains(result.low, result.high)
     origin = claimed.low if claimed.is_lead else 0.0
     return Lead(result.ours - origin, result.high - origin, is_shown)
-
-
-def _describe_claim(result: ClaimResult) -> str:
-    """Name and state a claim, and mark it if it was checked without training."""
-    remark = "" if result.n else " (theory)"
-    return f"{result.id}{remark}: {result.text.removesuffix('.')}."
-
-
-def _describe_size(result: ClaimResult) -> str:
-    """Say what would confirm the size of an effect, if that is still open."""
-    if result.verdict != verdicts.SIZE_OPEN or math.isnan(result.size_low):
-        return ""
-    low, high = format_number(result.size_low), format_number(result.size_high)
-    wanted = f"above {low}" if math.isinf(result.size_high) else f"between {low} and {high}"
-    return (
-        f"It is confirmed once the effect lies significantly {wanted}. These seeds neither show that nor rule it out."
-    )

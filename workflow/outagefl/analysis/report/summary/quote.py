@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pandas as pd
 
+from outagefl.analysis.claims.stored import read_claims
 from outagefl.analysis.measurements.runs import read_table
 from outagefl.analysis.report.shipped import CLAIMS, CURVES, ORIGIN, PAPERS_FIGURES, shipped_folders
-from outagefl.analysis.report.summary.finding import Finding, findings
-from outagefl.analysis.tables.standard.claims import read_claims
+from outagefl.analysis.report.summary.finding import StudyFinding, findings
 
 
 @dataclass(frozen=True)
@@ -22,7 +22,7 @@ class RecordedFinding:
         curves: The figure of their learning curves, or else one of the paper's figures, if the package has any.
     """
 
-    finding: Finding
+    finding: StudyFinding
     trained_by: str
     command: str
     curves: Path | None
@@ -31,7 +31,7 @@ class RecordedFinding:
 def recorded_findings() -> dict[tuple[str, str], RecordedFinding]:
     """Return the recorded findings by name and title of the study, since a study with another title is another one.
 
-    Each study's finding comes from the first of ``files.shipped_folders`` that has a verdict on it.
+    Each study's finding comes from the first of ``shipped_folders`` that has a verdict on it.
     """
     recorded: dict[tuple[str, str], RecordedFinding] = {}
     for folder in shipped_folders():

@@ -5,9 +5,10 @@ import re
 
 from outagefl.analysis.claims import outcomes
 from outagefl.analysis.claims.claimed_range import ClaimedRange
+from outagefl.analysis.claims.outcomes import has_verdict, lacks_tuning
 from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.tables.engine.writers import NO_BREAK
-from outagefl.analysis.wording.claims import capitalised, format_number, has_verdict, lacks_tuning, unit
+from outagefl.analysis.wording.claims import capitalised, format_number, unit
 
 # Other headlines may begin with a name or a clause, so they get no article and are not negated.
 _LEAD = re.compile(r"(smallest |extra )?(lead|gain|rise)\b", re.IGNORECASE)

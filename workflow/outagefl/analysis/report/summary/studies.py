@@ -7,11 +7,12 @@ from typing import Any
 
 import pandas as pd
 
+from outagefl.analysis.claims.outcomes import has_verdict
+from outagefl.analysis.claims.stored import read_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, to_table
-from outagefl.analysis.report.summary.finding import Finding, Statement, findings
+from outagefl.analysis.report.summary.finding import Statement, StudyFinding, findings
 from outagefl.analysis.report.summary.methods import RankedMethods, has_comparisons, read_methods
 from outagefl.analysis.report.summary.quote import RecordedFinding, recorded_findings
-from outagefl.analysis.tables.standard.claims import read_claims
 from outagefl.execution.selection.levels import study_or_group_of
 from outagefl.study.config import read_yaml
 from outagefl.study.styles import packaged_studies, styles_of, use_styles
@@ -39,7 +40,7 @@ class StudySummary:
     title: str
     idea: str
     is_packaged: bool
-    finding: Finding | None
+    finding: StudyFinding | None
     recorded: RecordedFinding | None
     experiment: str
     methods: RankedMethods | None
@@ -80,7 +81,8 @@ def read_summaries(folder: Path) -> list[StudySummary]:
     evaluated = read_claims(folder / "claims.csv") if (folder / "claims.csv").is_file() else to_table([])
     stored = read_yaml(folder / "config.yaml") if (folder / "config.yaml").is_file() else {}
     studies = stored.get("study_settings", {})
-    for study, experiment in (name.split("/") for name in stored.get("left_out", [])):
+    for left_out in stored.get("left_out", []):
+        study, experiment = left_out.split("/")
         studies[study]["experiments"][experiment]["skip"] = True  # its files are those of an earlier configuration
     found = findings(evaluated)
     recorded = recorded_findings() if any(not each.has_verdict for each in found.values()) else {}
@@ -100,7 +102,7 @@ def _summarise(
     name: str,
     study: Mapping[str, Any],
     evaluated: pd.DataFrame,
-    finding: Finding | None,
+    finding: StudyFinding | None,
     recorded: Mapping[tuple[str, str], RecordedFinding],
 ) -> StudySummary:
     title = study.get("title") or (finding.lead.paper if finding else "") or name
@@ -109,25 +111,24 @@ def _summarise(
         for experiment, settings in study.get("experiments", {}).items()
         if not settings.get("skip") and has_comparisons(folder / name / experiment)
     }
-    main = (
-        finding.lead.experiment if finding and finding.lead.experiment in experiments else next(iter(experiments), "")
-    )
-    is_judged = bool(
-        finding and finding.has_verdict and finding.lead.experiment == main and not finding.lead.own_settings
-    )
+    lead = finding.lead if finding else None
+    main = lead.experiment if lead and lead.experiment in experiments else next(iter(experiments), "")
+    is_judged = bool(lead and has_verdict(lead) and lead.experiment == main and not lead.own_settings)
     with use_styles(styles_of([study])):
         methods = read_methods(folder / name / main, experiments[main], has_paper_claim=is_judged) if main else None
     original = _packaged_study(name, title)
+    others = [experiment for experiment in experiments if experiment != main]
+    needs_recorded = finding is not None and not finding.has_verdict
     return StudySummary(
         name=name,
         title=title,
         idea=study.get("idea") or original.get("idea", ""),  # results of earlier releases have none
         is_packaged=bool(original),
         finding=finding,
-        recorded=recorded.get((name, title)) if finding and not finding.has_verdict else None,
+        recorded=recorded.get((name, title)) if needs_recorded else None,
         experiment=main,
         methods=methods,
-        other_experiments=[experiment for experiment in experiments if experiment != main],
+        other_experiments=others,
         claims=int((evaluated["study"] == name).sum()),
     )
 

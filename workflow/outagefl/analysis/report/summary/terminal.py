@@ -3,7 +3,7 @@
 import textwrap
 from collections.abc import Iterator, Sequence
 
-from outagefl.analysis.report.summary.finding import Finding, Statement
+from outagefl.analysis.report.summary.finding import Statement, StudyFinding
 from outagefl.analysis.report.summary.methods import RankedMethods
 from outagefl.analysis.report.summary.studies import StudySummary
 from outagefl.analysis.tables.engine.writers import NO_BREAK
@@ -59,7 +59,7 @@ def _labelled_texts(study: StudySummary, finding_label: str) -> dict[str, str]:
     return texts
 
 
-def _paragraph(finding: Finding, statements: Sequence[Statement]) -> str:
+def _paragraph(finding: StudyFinding, statements: Sequence[Statement]) -> str:
     """Join the statements. Each outcome begins a line, since it could otherwise be taken for the sentence before it."""
     separator = "\n" if finding.has_verdict else " "
     return f"{separator.join(map(str, statements))} {finding.caveat}".strip()

@@ -18,7 +18,7 @@ from outagefl.analysis.measurements import runs
 from outagefl.analysis.measurements.published import published_beside
 from outagefl.analysis.report.page import trained_by
 from outagefl.analysis.report.sections import require_record
-from outagefl.analysis.report.shipped import CALIBRATION, CLAIMS, ORIGIN
+from outagefl.analysis.report.shipped import CALIBRATION, CLAIMS, GROUNDS, ORIGIN
 from outagefl.analysis.tables.engine.writers import write_csv
 from outagefl.analysis.tables.standard.contents import CONTENTS, current_contents
 from outagefl.errors import DataError, require_known
@@ -58,7 +58,7 @@ def write_evidence(folder: Path, target: Path, figures: Sequence[str] = (), besi
         shutil.copyfile(drawn[name], target / f"{name.replace('/', '-')}.png")
     for name in (CLAIMS, "config.yaml"):
         shutil.copyfile(folder / name, target / name)
-    for name in ("claims.png", CALIBRATION, CONTENTS):
+    for name in (GROUNDS, "claims.png", CALIBRATION, CONTENTS):
         if (folder / name).is_file():  # not all scales and releases have these
             shutil.copyfile(folder / name, target / name)
     settings = read_yaml(folder / "config.yaml")
@@ -93,7 +93,8 @@ def _scores(folder: Path, studies: Mapping[Any, Any]) -> Iterator[dict[str, Any]
             choice = read_choice(root / inputs["choice"]) if "choice" in inputs else None
             is_shared = bool(shared_setting(runs.read_record(root / run["run"], "spec")))
             of_trials = common | ({"setting": ""} if is_shared else {})
-            trials |= {trial["run"]: of_trials | trial for trial in (_trials(choice) if choice else ())}
+            if choice:
+                trials |= {trial["run"]: of_trials | trial for trial in _trials(choice)}
             yield common | {
                 "role": TEST,
                 "seed": run["seed"],
@@ -143,7 +144,9 @@ def _describe_data(notes: Sequence[str]) -> str:
 def _command(settings: Mapping[str, Any], study: str, *, has_more_seeds: bool) -> str:
     """Return the command that trains a study's runs again, given the stored configuration."""
     words = ["outagefl", "reproduce", "--scale", settings["scale"], "--study", study]
-    if only := [name for name in settings.get("only") or [] if study_or_group_of(name) in (study, *GROUPS)]:
+    selected = settings.get("only") or []
+    only = [name for name in selected if study_or_group_of(name) in (study, *GROUPS)]
+    if only:
         words += ["--only", ",".join(only)]
     if not has_more_seeds:
         words += ["--hours", "0"]

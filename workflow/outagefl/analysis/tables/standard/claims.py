@@ -1,22 +1,17 @@
-"""Read ``claims.csv`` and format the claims with their verdicts, for the report and the command line."""
+"""Format the claims with their verdicts, for the report and the command line."""
 
 import math
 from collections.abc import Collection
-from dataclasses import asdict
-from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
 from outagefl.analysis.claims import outcomes, verdicts
-from outagefl.analysis.claims.verdicts import COLUMNS, THEORY, ClaimResult
-from outagefl.analysis.measurements.fidelity import AS_PUBLISHED, NOT_RECORDED, REDUCED
-from outagefl.analysis.measurements.runs import read_table
-from outagefl.analysis.stats.judge import CORRECTED, TUNING_ERROR
+from outagefl.analysis.claims.verdicts import THEORY, ClaimResult
+from outagefl.analysis.measurements.fidelity import REDUCED
 from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK, p_value
 from outagefl.analysis.wording.claims import calibration, describe_basis, notices
-from outagefl.data.notes import marks_stand_in, phrases
-from outagefl.errors import ConfigError
+from outagefl.analysis.wording.outcomes import describe_outcome, qualifier, why_undecided
 from outagefl.study.formats.claim import ABOUT, AT_LEAST, AT_MOST, ERRATA, HEADLINE
 
 BY_RUNS, BY_COMPUTATION = "by runs", "by computation"  # how a claim is decided
@@ -29,52 +24,9 @@ LEGEND = (
     "Confidence levels are 95 % or more, to allow for a claim's interim analyses and comparisons. The p-values are "
     "also corrected for the number of claims, so the interval of an undecided result may exclude its bound."
 )
-REQUIRED = ("id", "study", "verdict", "text", "says", "published", "unit", "ours", "n")  # written by all releases
 # The columns that fit on a printed page. WIDTHS are shares of the line: first the claims' names, then these columns.
 PRINTED = ("what is claimed", "outcome", "published", "ours", "interval", "seeds")
 WIDTHS = (0.12, 0.27, 0.16, 0.12, 0.13, 0.13, 0.07)
-
-
-def read_claims(path: Path) -> pd.DataFrame:
-    """Read a ``claims.csv`` of this or any earlier release, and add the columns that it lacks.
-
-    Raises:
-        ConfigError: If the file does not exist.
-        DataError: If the file is not a table of claims.
-    """
-    if not path.is_file():
-        raise ConfigError(f"{path}: no such file; `outagefl reproduce --scale {path.parent.name}` writes it")
-    table = read_table(path, "a table of claims", REQUIRED, texts=verdicts.TEXTS)
-    if "fidelity" not in table:
-        table["fidelity"] = [NOT_RECORDED if seeds else "" for seeds in table["n"]]
-    if "calibration" not in table:
-        had_verdict = (table["n"] > 0) & (table["verdict"] != verdicts.DEMONSTRATION)
-        table["calibration"] = [NOT_RECORDED if each else "" for each in had_verdict]
-    if "own_settings" not in table and "differences" in table:
-        table = _with_fields_from_old_differences(table)
-    if "stand_in" not in table:
-        texts = table.reindex(columns=["fidelity", "data", "differences"]).astype("string").fillna("")
-        table["stand_in"] = [_was_stand_in(*row) for row in texts.itertuples(index=False)]
-    return table.reindex(columns=COLUMNS)
-
-
-def _was_stand_in(level: str, data: str, differences: str) -> bool:
-    """Infer whether the data of a row were a stand-in, for releases that stored the notes without their kinds."""
-    return level != AS_PUBLISHED and any(marks_stand_in(note) and note in differences for note in phrases(data))
-
-
-def _with_fields_from_old_differences(table: pd.DataFrame) -> pd.DataFrame:
-    """Add the columns that earlier releases stored only as phrases in the column ``differences``.
-
-    The phrases here are those of the stored files. They must not follow a rewording in ``fidelity``.
-    """
-    differences = table["differences"].fillna("").astype(str)
-    coverage = differences.str.extract(r"(\d+) of the claim's (\d+) settings").astype(float)
-    return table.assign(
-        settings_run=coverage[0],
-        settings_claimed=coverage[1],
-        own_settings=differences.str.endswith("the source gives no settings, so the full ones are our own"),
-    )
 
 
 def sort_claims(evaluated: pd.DataFrame) -> pd.DataFrame:
@@ -82,9 +34,16 @@ def sort_claims(evaluated: pd.DataFrame) -> pd.DataFrame:
 
     Within each group, headline claims come first, and claims that are tested on runs come before claims of theory.
     """
-    sort_key = 16 * (evaluated["family"] == ERRATA) + 8 * (evaluated["verdict"] == verdicts.NOT_RUN)
-    sort_key += 4 * evaluated["verdict"].isin([verdicts.UNRESOLVED, verdicts.TOO_CLOSE, *verdicts.WITHHELD])
-    sort_key += 2 * (evaluated["family"] != HEADLINE) + (evaluated["says"] == verdicts.FINDING)
+    criteria = [  # the most important first; a row that meets one goes after those that do not
+        evaluated["family"] == ERRATA,
+        evaluated["verdict"] == verdicts.NOT_RUN,
+        evaluated["verdict"].isin([verdicts.UNRESOLVED, verdicts.TOO_CLOSE, *verdicts.WITHHELD]),
+        evaluated["family"] != HEADLINE,
+        evaluated["says"] == verdicts.FINDING,
+    ]
+    sort_key = pd.Series(0, evaluated.index)
+    for is_met in criteria:
+        sort_key = 2 * sort_key + is_met
     if "hyperparameters" in evaluated:  # a claim's tuned row stays beside its untuned one
         claim = [evaluated[column].to_numpy() for column in ("study", "id", "protocol")]
         sort_key = sort_key.groupby(claim, dropna=False).transform("min")
@@ -114,12 +73,11 @@ def short_outcome(row: ClaimResult) -> str:
     """Return the outcome with its limits, in few enough words for a column of a terminal."""
     if outcomes.outcome(row) == outcomes.UNDECIDED:
         return _with_short_limits(outcomes.UNDECIDED, row)
-    return outcomes.describe_outcome(row, _verdict_limits(row))
+    return describe_outcome(row, _verdict_limits(row))
 
 
 def _with_short_limits(word: str, row: ClaimResult) -> str:
-    reason = outcomes.undecided_reason(row)
-    limits = [reason if reason in ("", TUNING_ERROR) else CORRECTED, _verdict_limits(row)]
+    limits = [why_undecided(row, is_narrow=True), _verdict_limits(row)]
     if row.is_partial and row.fidelity == REDUCED:
         limits.append(f"{row.settings_run:.0f} of {row.settings_claimed:.0f} settings")
     return f"{word} ({', '.join(filter(None, limits))})" if any(limits) else word
@@ -180,7 +138,7 @@ def page_rows(evaluated: pd.DataFrame, places: Collection[str]) -> list[dict[Any
     """Prepare the claims as rows of the report's page.
 
     Args:
-        evaluated: The table of results from ``evaluation.evaluate``.
+        evaluated: The table of results from ``verdicts.to_table``.
         places: The anchors of the experiments and theory checks that the page shows.
 
     Returns:
@@ -203,7 +161,6 @@ def page_rows(evaluated: pd.DataFrame, places: Collection[str]) -> list[dict[Any
     for row in verdicts.from_table(sort_claims(evaluated)):
         group = f"{row.study}/{'theory' if row.is_theory else row.experiment}"
         place = f"{group}/{row.experiment.removeprefix(THEORY)}" if row.is_theory else group
-        texts = numbers(row, unit="")
         shown = {
             "name": name(row),
             "anchor": "-".join([row.study, row.id, *_variants(row)]),
@@ -211,15 +168,22 @@ def page_rows(evaluated: pd.DataFrame, places: Collection[str]) -> list[dict[Any
             "rank": outcomes.OUTCOMES.index(outcomes.outcome(row)),
             "is_run": row.verdict != verdicts.NOT_RUN,
             "kind": BY_COMPUTATION if row.is_theory else BY_RUNS,
-            "limits": ", ".join(filter(None, [outcomes.qualifier(row), _verdict_limits(row)])),
+            "limits": ", ".join(filter(None, [qualifier(row), _verdict_limits(row)])),
             "remarks": remarks(row),
             "calibration_note": calibration(row),
             "group": group,
             "place": place if place in places else "",
-            "numbers": {key: (text, "" if text == DASH else getattr(row, NUMBERS[key])) for key, text in texts.items()},
+            "numbers": _sortable_numbers(row),
         }
-        rows.append(asdict(row) | shown)
+        rows.append(vars(row) | shown)
     return rows
+
+
+def _sortable_numbers(row: ClaimResult) -> dict[str, tuple[str, float | str]]:
+    sortable = {}
+    for heading, text in numbers(row, unit="").items():
+        sortable[heading] = (text, "" if text == DASH else getattr(row, NUMBERS[heading]))
+    return sortable
 
 
 def claims_table(evaluated: pd.DataFrame) -> pd.DataFrame:
@@ -230,7 +194,7 @@ def claims_table(evaluated: pd.DataFrame) -> pd.DataFrame:
     for row in results:
         claimed = f"{row.text} ({row.source}; unit: {row.unit})"
         values = numbers(row, unit="").values()
-        outcome = outcomes.describe_outcome(row, _verdict_limits(row))
+        outcome = describe_outcome(row, _verdict_limits(row))
         rows.append([row.study, claimed, outcome, row.fidelity or DASH, *values])
     return pd.DataFrame(rows, index=[name(row) for row in results], columns=columns)
 

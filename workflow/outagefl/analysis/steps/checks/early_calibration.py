@@ -11,9 +11,10 @@ from outagefl.analysis.claims import calibration
 from outagefl.analysis.claims.baseline_cells import BaselineCell, baseline_cells
 from outagefl.analysis.claims.collapse import has_collapsed
 from outagefl.analysis.claims.registry import experiment_settings
-from outagefl.analysis.claims.selection import Experiment
+from outagefl.analysis.claims.selection import TrainedExperiment
 from outagefl.analysis.claims.verdicts import MISSED
 from outagefl.analysis.measurements.fidelity import FullExperiment
+from outagefl.analysis.wording.calibration import describe_baselines
 from outagefl.execution.cache.plan import Plan, is_finished
 from outagefl.execution.orchestration.job_log import format_error
 from outagefl.execution.project import Project
@@ -47,7 +48,7 @@ class EarlyCalibration:
         No error is raised, because training must go on. Each distinct error becomes a warning instead.
         """
         try:
-            finished = [cell for cell in self._waiting if all(is_finished(self._root / run) for run in cell.runs)]
+            finished = [cell for cell in self._waiting if self._is_finished(cell)]
         except Exception as error:
             yield from self._report_fault(error)
             return
@@ -62,19 +63,23 @@ class EarlyCalibration:
     def _waiting(self) -> list[BaselineCell]:
         return baseline_cells(self._project.resolved, self._plan, self._project.folder)
 
+    def _is_finished(self, cell: BaselineCell) -> bool:
+        return all(is_finished(self._root / run) for run in cell.runs)
+
     def _report_miss(self, cell: BaselineCell) -> Iterator[str]:
         if cell.runs in self._missed:
             return
         experiment = self._as_experiment(cell)
         with use_styles(experiment.styles):
             comparisons = [each for each in calibration.compare(experiment) if not math.isnan(each.ours)]
-            outcome = calibration.summarise(comparisons, experiment.calibration)
+            check = calibration.summarise(comparisons, experiment.calibration)
+            values = describe_baselines(check)
         planned = self._plan.experiments[cell.experiment]
         is_expected = self._project.resolved.study_settings[planned.study].experiments[planned.name].shows_collapse_in
-        if outcome.status == MISSED and not (is_expected and has_collapsed(comparisons)):
+        if check.status == MISSED and not (is_expected and has_collapsed(comparisons)):
             self._missed.add(cell.runs)
             file = self._project.shelf.study(planned.study)
-            yield MISS.format(experiment=cell.experiment, values=outcome.baselines, file=file)
+            yield MISS.format(experiment=cell.experiment, values=values, file=file)
 
     def _report_fault(self, error: Exception) -> Iterator[str]:
         text = format_error(error)
@@ -82,7 +87,7 @@ class EarlyCalibration:
             self._faults.add(text)
             yield FAULT.format(error=text)
 
-    def _as_experiment(self, cell: BaselineCell) -> Experiment:
+    def _as_experiment(self, cell: BaselineCell) -> TrainedExperiment:
         """Return the cell's experiment as the final verdict will see it, but with only the runs of this cell."""
         planned = self._plan.experiments[cell.experiment]
         settings = self._project.resolved
@@ -90,7 +95,7 @@ class EarlyCalibration:
             content = read_study(self._project.shelf.study(planned.study))
             self._full[cell.experiment] = FullExperiment(planned.study, planned.name, content)
         index = pd.DataFrame(planned.rows(cell.members)).astype({"seed": int})
-        return Experiment(
+        return TrainedExperiment(
             index.assign(checksum=[checksum(self._root / run / "metrics.parquet") for run in cell.runs]),
             self._root,
             **experiment_settings(settings, cell.experiment, planned.analysis_settings),
