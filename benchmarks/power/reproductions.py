@@ -132,10 +132,10 @@ class Simulation:
 
     def comparisons(self, study: str, fault: Fault, *, is_exact: bool = False) -> list[Comparisons]:
         """Calibrate a study's baselines in each reproduction. ``is_exact``: the published means are the true ones."""
-        experiments = {
-            name: Published([cell for cell in cells if cell.entries], self.plan.seed_counts(study, name)[0])
-            for name, cells in self.plan.cells[study].items()
-        }
+        experiments = {}
+        for name, cells in self.plan.cells[study].items():
+            with_values = [cell for cell in cells if cell.entries]
+            experiments[name] = Published(with_values, self.plan.seed_counts(study, name)[0])
         papers = None if is_exact else self._papers[study]
         return calibrations.compare(experiments, self.plan.tolerance(study), self._ours[study], papers, fault)
 

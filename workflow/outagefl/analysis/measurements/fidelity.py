@@ -95,8 +95,9 @@ class Fidelity:
         ordered = sorted(dict.fromkeys(differences), key=lambda each: -LEVELS.index(each.level))
         parts = [(each.run, each.claimed) for each in ordered if isinstance(each, PartOfSettings)]
         notes = [each for each in ordered if isinstance(each, DataNote)]
+        level = ordered[0].level if ordered else AS_PUBLISHED
         return cls(
-            level=ordered[0].level if ordered else AS_PUBLISHED,
+            level=level,
             differences=tuple(ordered),
             coverage=next(iter(parts), None),
             own_settings=any(isinstance(each, OwnSettings) for each in ordered),
