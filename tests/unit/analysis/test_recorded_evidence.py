@@ -408,8 +408,8 @@ def short_theory(monkeypatch):
     monkeypatch.setattr(theory, "run", shortened)
 
 
-def test_the_recorded_report_has_the_results_of_all_scales_and_says_each_thing_once():
-    page = (SHIPPED / "report.html").read_text(encoding="utf-8")
+def assert_all_scales_and_each_thing_once(report):
+    page = report.read_text(encoding="utf-8")
     ids = re.findall(r' id="([^"]+)"', page)
     assert len(ids) == len(set(ids))
     assert set(re.findall(r'href="#([^"]+)"', page)) <= set(ids)
@@ -443,12 +443,13 @@ def test_the_recorded_runs_give_the_evidence(tmp_path, monkeypatch):
     for scale, shipped in (("paper", SHIPPED), ("full_cpu", FULL_CPU)):
         outagefl("evidence", remade / "results" / scale, "--output", tmp_path / scale)
         assert_same_evidence(remade, scale, tmp_path / scale, shipped)
+    assert_all_scales_and_each_thing_once(remade / "report.html")
     assert parts_from_runs(remade / "report.html") == parts_from_runs(SHIPPED / "report.html"), "run `make evidence`"
     assert_fleet_table_as_printed(remade / "results/emnist/one_fleet/main")
 
 
 def assert_fleet_table_as_printed(experiment):
-    comparisons = pd.read_csv(experiment / "comparisons.csv", index_col=["baseline", "method"])
+    comparisons = pd.read_csv(experiment / "comparisons.csv", index_col=["baseline", "method"]).fillna({"reason": ""})
     page = (RECORDED.parent / "examples/one_fleet/README.md").read_text().replace("−", "-")
     for baseline, baseline_label, method, label in (
         ("fedavg_active", "FedAvg", "fedswe", "FedSWE"),
@@ -456,7 +457,8 @@ def assert_fleet_table_as_printed(experiment):
         ("soft_dsgd", "Soft-DSGD", "dflaa", "DFL-AA"),
     ):
         plain, own = comparisons.loc[baseline, baseline], comparisons.loc[baseline, method]
-        gain = f"{own['difference']:+.1f} [{own['low']:+.1f}, {own['high']:+.1f}], {own['verdict']}"
+        verdict = "undecided" if own["reason"].startswith("within tuning error") else own["verdict"]
+        gain = f"{own['difference']:+.1f} [{own['low']:+.1f}, {own['high']:+.1f}], {verdict}"
         assert f"| {baseline_label} | {plain['mean']:.1f} | {plain['bytes_sent'] / 1e6:,.0f} | |" in page
         assert f"| {label} | {own['mean']:.1f} | {own['bytes_sent'] / 1e6:,.0f} | {gain} |" in page
     ranking = pd.read_csv(experiment / "tables/ranking.csv")

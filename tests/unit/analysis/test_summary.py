@@ -17,7 +17,7 @@ from outagefl.analysis.report.summary.finding import findings
 from outagefl.analysis.report.summary.studies import read_summaries
 from outagefl.analysis.report.summary.terminal import format_summaries
 from outagefl.analysis.stats.comparisons import comparisons
-from outagefl.analysis.stats.judge import NOT_TUNED
+from outagefl.analysis.stats.reasons import Cause
 from outagefl.analysis.tables.engine.writers import write_csv
 from outagefl.analysis.tables.standard import claims as verdict_table
 from outagefl.analysis.wording.claims import capitalised, format_number
@@ -67,7 +67,9 @@ def store(folder, studies, claims=None, settings=("only",), tuned=False, baselin
                 for seed in range(3)
             )
             table = comparisons(scores, list(baselines), 0.5)
-            table = table.assign(verdict=table["decision"] if tuned else "none", reason="" if tuned else NOT_TUNED)
+            table = table.assign(
+                verdict=table["decision"] if tuned else "none", reason="" if tuned else Cause.NOT_TUNED.value
+            )
             write_csv(table, folder / study / experiment / "comparisons.csv")
             index = scores[["method", "seed"]].assign(study=study, experiment=experiment, run="runs/none", checksum="")
             write_csv(

@@ -12,10 +12,10 @@ from outagefl.analysis.claims.outcomes import has_verdict
 from outagefl.analysis.claims.stored import read_claims
 from outagefl.analysis.claims.verdicts import ClaimResult, headline_claims
 from outagefl.analysis.measurements import fidelity
+from outagefl.analysis.measurements.numbers import DASH, NO_BREAK
 from outagefl.analysis.report.shipped import CLAIMS, shipped_folders
 from outagefl.analysis.report.summary.finding import by_strength
 from outagefl.analysis.report.summary.quote import read_origins
-from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK
 from outagefl.analysis.wording.claims import (
     WIDTH,
     calibration,

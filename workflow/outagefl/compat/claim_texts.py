@@ -13,8 +13,8 @@ from outagefl.analysis.claims.calibration_check import PublishedComparison
 from outagefl.analysis.claims.selection import TrainedExperiment, find_runs
 from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.measurements.fidelity import AS_PUBLISHED, DEMONSTRATION, REDUCED
+from outagefl.analysis.measurements.numbers import DASH, NO_BREAK
 from outagefl.analysis.report.summary.finding import Statement, StudyFinding
-from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK
 from outagefl.analysis.wording.calibration import describe_comparison
 from outagefl.analysis.wording.claims import calibration, capitalised, describe_fidelity, format_number
 from outagefl.analysis.wording.reasons import describe_divergence, describe_gap

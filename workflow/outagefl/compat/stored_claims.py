@@ -61,7 +61,7 @@ def grounds_from_sentences(result: ClaimResult) -> Grounds:
     )
 
 
-def _reasons(note: str) -> Iterator[reasons.Reason]:
+def _reasons(note: str) -> Iterator[reasons.ClaimReason]:
     if note.startswith(_TUNING_ERROR):
         yield reasons.WithinTuningError(math.nan, ACCURACY)  # the size is shown only in the stored note itself
     if found := _INCOMPLETE_TUNING.search(note):

@@ -16,8 +16,7 @@ from torch.utils.data import Dataset, IterableDataset
 from outagefl import components
 from outagefl.data.image_data import DataSplits, SampleShape
 from outagefl.data.notes import format_names
-from outagefl.data.samples.hugging_face import from_hugging_face, is_hugging_face
-from outagefl.data.samples.torch_dataset import from_torch
+from outagefl.data.own_files import from_hugging_face, from_torch, is_hugging_face
 from outagefl.data.targets import Targets
 from outagefl.errors import ConfigError, DataError
 from outagefl.interactive.own_objective import as_objective
@@ -276,10 +275,10 @@ def _items(part: Any, targets: Targets | None = None) -> Any:
         others[0] = [None] * len(samples)
     if targets == "tokens" and isinstance(samples, pd.DataFrame):
         samples = samples.to_numpy()
-    columns = [
-        _features(samples) if isinstance(samples, pd.DataFrame) else samples,
-        *(each.to_numpy() if isinstance(each, pd.DataFrame) else each for each in others),
-    ]
+    if isinstance(samples, pd.DataFrame):
+        samples = _features(samples)
+    others = [each.to_numpy() if isinstance(each, pd.DataFrame) else each for each in others]
+    columns = [samples, *others]
     if len(set(map(len, columns))) > 1:
         lengths = " and ".join(str(len(each)) for each in columns)
         raise DataError(f"dataset: arrays of {lengths} rows; expected one row for each sample in all of them")

@@ -96,7 +96,7 @@ def concrete_classes(module, base):
 
 
 def test_the_examples_cover_every_reason_and_difference():
-    assert set(map(type, REASONS)) == concrete_classes(reasons, reasons.Reason)
+    assert set(map(type, REASONS)) == concrete_classes(reasons, reasons.ClaimReason)
     assert set(map(type, GAPS)) == concrete_classes(reasons, reasons.Gap)
     assert set(map(type, DIFFERENCES)) == concrete_classes(differences, differences.Difference)
 

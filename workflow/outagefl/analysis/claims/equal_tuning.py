@@ -13,6 +13,7 @@ from outagefl.analysis.claims import reasons, selection, verdicts
 from outagefl.analysis.claims.judgement import PValues
 from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.stats import judge
+from outagefl.analysis.stats.reasons import to_code
 from outagefl.study.display import label
 from outagefl.study.formats.claim import EFFECT, Claim
 
@@ -47,7 +48,7 @@ def limit_verdict(
         return _withheld(result, reasons.NotTuned())
     rows = selection.with_all_factors(runs, experiment, result.protocol, result.hyperparameters)
     tunings = judge.tuning_by_method(rows, experiment.root)
-    flaws = [reasons.MethodFlaw(label(method), each.flaw) for method, each in tunings.items() if each.flaw]
+    flaws = [reasons.MethodFlaw(label(method), to_code(each.flaw)) for method, each in tunings.items() if each.flaw]
     if flaws:
         return _withheld(result, reasons.IncompleteTuning(tuple(flaws)))
     is_lead = claim.says == EFFECT and not claim.ratio
@@ -58,7 +59,7 @@ def limit_verdict(
     return result
 
 
-def _withheld(result: ClaimResult, reason: reasons.Reason) -> ClaimResult:
+def _withheld(result: ClaimResult, reason: reasons.ClaimReason) -> ClaimResult:
     untested = {name: getattr(ClaimResult, name) for name in _OF_TESTS}
     return replace(result, verdict=verdicts.TUNING_INCOMPLETE, **untested).with_reasons(reason)
 

@@ -385,7 +385,7 @@ def _with_measurements(analysed: _AnalysedClaim, judgement: Judgement) -> ClaimR
     )
     runs = analysed.runs[analysed.analyses.index(analysis)]
     result = _with_run_facts(result, analysed.experiment.run_facts(runs))
-    remarks: list[reasons.Reason] = []
+    remarks: list[reasons.ClaimReason] = []
     if count > 1:
         remarks.append(reasons.ShownComparison(shown.name, count, is_best=claim.any))
     if judgement.decisive is not shown and result.verdict not in verdicts.WITHHELD:

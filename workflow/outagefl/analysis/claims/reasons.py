@@ -15,14 +15,14 @@ from outagefl.analysis.measurements.score import Score
 
 
 @dataclass(frozen=True)
-class Reason:
+class ClaimReason:
     """Something that explains a claim's verdict or numbers. Each becomes a phrase of the column ``note``."""
 
 
 class UntestableError(Exception):
     """The runs cannot test a claim, so it counts as not run."""
 
-    def __init__(self, reason: Reason) -> None:
+    def __init__(self, reason: ClaimReason) -> None:
         super().__init__(reason)
         self.reason = reason
 
@@ -31,7 +31,7 @@ class UntestableError(Exception):
 
 
 @dataclass(frozen=True)
-class Undecided(Reason):
+class Undecided(ClaimReason):
     """A reason for the outcome "undecided"."""
 
 
@@ -65,19 +65,19 @@ class MethodFlaw:
 
 
 @dataclass(frozen=True)
-class NotTuned(Reason):
+class NotTuned(ClaimReason):
     """The claim compares untuned methods in the study's own settings."""
 
 
 @dataclass(frozen=True)
-class IncompleteTuning(Reason):
-    """The searches of some methods lack a step size."""
+class IncompleteTuning(ClaimReason):
+    """The searches of some methods lack a step size. Each flaw is a code from ``stats.reasons.to_code``."""
 
     flaws: tuple[MethodFlaw, ...]
 
 
 @dataclass(frozen=True)
-class OpenSearches(Reason):
+class OpenSearches(ClaimReason):
     """The best trials of some methods lie on the edges of their searches. Each flaw is a ``Search.edges``."""
 
     flaws: tuple[MethodFlaw, ...]
@@ -134,7 +134,7 @@ class NoCompleteSetting(Gap):
 
 
 @dataclass(frozen=True)
-class MissingRuns(Reason):
+class MissingRuns(ClaimReason):
     """An experiment lacks runs that the claim needs.
 
     Attributes:
@@ -149,33 +149,33 @@ class MissingRuns(Reason):
 
 
 @dataclass(frozen=True)
-class NeedsScale(Reason):
+class NeedsScale(ClaimReason):
     """The claim is judged only at another scale."""
 
     scale: str
 
 
 @dataclass(frozen=True)
-class NeedsFullSetting(Reason):
+class NeedsFullSetting(ClaimReason):
     """The claim is about the full setting, from which the runs differ in these ways."""
 
     differences: tuple[Difference, ...]
 
 
 @dataclass(frozen=True)
-class TooLittleData(Reason):
+class TooLittleData(ClaimReason):
     """The claim's measure or statistic, which may be a plug-in, raised ``InsufficientDataError`` with this message."""
 
     message: str
 
 
 @dataclass(frozen=True)
-class NoPublishedEffectInPart(Reason):
+class NoPublishedEffectInPart(ClaimReason):
     """Only some of the claim's settings were run, and the paper's own values show no effect in them."""
 
 
 @dataclass(frozen=True)
-class NoPublishedValueForPart(Reason):
+class NoPublishedValueForPart(ClaimReason):
     """Only some of the claim's settings were run, and the paper has no value to hold them against."""
 
 
@@ -183,12 +183,12 @@ class NoPublishedValueForPart(Reason):
 
 
 @dataclass(frozen=True)
-class PublishedValueOfPart(Reason):
+class PublishedValueOfPart(ClaimReason):
     """Only some of the claim's settings were run, and they are held against their own published value."""
 
 
 @dataclass(frozen=True)
-class DirectionOnlyForPart(Reason):
+class DirectionOnlyForPart(ClaimReason):
     """Only some of the claim's settings were run. They have no published value, so no size is tested."""
 
 
@@ -208,7 +208,7 @@ class PublishedStanding:
 
 
 @dataclass(frozen=True)
-class CollapsedBaseline(Reason):
+class CollapsedBaseline(ClaimReason):
     """The claim is judged without a baseline whose training collapses.
 
     Attributes:
@@ -229,7 +229,7 @@ class CollapsedBaseline(Reason):
 
 
 @dataclass(frozen=True)
-class StrongestBaselineCollapses(Reason):
+class StrongestBaselineCollapses(ClaimReason):
     """A baseline collapses, but stays in the claim because the paper has no other one as strong."""
 
     method: str
@@ -239,7 +239,7 @@ class StrongestBaselineCollapses(Reason):
 
 
 @dataclass(frozen=True)
-class ShownComparison(Reason):
+class ShownComparison(ClaimReason):
     """The result shows the best or else the worst of ``count`` comparisons."""
 
     name: str
@@ -248,7 +248,7 @@ class ShownComparison(Reason):
 
 
 @dataclass(frozen=True)
-class DecidingComparison(Reason):
+class DecidingComparison(ClaimReason):
     """Another comparison than the one shown has the deciding p-value. Its numbers are in the claim's unit."""
 
     name: str
@@ -258,7 +258,7 @@ class DecidingComparison(Reason):
 
 
 @dataclass(frozen=True)
-class BestCandidate(Reason):
+class BestCandidate(ClaimReason):
     """The comparison with this name is the best of ``count`` methods, which the same seeds select and test."""
 
     name: str
@@ -269,12 +269,12 @@ class BestCandidate(Reason):
 
 
 @dataclass(frozen=True)
-class OneSeed(Reason):
+class OneSeed(ClaimReason):
     """One seed allows no interval and no test."""
 
 
 @dataclass(frozen=True)
-class TargetNotReached(Reason):
+class TargetNotReached(ClaimReason):
     """Some runs never reach the target, so a sign test is used. ``undecided`` of the seeds favour neither side."""
 
     undecided: int
@@ -282,12 +282,12 @@ class TargetNotReached(Reason):
 
 
 @dataclass(frozen=True)
-class NoSpread(Reason):
+class NoSpread(ClaimReason):
     """All seeds have the same value, so a sign test is used."""
 
 
 @dataclass(frozen=True)
-class CountedWins(Reason):
+class CountedWins(ClaimReason):
     """The counts behind a share of won pairs.
 
     Attributes:
@@ -311,14 +311,14 @@ class CountedWins(Reason):
 
 
 @dataclass(frozen=True)
-class Misprint(Reason):
+class Misprint(ClaimReason):
     """The paper has the statement right at this place."""
 
     place: str
 
 
 @dataclass(frozen=True)
-class GivenNote(Reason):
+class GivenNote(ClaimReason):
     """The ``note`` of the claim's own entry, or of the theory finding that decides it."""
 
     text: str

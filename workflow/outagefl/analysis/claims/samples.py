@@ -9,7 +9,7 @@ from scipy.special import stdtr, stdtrit
 from statsmodels.stats.proportion import binom_test, proportion_confint
 
 from outagefl.analysis.claims import reasons
-from outagefl.analysis.claims.reasons import Reason
+from outagefl.analysis.claims.reasons import ClaimReason
 from outagefl.analysis.stats import effects
 from outagefl.analysis.stats.effects import ALPHA, Contrast
 
@@ -29,7 +29,7 @@ class Sample(Protocol):
     name: str
     value: float
     n: int
-    remarks: tuple[Reason, ...]
+    remarks: tuple[ClaimReason, ...]
 
     def above(self, bound: float) -> float:
         """Return the one-sided p-value for the alternative that the true value is above the bound."""
@@ -88,7 +88,7 @@ class Median(Sample):
     A seed in which neither method reaches the target (NaN) counts as a trial, but for neither side.
     """
 
-    def __init__(self, name: str, values: effects.Seeds, reason: Reason) -> None:
+    def __init__(self, name: str, values: effects.Seeds, reason: ClaimReason) -> None:
         known = values[~np.isnan(values)]
         with np.errstate(invalid="ignore"):  # the median of -inf and +inf is NaN
             self.value = float(np.median(known)) if len(known) else np.nan

@@ -12,7 +12,7 @@ import pandas as pd
 
 from outagefl import hooks
 from outagefl.analysis.claims.calibration_check import CalibrationCheck
-from outagefl.analysis.claims.reasons import Reason, Undecided
+from outagefl.analysis.claims.reasons import ClaimReason, Undecided
 from outagefl.analysis.measurements import fidelity
 from outagefl.analysis.measurements.differences import Difference
 from outagefl.study.formats.claim import HEADLINE, PROTOCOLS
@@ -45,7 +45,7 @@ NOTHING_PUBLISHED = "no published values"
 FINDING = "finding"  # the value of ``says`` for a claim that a theory check decides by computation
 THEORY = "theory: "  # such a claim's ``experiment`` is this prefix followed by the name of the check
 
-_Kind = TypeVar("_Kind", bound=Reason)
+_Kind = TypeVar("_Kind", bound=ClaimReason)
 
 
 @dataclass(frozen=True)
@@ -62,7 +62,7 @@ class Grounds:
             ``calibration.csv`` stores these values.
     """
 
-    reasons: tuple[Reason, ...] = ()
+    reasons: tuple[ClaimReason, ...] = ()
     differences: tuple[Difference, ...] = ()
     data_sets: tuple[str, ...] = ()
     left_out: tuple[str, ...] = ()
@@ -136,7 +136,7 @@ class ClaimResult:
         """Return the result with other grounds."""
         return replace(self, typed_grounds=grounds)
 
-    def with_reasons(self, *reasons: Reason) -> Self:
+    def with_reasons(self, *reasons: ClaimReason) -> Self:
         """Return the result with further reasons, which go before those that it has."""
         return self.with_grounds(replace(self.grounds, reasons=(*reasons, *self.grounds.reasons)))
 

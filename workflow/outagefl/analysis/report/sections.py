@@ -23,11 +23,12 @@ from PIL import Image
 
 from outagefl.analysis.figures.engine.drawing import CAPTION_KEY, LEGEND_KEY, PIXELS_PER_INCH
 from outagefl.analysis.measurements import runs
+from outagefl.analysis.measurements.numbers import DASH
 from outagefl.analysis.measurements.runs import read_index, read_table
 from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.report import TEMPLATES
 from outagefl.analysis.tables.audit import SWITCH
-from outagefl.analysis.tables.engine.writers import DASH, html_table
+from outagefl.analysis.tables.engine.writers import html_table
 from outagefl.analysis.tables.standard.contents import CONTENTS, NOT_TRAINED, OMITTED, Entry, read_contents
 from outagefl.analysis.theory.result import findings_table, read_findings
 from outagefl.conversion import accepts_mappings
@@ -127,12 +128,15 @@ def origin(tree: Records, path: str) -> dict[str, Any]:
     content = record.content
     indexes = [source for source in record.inputs if source.endswith(INDEX)]
     runs = {cache_entry(source) for source in record.inputs if source.startswith(RUNS)}
+    indexed = [read_index(tree.at(index))["run"] for index in indexes]
+    others = [source for source in record.inputs if source not in indexes and not source.startswith(RUNS)]
+    options = {key: value for name in OPTIONS for key, value in content["settings"].get(name, {}).items()}
     return {
         "files": list(record.made),
         "indexes": indexes,
-        "runs": len(runs.union(*(read_index(tree.at(index))["run"] for index in indexes))),
-        "inputs": [source for source in record.inputs if source not in indexes and not source.startswith(RUNS)],
-        "options": {key: value for name in OPTIONS for key, value in content["settings"].get(name, {}).items()},
+        "runs": len(runs.union(*indexed)),
+        "inputs": others,
+        "options": options,
         "code": hashlib.sha256(repr(sorted(record.code.items())).encode()).hexdigest()[:DIGITS],
         "modules": [name.replace(SCRIPT, "workflow/scripts/") for name in record.code],
         "commit": commit_name(content["commit"]),

@@ -11,11 +11,12 @@ import pandas as pd
 from outagefl.analysis.claims.samples import Median, Sample, sample_from_contrast
 from outagefl.analysis.measurements import measures, requirements, runs
 from outagefl.analysis.measurements.measures import InsufficientDataError
+from outagefl.analysis.measurements.numbers import DASH, NO_BREAK
 from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.stats import censoring, effects
 from outagefl.analysis.stats.effects import Contrast
 from outagefl.analysis.tables.engine.layout import stars
-from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK, Table
+from outagefl.analysis.tables.engine.writers import Table
 from outagefl.analysis.wording.units import BYTE_UNITS, TIME_UNITS, readable_unit
 from outagefl.errors import DataError
 from outagefl.simulation.metric_info import MetricInfo
@@ -189,11 +190,10 @@ def _shown(tidy: pd.DataFrame, methods: Sequence[str]) -> pd.DataFrame:
         method = printed[entry["method"]]
         cells[method, "value"] = _value_text(entry, size, shown)
         cells[method, f"Δ to {printed[entry['baseline']]}"] = _difference_text(entry, size, shown)
-    columns = [
-        (printed[method], heading)
-        for method in methods
-        for heading in ("value", *(f"Δ to {printed[each]}" for each in baselines if each != method))
-    ]
+    columns = []
+    for method in methods:
+        differences = [f"Δ to {printed[each]}" for each in baselines if each != method]
+        columns += [(printed[method], heading) for heading in ("value", *differences)]
     texts = [[cells.get(column, DASH) for column in columns] for cells in rows.values()]
     table = pd.DataFrame(texts, pd.MultiIndex.from_tuples(list(rows)), pd.MultiIndex.from_tuples(columns))
     return table if tidy["setting"].nunique() > 1 else table.droplevel(0)

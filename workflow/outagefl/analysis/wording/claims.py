@@ -10,11 +10,11 @@ from outagefl.analysis.claims.outcomes import lacks_tuning
 from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.measurements import fidelity
 from outagefl.analysis.measurements.differences import OwnSettings
-from outagefl.analysis.stats.judge import WIDEN_SEARCH
-from outagefl.analysis.tables.engine.writers import DASH
+from outagefl.analysis.measurements.numbers import DASH
 from outagefl.analysis.wording.calibration import CALIBRATIONS
 from outagefl.analysis.wording.differences import OWN_SETTINGS, describe_differences
 from outagefl.analysis.wording.reasons import describe_flaws, sentence
+from outagefl.analysis.wording.verdicts import WIDEN_SEARCH
 from outagefl.data.notes import phrases
 from outagefl.study.formats.claim import WINS
 

@@ -1,6 +1,7 @@
 """The sentence of each of ``claims.reasons``, and the text columns of ``claims.csv`` that are made from them.
 
-No code reads these sentences back, so they can be reworded freely.
+No code reads these sentences back, so they can be reworded freely. Phrases that claims share with the verdicts on pairs
+of methods are in ``wording.verdicts``.
 """
 
 import math
@@ -9,9 +10,10 @@ from dataclasses import replace
 
 from outagefl.analysis.claims import reasons
 from outagefl.analysis.claims.verdicts import ClaimResult
-from outagefl.analysis.stats.judge import COMPLETE_SPACE, CORRECTED, NOT_TUNED, TUNING_ERROR, describe_reason
+from outagefl.analysis.stats.reasons import Cause
 from outagefl.analysis.wording.calibration import describe_baselines, describe_scores
 from outagefl.analysis.wording.differences import describe_differences
+from outagefl.analysis.wording.verdicts import COMPLETE_SPACE, REASONS
 
 
 def with_sentences(result: ClaimResult) -> ClaimResult:
@@ -27,18 +29,18 @@ def with_sentences(result: ClaimResult) -> ClaimResult:
     )
 
 
-def sentence(reason: reasons.Reason) -> str:  # noqa: PLR0912, PLR0915 (a branch for each reason)
+def sentence(reason: reasons.ClaimReason) -> str:  # noqa: PLR0912, PLR0915 (a branch for each reason)
     """Put a reason into words, without a capital or a full stop."""
     match reason:
         # Undecided
         case reasons.WithinTuningError(error, score):
-            text = f"{TUNING_ERROR} ({score.number(error, 1)})"
+            text = f"{REASONS[Cause.TUNING_ERROR]} ({score.number(error, 1)})"
         case reasons.NotSignificantAfterCorrection(bounds):
             excluded = " and ".join(f"{bound:.4g}".replace("-", "−") for bound in bounds)
             text = f"the interval excludes {excluded}, but the corrected p-value is not significant"
         # Withheld
         case reasons.NotTuned():
-            text = describe_reason(NOT_TUNED)
+            text = REASONS[Cause.NOT_TUNED]
         case reasons.IncompleteTuning(flaws):
             text = f"tuning is incomplete for {describe_flaws(flaws)}, so {COMPLETE_SPACE}"
         case reasons.OpenSearches(flaws):
@@ -100,9 +102,9 @@ def beside_outcome(reason: reasons.Undecided, *, is_narrow: bool = False) -> str
         is_narrow: Whether the text must fit a column of a terminal.
     """
     if isinstance(reason, reasons.WithinTuningError):
-        return TUNING_ERROR
+        return REASONS[Cause.TUNING_ERROR]
     if isinstance(reason, reasons.NotSignificantAfterCorrection) and is_narrow:
-        return CORRECTED
+        return REASONS[Cause.CORRECTED]
     return sentence(reason)
 
 

@@ -15,9 +15,9 @@ from outagefl.analysis.claims.outcomes import has_verdict, lacks_tuning
 from outagefl.analysis.claims.verdicts import ClaimResult, headline_claims
 from outagefl.analysis.measurements import fidelity
 from outagefl.analysis.measurements.differences import PartOfSettings
+from outagefl.analysis.measurements.numbers import NO_BREAK
 from outagefl.analysis.report.summary.sentence import describe_measurement
 from outagefl.analysis.report.summary.tuning_effect import Lead, tuning_effect
-from outagefl.analysis.tables.engine.writers import NO_BREAK
 from outagefl.analysis.wording.claims import capitalised, describe_incomplete_tuning, format_number, unit
 from outagefl.analysis.wording.outcomes import describe_outcome
 from outagefl.study.display import counted

@@ -9,7 +9,7 @@ import pandas as pd
 from outagefl.analysis.claims import outcomes, verdicts
 from outagefl.analysis.claims.verdicts import THEORY, ClaimResult
 from outagefl.analysis.measurements.fidelity import REDUCED
-from outagefl.analysis.tables.engine.writers import DASH, NO_BREAK, p_value
+from outagefl.analysis.measurements.numbers import DASH, NO_BREAK, p_value
 from outagefl.analysis.wording.claims import calibration, describe_basis, notices
 from outagefl.analysis.wording.outcomes import describe_outcome, qualifier, why_undecided
 from outagefl.study.formats.claim import ABOUT, AT_LEAST, AT_MOST, ERRATA, HEADLINE
