@@ -63,6 +63,7 @@ rule claims:
         published=planned("claims/{scale}", "published"),
     output:
         csv="results/{scale}/claims.csv",
+        reasons="results/{scale}/claims.json",
         calibration="results/{scale}/calibration.csv",
         tex="results/{scale}/claims.tex",
         html=report(
@@ -100,6 +101,7 @@ rule no_claims:
         published=planned("claims/{scale}", "published"),
     output:
         csv="results/{scale}/claims.csv",
+        reasons="results/{scale}/claims.json",
         tex="results/{scale}/claims.tex",
         html="results/{scale}/claims.html",
         record="results/provenance/claims/{scale}.json",

@@ -11,6 +11,7 @@ from outagefl.study.styles import Styles
 
 CLAIM_TABLES = {  # the files that every scale gets, by their keys in ``write_claims``
     "csv": "claims.csv",
+    "reasons": "claims.json",
     "html": "claims.html",
     "tex": "claims.tex",
 }
