@@ -20,7 +20,7 @@ from numpy.typing import NDArray
 sys.path.insert(0, str(Path(__file__).parents[1] / "workflow"))
 
 from outagefl.errors import OutageflError
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.cache.plan import checkpoint_file
 from outagefl.execution.project import Project
 from outagefl.execution.training.checkpoints import RunCheckpoint
@@ -34,7 +34,7 @@ from outagefl.study.typed_run import typed_run
 
 
 def observe(
-    run: Run, state: server.ServerState, trainer: LocalTrainer, availability: NDArray[np.bool_]
+    run: PlannedRun, state: server.ServerState, trainer: LocalTrainer, availability: NDArray[np.bool_]
 ) -> Iterator[dict[str, float]]:
     """Play one period of rounds. Yield for each the norm of the update before clipping, and both test accuracies."""
     rule, data, norms = run.spec["rule"], trainer.data, []
@@ -54,7 +54,7 @@ def observe(
         yield row
 
 
-def measure(run: Run, root: Path, checkpoint: Path) -> None:
+def measure(run: PlannedRun, root: Path, checkpoint: Path) -> None:
     """Continue a run from its checkpoint, and print each round and a summary."""
     torch.set_num_threads(1)
     inputs = {what: read_input(what, root / path) for what, path in run.inputs.items()}

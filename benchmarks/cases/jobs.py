@@ -16,7 +16,7 @@ from typing import Any
 from cases.inputs import CIFAR10, even_partition, random_data
 from cases.runs import CNN, gossip_spec, online, regular
 from outagefl.data import image_data
-from outagefl.execution.cache.keys import Run, run_path
+from outagefl.execution.cache.keys import PlannedRun, run_path
 from outagefl.files import write_json
 from outagefl.simulation.scenario import inputs
 from outagefl.simulation.training.initialisation import initial_model
@@ -28,7 +28,7 @@ IMPORTS = """
 import json, os, sys, time
 from pathlib import Path
 from outagefl.execution.training.train_job import train_missing
-from outagefl.execution.cache.plan import Run
+from outagefl.execution.cache.plan import PlannedRun
 
 def tell(**found):
     lines = Path("/proc/self/status").read_text().splitlines()
@@ -38,7 +38,7 @@ def tell(**found):
 TRAINING = """
 root = Path(sys.argv[1])
 runs = json.loads((root / "job.json").read_text())
-train_missing({path: Run(**run) for path, run in runs.items()}, root, "cpu")
+train_missing({path: PlannedRun(**run) for path, run in runs.items()}, root, "cpu")
 tell()
 """
 TO_FIRST_BATCH = """
@@ -63,7 +63,7 @@ def plan_job(root: Path, spec: dict[str, Any]) -> None:
     inputs.save_partition(root / names[1], even_partition(data, spec["clients"]))
     inputs.save_array(root / names[2], regular(spec["clients"]))
     inputs.save_array(root / names[3], online(spec["rounds"], spec["clients"], share=1))
-    run = Run(spec, {name.split(".")[0]: name for name in names})
+    run = PlannedRun(spec, {name.split(".")[0]: name for name in names})
     write_json(root / "job.json", {run_path(run): asdict(run)})
 
 

@@ -19,7 +19,7 @@ from outagefl.commands.run import CATALOG
 from outagefl.data.catalog import sources
 from outagefl.data.image_data import PreparedData
 from outagefl.errors import ConfigError, TrainingError
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.cache.plan import Plan, is_finished, make_input
 from outagefl.execution.gpu import devices
 from outagefl.execution.training import interrupts
@@ -136,13 +136,13 @@ def test_jobs_that_share_a_gpu_have_equal_parts_of_its_memory(tmp_path: Path, mo
         assert pool.map(has_room, [1, 2, 3], chunksize=1) == [True, True, False]  # a third, less the reserve
 
 
-def train_on(megabytes: int, jobs: int, runs: dict[str, Run], root: Path) -> None:
+def train_on(megabytes: int, jobs: int, runs: dict[str, PlannedRun], root: Path) -> None:
     """Train as one of so many jobs on a GPU of that size, in a process of its own."""
     with get_context("fork").Pool(1) as pool:
         pool.apply(_train_on, (megabytes, jobs, runs, root))
 
 
-def _train_on(megabytes: int, jobs: int, runs: dict[str, Run], root: Path) -> None:
+def _train_on(megabytes: int, jobs: int, runs: dict[str, PlannedRun], root: Path) -> None:
     os.environ.update(FAKE_GPU_MB=str(megabytes), CUDA_VISIBLE_DEVICES=f"GPU-fake-{os.getpid()}")
     with devices.one_gpu("cuda", jobs) as device:
         train_missing(runs, root, device)

@@ -11,7 +11,7 @@ import pandas as pd
 import yaml
 
 from outagefl.execution.cache.fingerprint import closure, step_code
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.provenance.records import environment, with_checksum
 from outagefl.execution.provenance.steps import Step, write_record
 from outagefl.execution.training.train_job import checksums
@@ -43,7 +43,7 @@ def write_run(root: Path, method: str) -> None:
     metrics = root / path / "metrics.parquet"
     pd.DataFrame({"round": [1, 2], "value": [0.1, len(method)]}).to_parquet(metrics)
     inputs = {"dataset": DATASET, "partition": PARTITION} | ({"choice": CHOICE} if method == "sfg" else {})
-    run = Run({"rule": {"kind": method}, "seed": 0}, inputs)
+    run = PlannedRun({"rule": {"kind": method}, "seed": 0}, inputs)
     record = {"spec": run.spec, "inputs": inputs, "code": closure([RULES[method]]), "device": "cpu"}
     record |= environment(time.time())
     record |= checksums(path, metrics, run, root)

@@ -7,7 +7,7 @@ import pytest
 
 from outagefl.commands.why import differences, why_run
 from outagefl.errors import DataError
-from outagefl.execution.cache.keys import Run, run_revision
+from outagefl.execution.cache.keys import PlannedRun, run_revision
 
 SPEC = {
     "study": "sfg",
@@ -17,7 +17,7 @@ SPEC = {
     "model": {"kind": "mlp"},
     "rule": {"kind": "sfg", "gamma": 0.5},
 }
-RUN = Run(SPEC, {"partition": "inputs/partition/a-1"})
+RUN = PlannedRun(SPEC, {"partition": "inputs/partition/a-1"})
 FOLDER = "runs/sfg/sfg-digits-markov-s3-00000000"
 
 

@@ -22,7 +22,7 @@ import yaml
 
 from outagefl.commands.common.arguments import RESULTS, add_config, given_settings
 from outagefl.execution.cache.jobs import size_of_jobs
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.costs import (
     COSTS,
@@ -84,7 +84,7 @@ def execute(arguments: argparse.Namespace) -> int:
     return 0
 
 
-def runs_and_trials(plan: Plan) -> dict[str, Run]:
+def runs_and_trials(plan: Plan) -> dict[str, PlannedRun]:
     """Return a plan's runs by path, and under the path of each search a run that stands for its trials."""
     return plan.runs | {path: search.first[0] for path, search in plan.searches.items()}
 
@@ -119,7 +119,7 @@ def measure_unknown(plan: Plan, on_gpu: bool, backend: str, file: Path = COSTS[0
 
 
 def measure_runs(
-    plan: Plan, to_time: Iterable[Run], to_count: Iterable[Run], file: Path, device: str, backend: str
+    plan: Plan, to_time: Iterable[PlannedRun], to_count: Iterable[PlannedRun], file: Path, device: str, backend: str
 ) -> Iterator[str]:
     """Time each kind of run once, count the operations of each network once, and yield a line on each measurement.
 

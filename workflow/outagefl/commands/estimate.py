@@ -28,7 +28,7 @@ from outagefl.commands.costs import complete_costs, price_for_budget, runs_and_t
 from outagefl.conversion import accepts_mappings
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.jobs import can_use_threads, input_jobs, runs_by_job, size_of_jobs
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.cache.unfinished import share_left
 from outagefl.execution.costs import (
@@ -106,7 +106,7 @@ class _Total:
 
 
 def _by_study(
-    runs: Mapping[str, Run], jobs: Iterable[Sequence[str]], costs: Mapping[str, _Total], start: float
+    runs: Mapping[str, PlannedRun], jobs: Iterable[Sequence[str]], costs: Mapping[str, _Total], start: float
 ) -> dict[str, _Total]:
     """Add up the ``costs`` of runs in jobs, for each study and for ``all``. A job trains after ``start`` seconds."""
     rows = dict.fromkeys([*(run.spec["study"] for run in runs.values()), "all"], _Total())

@@ -28,7 +28,7 @@ from outagefl.commands.common.rank_flags import positive
 from outagefl.commands.estimate import count_cores
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.keys import short_hash
-from outagefl.execution.cache.plan import Experiment, Plan
+from outagefl.execution.cache.plan import Plan, PlannedExperiment
 from outagefl.execution.project import SNAPSHOTS, Project, main_settings
 from outagefl.execution.provenance import input_summaries
 from outagefl.execution.provenance.records import require_readable
@@ -120,7 +120,7 @@ def _show_paragraphs(paragraphs: Iterable[str]) -> None:
     show("\n".join(textwrap.fill(text, WIDTH, break_on_hyphens=False) for text in paragraphs))
 
 
-def _seed_warning(experiment: Experiment) -> str:
+def _seed_warning(experiment: PlannedExperiment) -> str:
     seeds = {member.seed for _, member in experiment.members}
     methods = {member.method for _, member in experiment.members} - {always_online.ALWAYS_ONLINE}
     return too_few_seeds(len(seeds), len(methods))

@@ -13,14 +13,14 @@ from outagefl.commands.common.launch import pending
 from outagefl.errors import ConfigError, DataError, unknown
 from outagefl.execution.cache.fingerprint import planned_digests
 from outagefl.execution.cache.jobs import metrics_file
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.cache.plan import Plan, is_finished
 from outagefl.execution.cache.retrain_reasons import code_changes, misreading
 from outagefl.execution.cache.reuse import ASK_WHY, reuse_notes
 from outagefl.execution.cache.reuse_offer import recorded_at_hand
 from outagefl.execution.orchestration.events import Event
 from outagefl.execution.project import Project
-from outagefl.execution.provenance.records import InvalidRecordError, read
+from outagefl.execution.provenance.records import RUN_METRICS, RUN_RECORD, InvalidRecordError, read
 from outagefl.execution.provenance.steps import Step, describe_changes, differing_keys, listed
 from outagefl.execution.store.run_folder import is_reused
 from outagefl.execution.store.run_record import RunRecord
@@ -139,7 +139,7 @@ def _files_of(target: str | None, plan: Plan, scale: str, files: Collection[str]
     return [path]
 
 
-def differences(record: RunRecord, run: Run) -> list[str]:
+def differences(record: RunRecord, run: PlannedRun) -> list[str]:
     """The settings, code and inputs in which a run differs from a finished one, given by its ``run.json``."""
     lines = [*describe_changes(record.spec, run.spec), *code_changes(record, run)]
     if inputs := differing_keys(run.inputs, record.inputs):
@@ -156,7 +156,7 @@ def _record(file: Path) -> RunRecord:
         raise DataError(f"{file}: not readable as JSON ({error}); delete {file.parent} and run again") from None
 
 
-def why_run(path: str, run: Run, root: Path, plan: Plan | None = None) -> str:
+def why_run(path: str, run: PlannedRun, root: Path, plan: Plan | None = None) -> str:
     """Why a missing run has to be trained: how it differs from the nearest finished run of its setting and seed.
 
     The folders of such runs differ from its own only in the cache key. With the run's ``plan``, the same data under
@@ -168,12 +168,12 @@ def why_run(path: str, run: Run, root: Path, plan: Plan | None = None) -> str:
     if is_reused(folder):
         return f"it was reused from {_record(folder / 'run.json').reused_from}, which --reuse does not offer now"
     if folder.exists():
-        lost = [name for name in ("metrics.parquet", "run.json") if not (folder / name).is_file()]
+        lost = [name for name in (RUN_METRICS, RUN_RECORD) if not (folder / name).is_file()]
         return f"its folder lacks {' and '.join(lost)}"
     return _why_new(path, run, root, plan)
 
 
-def _why_new(path: str, run: Run, root: Path, plan: Plan | None) -> str:
+def _why_new(path: str, run: PlannedRun, root: Path, plan: Plan | None) -> str:
     setting = Path(path).name.rpartition("-")[0]
     stores = plan.stores if plan else ()
     places = [("finished run", root)]

@@ -28,6 +28,7 @@ from outagefl.data.catalog import sources
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.gpu.devices import usable_gpus
+from outagefl.execution.provenance.records import RUN_METRICS
 from outagefl.execution.provenance.warnings import warning_lines
 from outagefl.execution.replayed_trace import read_replayed_trace, short_run_warning
 from outagefl.execution.training.train_job import make_inputs, train_missing
@@ -287,7 +288,7 @@ def _train(
     else:
         train_plan(plan, root, cores, given.without_data().registered)
     _warn([line for line in warning_lines(plan, root) if line not in of_inputs])
-    return index.assign(checksum=[checksum(root / run / "metrics.parquet") for run in index["run"]])
+    return index.assign(checksum=[checksum(root / run / RUN_METRICS) for run in index["run"]])
 
 
 def _warn(lines: Sequence[str]) -> None:
@@ -305,7 +306,7 @@ def _figures_for(specs: Sequence[Spec], analysis: ExperimentAnalysis) -> list[st
 
 
 def _results(index: pd.DataFrame, root: Path, analysis: ExperimentAnalysis) -> CompareResult:
-    metrics = runs.collect(index, root, lambda run: pd.read_parquet(run / "metrics.parquet"))
+    metrics = runs.collect(index, root, lambda run: pd.read_parquet(run / RUN_METRICS))
     labels = metrics.pop("setting")
     is_tuned = tuning.FACTOR in index
     metrics[tuning.FACTOR] = labels if is_tuned else tuning.UNTUNED

@@ -5,7 +5,7 @@ from concurrent.futures import FIRST_EXCEPTION, Future, ThreadPoolExecutor, wait
 from functools import partial
 from pathlib import Path
 
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.training.search_job import run_search
 from outagefl.files import write_json
@@ -32,7 +32,7 @@ def train_plan(plan: Plan, root: Path, cores: int, setup: Setup) -> None:
     pool = Pool(root, cores, setup)
     tuned: dict[str, Future[None]] = {path: Future() for path in (*plan.choices, *plan.searches)}
 
-    def train(runs: Mapping[str, Run]) -> None:
+    def train(runs: Mapping[str, PlannedRun]) -> None:
         for run in runs.values():
             if "choice" in run.inputs:  # even a trial may use values that another tuning selects
                 tuned[run.inputs["choice"]].result()

@@ -18,7 +18,7 @@ from typing import NamedTuple, Self
 import psutil
 
 from outagefl.errors import TrainingError
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.orchestration.job_log import format_error
 from outagefl.execution.thread_shares import ThreadShares
 from outagefl.execution.training.train_job import _summarise_failures
@@ -43,7 +43,7 @@ class _Task(NamedTuple):
     """A run to train. ``outcome`` gets the cause of its failure, or an empty string."""
 
     path: str
-    run: Run
+    run: PlannedRun
     outcome: Future[str]
 
 
@@ -95,7 +95,7 @@ class Pool:
         for thread in self._threads:
             thread.join()
 
-    def train(self, runs: Mapping[str, Run]) -> None:
+    def train(self, runs: Mapping[str, PlannedRun]) -> None:
         """Have runs trained, and wait for them. Call it from another thread than ``work_until``.
 
         Raises:

@@ -27,7 +27,7 @@ from typing import Any, NamedTuple
 import cloudpickle
 import numpy as np
 
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.orchestration.fork_server import ONE_THREAD
 from outagefl.execution.orchestration.job_log import format_error
 from outagefl.execution.thread_shares import ThreadShares
@@ -61,7 +61,7 @@ class WorkerWarning(NamedTuple):
     line: int
 
 
-def train_run(path: str, run: Run, root: Path) -> str:
+def train_run(path: str, run: PlannedRun, root: Path) -> str:
     """Train a run on the CPU in this process. Return the cause of its failure, or an empty string."""
     errors = train_together({path: run}, root, "cpu")
     return format_error(errors[path]) if errors else ""
@@ -109,7 +109,7 @@ class Worker:
         """Wait until the worker has loaded the user's code. Raises WorkerError if it cannot."""
         self._ask(None)
 
-    def train(self, path: str, run: Run) -> str:
+    def train(self, path: str, run: PlannedRun) -> str:
         """Train a run like ``train_run``. Raises WorkerError if the worker ends or cannot train at all."""
         return self._ask((path, run))
 
@@ -123,7 +123,7 @@ class Worker:
         self._process.communicate()
         self._connection.close()
 
-    def _ask(self, request: tuple[str, Run] | None) -> str:
+    def _ask(self, request: tuple[str, PlannedRun] | None) -> str:
         """Send a request unless it is None, and show the worker's output until it replies."""
         try:
             if request:

@@ -135,7 +135,7 @@ def index(monkeypatch):
     kinds = {"plain": "fedavg_active", "slow": "mifa", "always_online": "fedavg_active"}
     monkeypatch.setattr(runs, "scores", lambda index, *_: reached[reached["method"].isin(index["method"])])
     monkeypatch.setattr(runs, "over_time", lambda *_: curves)
-    monkeypatch.setattr(runs, "read_record", lambda run, _: {"rule": {"kind": kinds[run.name]}, "devices": {"a": 1}})
+    monkeypatch.setattr(runs, "spec_of", lambda run: {"rule": {"kind": kinds[run.name]}, "devices": {"a": 1}})
     return reached.drop(columns=["value", "time"])
 
 

@@ -5,7 +5,7 @@ import os
 import pytest
 
 from outagefl import plugins
-from outagefl.execution.cache.keys import Run, run_revision
+from outagefl.execution.cache.keys import PlannedRun, run_revision
 from outagefl.execution.cache.retrain_reasons import code_changes
 from tests.recorded import EVERY_RUN
 from tests.unit.test_plugins import write
@@ -79,7 +79,7 @@ def test_packaged_networks_get_new_keys_only_with_running_statistics_under_a_ser
 
 def test_the_content_of_a_weights_file_is_part_of_the_key(tmp_path):
     file = tmp_path / "weights.pt"
-    run = Run(spec({"kind": "torchvision", "name": "resnet18", "weights": str(file)}), {})
+    run = PlannedRun(spec({"kind": "torchvision", "name": "resnet18", "weights": str(file)}), {})
     file.write_bytes(b"first")
     record = {"revision": run_revision(run.spec), "code": {}}
     os.utime(file, ns=(1, 1))

@@ -21,7 +21,7 @@ import pytest
 import torch
 
 from outagefl.execution.cache import fingerprint
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.cache.plan import checkpoint_file
 from outagefl.execution.training import checkpoints, interrupts, train_job
 from outagefl.execution.training.checkpoints import RunCheckpoint, UnusableCheckpointError, read, write
@@ -289,11 +289,11 @@ with logged(sys.argv[2]):
             print("ready", flush=True)
             time.sleep(60)
     from outagefl.execution.training import train_job
-    from outagefl.execution.cache.plan import Run
+    from outagefl.execution.cache.plan import PlannedRun
     from outagefl.simulation.training import stacked
     stacked.trainer_class = lambda *_: stacked.StackedTrainer
     root = Path(sys.argv[1])
-    runs = {path: Run(**run) for path, run in json.loads((root / "job").read_text()).items()}
+    runs = {path: PlannedRun(**run) for path, run in json.loads((root / "job").read_text()).items()}
     train_job.train_together(runs, root, "cpu")
 """
 
@@ -363,7 +363,7 @@ def ask_in_round(monkeypatch: pytest.MonkeyPatch, round_number: int) -> None:
 
 
 def test_a_run_goes_on_and_says_so(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
-    runs: dict[str, Run] = planned(tmp_path, {"rounds": 6})
+    runs: dict[str, PlannedRun] = planned(tmp_path, {"rounds": 6})
     [path] = runs
     for round_number in (2, 5):
         with pytest.MonkeyPatch.context() as patch:

@@ -21,7 +21,7 @@ from outagefl import plugins
 from outagefl.errors import DataError, RuleError, TrainingError
 from outagefl.execution.cache import fingerprint
 from outagefl.execution.cache.jobs import batching_key, runs_by_job
-from outagefl.execution.cache.keys import INPUTS, Run, run_path
+from outagefl.execution.cache.keys import INPUTS, PlannedRun, run_path
 from outagefl.execution.cache.plan import Plan, make_input
 from outagefl.execution.training import train_job
 from outagefl.execution.training.interrupts import Interrupted
@@ -43,7 +43,7 @@ SPEC: dict[str, Any] = {
 }  # fmt: skip
 
 
-def planned(root: Path, *changes: dict[str, Any]) -> dict[str, Run]:
+def planned(root: Path, *changes: dict[str, Any]) -> dict[str, PlannedRun]:
     """Runs of the spec with changes, by path; their inputs are made."""
     runs = {}
     for change in changes:
@@ -53,7 +53,7 @@ def planned(root: Path, *changes: dict[str, Any]) -> dict[str, Run]:
             needs = {"dataset": root / inputs["dataset"]} if what == "partition" else {}
             if not (root / place).exists():
                 make_input(what, spec, needs, root / place)
-        run = Run(spec, inputs)
+        run = PlannedRun(spec, inputs)
         runs[run_path(run)] = run
     return runs
 
@@ -251,7 +251,7 @@ def test_a_setting_is_all_but_method_seed_and_learning_rate() -> None:
 def test_jobs_hold_runs_of_one_setting_where_they_can() -> None:
     wide = {"model": {"kind": "cnn", "channels": [4], "hidden": [4]}}
     specs = [{**SPEC, **model, "seed": seed} for seed in range(4) for model in ({}, wide)]
-    plan = Plan(runs={f"runs/{number}": Run(spec, {"dataset": "d"}) for number, spec in enumerate(specs)})
+    plan = Plan(runs={f"runs/{number}": PlannedRun(spec, {"dataset": "d"}) for number, spec in enumerate(specs)})
     found = runs_by_job(plan, plan.runs, 3)
     assert [[int(path[5:]) for path in paths] for paths in found] == [[0, 2, 4], [6, 1, 3], [5, 7]]
 
@@ -260,13 +260,13 @@ SCRIPT = """
 import signal, sys
 from pathlib import Path
 from outagefl.execution.training import train_job
-from outagefl.execution.cache.plan import Run
+from outagefl.execution.cache.plan import PlannedRun
 signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell's background jobs ignore it
 from outagefl.simulation.training import stacked
 import json
 stacked.trainer_class = lambda *_: stacked.StackedTrainer
 root = Path(sys.argv[1])
-runs = {path: Run(**run) for path, run in json.loads((root / "job").read_text()).items()}
+runs = {path: PlannedRun(**run) for path, run in json.loads((root / "job").read_text()).items()}
 train_job.train_together(runs, root, "cpu")
 """
 

@@ -6,7 +6,7 @@ import pandas as pd
 import pytest
 
 from outagefl.analysis.measurements.closing_age import closing_age
-from outagefl.execution.cache.keys import Run, run_path, run_revision
+from outagefl.execution.cache.keys import PlannedRun, run_path, run_revision
 from tests import recorded
 from tests.paths import REPOSITORY
 
@@ -64,4 +64,4 @@ def test_the_recorded_runs_of_table_3_keep_their_cache_keys():
     assert len(index) == 100
     for path in index["run"]:
         record = json.loads((REPOSITORY / "recorded" / path / "run.json").read_text())
-        assert run_path(Run(record["spec"], record["inputs"])) == path
+        assert run_path(PlannedRun(record["spec"], record["inputs"])) == path

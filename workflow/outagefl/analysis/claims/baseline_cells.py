@@ -12,7 +12,7 @@ from pathlib import Path
 
 from outagefl.analysis.claims.registry import declared_claims
 from outagefl.analysis.measurements.published import VALUE_COLUMNS, fits, read_published, stated
-from outagefl.execution.cache.plan import Experiment, Plan
+from outagefl.execution.cache.plan import Plan, PlannedExperiment
 from outagefl.study import tuning
 from outagefl.study.expand import ExperimentRun, canonical_json
 from outagefl.study.formats.claim import Claim
@@ -76,14 +76,14 @@ def baseline_cells(settings: Settings, plan: Plan, folder: Path) -> list[Baselin
     return [cell for cell in in_turns if cell]
 
 
-def _cells(name: str, experiment: Experiment) -> Iterator[BaselineCell]:
+def _cells(name: str, experiment: PlannedExperiment) -> Iterator[BaselineCell]:
     groups: dict[tuple[str, ...], list[tuple[str, ExperimentRun]]] = {}
     for path, member in experiment.members:
         groups.setdefault((member.method, *member.factors.values()), []).append((path, member))
     return (BaselineCell(name, members) for members in groups.values())
 
 
-def _implied_baselines(experiment: Experiment, claims: Iterable[Claim]) -> set[str]:
+def _implied_baselines(experiment: PlannedExperiment, claims: Iterable[Claim]) -> set[str]:
     """Return the baselines of a study that lists none: methods that a claim compares with, or that none is about."""
     subjects: set[str] = set()
     compared: set[str] = set()

@@ -99,9 +99,7 @@ def _compare_method(
     """Compare one method in one setting, given its rows of the index (one per seed)."""
     first = rows.to_dict("records")[0]
     levels = _levels(first, runs.factors(rows))
-    ours = ExperimentRun(
-        dict(levels), first["method"], first["seed"], runs.read_record(experiment.root / first["run"], "spec")
-    )
+    ours = ExperimentRun(dict(levels), first["method"], first["seed"], runs.spec_of(experiment.root / first["run"]))
     full = (experiment.full.counterpart(ours) if experiment.full else None) or ours
     if not has_same_scenario(ours, full):
         return
@@ -320,5 +318,5 @@ def _levels(row: Mapping[Hashable, Any], factors: Sequence[str]) -> Levels:
 
 def _task(experiment: TrainedExperiment, row: Mapping[Hashable, Any]) -> str:
     """Identify a run's data set, network and protocol by one string."""
-    spec = runs.read_record(experiment.root / row["run"], "spec")
+    spec = runs.spec_of(experiment.root / row["run"])
     return canonical_json([spec.get("dataset"), spec.get("model"), row.get(PROTOCOL, experiment.protocol)])

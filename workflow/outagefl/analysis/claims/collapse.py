@@ -130,7 +130,7 @@ def _published_scores(experiment: TrainedExperiment, rows: pd.DataFrame) -> pd.D
     factors = [name for name in runs.factors(rows) if name != tuning.FACTOR]
     trained = []
     for row in experiment.index.drop_duplicates([*factors, "method"]).to_dict("records"):
-        spec = runs.read_record(experiment.root / row["run"], "spec")
+        spec = runs.spec_of(experiment.root / row["run"])
         trained.append(ExperimentRun({name: row[name] for name in factors}, row["method"], 0, spec))
     declared = experiment.full.members if experiment.full else []
     scores: dict[tuple[str | None, ...], dict[str, float]] = {tuple(levels): {} for levels in rows[factors].to_numpy()}

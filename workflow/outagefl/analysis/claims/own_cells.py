@@ -60,7 +60,7 @@ def _published_statistic(claim: Claim, experiment: TrainedExperiment, rows: pd.D
     cells = rows.drop_duplicates([*factors, "method"])
     scores = []
     for row in cells.to_dict("records"):
-        spec = runs.read_record(experiment.root / row["run"], "spec")
+        spec = runs.spec_of(experiment.root / row["run"])
         ours = ExperimentRun({name: row[name] for name in factors}, row["method"], row["seed"], spec)
         papers = (experiment.full.counterpart(ours) or ours).spec
         fitting = published_for(facts, papers, ours.method)

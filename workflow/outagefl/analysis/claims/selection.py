@@ -24,6 +24,7 @@ from outagefl.analysis.measurements.runs import (
     read_record,
     require_indexed,
     score_of,
+    spec_of,
     with_diverged_last,
 )
 from outagefl.analysis.measurements.score import ACCURACY, Score
@@ -123,7 +124,7 @@ class TrainedExperiment:
     def run_facts(self, runs: pd.DataFrame) -> RunFacts:
         """Read the data, size, computing time and divergence of some runs."""
         paths = runs["run"].unique()
-        specs = [read_record(self.root / run, "spec") for run in paths]
+        specs = [spec_of(self.root / run) for run in paths]
         data_sets = dict.fromkeys(label(spec["dataset"]["kind"]) for spec in specs)
         return RunFacts(
             ran=describe_runs(specs),
@@ -150,7 +151,7 @@ class TrainedExperiment:
 
 def _as_trained(folder: Path) -> Spec:
     """Return a run's spec with the precision that its device used, which may be higher than the requested one."""
-    spec: Spec = read_record(folder, "spec")
+    spec: Spec = spec_of(folder)
     with suppress(DataError):  # early releases did not record it
         precision = read_record(folder, "precision")
         spec = {**spec, "training": {**spec["training"], "precision": precision}}

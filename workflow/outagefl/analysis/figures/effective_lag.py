@@ -6,7 +6,8 @@ import pandas as pd
 from matplotlib.figure import Figure
 
 from outagefl.analysis.figures.engine.of_experiment import draw_experiment
-from outagefl.analysis.measurements.runs import read_record, with_metric
+from outagefl.analysis.measurements.runs import spec_of, with_metric
+from outagefl.execution.provenance.records import RUN_RECORD
 from outagefl.study.formats.result_figure import FigureLayout
 
 
@@ -24,4 +25,4 @@ def draw(index: pd.DataFrame, root: Path) -> Figure:
 
 def _rule(folder: Path, method: str) -> str:
     """The kind of a run's rule; without a record, the name of its method."""
-    return str(read_record(folder, "spec")["rule"]["kind"]) if (folder / "run.json").is_file() else method
+    return str(spec_of(folder)["rule"]["kind"]) if (folder / RUN_RECORD).is_file() else method

@@ -6,7 +6,7 @@ import pandas as pd
 from matplotlib.figure import Figure
 
 from outagefl.analysis.figures.engine.curves import draw_over_time, split_settings
-from outagefl.analysis.measurements.runs import collect, every_nth_round, read_record, score_of
+from outagefl.analysis.measurements.runs import collect, every_nth_round, score_of, spec_of
 from outagefl.errors import DataError
 from outagefl.simulation.metric_info import SCORE
 from outagefl.simulation.scores import metrics
@@ -22,7 +22,7 @@ def draw(index: pd.DataFrame, root: Path, *, score: str) -> Figure:
     """
 
     def of_run(folder: Path) -> pd.DataFrame:
-        spec = read_record(folder, "spec")
+        spec = spec_of(folder)
         window, groups = (get_dotted(spec, f"availability.probability.{name}") for name in ("window", "groups"))
         if window is None or groups is None:
             raise DataError(

@@ -15,7 +15,8 @@ import pandas as pd
 from outagefl.analysis.measurements.fidelity import FullExperiment
 from outagefl.analysis.measurements.runs import score_of
 from outagefl.analysis.measurements.score import Score
-from outagefl.execution.cache.plan import Experiment
+from outagefl.execution.cache.plan import PlannedExperiment
+from outagefl.execution.provenance.records import RUN_METRICS
 from outagefl.files import checksum
 from outagefl.simulation.metric_info import BY_ACCURACY, SCORE, MetricInfo, ObjectiveInfo, read_objective
 from outagefl.study.expand import ExperimentRun, StudyContent, canonical_json
@@ -112,7 +113,7 @@ class Cells:
         for cell in self.cells if cells is None else cells:
             place = [self.study, cell.experiment, *(cell.levels.get(factor, "") for factor in self.factors)]
             for seed, run in cell.runs:
-                rows.append([*place, cell.method, seed, run, checksum(self.root / run / "metrics.parquet")])
+                rows.append([*place, cell.method, seed, run, checksum(self.root / run / RUN_METRICS)])
         return pd.DataFrame(rows, columns=["study", "experiment", *self.factors, "method", "seed", "run", "checksum"])
 
 
@@ -131,7 +132,7 @@ class CellFinder:
         experiments: The planned experiments of the study.
     """
 
-    def __init__(self, study: str, full: StudyContent, experiments: Iterable[Experiment] = ()) -> None:
+    def __init__(self, study: str, full: StudyContent, experiments: Iterable[PlannedExperiment] = ()) -> None:
         self._full = {name: FullExperiment(study, name, full) for name in full["experiments"]}
         self._by_training: dict[str, dict[int, str]] = {}
         self._by_place: dict[str, dict[int, str]] = {}

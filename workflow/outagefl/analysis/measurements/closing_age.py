@@ -21,7 +21,7 @@ def closing_age(folder: Path) -> float:
     """Return a run's ``closing_age`` in seconds, or NaN if the run has no such evaluation."""
     if runs.has_metric(folder, CLOSING_AGE):
         return float(runs.curve(folder, CLOSING_AGE)["value"].item())
-    spec = runs.read_record(folder, "spec")
+    spec = runs.spec_of(folder)
     if get_dotted(spec, "evaluation.clock") != "events":
         return math.nan
     return _replayed(spec) if all(spec[what]["kind"] in components.signatures(what) for what in _DRAWN) else math.nan

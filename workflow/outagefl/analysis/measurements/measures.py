@@ -141,7 +141,7 @@ def wasted_share(folder: Path, tail: float) -> float:
 
 def _score_over_seconds(folder: Path) -> pd.DataFrame:
     """Read a run's test score. Raise DataError if its column ``time`` only counts rounds."""
-    if not requirements.SECONDS.is_met(runs.read_record(folder, "spec")):
+    if not requirements.SECONDS.is_met(runs.spec_of(folder)):
         raise DataError(f"{folder}: a measure of time needs {requirements.SECONDS.expected}")
     return runs.curve(folder, SCORE)
 

@@ -9,6 +9,6 @@ NO_BREAK = "\u00a0"  # a space at which no line ends
 
 def p_value(p: float) -> str:
     """A p-value to be read: three decimals, ``< 0.001``, or a dash where there is none."""
-    if pd.isna(p):
-        return DASH
-    return "< 0.001" if p < 0.001 else f"{p:.3f}"
+    if pd.notna(p):
+        return "< 0.001" if p < 0.001 else f"{p:.3f}"
+    return DASH

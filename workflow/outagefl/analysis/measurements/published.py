@@ -24,7 +24,7 @@ from typing import Any
 import pandas as pd
 
 from outagefl import packaged
-from outagefl.analysis.measurements.runs import AREA, read_record, read_table, setting
+from outagefl.analysis.measurements.runs import AREA, read_table, setting, spec_of
 from outagefl.errors import DataError, unknown
 from outagefl.study.formats.claim import PROTOCOL
 from outagefl.study.validation.published_rows import READ_FROM, REMARKS
@@ -120,7 +120,7 @@ def _beside(index: pd.DataFrame, root: Path, facts: pd.DataFrame) -> pd.DataFram
     """The facts for each setting and method of an index."""
     parts = [facts[:0].assign(setting="")]
     for row in index.assign(setting=setting(index)).drop_duplicates(["setting", "method"]).to_dict("records"):
-        spec = read_record(Path(root) / row["run"], "spec")
+        spec = spec_of(Path(root) / row["run"])
         parts.append(published_for(facts, spec, row["method"]).assign(setting=row["setting"]))
     return pd.concat(parts, ignore_index=True)
 

@@ -15,7 +15,7 @@ from outagefl.analysis.stats.effects import ALPHA
 from outagefl.analysis.wording.scores import ENGINES, describe_scoring, name_engines, unequal_conditions
 from outagefl.analysis.wording.settings import Phrases, listing, option_name, span
 from outagefl.analysis.wording.units import BYTE_UNITS, readable_unit
-from outagefl.execution.provenance.records import read
+from outagefl.execution.provenance.records import RUN_RECORD, read
 from outagefl.execution.store.run_folder import is_reused
 from outagefl.simulation.scores import Choice
 from outagefl.study import resolve, tuning
@@ -141,9 +141,9 @@ class ExperimentText:
         return list(dict.fromkeys(spec["engine"] for spec in self._specs))
 
     def _spec_and_choice(self, run: str) -> tuple[Spec, Choice | None]:
-        spec = runs.read_record(self.root / run, "spec")
+        spec = runs.spec_of(self.root / run)
         # Hardware without the format that the spec asks for has computed in float32.
-        if precision := read(self.root / run / "run.json").content.get("precision"):
+        if precision := read(self.root / run / RUN_RECORD).content.get("precision"):
             spec = {**spec, "training": {**spec["training"], "precision": precision}}
         return spec, runs.read_record(self.root / run, "choice") if resolve.choice_of(spec) else None
 

@@ -141,7 +141,7 @@ def tuning_by_method(index: pd.DataFrame, root: Path) -> dict[str, Tuning]:
     found = searches(index, root)
     tunings = {}
     for method, run in index.drop_duplicates("method")[["method", "run"]].to_numpy():
-        required = step_sizes(runs.read_record(Path(root) / run, "spec")["engine"])
+        required = step_sizes(runs.spec_of(Path(root) / run)["engine"])
         tunings[method] = Tuning.of([search for search in found if search.method == method], required)
     return tunings
 

@@ -44,7 +44,7 @@ def outage_cost(index: pd.DataFrame, root: Path, tail: float, target: float | No
     reached = curves[score.reaches(curves["value"], target)]
     times = reached.groupby(["seed", "method"])["time"].min().unstack().reindex_like(scores)
     durations = curves.groupby(["method", "seed"])["time"].max().groupby("method").mean()
-    specs = {row["method"]: runs.read_record(Path(root) / row["run"], "spec") for row in index.to_dict("records")}
+    specs = {row["method"]: runs.spec_of(Path(root) / row["run"]) for row in index.to_dict("records")}
     kinds = {method: (spec.get("engine"), spec["rule"]["kind"]) for method, spec in specs.items()}
     same_rule = next((name for name in kinds if name != ALWAYS_ONLINE and kinds[name] == kinds[ALWAYS_ONLINE]), None)
     rows = [

@@ -8,7 +8,7 @@ import pandas as pd
 
 from outagefl.analysis.measurements.runs import read_index, read_record
 from outagefl.analysis.tables.engine.writers import write_csv
-from outagefl.execution.provenance.records import REUSED_FROM
+from outagefl.execution.provenance.records import REUSED_FROM, RUN_METRICS
 from outagefl.execution.store.run_folder import is_reused
 from outagefl.files import checksum
 
@@ -21,11 +21,11 @@ def write_index(target: Path | str, rows: Iterable[Mapping[str, Any]], root: Pat
 
     Args:
         target: The CSV file to write.
-        rows: The rows from ``plan.Experiment.rows``.
+        rows: The rows from ``plan.PlannedExperiment.rows``.
         root: The results folder.
     """
     index = pd.DataFrame(list(rows), dtype=object)
-    checksums = {run: checksum(root / run / "metrics.parquet") for run in index["run"].unique()}
+    checksums = {run: checksum(root / run / RUN_METRICS) for run in index["run"].unique()}
     index["checksum"] = index["run"].map(checksums)
     reused = [run for run in checksums if is_reused(root / run)]
     if reused:

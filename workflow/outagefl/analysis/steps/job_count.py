@@ -13,7 +13,7 @@ from outagefl.analysis.steps.definition import OnePer, ResultStep
 from outagefl.analysis.steps.kinds.comparisons import comparisons_files
 from outagefl.analysis.steps.kinds.report import report_files
 from outagefl.analysis.steps.kinds.theory import theory_files
-from outagefl.execution.cache.plan import Experiment, Plan
+from outagefl.execution.cache.plan import Plan, PlannedExperiment
 from outagefl.study.expand import SHOWN
 
 
@@ -27,7 +27,7 @@ def count_result_jobs(scale: str, plan: Plan, checks: Iterable[str], is_due: Cal
         is_due: Returns whether a path, relative to the project's folder, is still to be made.
     """
 
-    def has_due_runs(experiment: Experiment) -> bool:
+    def has_due_runs(experiment: PlannedExperiment) -> bool:
         return any(is_due(f"results/{run}") for run, _ in experiment.members)
 
     per_experiment = _count_kinds(OnePer.EXPERIMENT)

@@ -13,7 +13,7 @@ from outagefl.analysis.wording.citations import Citations, bibliography
 from outagefl.analysis.wording.markup import to_latex, to_markdown
 from outagefl.analysis.wording.settings import Phrases, listing
 from outagefl.conversion import as_model
-from outagefl.execution.provenance.records import read
+from outagefl.execution.provenance.records import RUN_RECORD, read
 from outagefl.files import replacing
 from outagefl.study.settings import ExperimentAnalysis
 
@@ -89,7 +89,7 @@ def _paragraphs(texts: Iterable[ExperimentText]) -> Iterator[str]:
 
 
 def _versions(text: ExperimentText) -> str:
-    records = [read(text.root / run / "run.json") for run in sorted({*text.index["run"], *text.further["run"]})]
+    records = [read(text.root / run / RUN_RECORD) for run in sorted({*text.index["run"], *text.further["run"]})]
     ours = [record.version for record in records]
     pytorch = [record.content["packages"].get("torch") for record in records]
     python = [record.content["python"] for record in records]

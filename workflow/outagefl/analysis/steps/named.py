@@ -10,7 +10,7 @@ from outagefl.analysis.figures.engine.drawing import add_to_caption, save, theme
 from outagefl.analysis.figures.engine.named import draw
 from outagefl.analysis.measurements.cells import Cells
 from outagefl.analysis.measurements.fidelity import AS_PUBLISHED, Fidelity, run_differences
-from outagefl.analysis.measurements.runs import data_note, read_record
+from outagefl.analysis.measurements.runs import data_note, spec_of
 from outagefl.analysis.tables.engine.named import tabulate
 from outagefl.analysis.tables.engine.writers import Table, write_csv, write_html, write_latex
 from outagefl.analysis.tables.standard.differences import tabulate_differences
@@ -92,7 +92,7 @@ def _deviations(cells: Cells) -> str:
     differences = []
     for cell in cells.cells:
         for seed, path in cell.runs[:1]:
-            ours = ExperimentRun(cell.levels, cell.method, seed, read_record(cells.root / path, "spec"))
+            ours = ExperimentRun(cell.levels, cell.method, seed, spec_of(cells.root / path))
             differences += run_differences(ours, replace(ours, seed=cell.spec["seed"], spec=cell.spec))
     fidelity = Fidelity.of(each for each in differences if each.level != AS_PUBLISHED)
     return f"not as in the paper ({describe_differences(fidelity.differences)})" if fidelity.differences else ""

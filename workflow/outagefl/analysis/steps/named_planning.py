@@ -9,7 +9,7 @@ from outagefl.analysis.measurements.cells import Cell, CellFinder
 from outagefl.analysis.steps.added_methods import extended_result, extended_study
 from outagefl.analysis.steps.definition import PUBLISHED
 from outagefl.analysis.tables.standard.contents import Entry
-from outagefl.execution.cache.plan import Experiment, Plan
+from outagefl.execution.cache.plan import Plan, PlannedExperiment
 from outagefl.execution.provenance.steps import CURRENT, ProjectFolder
 from outagefl.execution.selection.entries import OnlyEntry
 from outagefl.study.expand import ExperimentRun, StudyContent, analysis_of, shown_methods
@@ -93,7 +93,7 @@ class _StudyPlanner:
     project: ProjectFolder
 
     @cached_property
-    def _experiments(self) -> list[Experiment]:
+    def _experiments(self) -> list[PlannedExperiment]:
         return [each for each in self.plan.experiments.values() if each.study == self.study]
 
     @cached_property
@@ -152,7 +152,7 @@ def _is_selected(cell: Cell, entries: Sequence[str]) -> bool:
 
 
 def _with_added_cells(
-    study: str, name: str, declared: ResolvedStudy, full: StudyContent, experiments: Sequence[Experiment]
+    study: str, name: str, declared: ResolvedStudy, full: StudyContent, experiments: Sequence[PlannedExperiment]
 ) -> list[Cell]:
     """Return all cells of a result with added methods. Empty if it has none, or if stored results lack their rules."""
     added, originals = declared.methods_added_to(name), declared.copies_for(name)

@@ -52,7 +52,7 @@ from outagefl.conversion import accepts_mappings, as_model
 from outagefl.data.catalog import without_paths
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.keys import short_hash
-from outagefl.execution.cache.plan import Experiment, Plan, to_describe
+from outagefl.execution.cache.plan import Plan, PlannedExperiment, to_describe
 from outagefl.execution.check_traces import is_computable, readable_traces
 from outagefl.execution.provenance.input_summaries import local_names
 from outagefl.execution.provenance.records import InvalidRecordError, read
@@ -447,7 +447,7 @@ class Results:
             styles=self._styles[study],
         )
 
-    def _outline(self, experiment: Experiment) -> ExperimentOutline:
+    def _outline(self, experiment: PlannedExperiment) -> ExperimentOutline:
         analysis = _analysis(experiment)
         stated = {key: analysis[key] for key in (*TESTED_WITH, "score") if key in experiment.analysis}
         stated["tables"] = [table for table in experiment.analysis.get("tables", ()) if table == "ranking"]
@@ -504,18 +504,18 @@ class Results:
         return {"": styles_of(studies.values())} | {name: styles_of([study]) for name, study in studies.items()}
 
     @property
-    def _compared(self) -> dict[str, Experiment]:
+    def _compared(self) -> dict[str, PlannedExperiment]:
         whole = {name: each for name, each in self.plan.whole_experiments.items() if not self._is_copy(each)}
         return {name: each for name, each in whole.items() if self.compared is None or name in self.compared}
 
-    def _is_copy(self, experiment: Experiment) -> bool:
+    def _is_copy(self, experiment: PlannedExperiment) -> bool:
         """Return whether an experiment only trains the methods that ``add_to`` adds to a result."""
         return bool(self.settings.study_settings[experiment.study].methods_added_in(experiment.name))
 
-    def _indexes(self, experiments: Iterable[Experiment]) -> list[str]:
+    def _indexes(self, experiments: Iterable[PlannedExperiment]) -> list[str]:
         return [index_file(self.scale, _index_place(experiment)) for experiment in experiments]
 
-    def _further_index(self, experiments: Iterable[Experiment]) -> list[str]:
+    def _further_index(self, experiments: Iterable[PlannedExperiment]) -> list[str]:
         """Return the path of the index of further seeds if any of these experiments has some, and otherwise none."""
         has_further_seeds = any(experiment.more for experiment in experiments)
         return [index_file(self.scale, MORE_SEEDS)] if has_further_seeds else []
@@ -545,11 +545,11 @@ class Results:
 
 
 def index_step(scale: str, place: str, rows: Sequence[Mapping[str, Any]]) -> IndexStep:
-    """Return the step that writes some rows of ``Experiment.rows`` as an index, into a folder below the scale's."""
+    """Return the step that writes some of ``PlannedExperiment.rows`` as an index, in a folder below the scale's."""
     return IndexStep(scale=scale, place=place, rows=rows, rows_hash=short_hash(rows))
 
 
-def describe_experiment(experiment: Experiment) -> str:
+def describe_experiment(experiment: PlannedExperiment) -> str:
     """Summarise the runs of an experiment for headings: their data, size and number, and what they are scored on."""
     seeds = {member.seed for _, member in experiment.members}
     runs = {path for path, _ in experiment.members}
@@ -558,20 +558,20 @@ def describe_experiment(experiment: Experiment) -> str:
     return "; ".join([settings, counted(str(len(seeds)), "seeds"), counted(f"{len(runs):,}", "runs"), scoring])
 
 
-def _index_place(experiment: Experiment) -> str:
+def _index_place(experiment: PlannedExperiment) -> str:
     """Return the folder of an experiment's index, below that of the scale."""
     place = f"{experiment.study}/{experiment.name}"
     return f"{place}/{PARTIAL}" if experiment.is_partial else place
 
 
-def _outputs_of(experiment: Experiment) -> list[tuple[str, str]]:
+def _outputs_of(experiment: PlannedExperiment) -> list[tuple[str, str]]:
     """Return the family and the component of each table and figure that an experiment asks for."""
     return [(family, component) for family in FAMILIES for component in experiment.analysis.get(f"{family}s", [])]
 
 
-def _one_spec_per_cell(experiment: Experiment) -> Iterable[Spec]:
+def _one_spec_per_cell(experiment: PlannedExperiment) -> Iterable[Spec]:
     return {(run.method, *run.factors.values()): run.spec for _, run in experiment.members}.values()
 
 
-def _analysis(experiment: Experiment) -> dict[str, Any]:
+def _analysis(experiment: PlannedExperiment) -> dict[str, Any]:
     return with_true_score_name(experiment.analysis, _one_spec_per_cell(experiment))

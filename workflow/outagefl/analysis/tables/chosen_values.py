@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from outagefl.analysis.measurements.runs import read_record, score_of, setting
+from outagefl.analysis.measurements.runs import read_record, score_of, setting, spec_of
 from outagefl.analysis.measurements.score import Score
 from outagefl.analysis.tables.engine.layout import wide
 from outagefl.analysis.tables.engine.writers import BOLD, Table
@@ -23,7 +23,7 @@ def tabulate(index: pd.DataFrame, root: Path) -> Table:
     parts = []
     for where, row in zip(setting(index), index.to_dict("records"), strict=True):
         folder = Path(root) / row["run"]
-        if option := chosen_option(read_record(folder, "spec")):
+        if option := chosen_option(spec_of(folder)):
             choice = read_record(folder, "choice")
             rows = [(each["value"], each["mean"], len(each["scores"])) for each in choice["candidates"]]
             part = pd.DataFrame(rows, columns=["candidate", "mean", "n"])

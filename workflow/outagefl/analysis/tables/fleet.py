@@ -70,7 +70,7 @@ def tabulate(
     Raises:
         DataError: If no run has recorded its traffic or an evaluation by client.
     """
-    specs = [runs.read_record(Path(root) / run, "spec") for run in index["run"]]
+    specs: list[Any] = [runs.spec_of(Path(root) / run) for run in index["run"]]
     if not any(map(requirements.ANY_FLEET_METRIC.is_met, specs)):
         raise DataError(f"the table fleet needs {requirements.ANY_FLEET_METRIC.expected}")
     for run, checksum in zip(index["run"], index["checksum"], strict=True):

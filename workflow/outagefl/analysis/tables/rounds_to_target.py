@@ -11,7 +11,7 @@ from typing import Any
 import pandas as pd
 
 from outagefl.analysis.measurements.published import published_beside
-from outagefl.analysis.measurements.runs import every_nth_round, mean_accuracy, read_record, score_of, setting
+from outagefl.analysis.measurements.runs import every_nth_round, mean_accuracy, score_of, setting, spec_of
 from outagefl.analysis.tables.engine.of_experiment import ExperimentValue, show_experiment
 from outagefl.analysis.tables.engine.values import OTHERS, Number, Value, round_at_target
 from outagefl.analysis.tables.engine.writers import Table
@@ -36,7 +36,7 @@ def tabulate(
     """
     curves, score = mean_accuracy(index, root), score_of(index, root)
     first = index.assign(setting=setting(index)).drop_duplicates("setting").set_index("setting")["run"]
-    datasets = first.map(lambda run: read_record(Path(root) / run, "spec")["dataset"]["kind"])
+    datasets = first.map(lambda run: spec_of(Path(root) / run)["dataset"]["kind"])
     curves["dataset"] = curves["setting"].map(datasets)
     rows = []
     for (dataset, where, method), curve in curves.groupby(["dataset", "setting", "method"], sort=False):

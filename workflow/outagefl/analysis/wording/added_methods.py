@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping
 
 from outagefl.analysis.measurements.cells import Cell, Cells
-from outagefl.analysis.measurements.runs import read_record
+from outagefl.analysis.measurements.runs import spec_of
 from outagefl.analysis.measurements.searches import key_name, value_name
 from outagefl.analysis.wording.settings import listing
 from outagefl.execution.store.run_folder import is_reused
@@ -59,7 +59,7 @@ def _learning_rates(cells: Cells) -> Iterator[str]:
     exceptions: dict[str, list[str]] = {}
     borrowed = []
     for cell in (each for each in cells.cells if each.runs):
-        spec = read_record(cells.root / cell.runs[0][1], "spec")
+        spec = spec_of(cells.root / cell.runs[0][1])
         of_paper = [each for each in cells.cells if not each.is_added and each.setting == cell.setting]
         nearest = min(of_paper if cell.is_added else [], key=lambda each: len(_other_rates(spec, each)), default=cell)
         if other := _other_rates(spec, nearest):

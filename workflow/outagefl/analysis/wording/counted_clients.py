@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from outagefl.analysis.measurements.runs import read_record
+from outagefl.analysis.measurements.runs import record_of
 from outagefl.errors import DataError
 from outagefl.simulation.metric_info import COUNTED_CLIENTS, joined_warnings
 
@@ -15,5 +15,5 @@ def counted_clients_note(index: pd.DataFrame, root: Path) -> str:
     warnings: list[str] = []
     for run in index["run"]:
         with suppress(DataError):  # early releases recorded no warnings
-            warnings += filter(COUNTED_CLIENTS.search, read_record(Path(root) / run, "warnings"))
+            warnings += filter(COUNTED_CLIENTS.search, record_of(Path(root) / run, required=["warnings"]).warnings)
     return " ".join(f"{each[0].upper()}{each[1:]}." for each in joined_warnings(warnings))

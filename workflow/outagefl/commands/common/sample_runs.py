@@ -18,7 +18,7 @@ from outagefl.commands.common.operations import count_operations
 from outagefl.data import image_data
 from outagefl.data.image_data import PreparedData
 from outagefl.errors import ConfigError, TrainingError
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.cache.unfinished import total_rounds
 from outagefl.execution.costs import (
@@ -45,7 +45,7 @@ ENOUGH_SECONDS = 1.0
 LONGEST_ROUND = 5.0
 
 
-def time_run(plan: Plan, run: Run, inputs: ScratchInputs, device: torch.device, backend: str) -> TimedRun:
+def time_run(plan: Plan, run: PlannedRun, inputs: ScratchInputs, device: torch.device, backend: str) -> TimedRun:
     """Time a run's network on its samples, and then a few rounds with its real engine, rule and scenario.
 
     Raises:
@@ -77,14 +77,14 @@ def time_run(plan: Plan, run: Run, inputs: ScratchInputs, device: torch.device, 
     }
 
 
-def count_network(run: Run, data: PreparedData, samples: ImageFacts) -> CountedNetwork:
+def count_network(run: PlannedRun, data: PreparedData, samples: ImageFacts) -> CountedNetwork:
     """Count the operations of a run's network on a few of the samples in ``data``. Raises TrainingError if it fails."""
     key = operations_key(run.settings, samples)
     with _trying(run):
         return {**key, **count_operations(typed_run(probe_spec(run.spec)), data, key["steps"])}
 
 
-def samples_for_counting(plan: Plan, run: Run, inputs: ScratchInputs, samples: ImageFacts) -> PreparedData:
+def samples_for_counting(plan: Plan, run: PlannedRun, inputs: ScratchInputs, samples: ImageFacts) -> PreparedData:
     """Return samples like those of a run. The images that the catalog describes need not be read."""
     if "images" in plan.sources[run.spec["dataset"]["kind"]].entry:
         return timing.random_images(samples, 1)
@@ -97,14 +97,14 @@ def facts_of(data: PreparedData) -> ImageFacts:
     return {"shape": shape, "classes": len(data.classes), "train": len(data.y_train), "test": len(data.y_test)}
 
 
-def name_of(run: Run) -> str:
+def name_of(run: PlannedRun) -> str:
     """Return a description of a run for messages."""
     model, dataset, rule = (run.spec[family]["kind"] for family in ("model", "dataset", "rule"))
     return f"{run.spec['study']}: {model} on {dataset} with {rule}, {run.spec['clients']} clients"
 
 
 @contextmanager
-def _trying(run: Run) -> Iterator[None]:
+def _trying(run: PlannedRun) -> Iterator[None]:
     """Silence the block, and name the run in its errors."""
     try:
         with quietly():
@@ -115,7 +115,7 @@ def _trying(run: Run) -> Iterator[None]:
         ) from error
 
 
-def _data_of(plan: Plan, run: Run, inputs: ScratchInputs, *, with_holdout: bool = False) -> PreparedData:
+def _data_of(plan: Plan, run: PlannedRun, inputs: ScratchInputs, *, with_holdout: bool = False) -> PreparedData:
     """Return a run's whole data set or, ``with_holdout``, the part that a tuning trial's partition refers to."""
     with _trying(run):
         folder = inputs.file(plan, run.inputs["dataset"] if with_holdout else prepared_dataset(plan, run))

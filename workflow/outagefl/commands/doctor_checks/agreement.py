@@ -12,6 +12,7 @@ import pandas as pd
 
 from outagefl.commands.doctor_checks.protocol import Finding, losses, other_way
 from outagefl.execution.cache.plan import Plan, is_finished
+from outagefl.execution.provenance.records import RUN_METRICS, RUN_RECORD
 
 TOLERANCE = {"float32": 0.005, "tf32": 0.02, "bf16": 0.05}  # the allowed relative error of the test loss
 
@@ -29,8 +30,8 @@ def check_training(tiny: Plan, root: Path, reference: Mapping[str, Sequence[floa
         groups.setdefault((run.settings.engine, run.settings.training.precision), []).append(path)
     for (engine, precision), paths in groups.items():
         if all(path in reference and is_finished(root / path) for path in paths):
-            record = json.loads((root / paths[0] / "run.json").read_text(encoding="utf-8"))
-            found = [loss for path in paths for loss in losses(pd.read_parquet(root / path / "metrics.parquet"))]
+            record = json.loads((root / paths[0] / RUN_RECORD).read_text(encoding="utf-8"))
+            found = [loss for path in paths for loss in losses(pd.read_parquet(root / path / RUN_METRICS))]
             expected = [loss for path in paths for loss in reference[path]]
             yield compare_losses(engine, precision, f"{record['backend']} on {record['device']}", found, expected)
 

@@ -6,7 +6,7 @@ from pathlib import Path
 from outagefl.commands.common.timing import random_images
 from outagefl.commands.doctor_checks.protocol import Finding
 from outagefl.data import image_data
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.costs import ImageFacts
 from outagefl.execution.gpu.check_process import Outcome
 from outagefl.execution.gpu.comparison import TEST_SAMPLES
@@ -19,7 +19,7 @@ def on_random_images(spec: Spec, images: ImageFacts) -> FastPath:
     return FastPath(typed_run(spec), random_images(images, min(images["test"], TEST_SAMPLES)))
 
 
-def backend_of_run(run: Run, root: Path, device: str, backend: str) -> str:
+def backend_of_run(run: PlannedRun, root: Path, device: str, backend: str) -> str:
     """Return the setting ``backend`` with which a job would train a run whose inputs are in the folder ``root``."""
     if not needs_check(device, backend):
         return backend

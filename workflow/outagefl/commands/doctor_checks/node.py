@@ -19,7 +19,7 @@ from outagefl.commands.common import timing
 from outagefl.commands.common.arguments import RESULTS, format_bytes
 from outagefl.commands.doctor_checks import fast_paths
 from outagefl.commands.doctor_checks.protocol import NETWORKS, REPORT, TO_CHECK, Finding, Report, losses, other_way
-from outagefl.execution.cache.keys import Run
+from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.gpu.devices import gpu_fault, one_gpu, visible_devices
 from outagefl.execution.gpu.fast_path import needs_check
 from outagefl.execution.gpu.sharing import JobsPerGpu
@@ -165,7 +165,7 @@ def _device(report: Report, asked: str, has_gpu: bool) -> Finding:
     return Finding("device", "ok", found)
 
 
-def _inputs(run: Run) -> dict[str, Path]:
+def _inputs(run: PlannedRun) -> dict[str, Path]:
     return {what: OWN / path for what, path in run.inputs.items()}
 
 
@@ -173,7 +173,7 @@ def _silent(_round: int, _accuracy: float) -> None:
     """Report no progress."""
 
 
-def reference_losses(run: Run) -> list[float]:
+def reference_losses(run: PlannedRun) -> list[float]:
     """Train a run with plain PyTorch on the CPU in float32, and return its losses."""
     spec = {**run.spec, "training": {**run.spec["training"], "precision": "float32"}}
     return losses(execute(typed_run(spec), _inputs(run), "cpu", _silent, backend="autograd"))
@@ -183,7 +183,7 @@ class _StoppedError(Exception):
     """Raised to stop a run once it has written a checkpoint."""
 
 
-def check_resuming(run: Run, device: str, backend: str) -> Finding:
+def check_resuming(run: PlannedRun, device: str, backend: str) -> Finding:
     """Check that a run resumed from its checkpoint gives bit-identical results to an uninterrupted run."""
     check = f"checkpoint, {run.settings.engine}"
     log.info("tries a %s", check)

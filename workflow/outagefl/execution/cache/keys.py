@@ -233,6 +233,3 @@ def _input_components(planned: Input) -> list[tuple[str, Mapping[str, Any]]]:
     settings = planned.spec[planned.what]
     nested = [(family, part) for family, part in nested_components(settings).values() if family not in INPUTS]
     return [(planned.what, settings), *nested]
-
-
-Run = PlannedRun  # former name

@@ -339,6 +339,3 @@ def make_input(what: str, spec: Spec, needs: Mapping[str, Path], target: Path) -
     module = import_module(HOLDOUT_MODULE if HOLDOUT in spec else INPUTS[what].module)
     create = getattr(module, f"create_{what}", None) or module.create
     create(spec, needs, target)
-
-
-Experiment = PlannedExperiment  # former name

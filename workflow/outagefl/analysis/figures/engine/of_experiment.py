@@ -14,6 +14,7 @@ from outagefl.analysis.figures.engine.named import LineDrawing
 from outagefl.analysis.measurements import runs
 from outagefl.analysis.measurements.cells import Cell, Cells
 from outagefl.conversion import as_model
+from outagefl.execution.provenance.records import RUN_RECORD
 from outagefl.simulation.scores import means
 from outagefl.study.formats.result_figure import METRIC, TIME, FigureLayout
 from outagefl.study.settings import ExperimentAnalysis
@@ -73,7 +74,7 @@ def _cell(seeds: pd.DataFrame, factors: list[str], root: Path) -> Cell:
         runs.require_indexed(root / run, checksum)
     first = seeds.iloc[0]
     folder = root / first["run"]
-    spec = runs.read_record(folder, "spec") if (folder / "run.json").is_file() else {}
+    spec = runs.spec_of(folder) if (folder / RUN_RECORD).is_file() else {}
     levels = {name: first[name] for name in factors}
     by_seed = list(zip(seeds["seed"], seeds["run"], strict=True))
     return Cell(experiment="", levels=levels, method=first["method"], spec=spec, runs=by_seed)

@@ -18,6 +18,7 @@ from outagefl.analysis.wording.calibration import describe_baselines
 from outagefl.execution.cache.plan import Plan, is_finished
 from outagefl.execution.orchestration.job_log import format_error
 from outagefl.execution.project import Project
+from outagefl.execution.provenance.records import RUN_METRICS
 from outagefl.files import checksum
 from outagefl.study.config import read_study
 from outagefl.study.formats.study import Calibration
@@ -96,7 +97,7 @@ class EarlyCalibration:
             self._full[cell.experiment] = FullExperiment(planned.study, planned.name, content)
         index = pd.DataFrame(planned.rows(cell.members)).astype({"seed": int})
         return TrainedExperiment(
-            index.assign(checksum=[checksum(self._root / run / "metrics.parquet") for run in cell.runs]),
+            index.assign(checksum=[checksum(self._root / run / RUN_METRICS) for run in cell.runs]),
             self._root,
             **experiment_settings(settings, cell.experiment, planned.analysis_settings),
             full=self._full[cell.experiment],

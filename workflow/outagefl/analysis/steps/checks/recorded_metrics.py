@@ -9,7 +9,7 @@ from outagefl.analysis.measurements import requirements
 from outagefl.analysis.measurements.requirements import Requirement
 from outagefl.analysis.measurements.runs import AREA
 from outagefl.errors import ConfigError
-from outagefl.execution.cache.plan import Experiment, Plan
+from outagefl.execution.cache.plan import Plan, PlannedExperiment
 from outagefl.study.always_online import ALWAYS_ONLINE
 from outagefl.study.expand import ExperimentRun
 from outagefl.study.formats.claim import Claim
@@ -43,7 +43,7 @@ def require_recorded_metrics(plan: Plan, claims: ClaimEntries, scale: str) -> No
                 _require(requirement, runs, f"claims: {study}.{name}.measure: {measured}")
 
 
-def _needs_of_outputs(experiment: Experiment) -> Iterator[tuple[str, Requirement, list[ExperimentRun]]]:
+def _needs_of_outputs(experiment: PlannedExperiment) -> Iterator[tuple[str, Requirement, list[ExperimentRun]]]:
     """Yield each table or figure that has a requirement, with that requirement and the runs that must meet it."""
     runs = [run for _, run in experiment.members]
     analysis = experiment.analysis
@@ -59,7 +59,7 @@ def _needs_of_outputs(experiment: Experiment) -> Iterator[tuple[str, Requirement
         yield f"metrics: {AREA!r}", requirements.EQUAL_TIMES, runs
 
 
-def _require_reference_runs(experiment: Experiment, where: str) -> None:
+def _require_reference_runs(experiment: PlannedExperiment, where: str) -> None:
     """Raise ConfigError if a table compares with a method or a level that the experiment does not have."""
     runs = [run for _, run in experiment.members]
     methods = {run.method for run in runs}

@@ -8,7 +8,7 @@ from outagefl.analysis.measurements.requirements import planned_objective
 from outagefl.analysis.measurements.runs import describe_metric
 from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.errors import ConfigError
-from outagefl.execution.cache.plan import Experiment, Plan
+from outagefl.execution.cache.plan import Plan, PlannedExperiment
 from outagefl.simulation.metric_info import ObjectiveInfo
 from outagefl.study.engines import engine_of
 from outagefl.study.expand import ExperimentRun, StudyContent, canonical_json
@@ -69,7 +69,7 @@ def missing_margin(key: str, score: Score) -> str:
     )
 
 
-def _check_targets(experiment: Experiment, score: Score, where: str) -> None:
+def _check_targets(experiment: PlannedExperiment, score: Score, where: str) -> None:
     analysis: Mapping[str, Any] = experiment.analysis
     targets = analysis.get("targets", {})
     for key in ("target", "chance"):

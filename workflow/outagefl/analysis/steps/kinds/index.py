@@ -19,7 +19,7 @@ class IndexStep(ResultStep):
 
     Attributes:
         place: The folder of the index: ``<study>/<experiment>``, ``partial`` below that, or ``more_seeds``.
-        rows: The rows from ``plan.Experiment.rows``.
+        rows: The rows from ``plan.PlannedExperiment.rows``.
         rows_hash: Their hash, which the record has in place of them.
     """
 

@@ -66,7 +66,7 @@ def write_evidence(folder: Path, target: Path, figures: Sequence[str] = (), besi
     if scores.empty:
         raise DataError(f"{folder / 'runs.csv'}: has no runs; expected the results of an experiment")
     scores["diverged"] = [runs.diverged(folder.parent / run) for run in scores["run"]]
-    scores["data"] = [runs.read_record(folder.parent / run, "data_note") for run in scores["run"]]
+    scores["data"] = [runs.record_of(folder.parent / run, required=["data_note"]).data_note for run in scores["run"]]
     write_csv(scores, target / "scores.csv")
     write_csv(pd.DataFrame(_origins(scores, folder, settings)), target / ORIGIN)
     with use_styles(styles_of(settings["study_settings"].values())):
@@ -89,9 +89,9 @@ def _scores(folder: Path, studies: Mapping[Any, Any]) -> Iterator[dict[str, Any]
         for run in runs.scores(index, root, tail).to_dict("records"):
             levels = " ".join(f"{factor}={run[factor]}" for factor in factors)
             common = {"study": study, "experiment": name, "setting": levels, "method": run["method"]}
-            inputs = runs.read_record(root / run["run"], "inputs")
+            inputs = runs.record_of(root / run["run"], required=["inputs"]).inputs
             choice = read_choice(root / inputs["choice"]) if "choice" in inputs else None
-            is_shared = bool(shared_setting(runs.read_record(root / run["run"], "spec")))
+            is_shared = bool(shared_setting(runs.spec_of(root / run["run"])))
             of_trials = common | ({"setting": ""} if is_shared else {})
             if choice:
                 trials |= {trial["run"]: of_trials | trial for trial in _trials(choice)}

@@ -262,6 +262,3 @@ def joined(lists: Iterable[Iterable[Any]]) -> list[Any]:
 def _is_analysed_otherwise(old: Listing, new: Listing) -> bool:
     """Return whether the same runs are recorded again because their study or its claims have changed."""
     return new.covers(old) and (old.setup.content, old.setup.claims) != (new.setup.content, new.setup.claims)
-
-
-Row = ListedRun  # former name

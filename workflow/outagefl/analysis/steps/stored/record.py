@@ -15,8 +15,8 @@ from outagefl.analysis.steps.kinds.configuration import ConfigurationStep
 from outagefl.analysis.steps.planning import plan_results
 from outagefl.analysis.steps.stored.index_files import write_indexes
 from outagefl.analysis.steps.stored.listings import (
+    ListedRun,
     Listing,
-    Row,
     Setup,
     add_listings,
     cell_digest,
@@ -128,7 +128,7 @@ def _listings(project: Project, plan: Plan, present: set[str], records: Records)
     for experiment in (each for name, each in plan.experiments.items() if name in listed):
         specs = {cell_of(run): run.spec for _, run in experiment.members}
         members = (*experiment.members, *experiment.more)
-        rows = [Row(cell_of(run), run.seed, path) for path, run in members if path in present]
+        rows = [ListedRun(cell_of(run), run.seed, path) for path, run in members if path in present]
         yield Listing(
             setups[experiment.study],
             experiment.name,

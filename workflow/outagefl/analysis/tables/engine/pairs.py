@@ -44,6 +44,6 @@ def _steps(run: Path) -> float:
     """Return the mean number of local steps of a client in a round. A run records them only if they vary."""
     if runs.has_metric(run, "steps"):
         return float(runs.curve(run, "steps")["value"].mean())
-    spec = runs.read_record(run, "spec")
+    spec = runs.spec_of(run)
     share = 1 if spec.get("offline") == "trains" else runs.curve(run, "online")["value"].mean()
     return float(share * spec["training"]["steps"])

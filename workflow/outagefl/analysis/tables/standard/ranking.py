@@ -56,7 +56,7 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
     for method in table.index:
         folders = [Path(root) / run for run in index["run"][index["method"] == method]]
         gains = np.array([late_gain(runs.curve(folder, SCORE), tail, score) for folder in folders])
-        spec = runs.read_record(folders[0], "spec")
+        spec = runs.spec_of(folders[0])
         participation = _participation(folders) if runs.has_metric(folders[0], "updates") else {}
         row = {
             "label": label(method),
