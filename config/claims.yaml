@@ -371,8 +371,8 @@ fedswe:
     published: 2.2
     unit: points
     note: >-
-      we chose this cell for its large published lead, after an unfavourable result under the sine dynamics; the published
-      staircase rows are close to the stationary ones, which F2-all-staircase tests
+      we chose this cell for its large published lead, after an unfavourable result under the sine dynamics; most published
+      staircase values are close to the stationary ones, which F2-all-staircase tests
   F2-staircase-k0:
     <<: *over_fedau
     text: On CIFAR-10 under the staircase dynamics, FedSWE (k = 0) is 2.1 points ahead of FedAU

@@ -7,7 +7,9 @@ import torch
 from outagefl.analysis.measurements.fidelity import REDUCED, FullExperiment
 from outagefl.analysis.wording.differences import describe_differences
 from outagefl.data import holdout, image_data
+from outagefl.data.catalog import sources
 from outagefl.errors import ConfigError, DataError
+from outagefl.execution.cache.plan import Plan
 from outagefl.simulation.training.batches import ImageLoader
 from outagefl.study.config import load, read_yaml
 from outagefl.study.expand import analysis_of, experiment_runs
@@ -56,6 +58,8 @@ def test_constants_for_a_table_are_refused(tmp_path):
         ({"mean": [125.3], "std": [0.25]}, r"normalisation\.mean.*125\.3"),
         ({"mean": [0.5], "std": [0]}, r"normalisation\.std.*0"),
         ({"mean": [0.5]}, "std"),
+        ({"mean": 0.5, "std": 0.25}, r"normalisation\.mean.*0\.5"),
+        ({"mean": [0.5, 0.5, 0.5], "std": [0.25]}, "differ in length"),
     ],
 )
 def test_impossible_constants_are_refused_before_any_data_are_read(constants, named):
@@ -102,3 +106,11 @@ def test_runs_with_measured_statistics_say_so_and_may_still_compare_methods():
         fidelity.differences
     )
     assert (fidelity.level, fidelity.full_settings, fidelity.stand_in) == (REDUCED, True, False)
+
+
+def test_constants_for_other_channels_than_a_packaged_data_set_has_are_refused_when_planning(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    plan = Plan(sources(CONFIG / "sources.yaml", {}))
+    spec = spec_of("fedswe", "fedau") | {"dataset": DIGITS | {"kind": "cifar10"}, "seed": 3}
+    with pytest.raises(ConfigError, match=r"cifar10: dataset\.normalisation\.mean: \[0\.5\] .* 3 in all"):
+        plan.add_run(spec)

@@ -1,9 +1,12 @@
 """The FedSWE study as the small scales have it: their protocol, schedules and learning rates."""
 
+import textwrap
+
 import pytest
 import yaml
 
 from outagefl.commands.common.arguments import load_config_and_plan
+from outagefl.errors import ConfigError
 from outagefl.execution.project import Project
 from outagefl.execution.selection.names import named_pieces
 from outagefl.execution.selection.pieces import pieces_of
@@ -133,3 +136,22 @@ def test_scale_paper_trains_one_cell_of_gfedavg_and_the_others_on_request(tmp_pa
 
     expected = {"papers": 1, "F2-km": 1, "FP-order": 1, "table_2": 1, "F2-fedau": 0, "figure_7": 0, "audits": 13}
     assert {name: cells(name) for name in expected} == expected
+
+
+def test_an_override_of_fedvarps_former_search_is_told_its_successor():
+    with pytest.raises(ConfigError, match=r"fedvarp\.choose: FedVARP now has its published learning rate, 0\.05"):
+        specs("paper", "dynamics", methods={"fedvarp": {"choose": {"chosen": None}}})
+
+
+@pytest.mark.slow
+def test_the_upgrade_note_restores_the_former_runs():
+    page = (CONFIG.parent / "docs/how_to/upgrading.md").read_text(encoding="utf-8")
+    block = textwrap.dedent(page.split("## From 0.3.0")[1].split("```yaml\n")[1].split("```")[0])
+    main = yaml.safe_load((CONFIG / "config.yaml").read_text()) | {"scale": "paper"} | yaml.safe_load(block)
+    studies = load(main, CONFIG)["study_settings"]
+    for study in ("fedswe", "dflaa"):
+        for name in studies[study]["experiments"]:
+            for run in experiment_runs(study, studies[study], name):
+                assert "normalisation" not in run.spec["dataset"], name
+                assert "draws" not in run.spec["partition"], name
+                assert run.seed >= 100, name

@@ -13,6 +13,7 @@ def upgraded(study: dict[str, Any], where: str) -> dict[str, Any]:
     """A copy of a study in today's names; ConfigError, naming the successor, for what has been withdrawn."""
     study = deepcopy(study)
     _drop_skipped(study, where)
+    _refuse_choice_of_fedvarp(study, where)
     for name, options in _mappings(study.get("theory")):
         kind = str(options.get("kind", name))
         if kind in WITHDRAWN["theory"] and kind not in components.signatures("theory check"):
@@ -47,6 +48,17 @@ def _drop_skipped(study: dict[str, Any], where: str) -> None:
             if experiment.get("skip") is not True:
                 raise _withdrawn(f"{where}: experiments", name, WITHDRAWN["experiments"][name])
             del study["experiments"][name]
+
+
+def _refuse_choice_of_fedvarp(study: dict[str, Any], where: str) -> None:
+    """Name the successor for an override of the search that FedVARP had. A complete ``choose`` is the user's own."""
+    method = dict(_mappings(study.get("methods"))).get("fedvarp", {})
+    choose = method.get("choose")
+    if isinstance(choose, dict) and not {"key", "candidates"} <= choose.keys():
+        raise ConfigError(
+            f"{where}: methods.fedvarp.choose: FedVARP now has its published learning rate, 0.05, and no search; "
+            f"remove this override, or give another rate as training: {{learning_rate: 0.1}} ({GUIDE})"
+        )
 
 
 def _rename_shown(analysis: Any, where: str) -> None:

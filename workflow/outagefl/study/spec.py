@@ -11,9 +11,17 @@ values of their options themselves, see ``study.validation.declarations``.
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass
 from numbers import Number
-from typing import Annotated, Any, Literal, Required
+from typing import Annotated, Any, Literal, Required, Self
 
-from pydantic import BaseModel, ConfigDict, Field, GetCoreSchemaHandler, GetJsonSchemaHandler, with_config
+from pydantic import (
+    BaseModel,
+    ConfigDict,
+    Field,
+    GetCoreSchemaHandler,
+    GetJsonSchemaHandler,
+    model_validator,
+    with_config,
+)
 from pydantic.json_schema import JsonSchemaValue
 from pydantic_core import CoreSchema, PydanticCustomError, core_schema
 from typing_extensions import TypedDict
@@ -189,6 +197,14 @@ class Normalisation(StrictModel):
     std: Annotated[list[PositiveShare], Field(min_length=1)]
     """one standard deviation for each channel, for pixels from 0 to 1"""
 
+    @model_validator(mode="after")
+    def _require_equal_lengths(self) -> Self:
+        if len(self.mean) != len(self.std):
+            raise ValueError(
+                f"mean: {self.mean} and std: {self.std} differ in length; expected one of each per channel"
+            )
+        return self
+
 
 @options
 class Dataset(TableReader, total=False):
@@ -201,7 +217,7 @@ class Dataset(TableReader, total=False):
     image_size: Count
     """side length in pixels to which images are scaled down"""
     normalisation: Normalisation
-    """constants that normalise images, such as `{mean: [0.5], std: [0.25]}` (default: those of the training images)"""
+    """the lists `mean` and `std` that normalise images, with a number for each channel (default: measured)"""
     class_folder: Literal["outer", "inner"]
     """which folder names the class if folders are nested"""
     channel_axis: Literal["first", "last"]

@@ -9,6 +9,7 @@ NO_BREAK = "\u00a0"  # a space at which no line ends
 
 def p_value(p: float) -> str:
     """A p-value to be read: three decimals, ``< 0.001``, or a dash where there is none."""
-    if pd.notna(p):
-        return "< 0.001" if p < 0.001 else f"{p:.3f}"
-    return DASH
+    is_missing: bool = pd.isna(p)
+    if is_missing:
+        return DASH
+    return "< 0.001" if p < 0.001 else f"{p:.3f}"

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
+from outagefl import components
 from outagefl.data.catalog import Source
 from outagefl.errors import ConfigError, unknown
 from outagefl.execution.cache.collisions import require_same
@@ -213,7 +214,7 @@ def _needs(what: str, spec: Spec) -> Iterator[tuple[str, str, Spec]]:
 
 
 def _check_images(spec: Spec, source: Source) -> None:
-    """Raise ConfigError if a run's data set has too few or too small images, as far as the catalog describes them."""
+    """Raise ConfigError if a run's data set does not suit its settings, as far as the catalog describes the images."""
     images = source.entry.get("images")
     if not images:
         return
@@ -223,6 +224,11 @@ def _check_images(spec: Spec, source: Source) -> None:
     size = spec["dataset"].get("image_size", side)
     if size > side:
         raise ConfigError(f"{where}: dataset.image_size: {size} (expected: at most that of its images, {side})")
+    constants = components.common_settings("dataset", spec["dataset"]).get("normalisation")
+    channels = images["shape"][2]
+    if constants and len(constants["mean"]) != channels:
+        found = f"dataset.normalisation.mean: {constants['mean']}"
+        raise ConfigError(f"{where}: {found} (expected: one number for each channel, {channels} in all)")
     if clients > images["train"] and not source.local:
         raise ConfigError(f"{where}: clients: {clients} is more than the {images['train']} training images")
     most_halvings = size.bit_length() - 1
