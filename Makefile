@@ -182,7 +182,7 @@ evidence: $(VENV)/.ready ## regenerate docs/evidence from the runs in recorded/,
 site: site/venv/.ready ## build the documentation site in site/html
 	@mkdir -p site/pages
 	@ln -sfn $(addprefix ../../,README.md CHANGELOG.md CONTRIBUTING.md CITATION.cff benchmarks config docs examples profiles workflow) site/pages
-	@for layer in study data simulation execution analysis commands; do echo "::: outagefl.$$layer" >site/pages/$$layer.md; done
+	@for layer in study data simulation execution analysis rank interactive commands; do echo "::: outagefl.$$layer" >site/pages/$$layer.md; done
 	NO_MKDOCS_2_WARNING=1 site/venv/bin/python -m mkdocs build --strict
 	@echo 'Open site/html/index.html. The search needs a server: $(PYTHON) -m http.server --directory site/html'
 

@@ -60,7 +60,7 @@ nav:
       - docs/contributing/training.md
       - benchmarks/README.md
       - benchmarks/readings.md
-  - Library: [study.md, data.md, simulation.md, execution.md, analysis.md, commands.md]
+  - Library: [study.md, data.md, simulation.md, execution.md, analysis.md, rank.md, interactive.md, commands.md]
 
 theme:
   name: material
