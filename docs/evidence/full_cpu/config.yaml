@@ -959,9 +959,9 @@ study_settings:
           metrics:
           - train
           - test
-        note: The staircase and the sine both keep 70 % of the availability, yet the
-          published staircase rows are close to the stationary ones. This is an observation,
-          which the claim F2-all-staircase tests.
+        note: The staircase and the sine both keep 70 % of the availability, yet most
+          published staircase values are close to the stationary ones. This is an
+          observation, which the claim F2-all-staircase tests.
       figure_14:
         title: The classes of 20 clients under Dirichlet(α = 0.1)
         figure:
