@@ -9,6 +9,7 @@ from outagefl.analysis.figures.engine.distinct_styles import distinct_looks
 from outagefl.analysis.figures.engine.drawing import add_to_caption, save, theme
 from outagefl.analysis.figures.engine.named import draw
 from outagefl.analysis.measurements.cells import Cells
+from outagefl.analysis.measurements.coverage import Coverage
 from outagefl.analysis.measurements.fidelity import AS_PUBLISHED, Fidelity, run_differences
 from outagefl.analysis.measurements.runs import data_note, spec_of
 from outagefl.analysis.tables.engine.named import tabulate
@@ -16,6 +17,7 @@ from outagefl.analysis.tables.engine.writers import Table, write_csv, write_html
 from outagefl.analysis.tables.standard.differences import tabulate_differences
 from outagefl.analysis.tables.standard.theory import tabulate_check
 from outagefl.analysis.wording.added_methods import added_notes
+from outagefl.analysis.wording.coverage import describe_rest, training_command
 from outagefl.analysis.wording.differences import describe_differences
 from outagefl.files import replacing
 from outagefl.study.expand import ExperimentRun
@@ -33,12 +35,14 @@ class NamedFiles:
         study: The study's name.
         name: The result's name in the study.
         result: Its declaration.
+        command: The command that trains all of it.
     """
 
     output: Mapping[str, str]
     study: str
     name: str
     result: NamedResult
+    command: str = ""
 
     def show_runs(self, cells: Cells, *, is_rehearsal: bool) -> None:
         """Write the table or figure of the runs in some cells."""
@@ -68,7 +72,14 @@ class NamedFiles:
             with replacing(target) as new:
                 shutil.copyfile(sources[suffix], new)
 
+    def _rest(self, cells: Cells) -> str:
+        """Say what else the result has, and how to train it. Empty if it is complete."""
+        is_ours = cells.settings.get("own_settings") or self.result.is_audit(cells.settings)
+        command = self.command or training_command(self.study, self.name)
+        return describe_rest(Coverage.of(cells), command, "study" if is_ours else "paper")
+
     def _draw(self, cells: Cells, notes: list[str]) -> None:
+        """Write the figure, with the ``notes`` on its runs."""
         methods = list(dict.fromkeys(cell.method for cell in cells.cells))
         with theme(), distinct_looks(methods):
             figure = draw(self.result, cells)

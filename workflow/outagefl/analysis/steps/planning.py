@@ -47,6 +47,7 @@ from outagefl.analysis.steps.kinds.table import TableStep
 from outagefl.analysis.steps.kinds.theory import TheoryStep, theory_files
 from outagefl.analysis.steps.named_planning import PlannedResult, WantedResults, planned_results
 from outagefl.analysis.wording.citations import citations_of
+from outagefl.analysis.wording.coverage import training_command
 from outagefl.analysis.wording.scores import describe_scoring, with_true_score_name
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.data.catalog import without_paths
@@ -421,6 +422,7 @@ class Results:
             scale=self.scale,
             study=study,
             result_name=name,
+            command=training_command(study, name, self.settings.plugins),
             published=planned.published_files,
             of_check=of_check,
             result=extended_result(study, name, self.settings.study_settings[study], self.full[study]),

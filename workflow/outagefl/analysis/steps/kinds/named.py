@@ -29,6 +29,7 @@ class NamedStep(ResultStep):
     Attributes:
         study: The study.
         result_name: The result's name in the study, such as ``table_2``.
+        command: The command that trains all of the result.
         published: The paths of the study's published values and curves.
         of_check: For the result of a theory check, the paths of the files that it takes from the check.
         result: The content of its ``NamedResult``, with a place for added methods.
@@ -43,6 +44,7 @@ class NamedStep(ResultStep):
 
     study: str = field(metadata=UNRECORDED)
     result_name: str = field(metadata=UNRECORDED)
+    command: str = field(default="", metadata=UNRECORDED)
     published: list[str] = field(metadata=UNRECORDED)
     of_check: Mapping[str, str] = field(metadata=UNRECORDED)
     result: Mapping[str, Any]
@@ -73,7 +75,7 @@ class NamedStep(ResultStep):
         from outagefl.analysis.steps.named import NamedFiles
 
         result = as_model(NamedResult, self.result)
-        files = NamedFiles(folder.files(self.output), self.study, self.result_name, result)
+        files = NamedFiles(folder.files(self.output), self.study, self.result_name, result, self.command)
         if result.quantities:
             files.tabulate_check(folder.at(self.of_check["values"]), self.data)
         elif result.theory:

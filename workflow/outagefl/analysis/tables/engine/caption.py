@@ -11,15 +11,12 @@ from outagefl.analysis.tables.engine.grid import levels_of
 from outagefl.analysis.tables.engine.pooling import describe_levels
 from outagefl.analysis.tables.engine.tuned import at_best_levels, is_tuned
 from outagefl.analysis.tables.engine.values import FEWEST_SEEDS, Number, TableEntry
+from outagefl.analysis.wording.symbols import DIVERGED_NOTE, READ_NOTE
 from outagefl.study.display import counted, label, symbol
 from outagefl.study.expand import LAST_ROUND
 from outagefl.study.formats.result_table import BY_CLIENT, QUARTILES, TableBlock, TableLayout
 
 PARTIAL = "*"  # follows a value that comes from only some of its cells
-READ = "‡"
-READ_NOTE = f"{READ}: read from the paper's figures."
-DIVERGED = "†"
-DIVERGED_NOTE = f"{DIVERGED}: training diverged in at least one run, which is scored at chance level from then on."
 MEANINGS = {
     "gain_p10": "p10: the gain in the 10th percentile of the clients' scores, counted from the worst.",
     **dict.fromkeys(QUARTILES, "Quartiles rank the clients of a run by their share of rounds online."),

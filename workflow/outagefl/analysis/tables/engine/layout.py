@@ -8,9 +8,8 @@ import pandas as pd
 from outagefl.analysis.measurements.numbers import DASH, NO_BREAK
 from outagefl.analysis.measurements.runs import factors, level_names, setting
 from outagefl.analysis.tables.engine.writers import BOLD, UNDERLINE
+from outagefl.analysis.wording.symbols import STARS
 from outagefl.study.display import labels
-
-STARS = ((0.001, "***"), (0.01, "**"), (0.05, "*"))
 
 
 def places(index: pd.DataFrame) -> pd.DataFrame:

@@ -15,13 +15,14 @@ from outagefl.analysis.measurements.runs import AREA, FINALS, level_names
 from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.measurements.searches import key_name
 from outagefl.analysis.stats.comparisons import ALL
-from outagefl.analysis.tables.engine.caption import DIVERGED, PARTIAL, READ, caption
+from outagefl.analysis.tables.engine.caption import PARTIAL, caption
 from outagefl.analysis.tables.engine.grid import Levels, TableGrid
 from outagefl.analysis.tables.engine.layout import marked, signed, spread
 from outagefl.analysis.tables.engine.pooling import describe_levels
 from outagefl.analysis.tables.engine.tuned import at_best_levels
 from outagefl.analysis.tables.engine.values import Number, TableEntry, Value, entries
 from outagefl.analysis.tables.engine.writers import Table
+from outagefl.analysis.wording.symbols import DIVERGED, READ
 from outagefl.simulation.metric_info import MetricInfo
 from outagefl.study.display import SEPARATOR, label, labels
 from outagefl.study.formats.result import NamedResult

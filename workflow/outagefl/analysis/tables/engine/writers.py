@@ -9,8 +9,10 @@ from itertools import groupby
 from pathlib import Path
 
 import pandas as pd
+from markupsafe import Markup
 
 from outagefl.analysis.measurements.csv_cells import escape_formulas
+from outagefl.analysis.tables.engine.page import PAGE, TablePage, with_code  # noqa: F401 (PAGE was released here)
 from outagefl.analysis.wording.latex import LATEX, latex  # noqa: F401 (LATEX was released under this module)
 from outagefl.files import replacing
 
@@ -21,27 +23,6 @@ ONE_COLUMN, TWO_COLUMNS = 62, 130  # characters of a LaTeX table that fit a pape
 PAGE_ROWS = 52  # rows of a LaTeX table that fit a page beside its caption
 # Shrinks a table that is wider than the line, and leaves others alone.
 FIT = r"\resizebox{\ifdim\width>\linewidth\linewidth\else\width\fi}{!}{%"
-
-PAGE = """<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<style>
-table { border-collapse: collapse; font: 15px/1.4 sans-serif; color: #1a1a1a; margin: 1em }
-caption { text-align: left; padding: 0 0.7em 0.8em; max-width: 60em }
-th, td { padding: 0.35em 0.7em; text-align: left; vertical-align: top }
-thead th { border-bottom: 1px solid #999 }
-tbody th, td { border-bottom: 1px solid #ddd; font-variant-numeric: tabular-nums }
-tbody th { position: sticky; left: 0; background: white; white-space: nowrap }
-th .long { display: inline-block; width: min(24em, 45vw); white-space: normal; overflow-wrap: anywhere }
-</style>
-</head>
-<body>
-%s
-</body>
-</html>
-"""
-
 
 # How a cell is marked, and what stands around a marked one.
 BOLD, UNDERLINE = "bold", "underline"
@@ -54,12 +35,14 @@ class Table:
     """A finding as a table: ``tidy`` for machines, ``shown`` (text) for readers, and what they must know.
 
     ``marks``, of the shape of ``shown``, says which cells are BOLD or UNDERLINE; None: none is.
+    ``caption`` says what is shown in two or three sentences, and ``notes`` are the caveats that stand below the table.
     """
 
     tidy: pd.DataFrame
     shown: pd.DataFrame
     caption: str
     marks: pd.DataFrame | None = None
+    notes: Sequence[str] = ()
 
 
 def write_csv(frame: pd.DataFrame, path: Path | str) -> None:
@@ -170,9 +153,9 @@ def write_html(frame: pd.DataFrame, path: Path | str, caption: str, marks: pd.Da
     for columns in _column_parts(frame, lambda part: part.shape[1] <= most):
         own_marks = None if marks is None else marks.iloc[:, columns]
         parts.append(html_table(frame.iloc[:, columns], own_marks))
-    table = "\n".join(parts).replace("<table>", f"<table>\n<caption>{html.escape(caption)}</caption>", 1)
+    page = TablePage(Markup("\n".join(parts)), caption=with_code(caption))
     with replacing(path) as new:
-        new.write_text(PAGE % table, encoding="utf-8")
+        new.write_text(page.to_html(), encoding="utf-8")
 
 
 def _column_parts(frame: pd.DataFrame, fits: Callable[[pd.DataFrame], bool]) -> list[slice]:

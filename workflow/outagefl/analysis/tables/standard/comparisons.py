@@ -12,10 +12,9 @@ from outagefl.analysis.stats.comparisons import SIGNIFICANT
 from outagefl.analysis.stats.reasons import Cause, has_cause
 from outagefl.analysis.tables.engine.layout import stars, wide
 from outagefl.analysis.wording.spending import NOTE, spending_columns
+from outagefl.analysis.wording.symbols import STARS_NOTE, UNTUNED, UNTUNED_NOTE
 from outagefl.analysis.wording.verdicts import REASONS, describe_verdict
 from outagefl.study.display import labels
-
-DAGGER = "†"
 
 
 def judged_table(judged: pd.DataFrame, settings: Collection[str]) -> pd.DataFrame:
@@ -27,7 +26,7 @@ def judged_table(judged: pd.DataFrame, settings: Collection[str]) -> pd.DataFram
 
 def _marks(judged: pd.DataFrame) -> pd.Series:
     """Return stars for the verdicts better and worse, and a dagger for a significant difference without a verdict."""
-    withheld = judged["decision"].isin(SIGNIFICANT).map({True: DAGGER, False: ""})
+    withheld = judged["decision"].isin(SIGNIFICANT).map({True: UNTUNED, False: ""})
     return judged["p_t_holm"].map(stars).where(judged["verdict"].isin(SIGNIFICANT), withheld)
 
 
@@ -36,12 +35,10 @@ def legend(judged: pd.DataFrame) -> str:
     marks = set(_marks(judged))
     reasons = judged["reason"]
     sentences = [NOTE] if spending.STEPS in judged else []
-    if marks - {"", DAGGER}:
-        sentences.append("Stars mark better and worse: * p < .05, ** p < .01, *** p < .001.")
-    if DAGGER in marks:
-        sentences.append(
-            f"{DAGGER} marks a difference that is significant (p < .05), but may come from the step sizes."
-        )
+    if marks - {"", UNTUNED}:
+        sentences.append(STARS_NOTE)
+    if UNTUNED in marks:
+        sentences.append(UNTUNED_NOTE)
     if has_cause(reasons, Cause.NOT_TUNED).any():
         sentences.append("A lead without equal tuning does not show that a method is better.")
     if not has_cause(reasons, Cause.NOT_TUNED).all():

@@ -1,0 +1,107 @@
+"""Say which part of a named result was run, and how to train the rest."""
+
+import shlex
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+
+from outagefl.analysis.measurements.coverage import Coverage, Setting
+from outagefl.analysis.wording.settings import listing
+from outagefl.errors import ConfigError
+from outagefl.study.display import counted, label, symbol
+from outagefl.study.folders import FULL_SCALE, name_of
+from outagefl.study.formats.result_table import EXPERIMENT
+from outagefl.study.styles import packaged_studies
+
+DATA_SETS = ("task", "dataset")  # the factors whose levels name a data set
+PHRASES = {"availability": "under {} availability", EXPERIMENT: "in the experiment {}"}
+LONGEST = 130  # characters of a list of settings; a longer one is replaced by their number
+MOST_NAMED = 3  # of the methods without runs
+
+Combinations = dict[str, list[str]]  # the levels of each factor; it stands for all their combinations
+
+
+def describe_settings(settings: Sequence[Setting]) -> str:
+    """Name some settings, as in ``CIFAR-10 under staircase and sine availability``, or count them if they are many."""
+    phrases = [_phrase(each) for each in _combinations(settings)]
+    text = ", and ".join(filter(None, phrases))
+    return text if len(text) <= LONGEST else f"{len(settings)} settings"
+
+
+def partial_title(title: str, coverage: Coverage) -> str:
+    """Add the trained settings to a result's title, unless it has runs in all settings or in none."""
+    if not coverage.settings or not coverage.other_settings:
+        return title
+    return f"{title}: {describe_settings(coverage.settings)}"
+
+
+def describe_rest(coverage: Coverage, command: str, source: str = "paper") -> str:
+    """Say in one line what else a result has, and how to train it. Empty if it is complete.
+
+    Args:
+        coverage: What was run.
+        command: The result of ``training_command``. The line has it between backticks.
+        source: Whose result it is: ``paper`` or ``study``.
+    """
+    missing = len(coverage.cells) - len(coverage.trained)
+    if not missing:
+        return ""
+    if not coverage.trained:
+        return f"None of its runs is trained yet. `{command}` trains them."
+    parts = []
+    if settings := coverage.other_settings:
+        parts.append(_more(len(settings), "settings"))
+    if methods := coverage.other_methods:
+        parts.append(listing(map(label, methods)) if len(methods) <= MOST_NAMED else _more(len(methods), "methods"))
+    rest = ", and ".join(parts) if len(methods) in range(2, MOST_NAMED + 1) else " and ".join(parts)
+    return f"The {source} also has {rest or 'every method in each of these settings'}. `{command}` trains the rest."
+
+
+def training_command(study: str, result: str, plugins: Iterable[str] = (), scale: str = FULL_SCALE) -> str:
+    """Return the command that trains a result of a study, which may come from one of the folders ``plugins``."""
+    own = "" if study in packaged_studies() else f" --study {study}"
+    for folder in plugins:
+        with suppress(ConfigError):  # a plug-in without a study may have any name
+            if name_of(folder) == study:
+                own = f" --study {shlex.quote(f'./{folder}')}"
+    return f"outagefl reproduce --scale {scale}{own} --only {study}/{result}"
+
+
+def _more(number: int, things: str) -> str:
+    return counted(str(number), f"more {things}")
+
+
+def _combinations(settings: Sequence[Setting]) -> list[Combinations]:
+    """Merge the settings that differ in a single factor, beginning with the last factor."""
+    merged = [{factor: [level] for factor, level in setting} for setting in settings]
+    factors = dict.fromkeys(factor for setting in settings for factor, _ in setting)
+    for factor in reversed(factors):
+        alike: dict[str, Combinations] = {}
+        for each in merged:
+            others = {name: levels if name != factor else None for name, levels in each.items()}
+            first = alike.setdefault(repr(others), each)
+            if first is not each and factor in each:
+                first[factor] += each[factor]
+        merged = list(alike.values())
+    return merged
+
+
+def _phrase(combinations: Combinations) -> str:
+    data_sets, named, valued = [], [], []
+    for factor, levels in combinations.items():
+        names = listing(label(level, factor) for level in levels)
+        if factor in DATA_SETS:
+            data_sets.append(names)
+        elif factor in PHRASES:
+            named.append(PHRASES[factor].format(names))
+        else:
+            valued.append(f"{symbol(factor)} = {names}" if _is_number(levels[0]) else f"{symbol(factor)} {names}")
+    with_values = [f"with {', '.join(valued)}"] if valued else []
+    text = " ".join([*data_sets, *named, *with_values])
+    return text if data_sets else text.partition(" ")[2]  # no preposition at the beginning
+
+
+def _is_number(level: str) -> bool:
+    with suppress(ValueError):
+        float(level)
+        return True
+    return False
