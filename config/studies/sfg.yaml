@@ -636,7 +636,7 @@ results:
     title: Formulas of the rules
     omitted: *no_results
   table_3:
-    title: Main results on three data sets and eight outage processes
+    title: Main results
     experiment: main
     methods: &main_rules [dfedavg, aoi_received, dflaa_sync, aoi_ipw, limited_merge, aoi_inclusive, sfg, sfg_ipw, sfg_cut, sfg_cut_ipw,
       dfedavg_catch_up, sfg_cut_catch_up]
@@ -768,7 +768,7 @@ results:
 
   # The appendix
   table_4:
-    title: All rules on three data sets and eight outage processes
+    title: Results of all rules
     experiment: [all_rules, model_rules]
     methods: [local, dfedavg, model_memory, amplify, relative_variance, random_1, placebo_cut, aoi_received, dflaa_sync, aoi_ipw,
       model_age, limited_10, limited_merge, sfg_counts, sfg_counts_ipw, aoi_inclusive, aoi_inclusive_ipw, sfg, sfg_ipw, sfg_cut,
@@ -1020,7 +1020,7 @@ results:
         "femnist, bursty_0.8": {gain: [5.56, 5.59, 5.84, 3.44, 0.81]}
         "femnist, flash_strict": {gain: [4.71, 4.93, 4.71, 4.36, 3.08]}
   table_19:
-    title: Further baselines on three data sets and eight outage processes
+    title: Further baselines
     experiment: [all_rules, amplification]
     methods: [dfedavg, reset, limited_2, sfg_cut_2, freshest, oracle_gls_10, youngest, sfg_cut_10, amplify_3, aoi_inclusive_catch_up]
     table:

@@ -1,7 +1,9 @@
 """Write the comparison of every method of an experiment with each baseline."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from pathlib import Path
+
+import pandas as pd
 
 from outagefl.analysis.measurements.numbers import DASH
 from outagefl.analysis.measurements.runs import cell_specs, data_note, divergence_note, no_update_note, read_index
@@ -47,21 +49,25 @@ def write_comparisons(
     tests = f", paired differences to {' and to '.join(map(label, baselines))}; paired t-test, Holm-corrected"
     specs = cell_specs(index, root)
     heading = f"{title} ({describe_scoring(specs)})" if specs else title
-    caption = f"{heading}: mean{spread} over seeds" + ("." if is_alone else f"{tests}. {legend(table)}")
-    for note in filter(None, (unequal_conditions(specs), counted_clients_note(index, root))):
-        caption += f" {note}"
-    if diverged := divergence_note(index, root):
-        level = Score.of_table(table, "mean").diverged_level
-        caption += f" Runs that diverged and are scored at {level} from then on: {diverged}."
-    if idle := no_update_note(index, root):
-        caption += f" Runs in which no update ever arrived, and which kept their initial model: {idle}."
-    if note := data_note(index, root):
-        caption += f" Data: {note}."
+    caption = f"{heading}: mean{spread} over seeds" + ("." if is_alone else f"{tests}.")
+    notes = [*_notes_on_runs(index, root, table), unequal_conditions(specs), "" if is_alone else legend(table)]
+    notes = list(filter(None, notes))
     write_csv(judged, output["comparisons"])
     is_untuned = has_cause(table["reason"], Cause.NOT_TUNED)
     tuned = table.loc[~is_untuned, "setting"]  # for the other settings, the caption says it once
     shown = judged_table(table, set() if is_alone else set(tuned))
     if is_alone:
         shown = shown.loc[:, (shown != DASH).any()]
-    write_latex(shown, output["tex"], caption, experiment.replace("/", "-"))
-    write_html(shown, output["html"], caption)
+    write_latex(shown, output["tex"], caption, experiment.replace("/", "-"), notes=notes)
+    write_html(shown, output["html"], caption, notes=notes)
+
+
+def _notes_on_runs(index: pd.DataFrame, root: Path, table: pd.DataFrame) -> Iterator[str]:
+    if data := data_note(index, root):
+        yield f"Data: {data}."
+    yield counted_clients_note(index, root)
+    if diverged := divergence_note(index, root):
+        level = Score.of_table(table, "mean").diverged_level
+        yield f"Runs that diverged and are scored at {level} from then on: {diverged}."
+    if idle := no_update_note(index, root):
+        yield f"Runs in which no update ever arrived, and which kept their initial model: {idle}."

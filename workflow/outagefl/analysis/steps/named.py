@@ -13,11 +13,11 @@ from outagefl.analysis.measurements.coverage import Coverage
 from outagefl.analysis.measurements.fidelity import AS_PUBLISHED, Fidelity, run_differences
 from outagefl.analysis.measurements.runs import data_note, spec_of
 from outagefl.analysis.tables.engine.named import tabulate
-from outagefl.analysis.tables.engine.writers import Table, write_csv, write_html, write_latex
+from outagefl.analysis.tables.engine.writers import Grid, Table, write_csv, write_html, write_latex
 from outagefl.analysis.tables.standard.differences import tabulate_differences
 from outagefl.analysis.tables.standard.theory import tabulate_check
 from outagefl.analysis.wording.added_methods import added_notes
-from outagefl.analysis.wording.coverage import describe_rest, training_command
+from outagefl.analysis.wording.coverage import describe_rest, partial_title, training_command
 from outagefl.analysis.wording.differences import describe_differences
 from outagefl.files import replacing
 from outagefl.study.expand import ExperimentRun
@@ -56,7 +56,7 @@ class NamedFiles:
         if self.result.differences:
             self._write_table(tabulate_differences(self.result.differences, cells), notes)
         elif self.result.table:
-            self._write_table(tabulate(self.result, cells), notes)
+            self._tabulate(cells, notes)
         else:
             self._draw(cells, notes)
 
@@ -86,16 +86,52 @@ class NamedFiles:
         add_to_caption(figure, " ".join(filter(None, notes)))
         save(figure, self.output["pdf"], self.output["png"])
 
-    def _write_table(self, table: Table, notes: list[str]) -> None:
+    def _tabulate(self, cells: Cells, notes: list[str]) -> None:
+        """Write the table of some cells, with the ``notes`` on its runs."""
+        table = tabulate(self.result, cells)
+        blocks = self.result.table.blocks if self.result.table else []
+        searched = {name for block in blocks for name in (*block.best_of, *block.tuned)}
+        named = replace(table.coverage, factors=[name for name in table.coverage.factors if name not in searched])
+        rest = self._rest(replace(cells, cells=table.coverage.cells))
+        self._write_table(
+            table,
+            notes,
+            title=partial_title(self.result.title, named),
+            rest=rest,
+            prints_rest=not any(cell.is_added for cell in cells.cells),  # the author of a row has no use for it
+            full=table.full,
+        )
+
+    def _write_table(
+        self,
+        table: Table,
+        on_runs: list[str],
+        *,
+        title: str = "",
+        rest: str = "",
+        prints_rest: bool = True,
+        full: Grid | None = None,
+    ) -> None:
+        """Write a table's files. The ``title`` defaults to the result's. LaTeX has ``rest`` if ``prints_rest``."""
         result = self.result
-        heading = result.heading(self.name)
-        explanation = " ".join(filter(None, [table.caption, result.note, *notes]))
+        heading, title = result.heading(self.name), title or result.title
+        notes = list(filter(None, [*on_runs, *table.notes, result.note]))
         source = "" if result.differences else f" ({heading} in the source)"
-        caption = f"{result.title}{source}. {explanation}"  # LaTeX gives the table its own number
+        caption = f"{title}{source}. {table.caption}"  # LaTeX gives the table its own number
         latex_label = f"{self.study}-{self.name}".replace("_", "-")
+        printed = [rest, *notes] if rest and prints_rest else notes
         write_csv(table.tidy, self.output["csv"])
-        write_latex(table.shown, self.output["tex"], caption, latex_label, table.marks)
-        write_html(table.shown, self.output["html"], f"{heading}: {result.title}. {explanation}", table.marks)
+        write_latex(table.shown, self.output["tex"], caption, latex_label, table.marks, notes=printed)
+        write_html(
+            table.shown,
+            self.output["html"],
+            table.caption,
+            table.marks,
+            notes=notes,
+            title=f"{heading}: {title}",
+            rest=rest,
+            full=full,
+        )
 
 
 def _deviations(cells: Cells) -> str:

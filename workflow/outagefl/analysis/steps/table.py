@@ -32,9 +32,9 @@ def write_table(
     tabulate, options = hooks.compatibility().load_output("table", settings)
     table = tabulate(index, root, **options)
     caption = f"{title}: {table.caption}"
-    if note := data_note(index, root):
-        caption += f" Data: {note}."
+    data = data_note(index, root)
+    notes = [f"Data: {data}.", *table.notes] if data else table.notes
     name = f"{experiment}-{settings['kind']}".replace("/", "-").replace("_", "-")
     write_csv(table.tidy, output["csv"])
-    write_latex(table.shown, output["tex"], caption, name, table.marks)
-    write_html(table.shown, output["html"], caption, table.marks)
+    write_latex(table.shown, output["tex"], caption, name, table.marks, notes=notes)
+    write_html(table.shown, output["html"], caption, table.marks, notes=notes)

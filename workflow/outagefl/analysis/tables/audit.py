@@ -44,7 +44,7 @@ def tabulate(index: pd.DataFrame, root: Path, *, tail: float, baseline: Sequence
     tidy["text"] = [_text(*cell, score) for cell in zip(tidy["mean"], tidy["sd"], tidy["p_holm"], strict=True)]
     rows = ["setting", "method"] if tidy["setting"].nunique() > 1 else ["method"]
     shown = wide(tidy, rows, ["part"], "text")
-    return Table(tidy.drop(columns="text"), shown, _caption(tidy, baseline[0], control, tail, score))
+    return Table(tidy.drop(columns="text"), shown, _caption(baseline[0], tail, score), notes=_notes(tidy, control))
 
 
 def leads(index: pd.DataFrame, root: Path, tail: float, baseline: str, control: str) -> pd.DataFrame:
@@ -83,21 +83,25 @@ def _text(mean: float, sd: float, p: float, score: Score) -> str:
     return score.signed(mean, 1) + stars(p) + spread
 
 
-def _caption(tidy: pd.DataFrame, baseline: str, control: str, tail: float, score: Score) -> str:
+def _caption(baseline: str, tail: float, score: Score) -> str:
     unit = f"{score.gain_unit}, " if score.gain_unit else ""
-    name, shown = label(baseline), set(tidy["part"])
-    parts = [
-        f"{name}'s lead in {score.label} ({unit}mean over the {last_rounds(tail)}) over each method, "
+    return (
+        f"{label(baseline)}'s lead in {score.label} ({unit}mean over the {last_rounds(tail)}) over each method, "
         "± standard deviation over seeds; stars: Holm-corrected paired t-test of zero (* < .05, ** < .01, "
-        "*** < .001).",
+        "*** < .001)."
+    )
+
+
+def _notes(tidy: pd.DataFrame, control: str) -> list[str]:
+    parts = [
         "The lead under the paper's protocol (lead, paper) is the sum of two parts: rule (the lead over "
         f"{label(control)}, which averages evenly) and self weight (that control's lead over the method). For each "
         "quirk of the released code, the table shows how much the quirk alone changes the lead, which is 0 if it "
         "affects neither method.",
     ]
-    if REST in shown:
+    if REST in set(tidy["part"]):
         parts.append(
             "The lead with the released code (lead, released) is the sum of the lead under the paper's protocol, the "
             "quirks, and a rest that covers unlisted quirks and interactions."
         )
-    return " ".join(parts)
+    return parts

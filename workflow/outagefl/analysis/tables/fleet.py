@@ -88,8 +88,9 @@ def tabulate(
     tidy = pd.DataFrame(records, columns=[*COLUMNS, "heading", "score"]).astype({"p": float})
     tidy["p_holm"] = tidy.groupby(["measure", "baseline"])["p"].transform(effects.holm)
     tidy["sd"] = tidy.pop("sd")  # last, so that the earlier columns keep their places
-    caption = _caption(tidy, tail, baseline, runs.divergence_note(index, root), score)
-    return Table(tidy.drop(columns=["heading", "score"]), _shown(tidy, list(index["method"].unique())), caption)
+    shown = _shown(tidy, list(index["method"].unique()))
+    notes = _notes(tidy, tail, runs.divergence_note(index, root), score)
+    return Table(tidy.drop(columns=["heading", "score"]), shown, _caption(baseline), notes=notes)
 
 
 def _rows(members: pd.DataFrame, tail: float, target: float | None, score: Score) -> Iterator[_Row]:
@@ -237,14 +238,20 @@ def _difference_text(entry: Mapping[Any, Any], size: float, shown: Score) -> str
     return text
 
 
-def _caption(tidy: pd.DataFrame, tail: float, baselines: Sequence[str], diverged: str, score: Score) -> str:
-    scores = "accuracies" if score == ACCURACY else "scores"
-    parts = [
+def _caption(baselines: Sequence[str]) -> str:
+    return (
         "mean ± standard deviation over seeds. Δ: the paired difference to "
         f"{' and to '.join(labels(baselines).values())} with its 95 % interval; paired t-test, Holm-corrected for "
-        "each measure: * p < .05, ** p < .01, *** p < .001. Intervals need at least three seeds. Final "
-        f"{scores} and per-client {scores} are means over the {runs.last_rounds(tail)}. The intervals are not "
-        "corrected, so one may exclude zero without a star. Stars compare these runs, and do not judge the methods."
+        "each measure: * p < .05, ** p < .01, *** p < .001."
+    )
+
+
+def _notes(tidy: pd.DataFrame, tail: float, diverged: str, score: Score) -> list[str]:
+    scores = "accuracies" if score == ACCURACY else "scores"
+    parts = [
+        f"Final {scores} and per-client {scores} are means over the {runs.last_rounds(tail)}.",
+        "Intervals need at least three seeds. The intervals are not corrected, so one may exclude zero without a star. "
+        "Stars compare these runs, and do not judge the methods.",
     ]
     if not score.higher_is_better:
         parts.append("Lower is better in every row, so a negative Δ favours the method.")
@@ -259,4 +266,4 @@ def _caption(tidy: pd.DataFrame, tail: float, baselines: Sequence[str], diverged
     if diverged:
         parts.append(f"Runs that diverged and are scored at chance level from then on: {diverged}.")
         parts.append("Their traffic and work are counted only until they diverged.")
-    return " ".join(parts)
+    return parts

@@ -47,17 +47,17 @@ def tabulate(
     unit = f" in {score.gain_unit}" if score.gain_unit else ""
     caption = (
         f"{score.label} of {describe_scoring(cell_specs(index, root))} over the {last_rounds(tail)}, and the paired "
-        f"{gain} the best{unit}, with simultaneous 95 % intervals. The verdict compares a rule with the best, and "
-        f"needs both to be fully tuned.{score.gain_note}"
+        f"{gain} the best{unit}, with simultaneous 95 % intervals.{score.gain_note}"
     )
+    notes = ["The verdict compares a rule with the best, and needs both to be fully tuned."]
     if recommended:
-        caption += " Bold: the simplest rule that is not significantly behind the best."
+        notes.append("Bold: the simplest rule that is not significantly behind the best.")
     if (shown == NEVER).any(axis=None):
-        caption += f" {NEVER}: the target is never reached."
+        notes.append(f"{NEVER}: the target is never reached.")
     if spending.STEPS in ranked:
-        caption += f" {NOTE}"
-    caption = " ".join([caption, *conditions_of(ranked)])
-    return Table(pd.DataFrame([*ranked.to_dict("records"), *absent]), shown, caption, marks)
+        notes.append(NOTE)
+    notes += conditions_of(ranked)
+    return Table(pd.DataFrame([*ranked.to_dict("records"), *absent]), shown, caption, marks, notes)
 
 
 def for_readers(tidy: pd.DataFrame) -> pd.DataFrame:

@@ -52,12 +52,12 @@ def tabulate(
     paper = paper.rename(columns={"published_mean": "published_rounds"})[[*KEYS, "published_rounds"]]
     tidy = tidy.merge(paper.astype({"target": float}), on=KEYS, how="left", validate="one_to_one")
     table = show_experiment(tidy, list(_values(tidy, index)), index, root, tail=1.0)
-    caption = f"{table.caption} Chance level is {score.amount(chance)}."
+    note = f"Chance level is {score.amount(chance)}."
     with_targets = [name for name in tidy["dataset"].unique() if name in targets]
     if with_targets:
         intervals = [f"{targets[name]['every']} ({name})" for name in with_targets]
-        caption += f" {score.title} is checked every {', '.join(intervals)} rounds."
-    return replace(table, caption=caption)
+        note += f" {score.title} is checked every {', '.join(intervals)} rounds."
+    return replace(table, notes=[note, *table.notes])
 
 
 def _values(tidy: pd.DataFrame, index: pd.DataFrame) -> Iterator[ExperimentValue]:

@@ -28,7 +28,9 @@ def tabulate(index: pd.DataFrame, root: Path) -> Table:
         for search in found
         for column, text in _cells(search, keys).items()
     )
-    return Table(tidy, wide(cells, ["setting", "method"], ["column"], "text"), _caption(found))
+    return Table(
+        tidy, wide(cells, ["setting", "method"], ["column"], "text"), _caption(found), notes=list(_notes(found))
+    )
 
 
 def _cells(search: Search, keys: list[str]) -> dict[str, str]:
@@ -69,25 +71,28 @@ def _caption(found: list[Search]) -> str:
     trials = found[0].trials
     seeds = counted(str(len(trials[0]["scores"])), "seeds")
     text = f"chosen values, and {found[0].score.heading} on held-out training samples."
-    at_edge = ", ".join(dict.fromkeys(label(search.method) for search in found if search.edges))
     if budget := found[0].budget:
-        text += (
-            f" Each method had a budget of {budget} trials of {seeds}, and stopped early once its best trial had "
+        return (
+            f"{text} Each method had a budget of {budget} trials of {seeds}, and stopped early once its best trial had "
             "worse ones on all sides."
         )
+    return f"{text} Each method had {counted(str(len(trials)), 'trials')} of {seeds}."
+
+
+def _notes(found: list[Search]) -> Iterator[str]:
+    at_edge = ", ".join(dict.fromkeys(label(search.method) for search in found if search.edges))
+    if found[0].budget:
         if infeasible := sum(search.infeasible for search in found):
-            text += f" In {counted(str(infeasible), 'trials')} no round could end, which counted as the worst result."
+            yield f"In {counted(str(infeasible), 'trials')} no round could end, which counted as the worst result."
         if at_edge:
-            text += (
-                f" Warning: the best values of {at_edge} lie at the edge of the search. Allow more trials, or "
+            yield (
+                f"Warning: the best values of {at_edge} lie at the edge of the search. Allow more trials, or "
                 "widen the ranges."
             )
-        return text
-    text += f" Each method had {counted(str(len(trials)), 'trials')} of {seeds}."
+        return
+    trials = len(found[0].trials)
     grids = {label(search.method): math.prod(len(search.tried(key)) for key in search.chosen) for search in found}
-    thin = [f"{name} ({len(trials)} of {size})" for name, size in grids.items() if size > len(trials)]
-    if thin:
-        text += f" Only some combinations of these values were tried for {', '.join(thin)}; more trials may do better."
+    if thin := [f"{name} ({trials} of {size})" for name, size in grids.items() if size > trials]:
+        yield f"Only some combinations of these values were tried for {', '.join(thin)}; more trials may do better."
     if at_edge:
-        text += f" Warning: a best value lies at the edge of the grid for {at_edge}. Widen the grid, or give a range."
-    return text
+        yield f"Warning: a best value lies at the edge of the grid for {at_edge}. Widen the grid, or give a range."

@@ -16,7 +16,7 @@ from outagefl.analysis.wording.verdicts import describe_verdict
 from outagefl.study.display import label, labels
 
 POOLED = (
-    f" Pairs with the same seed are not independent, so in the rows {ALL} all tests count seeds, and the sign test "
+    f"Pairs with the same seed are not independent, so in the rows {ALL} all tests count seeds, and the sign test "
     "counts a seed for the method that wins most of its pairs."
 )
 
@@ -29,8 +29,12 @@ def tabulate(
     rows = without_pooled_variants(tidy, index)
     is_pooled = rows["setting"].str.startswith(ALL).any()
     score = score_of(index, root)
-    caption = _caption(baseline, tail, equivalence_margin, score)
-    return Table(tidy, _shown(rows, score), caption + (POOLED if is_pooled else ""))
+    verdicts = (
+        "Only equally tuned methods get a verdict: better or worse if the paired t-test is significant, equivalent if "
+        f"the gap is significantly below {score.gain_amount(equivalence_margin)}, and otherwise undecided."
+    )
+    notes = [verdicts, POOLED] if is_pooled else [verdicts]
+    return Table(tidy, _shown(rows, score), _caption(baseline, tail, score), notes=notes)
 
 
 def _shown(tidy: pd.DataFrame, score: Score) -> pd.DataFrame:
@@ -56,13 +60,12 @@ def _shown(tidy: pd.DataFrame, score: Score) -> pd.DataFrame:
     return shown
 
 
-def _caption(baselines: Sequence[str], tail: float, margin: float, score: Score) -> str:
+def _caption(baselines: Sequence[str], tail: float, score: Score) -> str:
     better = "is more accurate" if score == ACCURACY else f"has a better {score.label}"
     much = "many points" if score.is_percent else "much"
     name = label(baselines[0]) if len(baselines) == 1 else "its baseline"
     return (
         f"in how many pairs of runs a method {better} than {name} (mean over the {last_rounds(tail)}), and by "
         f"how {much} on average, with the 95 % t interval. The p-values are Holm-corrected, and the intervals are "
-        "not. Only equally tuned methods get a verdict: better or worse if the paired t-test is significant, "
-        f"equivalent if the gap is significantly below {score.gain_amount(margin)}, and otherwise undecided."
+        "not."
     )

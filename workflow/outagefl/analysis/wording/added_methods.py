@@ -20,24 +20,23 @@ RATES = (*STEP_SIZES, "training.schedule")
 SETTINGS = Method.model_fields.keys() - {"rule", "choose", *Style.model_fields}
 # docs/how_to/add_a_row.md describes this measurement.
 PROCESSORS = (
-    "Rounding differs between processors. When outagefl's authors repeated 110 runs of a small network on another one, "
-    "accuracies moved by 0.06 points on average and by 0.32 at most; other networks may move more."
+    "Rounding differs between processors, which moved the accuracies of a small network by 0.06 points on average "
+    "and by 0.32 at most; other networks may move more."
 )
 
 
 def added_notes(cells: Cells) -> Iterator[str]:
-    """Yield the sentences for the caption of a result. There are none unless it has added methods."""
+    """Yield the notes on a result's added methods, if it has any."""
     added = [cell for cell in cells.cells if cell.is_added]
     if added:
         yield f"Added to the paper's methods: {listing(label(cell.method) for cell in added)}."
     if any(cell.runs for cell in added):
         yield from _own_settings(cells)
-        yield from _learning_rates(cells)
+        yield " ".join(_learning_rates(cells))
         runs = [(cell.method, run) for cell in cells.cells for _, run in cell.runs]
         reused = [label(method) for method, run in runs if is_reused(cells.root / run)]
         if reused:
-            yield f"Stored runs were reused for {listing(reused)}."
-        yield PROCESSORS
+            yield f"Stored runs were reused for {listing(reused)}. {PROCESSORS}"
 
 
 def _own_settings(cells: Cells) -> Iterator[str]:

@@ -1,6 +1,7 @@
 """Say which part of a named result was run, and how to train the rest."""
 
 import shlex
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 
@@ -14,24 +15,46 @@ from outagefl.study.styles import packaged_studies
 
 DATA_SETS = ("task", "dataset")  # the factors whose levels name a data set
 PHRASES = {"availability": "under {} availability", EXPERIMENT: "in the experiment {}"}
+PLURALS = {
+    **dict.fromkeys(DATA_SETS, "data sets"),
+    "availability": "kinds of availability",
+    "topology": "graphs",
+    EXPERIMENT: "experiments",
+}
 LONGEST = 130  # characters of a list of settings; a longer one is replaced by their number
 MOST_NAMED = 3  # of the methods without runs
 
 Combinations = dict[str, list[str]]  # the levels of each factor; it stands for all their combinations
 
 
-def describe_settings(settings: Sequence[Setting]) -> str:
-    """Name some settings, as in ``CIFAR-10 under staircase and sine availability``, or count them if they are many."""
-    phrases = [_phrase(each) for each in _combinations(settings)]
-    text = ", and ".join(filter(None, phrases))
+def describe_settings(settings: Sequence[Setting], among: Sequence[Setting] = ()) -> str:
+    """Name some settings, as in ``CIFAR-10 under staircase and sine availability``, or count them if they are many.
+
+    A factor is not named if they have all the levels that it has ``among`` the result's settings.
+    """
+    text = _listed(settings, among)
     return text if len(text) <= LONGEST else f"{len(settings)} settings"
+
+
+def describe_pool(settings: Sequence[Setting], among: Sequence[Setting] = ()) -> str:
+    """Name all the settings that a mean pools, however many they are. ``among`` is as in ``describe_settings``."""
+    if len(settings) == 1 or not among:
+        return _listed(settings, ())
+    if len(settings) == len(among):
+        return f"mean of all {len(settings)} settings"
+    return f"mean of {len(settings)} settings: {_listed(settings, among)}"
+
+
+def count_levels(factor: str, number: int) -> str:
+    """Count the levels of a factor, as in ``3 data sets``."""
+    return f"{number} {PLURALS.get(factor) or f'values of {symbol(factor)}'}"
 
 
 def partial_title(title: str, coverage: Coverage) -> str:
     """Add the trained settings to a result's title, unless it has runs in all settings or in none."""
     if not coverage.settings or not coverage.other_settings:
         return title
-    return f"{title}: {describe_settings(coverage.settings)}"
+    return f"{title}: {describe_settings(coverage.settings, coverage.settings_of(coverage.cells))}"
 
 
 def describe_rest(coverage: Coverage, command: str, source: str = "paper") -> str:
@@ -68,6 +91,16 @@ def training_command(study: str, result: str, plugins: Iterable[str] = (), scale
 
 def _more(number: int, things: str) -> str:
     return counted(str(number), f"more {things}")
+
+
+def _listed(settings: Sequence[Setting], among: Sequence[Setting]) -> str:
+    pairs = {pair for setting in among for pair in setting}
+    counts = Counter(factor for factor, _ in pairs)
+    phrases = []
+    for each in _combinations(settings):
+        narrowing = {factor: levels for factor, levels in each.items() if len(levels) != counts[factor]}
+        phrases.append(_phrase(narrowing or each))
+    return ", and ".join(filter(None, phrases))
 
 
 def _combinations(settings: Sequence[Setting]) -> list[Combinations]:

@@ -3,20 +3,25 @@
 import math
 from collections.abc import Iterator, Sequence
 
-from outagefl.analysis.measurements.cells import Cells
+from outagefl.analysis.measurements.cells import Cell, Cells
+from outagefl.analysis.measurements.coverage import Setting
 from outagefl.analysis.measurements.numbers import DASH, NEVER
 from outagefl.analysis.measurements.runs import AREA, last_rounds
 from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.tables.engine.grid import levels_of
 from outagefl.analysis.tables.engine.pooling import describe_levels
+from outagefl.analysis.tables.engine.trained_part import Block
 from outagefl.analysis.tables.engine.tuned import at_best_levels, is_tuned
 from outagefl.analysis.tables.engine.values import FEWEST_SEEDS, Number, TableEntry
+from outagefl.analysis.wording.coverage import count_levels, describe_pool
+from outagefl.analysis.wording.settings import listing
 from outagefl.analysis.wording.symbols import DIVERGED_NOTE, READ_NOTE
 from outagefl.study.display import counted, label, symbol
 from outagefl.study.expand import LAST_ROUND
-from outagefl.study.formats.result_table import BY_CLIENT, QUARTILES, TableBlock, TableLayout
+from outagefl.study.formats.result_table import BY_CLIENT, PAIRED, QUARTILES, TableBlock, TableLayout
 
 PARTIAL = "*"  # follows a value that comes from only some of its cells
+MOST_MEANINGS = 2  # sentences of a caption on its kinds of values; further ones are a note
 MEANINGS = {
     "gain_p10": "p10: the gain in the 10th percentile of the clients' scores, counted from the worst.",
     **dict.fromkeys(QUARTILES, "Quartiles rank the clients of a run by their share of rounds online."),
@@ -26,30 +31,108 @@ MEANINGS = {
 }
 
 
-def caption(layout: TableLayout, entries: Sequence[TableEntry], cells: Cells, *, is_marked: bool) -> str:
-    """Return the sentences that follow a table's title.
+def caption(blocks: Sequence[Block], cells: Cells, pools: Sequence[Sequence[Setting]] = ()) -> str:
+    """Say in two or three sentences what our values are. ``pools`` are as in ``TrainedPart``."""
+    entries = [entry for block in blocks for entry in block.entries]
+    if not any(entry.trained for entry in entries):
+        return " ".join([*_meanings(blocks, cells)[:MOST_MEANINGS], "No value of ours has its runs yet."])
+    origin = _seeds(entries).removesuffix(".")
+    if pooled := _pooled(blocks, pools):
+        origin += f" and are averaged over {pooled}"
+    if any(not math.isnan(number.sd) for number in _numbers(entries)):
+        origin += "; ± is the standard deviation over seeds"
+    return " ".join([*_meanings(blocks, cells)[:MOST_MEANINGS], f"{origin}."])
+
+
+def notes(
+    layout: TableLayout, blocks: Sequence[Block], cells: Cells, *, is_marked: bool, has_gaps: bool
+) -> Iterator[str]:
+    """Yield the notes below a table.
 
     Args:
-        layout: The table's layout.
-        entries: Its entries.
+        layout: The table's layout in the study.
+        blocks: What it shows.
         cells: Its cells.
         is_marked: Whether the table marks the best methods.
+        has_gaps: Whether some of its fields are empty.
     """
-    parts = [*explanations(layout.blocks, entries, cells), *_chosen(layout, cells), *_published(layout, entries)]
+    entries = [entry for block in blocks for entry in block.entries]
+    if further := [*_meanings(blocks, cells)[MOST_MEANINGS:], *_details(blocks, cells)]:
+        yield " ".join(further)
+    yield from _chosen(layout, cells)
+    if signs := [*_published(layout, entries), *([f"{DASH} stands where there is no value."] if has_gaps else [])]:
+        yield " ".join(signs)
     if is_marked:
-        shown = {cell.method for cell in cells.cells}
+        shown = {cell.method for entry in entries for cell in entry.used or cells.cells}
         aided = [label(method) for method in cells.analysis.aided if method in shown]
         exceptions = f" except {', '.join(aided)}" if aided else ""
-        parts.append(f"Bold and underlined: the best and the second best of the methods{exceptions}.")
-    parts += gaps(entries)
+        yield f"Bold and underlined: the best and the second best of the methods shown{exceptions}."
+    if _lacks_clients(layout, entries):
+        yield "Percentiles and quartiles need the values of single clients, which some recorded runs do not keep."
     if any(entry.diverged for entry in entries):
-        parts.append(DIVERGED_NOTE)
-    return " ".join(parts)
+        yield DIVERGED_NOTE
+
+
+def _shown_layouts(blocks: Sequence[Block]) -> Iterator[TableBlock]:
+    """Yield the layout of each block with only the metrics that it shows."""
+    for block in blocks:
+        shown = {value.name for entry in block.entries for value in entry.values}
+        yield block.layout.model_copy(update={"metrics": [each for each in block.layout.metrics if each in shown]})
+
+
+def _meanings(blocks: Sequence[Block], cells: Cells) -> list[str]:
+    return list(dict.fromkeys(each for layout in _shown_layouts(blocks) for each in _metrics(layout, cells)))
+
+
+def _details(blocks: Sequence[Block], cells: Cells) -> list[str]:
+    return list(dict.fromkeys(each for layout in _shown_layouts(blocks) for each in _metric_details(layout, cells)))
+
+
+def _pooled(blocks: Sequence[Block], pools: Sequence[Sequence[Setting]]) -> str:
+    """Say over what the values are averaged. Empty if each comes from a single setting."""
+    factors = list(dict.fromkeys(factor for block in blocks for factor in block.layout.mean_over))
+    cells = [cell for block in blocks for entry in block.entries for cell in entry.used]
+    counts = {factor: len({levels_of(cell, [factor]) for cell in cells}) for factor in factors}
+    is_single = all(len(pool) == 1 for pool in pools) if pools else max(counts.values(), default=1) == 1
+    if is_single:
+        return ""
+    if len(pools) > 1:
+        pooled = "the settings named above their rows"
+    elif pools and len(pools[0]) < math.prod(counts.values()):
+        pooled = describe_pool(pools[0])
+    else:
+        pooled = listing(count_levels(factor, count) for factor, count in counts.items() if count > 1)
+    is_narrowed = any(_narrows(block.layout, factors, cells) for block in blocks)
+    return f"{pooled}, unless a heading names fewer" if is_narrowed else pooled
+
+
+def _narrows(layout: TableBlock, factors: Sequence[str], cells: Sequence[Cell]) -> bool:
+    """Return whether the headings of a block name levels of the pooled factors, or groups of them."""
+    levels = {level for cell in cells for level in levels_of(cell, factors)}
+    groups = [members for groups in layout.groups.values() for members in groups.values()]
+    return not set(factors).isdisjoint(layout.columns) or any(map(levels.intersection, groups))
+
+
+def _numbers(entries: Sequence[TableEntry]) -> list[Number]:
+    sides = [side for entry in entries for value in entry.values for side in (value.ours, value.published)]
+    return [side for side in sides if isinstance(side, Number)]
+
+
+def _lacks_clients(layout: TableLayout, entries: Sequence[TableEntry]) -> bool:
+    """Return whether the layout has metrics of single clients, and a trained method has no value for them."""
+    if not any(metric in BY_CLIENT for block in layout.blocks for metric in block.metrics):
+        return False
+    values = [value for entry in entries for value in entry.values if value.name in BY_CLIENT]
+    numbers = [value.ours.mean for value in values if isinstance(value.ours, Number)]
+    is_unknown = all(map(math.isnan, numbers)) or any(value.is_partial for value in values)
+    return is_unknown and any(cell.runs for entry in entries for cell in entry.used)
 
 
 def explanations(blocks: Sequence[TableBlock], entries: Sequence[TableEntry], cells: Cells) -> Iterator[str]:
     """Yield the sentences that say what our values are, in a table or in panels of bars."""
-    yield from dict.fromkeys(sentence for block in blocks for sentence in _metrics(block, cells))
+    yield from dict.fromkeys(
+        sentence for block in blocks for sentence in (*_metrics(block, cells), *_metric_details(block, cells))
+    )
     factors = [symbol(name) for block in blocks for name in block.mean_over]
     if pooled := ", ".join(dict.fromkeys(factors)):
         is_uniform = all(block.mean_over == blocks[0].mean_over and not block.groups for block in blocks)
@@ -104,11 +187,6 @@ def _metrics(layout: TableBlock, cells: Cells) -> Iterator[str]:
     averaged = when if is_final else f"averaged {when}"
     if layout.best_of:
         yield f"Best: with the {score.highest} mean test {score.label} {when}."
-    if layout.tuned:
-        yield (
-            f"Where the {' and the '.join(map(symbol, layout.tuned))} varies, each method has its best level for each "
-            "data set, chosen on the scored runs. A run counts once all levels are trained."
-        )
     if metrics & {"train", "test"}:
         values = "Accuracies are in %" if score == ACCURACY else f"Values are the {score.heading}"
         yield f"{values}, {averaged}."
@@ -129,16 +207,22 @@ def _metrics(layout: TableBlock, cells: Cells) -> Iterator[str]:
     if isinstance(layout.baseline, dict):
         names = ", ".join(map(label, layout.baseline.values()))
         yield f"{layout.title or 'Comparisons'}: each row has its own baseline ({names}), paired by setting and seed."
-    elif layout.baseline:
+    elif layout.baseline and metrics & set(PAIRED):
+        scored = "" if "test" in metrics else f" in test {score.label} {when}"
+        yield f"Gains{scored} are over the run of {label(layout.baseline)} with the same setting and seed."
+
+
+def _metric_details(layout: TableBlock, cells: Cells) -> Iterator[str]:
+    """Yield what else a reader must know about the values."""
+    if layout.tuned:
         yield (
-            f"Each run is paired with the run of {label(layout.baseline)} that has the same setting and seed, and both "
-            f"are scored by their {score.label} {when}.{score.gain_note}"
+            f"Where the {' and the '.join(map(symbol, layout.tuned))} varies, each method has its best level for each "
+            "data set, chosen on the scored runs. A run counts once all levels are trained."
         )
+    if layout.baseline and cells.score.gain_note:
+        yield cells.score.gain_note.strip()
     if layout.interval:
-        yield (
-            "Our intervals are 95 % t-intervals whose unit is the seed, with its gains averaged over the settings. "
-            f"They need {FEWEST_SEEDS} seeds."
-        )
+        yield f"Our intervals are 95 % t-intervals whose unit is the seed. They need {FEWEST_SEEDS} seeds."
     yield from (MEANINGS[metric] for metric in layout.metrics if metric in MEANINGS)
 
 
@@ -164,15 +248,10 @@ def _seeds(entries: Sequence[TableEntry]) -> str:
 
 def _published(layout: TableLayout, entries: Sequence[TableEntry]) -> Iterator[str]:
     values = [value for entry in entries for value in entry.values]
-    sides = [side for value in values for side in (value.ours, value.published)]
-    numbers = [side for side in sides if isinstance(side, Number)]
-    if any(not math.isnan(number.sd) for number in numbers):
-        yield "± is the standard deviation over seeds."
     published = {value.name for value in values if value.published is not None}
     if published - set(layout.best_of):
-        has_gaps = any(value.published in (None, Number()) and value.name in published for value in values)
-        yield f"Paper: the published value ({DASH}: none is known)." if has_gaps else "Paper: the published value."
-    if any(number.read_from for number in numbers):
+        yield "Paper: the published value for the same settings."
+    if any(number.read_from for number in _numbers(entries)):
         yield READ_NOTE
     if published & set(layout.best_of):
         yield "The paper's best levels are those that this study uses in its other experiments."

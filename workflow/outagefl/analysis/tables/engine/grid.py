@@ -20,6 +20,7 @@ class Place:
         cells: Its cells. There are several if the layout pools them or takes their best.
         position: Its number in the table, counted row by row from 0. The places of added methods do not count.
         position_in_row: Its number in its row.
+        is_narrowed: Whether it has only some of the layout's cells, so that the values stated there are not about it.
     """
 
     row: Levels
@@ -27,6 +28,7 @@ class Place:
     cells: Sequence[Cell]
     position: int
     position_in_row: int
+    is_narrowed: bool = False
 
     @property
     def is_added(self) -> bool:

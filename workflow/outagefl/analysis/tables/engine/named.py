@@ -5,23 +5,25 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import ClassVar
+from typing import ClassVar, Self
 
 import pandas as pd
 
 from outagefl.analysis.measurements.cells import Cells
+from outagefl.analysis.measurements.coverage import Coverage, Setting
 from outagefl.analysis.measurements.numbers import DASH, NEVER, NO_BREAK
 from outagefl.analysis.measurements.runs import AREA, FINALS, level_names
 from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.measurements.searches import key_name
 from outagefl.analysis.stats.comparisons import ALL
-from outagefl.analysis.tables.engine.caption import PARTIAL, caption
+from outagefl.analysis.tables.engine.caption import caption, notes
 from outagefl.analysis.tables.engine.grid import Levels, TableGrid
 from outagefl.analysis.tables.engine.layout import marked, signed, spread
 from outagefl.analysis.tables.engine.pooling import describe_levels
+from outagefl.analysis.tables.engine.trained_part import Block, TrainedPart, trained_part
 from outagefl.analysis.tables.engine.tuned import at_best_levels
-from outagefl.analysis.tables.engine.values import Number, TableEntry, Value, entries
-from outagefl.analysis.tables.engine.writers import Table
+from outagefl.analysis.tables.engine.values import BlockValues, Number, TableEntry, Value
+from outagefl.analysis.tables.engine.writers import Grid, Table
 from outagefl.analysis.wording.symbols import DIVERGED, READ
 from outagefl.simulation.metric_info import MetricInfo
 from outagefl.study.display import SEPARATOR, label, labels
@@ -56,11 +58,24 @@ FIXED_DIGITS = {"age": 2, "closing_age": 2, "steps": 2, **dict.fromkeys(COUNTS, 
 Fields = defaultdict[str, dict[Levels, float | str | None]]  # of a CSV file, by column and row
 
 
-def tabulate(result: NamedResult, cells: Cells) -> Table:
+@dataclass(frozen=True, kw_only=True)
+class NamedTable(Table):
+    """A paper's table. ``shown`` has only its trained part.
+
+    Attributes:
+        coverage: The settings and methods that it shows, and those that it lacks.
+        full: The paper's whole grid, unless that is what ``shown`` has.
+    """
+
+    coverage: Coverage
+    full: Grid | None = None
+
+
+def tabulate(result: NamedResult, cells: Cells) -> NamedTable:
     """Make a paper's table from its cells, trained or not.
 
-    ``Table.tidy`` has the table's rows too. Its first columns are ours and the paper's values. The standard deviations
-    follow, and then the number of seeds and the state of each cell.
+    ``Table.tidy`` has the paper's rows, or only the trained ones if a method is added. Its first columns are ours and
+    the paper's values. The standard deviations follow, and then the number of seeds and the state of each cell.
 
     Args:
         result: A result with a table, which has passed ``steps.checks.table_layout``.
@@ -73,18 +88,33 @@ def tabulate(result: NamedResult, cells: Cells) -> Table:
     if layout is None:
         raise ValueError(f"the result {result.title!r} has no table")
     grids = [TableGrid(block, at_best_levels(cells, block.tuned), result.methods) for block in layout.blocks]
-    sheets = [
-        Sheet(each.layout, entries(each, cells), each.columns, cells.analysis.aided, cells.score) for each in grids
-    ]
-    size = sum(len(sheet.entries) for sheet in sheets)
-    if any(entry.is_added and entry.trained for entry in sheets[0].entries):  # the user's table, to print as it is
-        of_all_sheets = [entry for sheet in sheets for entry in sheet.entries]
-        rows = {entry.row for entry in of_all_sheets if entry.trained}
-        sheets = [sheet.trained_part(rows) for sheet in sheets]
-    shown, text, marks = show(layout, sheets, cells)
-    if sum(len(sheet.entries) for sheet in sheets) < size:
-        text += " Rows and columns without any run are left out."
-    return Table(_tidy(sheets), shown, text, marks)
+    readers = [BlockValues(grid, cells) for grid in grids]
+    sheets = [Sheet.of(Block(each.grid.layout, each.entries(), each.grid.columns), cells) for each in readers]
+    whole = show(_tidy(sheets), layout, sheets, cells)
+    if all(entry.trained == entry.cells for sheet in sheets for entry in sheet.entries):
+        return NamedTable(**vars(whole), coverage=Coverage.of(cells))
+    part = trained_part(readers)
+    if part.blocks:
+        table = show(whole.tidy, layout, [Sheet.of(block, cells) for block in part.blocks], cells, part.pools)
+        return NamedTable(**vars(table), coverage=_shown_coverage(part, cells), full=Grid(whole.shown, whole.marks))
+    return NamedTable(**vars(_published_only(whole)), coverage=_shown_coverage(part, cells))
+
+
+def _shown_coverage(part: TrainedPart, cells: Cells) -> Coverage:
+    """Count a setting as trained only if a value comes from it. The runs of a baseline alone may give none."""
+    coverage = Coverage.of(cells)
+    shown = {coverage.setting(cell) for entry in part.entries for cell in entry.used}
+    return replace(
+        coverage, cells=[cell if coverage.setting(cell) in shown else cell.with_seeds(()) for cell in cells.cells]
+    )
+
+
+def _published_only(table: Table) -> Table:
+    """Leave out our columns of a table without any value of ours, or empty them if the paper has none either."""
+    is_published = table.shown.columns.get_level_values(-1) == PAPER
+    if not is_published.any() or table.marks is None:
+        return replace(table, shown=table.shown.map(lambda _: DASH))
+    return replace(table, shown=table.shown.loc[:, is_published], marks=table.marks.loc[:, is_published])
 
 
 @dataclass(frozen=True)
@@ -96,6 +126,7 @@ class _Item:
     source: str
     heading: str
     digits: int
+    is_best_of: bool  # whether the entry has the best of its cells, rather than their mean
 
     @property
     def content(self) -> Number | str | None:
@@ -108,8 +139,19 @@ class _Item:
 
     @property
     def text(self) -> str:
-        """The content for readers."""
-        content = self.content
+        """The content for readers. A mean over only some of its settings is left out, since the others pool all."""
+        entry, value = self.entry, self.value
+        if self.source == PAPER:
+            return self._formatted(value.published_for_all if value.is_partial else value.published)
+        if isinstance(value.ours, str) and entry.is_partial:
+            return f"{self._formatted(value.ours)} ({entry.trained} of {entry.cells} tried)"
+        if entry.is_partial and not self.is_best_of:
+            return f"{entry.trained + entry.left_out} of {entry.cells} trained"
+        if value.is_partial and not self.is_best_of:
+            return DASH
+        return self._formatted(value.ours)
+
+    def _formatted(self, content: Number | str | None) -> str:
         if content is None:
             return NOT_TRAINED if self.source == OURS else DASH
         if isinstance(content, str):
@@ -126,7 +168,7 @@ class _Item:
                 text += f"{NO_BREAK}[{low},{NO_BREAK}{high}]"
         else:
             text = spread(content.mean, content.sd, self.digits) + READ * bool(content.read_from)
-        return text + PARTIAL * self.is_partial + DIVERGED * (self.source == OURS and self.entry.diverged)
+        return text + DIVERGED * (self.source == OURS and self.entry.diverged)
 
     @property
     def plain(self) -> float | str | None:
@@ -153,7 +195,12 @@ class Sheet:
     score: Score
     always_names_source: ClassVar[bool] = False  # whether a column says "ours" even if the paper has none beside it
 
-    def trained_part(self, rows: Collection[Levels]) -> "Sheet":
+    @classmethod
+    def of(cls, block: Block, cells: Cells) -> Self:
+        """Arrange a block of a table of these cells."""
+        return cls(block.layout, block.entries, block.columns, cells.analysis.aided, cells.score)
+
+    def with_rows(self, rows: Collection[Levels]) -> "Sheet":
         """Return the sheet with only these rows, and with only the columns that have runs."""
         columns = {entry.column for entry in self.entries if entry.trained}
         return replace(self, entries=[each for each in self.entries if each.row in rows and each.column in columns])
@@ -198,7 +245,8 @@ class Sheet:
         items = []
         for entry, value, heading in values:
             sources = (OURS, PAPER) if (entry.column, heading) in published else (OURS,)
-            items += [_Item(entry, value, source, heading, self._digits(value.name)) for source in sources]
+            digits = self._digits(value.name)
+            items += [_Item(entry, value, source, heading, digits, bool(self.layout.best_of)) for source in sources]
         return items
 
     def _digits(self, metric: str) -> int:
@@ -271,11 +319,20 @@ class Sheet:
                 yield number, repr((levels, item.heading, item.source)), goodness
 
 
-def show(layout: TableLayout, sheets: Sequence[Sheet], cells: Cells) -> tuple[pd.DataFrame, str, pd.DataFrame]:
-    """Return the text, the caption and the marks of a table that has a sheet for each block of its layout."""
+def show(
+    tidy: pd.DataFrame,
+    layout: TableLayout,
+    sheets: Sequence[Sheet],
+    cells: Cells,
+    pools: Sequence[Sequence[Setting]] = (),
+) -> Table:
+    """Format, mark and explain the sheets of a table. ``pools`` are as in ``TrainedPart``."""
     shown, marks = _shown_and_marks(sheets)
-    every = [entry for sheet in sheets for entry in sheet.entries]
-    return shown, caption(layout, every, cells, is_marked=bool((marks != "").to_numpy().any())), marks
+    blocks = [Block(sheet.layout, sheet.entries, sheet.columns) for sheet in sheets]
+    is_marked = bool((marks != "").to_numpy().any())
+    has_gaps = bool((shown == DASH).to_numpy().any())
+    caveats = notes(layout, blocks, cells, is_marked=is_marked, has_gaps=has_gaps)
+    return Table(tidy, shown, caption(blocks, cells, pools), marks, list(caveats))
 
 
 def loss_of(score: Score, values: Iterable[float]) -> Score:
@@ -288,19 +345,33 @@ def _shown_and_marks(sheets: Sequence[Sheet]) -> tuple[pd.DataFrame, pd.DataFram
     """Return the table as text, and the marks of its best and second best methods."""
     fields = [field for sheet in sheets for field in sheet.fields()]
     has_published = any(item.source == PAPER for _, item, _ in fields)
+    has_names = any(len(headings) > 2 for headings, _, _ in fields)
     texts: dict[Levels, dict[Levels, str]] = {}
     marks: dict[Levels, dict[Levels, str]] = {}
     for (*names, heading, source), item, mark in fields:
         above = [SEPARATOR.join(names)] if len(sheets) > 1 else names  # blocks may differ in their numbers of headings
+        above = above if has_names else []
         column = (*above, heading, source) if has_published else (*above, heading)
         texts.setdefault(column, {})[item.entry.row] = item.text
         marks.setdefault(column, {})[item.entry.row] = mark
-    rows = sheets[0].row_names()
+    rows = _row_names(sheets)
     return _frame(texts, rows, DASH), _frame(marks, rows, "")
+
+
+def _row_names(sheets: Sequence[Sheet]) -> dict[Levels, Levels]:
+    """Return the printed names of the rows of all sheets. Rows with the same outer levels stay together."""
+    names: dict[Levels, Levels] = {}
+    for sheet in sheets:
+        names |= {row: name for row, name in sheet.row_names().items() if row not in names}
+    blocks = list(dict.fromkeys(row[:-1] for row in names))
+    return {row: names[row] for row in sorted(names, key=lambda row: blocks.index(row[:-1]))}
 
 
 def _tidy(sheets: Sequence[Sheet]) -> pd.DataFrame:
     """Return the table for a CSV file."""
+    if any(entry.is_added and entry.trained for entry in sheets[0].entries):
+        trained = {entry.row for sheet in sheets for entry in sheet.entries if entry.trained}
+        sheets = [sheet.with_rows(trained) for sheet in sheets]
     levels, factors = list(sheets[0].row_names()), sheets[0].layout.rows
     parts: list[Fields] = [defaultdict(dict) for _ in range(3)]
     for sheet in sheets:

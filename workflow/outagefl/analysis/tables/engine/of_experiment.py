@@ -1,7 +1,7 @@
 """Show an experiment's values as a named table does, with its settings in columns and in blocks of rows."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
@@ -69,10 +69,10 @@ def show_experiment(
     cells = Cells.without_study(as_model(ExperimentAnalysis, analysis), of_methods, Path(root))
     columns = [(name,) for name in placed["column"].unique()]
     sheet = _ExperimentSheet(layout, list(_entries(values, placed)), columns, cells.analysis.aided, cells.score)
-    shown, caption, marks = show(layout, [sheet], cells)
+    table = show(tidy.assign(**cells.score.columns), layout, [sheet], cells)
     if any(each.value.published for each in values):
-        caption += " The published values come from the full-size study."
-    return Table(tidy.assign(**cells.score.columns), shown, caption, marks)
+        return replace(table, notes=[*table.notes, "The published values come from the full-size study."])
+    return table
 
 
 def _entries(values: Iterable[ExperimentValue], placed: pd.DataFrame) -> Iterator[TableEntry]:

@@ -9,6 +9,7 @@ from markupsafe import Markup, escape
 
 from outagefl.errors import DataError
 
+CODE = re.compile(r"`([^`]+)`")
 FULL_GRID = "The whole table, with the cells that have no runs"
 PAGE = """<!doctype html>
 <html lang="en">
@@ -26,6 +27,7 @@ th, td { padding: 0.35em 0.7em; text-align: left; vertical-align: top }
 thead th { border-bottom: 1px solid #999 }
 tbody th, td { border-bottom: 1px solid #ddd; font-variant-numeric: tabular-nums }
 tbody th { position: sticky; left: 0; background: white; white-space: nowrap }
+tbody th[scope=rowgroup] { position: static; white-space: normal; padding-top: 0.9em; font-style: italic }
 th .long { display: inline-block; width: min(24em, 45vw); white-space: normal; overflow-wrap: anywhere }
 @media (max-width: 600px) {
   body { margin: 0.6em }
@@ -79,7 +81,7 @@ class TablePage:
 
 def with_code(text: str) -> Markup:
     """Escape a text, and set what stands between backticks as code."""
-    return Markup(re.sub(r"`([^`]+)`", r"<code>\1</code>", escape(text)))
+    return Markup(re.sub(CODE, r"<code>\1</code>", escape(text)))
 
 
 def read_page(path: Path) -> TablePage:

@@ -1,8 +1,8 @@
 """The numbers of a paper's table: ours and the published ones, at each crossing of a row and a column."""
 
 import math
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
 from functools import cached_property
 from statistics import fmean
 
@@ -48,6 +48,7 @@ class Value:
         published: The paper's number or level. None if it is not known.
         target: The score that the metric ``rounds`` refers to.
         is_partial: Whether ours comes from only some of the entry's cells. A published number is then of these too.
+        published_for_all: The paper's number for all of the entry's cells, if ours is partial.
     """
 
     name: str
@@ -55,6 +56,7 @@ class Value:
     published: Number | str | None
     target: float | None = None
     is_partial: bool = False
+    published_for_all: Number | None = None
 
 
 @dataclass(frozen=True)
@@ -73,6 +75,7 @@ class TableEntry:
         left_out: The number of its trained cells that do not count, because another method lacks them.
         is_comparable: Whether it pools the same settings as the other partly trained methods.
         pooled: If it is partly trained, the levels of the pooled factors that our values come from.
+        used: The cells behind our values.
     """
 
     row: Levels
@@ -86,6 +89,7 @@ class TableEntry:
     left_out: int = 0
     is_comparable: bool = True
     pooled: Sequence[PooledLevel] = ()
+    used: Sequence[Cell] = ()
 
     @property
     def is_partial(self) -> bool:
@@ -99,8 +103,7 @@ def entries(grid: TableGrid, cells: Cells) -> list[TableEntry]:
     Raises:
         DataError: If a run or the file of published values cannot be read.
     """
-    values = _Values(grid, cells)
-    return list(map(values.entry, grid.places, pools(grid, values.is_trained)))
+    return BlockValues(grid, cells).entries()
 
 
 def round_at_target(curve: pd.DataFrame, target: float, chance: float, score: Score = ACCURACY) -> float:
@@ -128,11 +131,11 @@ def _at(stated: Numbers, position: int) -> float:
     return stated[position] if isinstance(stated, list) else stated
 
 
-class _Values:
-    """Reads the values of a table's entries from the runs and from the published values."""
+class BlockValues:
+    """Reads the values of one block of a table from the runs and from the published values."""
 
     def __init__(self, grid: TableGrid, cells: Cells) -> None:
-        self._grid = grid
+        self.grid = grid
         self._layout = grid.layout
         self._cells = cells
 
@@ -140,10 +143,28 @@ class _Values:
         """Return whether a cell has a seed to contribute."""
         return bool(self._seeds(cell))
 
+    def entries(self) -> list[TableEntry]:
+        """Compute the entry at each place, trained or not."""
+        return list(map(self.entry, self.grid.places, pools(self.grid, self.is_trained)))
+
+    def trained_entries(self, is_wanted: Callable[[Cell], bool] = lambda _: True) -> list[TableEntry]:
+        """Compute entries from the wanted cells alone, at the places where all of these are trained.
+
+        The best of some candidates is also given if only some of them are trained.
+        """
+        found = []
+        for place in self.grid.places:
+            wanted = list(filter(is_wanted, place.cells))
+            trained = list(filter(self.is_trained, wanted))
+            if trained and (len(trained) == len(wanted) or self._layout.best_of):
+                narrowed = replace(place, cells=wanted, is_narrowed=len(wanted) < len(place.cells))
+                found.append(self.entry(narrowed, Pool(trained)))
+        return found
+
     def entry(self, place: Place, pool: Pool) -> TableEntry:
         """Compute the entry at one place."""
         layout, cells = self._layout, place.cells
-        trained = list(self._grid.split(pool.cells, layout.best_of).values())
+        trained = list(self.grid.split(pool.cells, layout.best_of).values())
         used = trained[0] if len(trained) == 1 else max(trained, key=self._merit, default=[])
         is_partial = 0 < len(pool.cells) < len(cells)
         values = list(self._best_levels(cells, used))
@@ -165,6 +186,7 @@ class _Values:
             left_out=pool.left_out,
             is_comparable=pool.is_comparable,
             pooled=pooled_levels(used, layout.mean_over) if is_partial else (),
+            used=used,
         )
 
     def _value(self, metric: str, place: Place, used: Sequence[Cell], *, is_partial: bool) -> Value:
@@ -172,10 +194,12 @@ class _Values:
         behind = [cell for cell in used if self._by_seed(cell, metric)] or used
         is_partial = is_partial or len(behind) < len(used)
         published = self._stated(metric, place) or self._derived(metric, place.cells)
-        if is_partial:
-            unknown = Number() if published else None  # an empty number keeps the paper's column in the table
-            published = self._derived(metric, behind) or unknown
-        return Value(metric, self._ours(metric, behind), published, is_partial=is_partial)
+        ours = self._ours(metric, behind)
+        if not is_partial:
+            return Value(metric, ours, published)
+        unknown = Number() if published else None  # an empty number keeps the paper's column in the table
+        of_behind = self._derived(metric, behind) or unknown
+        return Value(metric, ours, of_behind, is_partial=True, published_for_all=published)
 
     # Our values
 
@@ -201,7 +225,7 @@ class _Values:
     def _gains(self, cell: Cell, metric: str = "gain") -> dict[int, float]:
         """Compare a cell with its baseline, for each seed that both have."""
         root, tail = self._cells.root, self._cells.analysis.tail
-        baseline = self._grid.baseline(cell)
+        baseline = self.grid.baseline(cell)
         partners = dict(baseline.runs if baseline else ())
         pairs = [(seed, root / run, root / partners[seed]) for seed, run in cell.runs if seed in partners]
         values = {seed: compare(metric, run, partner, tail) for seed, run, partner in pairs}
@@ -267,7 +291,7 @@ class _Values:
 
     def _stated(self, metric: str, place: Place) -> Number | None:
         """Return the value that the layout states for all cells of a place together."""
-        if place.is_added:
+        if place.is_added or place.is_narrowed:
             return None
         row = self._layout.published_rows.get(row_name(place.row), {})
         stated = {str(key): values for key, values in row.items()}
@@ -285,7 +309,7 @@ class _Values:
         """Compute a value of some cells from the published values. None unless there is one for each."""
         if metric in ("train", "test", runs.AREA) and len(cells) == 1:
             return self._from_file(metric, cells)
-        if metric not in ("train", "test", "gain", "cells") or len(self._grid.split(cells, self._layout.best_of)) > 1:
+        if metric not in ("train", "test", "gain", "cells") or len(self.grid.split(cells, self._layout.best_of)) > 1:
             return None
         values = []
         for cell in cells:
@@ -296,7 +320,7 @@ class _Values:
         return Number(sum(value > 0 for value in values) if metric == "cells" else fmean(values))
 
     def _published_gain(self, cell: Cell) -> Number | None:
-        baseline = self._grid.baseline(cell)
+        baseline = self.grid.baseline(cell)
         if baseline is None or self._is_baseline(cell):
             return None
         own, other = (self._from_file("test", [each]) for each in (cell, baseline))

@@ -7,16 +7,20 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import groupby
 from pathlib import Path
+from typing import NamedTuple
 
 import pandas as pd
-from markupsafe import Markup
+from markupsafe import Markup, escape
 
 from outagefl.analysis.measurements.csv_cells import escape_formulas
-from outagefl.analysis.tables.engine.page import PAGE, TablePage, with_code  # noqa: F401 (PAGE was released here)
+from outagefl.analysis.measurements.numbers import NO_BREAK
+from outagefl.analysis.tables.engine.page import CODE, PAGE, TablePage, with_code  # noqa: F401 (PAGE was released here)
 from outagefl.analysis.wording.latex import LATEX, latex  # noqa: F401 (LATEX was released under this module)
 from outagefl.files import replacing
+from outagefl.study.display import SEPARATOR
 
 LONG = 48  # characters of a cell or heading in one line
+LONG_BLOCK_NAME = 26  # characters; in LaTeX a longer name of a block of rows gets a line of its own
 MOST_COLUMNS = 11  # of an HTML table; further ones continue in a table below it
 MOST_GROUPED_COLUMNS = 8  # these are wider, since they hold intervals
 ONE_COLUMN, TWO_COLUMNS = 62, 130  # characters of a LaTeX table that fit a paper and stay readable
@@ -45,6 +49,13 @@ class Table:
     notes: Sequence[str] = ()
 
 
+class Grid(NamedTuple):
+    """A frame of text with its marks, as in ``Table``."""
+
+    shown: pd.DataFrame
+    marks: pd.DataFrame | None
+
+
 def write_csv(frame: pd.DataFrame, path: Path | str) -> None:
     """Write a tidy frame: no row numbers, floats at full precision, missing values empty, no text a formula."""
     cells = escape_formulas(frame)
@@ -56,20 +67,30 @@ def write_csv(frame: pd.DataFrame, path: Path | str) -> None:
 
 
 def write_latex(
-    frame: pd.DataFrame, path: Path | str, caption: str, name: str, marks: pd.DataFrame | None = None
+    frame: pd.DataFrame,
+    path: Path | str,
+    caption: str,
+    name: str,
+    marks: pd.DataFrame | None = None,
+    *,
+    notes: Sequence[str] = (),
 ) -> None:
     r"""Write a frame of text as a ``table`` to ``\input``, labelled ``tab:name``; needs booktabs and graphicx.
 
     Every cell, heading and the caption is plain text: characters special to LaTeX are escaped here. ``marks`` as in
     ``Table``. Blocks of rows, where the frame has any, are told apart by lines. A table that is too wide for one
     column of a paper is a ``table*``. If it is too wide for both, its further columns continue below. One that
-    is too long for a page continues in further floats with the same number.
+    is too long for a page continues in further floats with the same number. The ``notes`` stand below the end.
     """
     text = _marked(_escaped(frame, _latex_lines), marks, LATEX_MARKS)
+    has_block_rows = _has_long_block_names(frame)
+    if has_block_rows:
+        frame = frame.set_axis(frame.index.get_level_values(-1))
     environment = "table" if _characters(frame) <= ONE_COLUMN else "table*"
     parts = _column_parts(frame, lambda part: _characters(part) <= TWO_COLUMNS)
     rows = range(0, max(len(text), 1), PAGE_ROWS)
-    tabulars = [_tabular(text.iloc[start : start + PAGE_ROWS, part]) for part in parts for start in rows]
+    tabular = _tabular_with_block_rows if has_block_rows else _tabular
+    tabulars = [tabular(text.iloc[start : start + PAGE_ROWS, part]) for part in parts for start in rows]
     per_page = max(1, PAGE_ROWS // (len(text) + text.columns.nlevels + 2))
     heading = f"\\caption{{{latex(caption)}}}\n\\label{{{_latex_label(name)}}}"
     lines = ["% needs the packages booktabs and graphicx"]
@@ -80,10 +101,47 @@ def write_latex(
             r"\addtocounter{table}{-1}\caption{Continued.}" if start else heading,
             r"\smallskip\footnotesize\setlength{\tabcolsep}{4pt}",
             "\n\\par\\medskip\n".join(tabulars[start : start + per_page]),
+            *(_latex_notes(notes) if start + per_page >= len(tabulars) else ()),
             rf"\end{{{environment}}}",
         ]
     with replacing(path) as new:
         new.write_text("\n".join(lines) + "\n", encoding="utf-8")
+
+
+def _latex_notes(notes: Sequence[str]) -> list[str]:
+    if not notes:
+        return []
+    paragraphs = [_latex_with_code(note) + r"\par" for note in notes]
+    return [r"\par\smallskip", r"\begin{minipage}{\linewidth}\scriptsize\raggedright", *paragraphs, r"\end{minipage}"]
+
+
+def _latex_with_code(text: str) -> str:
+    parts = re.split(CODE, text)  # code is at the odd places
+    return "".join(rf"\texttt{{{latex(part)}}}" if place % 2 else latex(part) for place, part in enumerate(parts))
+
+
+def _has_long_block_names(frame: pd.DataFrame) -> bool:
+    """Return whether the blocks of rows have names that would make a column of their own too wide."""
+    if frame.index.nlevels == 1:
+        return False
+    names = set(_block_names(frame))
+    return max(map(len, names), default=0) > LONG_BLOCK_NAME and len(frame) + len(names) <= PAGE_ROWS
+
+
+def _block_names(frame: pd.DataFrame) -> list[str]:
+    """Return the name of the block of each row, which is made of all but the last level of its own name."""
+    return [SEPARATOR.join(filter(None, map(str, row[:-1]))) for row in frame.index]
+
+
+def _tabular_with_block_rows(text: pd.DataFrame) -> str:
+    """Like ``_tabular``, but the name of each block of rows has a line of its own."""
+    head, rule, body = _tabular(text.set_axis(text.index.get_level_values(-1))).partition("\\midrule\n")
+    rows = iter(body.splitlines())
+    blocks = []
+    for name, members in groupby(_block_names(text)):
+        heading = rf"\multicolumn{{{text.shape[1] + 1}}}{{l}}{{\itshape {name}}} \\"
+        blocks.append("\n".join([heading, *(next(rows) for _ in members)]))
+    return "\n".join([head + rule + "\n\\midrule\n".join(blocks), *rows])
 
 
 def _tabular(text: pd.DataFrame) -> str:
@@ -146,16 +204,58 @@ def write_long_latex(frame: pd.DataFrame, path: Path | str, caption: str, name: 
         new.write_text("% needs the packages array, booktabs and longtable\n" + small, encoding="utf-8")
 
 
-def write_html(frame: pd.DataFrame, path: Path | str, caption: str, marks: pd.DataFrame | None = None) -> None:
-    """Write a frame of text as one self-contained page; the caption is escaped here. ``marks`` as in ``Table``."""
+def write_html(
+    frame: pd.DataFrame,
+    path: Path | str,
+    caption: str,
+    marks: pd.DataFrame | None = None,
+    *,
+    notes: Sequence[str] = (),
+    title: str = "",
+    rest: str = "",
+    full: Grid | None = None,
+) -> None:
+    """Write a frame of text as one self-contained page. ``marks`` is as in ``Table``.
+
+    The other arguments are the parts of a ``TablePage``. All text is escaped here.
+    """
+    page = TablePage(
+        table=_html_parts(frame, marks),
+        title=escape(title),
+        caption=with_code(caption),
+        rest=with_code(rest),
+        notes=list(map(with_code, notes)),
+        full=_html_parts(*full) if full else Markup(),
+    )
+    with replacing(path) as new:
+        new.write_text(page.to_html(), encoding="utf-8")
+
+
+def _html_parts(frame: pd.DataFrame, marks: pd.DataFrame | None) -> Markup:
+    """Return a frame as one table, or as several below each other if it has many columns."""
     most = MOST_GROUPED_COLUMNS if frame.columns.nlevels > 1 else MOST_COLUMNS
     parts = []
     for columns in _column_parts(frame, lambda part: part.shape[1] <= most):
         own_marks = None if marks is None else marks.iloc[:, columns]
-        parts.append(html_table(frame.iloc[:, columns], own_marks))
-    page = TablePage(Markup("\n".join(parts)), caption=with_code(caption))
-    with replacing(path) as new:
-        new.write_text(page.to_html(), encoding="utf-8")
+        parts.append(_html_with_block_rows(frame.iloc[:, columns], own_marks))
+    return Markup("\n".join(parts))
+
+
+def _html_with_block_rows(frame: pd.DataFrame, marks: pd.DataFrame | None) -> str:
+    """Give the name of each block of rows a line of its own, since a column for it would fill a narrow screen."""
+    while frame.columns.nlevels > 1 and not any(frame.columns.get_level_values(0)):  # headings of another block only
+        frame = frame.droplevel(0, axis="columns")
+    if frame.index.nlevels == 1 or not all(frame.index.get_level_values(-1)):
+        return html_table(frame, marks)
+    table = html_table(frame.set_axis(frame.index.get_level_values(-1)), marks)
+    head, opening, body = table.partition("<tbody>")
+    space, *rows = body.split("<tr>")
+    first = 0
+    for name, members in groupby(_block_names(frame)):
+        heading = f'<th colspan="{frame.shape[1] + 1}" scope="rowgroup">{html.escape(name)}</th>'
+        rows[first] = f"{heading}</tr>\n<tr>{rows[first]}"
+        first += len(list(members))
+    return head + opening + "<tr>".join([space, *rows])
 
 
 def _column_parts(frame: pd.DataFrame, fits: Callable[[pd.DataFrame], bool]) -> list[slice]:
@@ -180,6 +280,7 @@ def html_table(frame: pd.DataFrame, marks: pd.DataFrame | None = None, *, names:
 
 def _html(text: str) -> str:
     escaped = html.escape(re.sub(r"[\t\n\r]", " ", text))  # pandas would print them as \t, \n and \r
+    escaped = re.sub(f"{NO_BREAK}(?=[±[(])", " ", escaped)  # on a narrow screen, a spread goes below its mean
     return f'<span class="long">{escaped}</span>' if len(text) > LONG else escaped
 
 
@@ -203,9 +304,9 @@ def _marked(text: pd.DataFrame, marks: pd.DataFrame | None, around: Mapping[str,
     return pd.DataFrame(before.to_numpy() + text.to_numpy() + after.to_numpy(), text.index, text.columns)
 
 
-def _escaped(frame: pd.DataFrame, escape: Callable[[str], str]) -> pd.DataFrame:
+def _escaped(frame: pd.DataFrame, convert: Callable[[str], str]) -> pd.DataFrame:
     def one(value: object) -> str:
-        return escape(str(value))
+        return convert(str(value))
 
     escaped = frame.map(one).rename(index=one, columns=one)
     for axis in escaped.axes:

@@ -12,7 +12,6 @@ from outagefl.analysis.measurements.numbers import DASH, p_value
 from outagefl.analysis.measurements.score import Score
 from outagefl.analysis.stats.comparisons import ALL, compare
 from outagefl.analysis.stats.effects import holm
-from outagefl.analysis.tables.engine.named import NOT_TRAINED
 from outagefl.analysis.tables.engine.writers import Table
 from outagefl.study.display import SEPARATOR, label
 
@@ -29,10 +28,10 @@ def tabulate_differences(methods: Sequence[str], cells: Cells) -> Table:
     untested = [pairs for method in methods for pairs in _families(method, cells)]
     families = [_tested(pairs, cells) for pairs in untested if len(pairs)]
     if not families:
-        shown = pd.DataFrame({"difference": NOT_TRAINED}, index=list(map(label, methods)))
+        shown = pd.DataFrame({"difference": DASH}, index=list(map(label, methods)))
         return Table(pd.DataFrame(columns=COLUMNS), shown, "No pair of runs is trained yet.")
     tidy = pd.concat(families, ignore_index=True)
-    return Table(tidy, _shown(tidy, cells.score), " ".join(_caption(tidy, cells)))
+    return Table(tidy, _shown(tidy, cells.score), _caption(cells), notes=list(_notes(tidy, cells)))
 
 
 def _families(method: str, cells: Cells) -> Iterator[pd.DataFrame]:
@@ -94,12 +93,18 @@ def _shown(tidy: pd.DataFrame, score: Score) -> pd.DataFrame:
     return pd.DataFrame(list(rows.values()), pd.MultiIndex.from_tuples(list(rows)), headings)
 
 
-def _caption(tidy: pd.DataFrame, cells: Cells) -> Iterator[str]:
+def _caption(cells: Cells) -> str:
+    return (
+        f"Runs are paired by setting and seed, and scored by their test {cells.score.label} in the "
+        f"{runs.last_rounds(cells.analysis.tail)}.{cells.score.gain_note}"
+    )
+
+
+def _notes(tidy: pd.DataFrame, cells: Cells) -> Iterator[str]:
     score = cells.score
     yield (
-        f"Runs are paired by setting and seed, and scored by their test {score.label} in the "
-        f"{runs.last_rounds(cells.analysis.tail)}.{score.gain_note} The p-values of the two-sided t-tests are "
-        "Holm-corrected for all of a method's comparisons in single settings. The intervals are not corrected."
+        "The p-values of the two-sided t-tests are Holm-corrected for all of a method's comparisons in single "
+        "settings. The intervals are not corrected."
     )
     if ALL in set(tidy["setting"]):
         yield f"{ALL.capitalize()}: each seed's mean over the settings in this table, with a correction of its own."

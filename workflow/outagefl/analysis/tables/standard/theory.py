@@ -36,10 +36,12 @@ def tabulate_check(file: str, headings: Mapping[str, str], where: str) -> Table:
         shown[heading, OURS] = list(map(_text, own["mean"], own["sd"]))
         shown[heading, PAPER] = list(map(_text, own["published"]))
     caption = f"Ours are means ± standard deviations over {seeds.max()} seeds, computed without training."
-    if missing := list(seeds.index[seeds == 0]):
-        caption += f" These rows need traces that were not read for these results: {'; '.join(missing)}."
     for_machines = pd.DataFrame(tidy).round(DIGITS + 1).assign(seeds=seeds).reset_index()
-    return Table(for_machines, pd.DataFrame(shown, index=list(seeds.index)), caption)
+    frame = pd.DataFrame(shown, index=list(seeds.index))
+    missing = list(seeds.index[seeds == 0])
+    notes = [f"The paper's other rows need traces that were not read for these results: {'; '.join(missing)}."]
+    computed = frame.drop(missing) if len(missing) < len(frame) else frame
+    return Table(for_machines, computed, caption, notes=notes if missing else [])
 
 
 def _text(mean: float, deviation: float = float("nan")) -> str:
