@@ -11,5 +11,5 @@ from outagefl.study.formats.result_figure import FigureLayout
 
 
 def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: float, level: str) -> Figure:
-    """Draw the gains in the final score, with a dot per seed; of several baselines over the first."""
+    """Draw the gains in the final score, with a dot per seed. If there are several baselines, the first is used."""
     return draw_experiment(index, root, FigureLayout(x=level, baseline=baseline[0]), tail=tail)

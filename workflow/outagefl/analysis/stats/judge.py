@@ -17,7 +17,7 @@ from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.measurements.searches import Search, key_name, searches
 from outagefl.analysis.measurements.spending import spending_by_method
 from outagefl.analysis.stats.comparisons import EQUIVALENT, SIGNIFICANT, UNRESOLVED, comparisons, decision_label, pools
-from outagefl.analysis.stats.reasons import Cause, Reason, from_code, has_cause, to_code
+from outagefl.analysis.stats.reasons import UNDECIDED_CAUSES, Cause, Reason, from_code, has_cause, to_code
 from outagefl.study import tuning
 from outagefl.study.spec import RUNS
 
@@ -55,7 +55,7 @@ class Verdict(NamedTuple):
         """The verdict without ``none``, which is undecided if finer tuning could overturn it, and else not tested."""
         if self.verdict != NONE:
             return self.verdict
-        is_close = self.reason is not None and self.reason.cause in (Cause.TUNING_ERROR, Cause.TOO_COARSE)
+        is_close = self.reason is not None and self.reason.cause in UNDECIDED_CAUSES
         return UNDECIDED if is_close else NOT_TESTED
 
 

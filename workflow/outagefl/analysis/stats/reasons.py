@@ -24,6 +24,10 @@ class Cause(StrEnum):
     UNKNOWN = ""  # a code that this release does not know, which is then the reason's detail
 
 
+# With these causes, finer tuning could decide a pair, so it is undecided. With all others it was not tested.
+UNDECIDED_CAUSES = (Cause.TUNING_ERROR, Cause.TOO_COARSE)
+
+
 @dataclass(frozen=True)
 class Reason:
     """One reason.

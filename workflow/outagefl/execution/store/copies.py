@@ -38,15 +38,15 @@ def write_recorded(source: Path, target: Path) -> bool:
     with TemporaryDirectory() as scratch:
         compact = Path(scratch)
         _write_compact(source, compact)
-        _keep_result(compact, compact)
+        _add_second_copy(of=compact, into=compact)
         if not target.exists():
             with replacing(target) as new:
                 shutil.copytree(compact, new)
                 new.chmod(target.parent.stat().st_mode)  # a temporary folder is private
             return True
-        _keep_result(compact, target)
+        _add_second_copy(of=compact, into=target)
         if was_intact:
-            _keep_result(target, target)  # earlier releases recorded a result only once
+            _add_second_copy(of=target, into=target)  # earlier releases recorded a result only once
         else:
             for name in RUN_FILES:
                 with replacing(target / name) as new:
@@ -54,11 +54,15 @@ def write_recorded(source: Path, target: Path) -> bool:
     return True
 
 
-def _keep_result(result: Path, run: Path) -> None:
-    kept = run / f"{RESULT}{checksum(result / RUN_METRICS)[:8]}"
+def _add_second_copy(*, of: Path, into: Path) -> None:
+    """Copy a result to ``result-<checksum>`` in a run's folder, which may be the result's own.
+
+    Folders of recorded runs are merged by copying, which may overwrite the result at the top but never this copy.
+    """
+    kept = into / f"{RESULT}{checksum(of / RUN_METRICS)[:8]}"
     if kept.exists() and not is_intact(kept):
         shutil.rmtree(kept)
-    copy_run(result, kept)
+    copy_run(of, kept)
 
 
 def _unmarked(record: RunRecord) -> dict[str, Any]:

@@ -1,1 +1,4 @@
-"""Refuse, before anything is trained, a result that the planned runs could not give."""
+"""Find out early that the planned runs cannot give a result.
+
+``early_calibration`` warns while the runs train. All other modules refuse the result before anything is trained.
+"""

@@ -76,8 +76,9 @@ class EarlyCalibration:
             check = calibration.summarise(comparisons, experiment.calibration)
             values = describe_baselines(check)
         planned = self._plan.experiments[cell.experiment]
-        is_expected = self._project.resolved.study_settings[planned.study].experiments[planned.name].shows_collapse_in
-        if check.status == MISSED and not (is_expected and has_collapsed(comparisons)):
+        declared = self._project.resolved.study_settings[planned.study].experiments[planned.name]
+        expects_collapse = bool(declared.shows_collapse_in)
+        if check.status == MISSED and not (expects_collapse and has_collapsed(comparisons)):
             self._missed.add(cell.runs)
             file = self._project.shelf.study(planned.study)
             yield MISS.format(experiment=cell.experiment, values=values, file=file)
