@@ -12,7 +12,7 @@ from scipy import stats
 
 from outagefl import packaged
 from outagefl.analysis.claims.baseline_cells import baseline_cells
-from outagefl.analysis.report.sections import read_legend, read_notes
+from outagefl.analysis.figures.engine.captions import read_caption
 from outagefl.analysis.steps.added_methods import extended_result, extended_study
 from outagefl.analysis.steps.checks.named_results import check_listed
 from outagefl.analysis.steps.checks.table_layout import _declared_cells
@@ -94,8 +94,8 @@ def test_a_table_of_one_method_gets_columns_and_keeps_its_published_values():
 def test_a_figure_gets_a_line_and_the_notes():
     figure = {"title": "Curves", "experiment": "main", "figure": {"columns": ["availability.probability"]}}
     png = write(small("figure_1", results={"figure_1": figure}), "figure_1")["png"]
-    assert "mine" in read_legend(png)
-    assert "All methods use the paper's learning rates" in read_notes(png)
+    assert "mine" in read_caption(png).legend
+    assert "All methods use the paper's learning rates" in " ".join(read_caption(png).notes)
 
 
 @pytest.mark.parametrize(

@@ -19,9 +19,9 @@ from typing import Any
 import pandas as pd
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markupsafe import Markup, escape
-from PIL import Image
 
-from outagefl.analysis.figures.engine.drawing import CAPTION_KEY, LEGEND_KEY, PIXELS_PER_INCH
+from outagefl.analysis.figures.engine.captions import read_caption
+from outagefl.analysis.figures.engine.drawing import PIXELS_PER_INCH
 from outagefl.analysis.measurements import runs
 from outagefl.analysis.measurements.numbers import DASH
 from outagefl.analysis.measurements.runs import read_index, read_table
@@ -64,18 +64,7 @@ def read_image(path: Path) -> dict[str, Any]:
 
 def read_legend(path: Path) -> list[str]:
     """Return the entries of a figure's legend. Figures of earlier releases do not list them."""
-    return _png_text(path, LEGEND_KEY).splitlines()
-
-
-def read_notes(path: Path) -> str:
-    """Return the sentences that a figure's caption must have. Earlier releases drew them into the figure."""
-    return _png_text(path, CAPTION_KEY)
-
-
-def _png_text(path: Path, key: str) -> str:
-    with suppress(OSError), Image.open(path) as image:
-        return str(image.info.get(key, ""))
-    return ""
+    return list(read_caption(path).legend)
 
 
 def read_html(path: Path) -> Markup:
@@ -251,7 +240,7 @@ def item(
         shown=shown,
         score=score,
     )
-    notes = read_notes(file) if image else ""
+    notes = " ".join(read_caption(file).notes) if image else ""
     text = (text + " " + notes).strip()
     return Item(anchor, title or score.worded(title_of(file.stem)), text, origin(tree, path), image, table, path, notes)
 

@@ -3,7 +3,8 @@
 from collections.abc import Mapping
 from pathlib import Path
 
-from outagefl.analysis.figures.engine.drawing import add_data_note, save, theme
+from outagefl.analysis.figures.engine.captions import add_data_note
+from outagefl.analysis.figures.engine.drawing import save, theme
 from outagefl.analysis.figures.standard import datasets, traces
 from outagefl.analysis.tables.engine.writers import write_csv
 from outagefl.data import image_data

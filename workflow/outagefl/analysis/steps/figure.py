@@ -7,8 +7,9 @@ from typing import Any
 from matplotlib.figure import Figure
 
 from outagefl import hooks
+from outagefl.analysis.figures.engine.captions import add_data_note
 from outagefl.analysis.figures.engine.distinct_styles import distinct_looks
-from outagefl.analysis.figures.engine.drawing import SINGLE, add_data_note, save, theme
+from outagefl.analysis.figures.engine.drawing import SINGLE, save, theme
 from outagefl.analysis.figures.engine.figure_text import drawn_by
 from outagefl.analysis.measurements.runs import OnlyMeansError, data_note, factors, read_index
 from outagefl.study.styles import level_key, styles_in_use, use_styles

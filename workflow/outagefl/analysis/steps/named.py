@@ -5,8 +5,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+from outagefl.analysis.figures.engine.captions import add_note
 from outagefl.analysis.figures.engine.distinct_styles import distinct_looks
-from outagefl.analysis.figures.engine.drawing import add_to_caption, save, theme
+from outagefl.analysis.figures.engine.drawing import save, theme
 from outagefl.analysis.figures.engine.named import draw
 from outagefl.analysis.measurements.cells import Cells
 from outagefl.analysis.measurements.fidelity import AS_PUBLISHED, Fidelity, run_differences
@@ -72,7 +73,8 @@ class NamedFiles:
         methods = list(dict.fromkeys(cell.method for cell in cells.cells))
         with theme(), distinct_looks(methods):
             figure = draw(self.result, cells)
-        add_to_caption(figure, " ".join(filter(None, notes)))
+        for note in notes:
+            add_note(figure, note)
         save(figure, self.output["pdf"], self.output["png"])
 
     def _write_table(self, table: Table, notes: list[str]) -> None:

@@ -8,7 +8,8 @@ from pathlib import Path
 from typing import Any
 
 from outagefl import components
-from outagefl.analysis.figures.engine.drawing import add_data_note, save, theme
+from outagefl.analysis.figures.engine.captions import add_data_note
+from outagefl.analysis.figures.engine.drawing import save, theme
 from outagefl.analysis.figures.engine.figure_text import drawn_by
 from outagefl.analysis.tables.engine.writers import write_csv
 from outagefl.analysis.theory.result import run, tabulate

@@ -7,7 +7,7 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.figures.engine import captions, drawing
 from outagefl.analysis.figures.standard.traces import device_means, hourly_share, runs
 from outagefl.analysis.theory.outage_replay import Component, read_published, replay, tolerance
 from outagefl.analysis.theory.result import Array, Checked, Finding, TwoOrMore
@@ -122,7 +122,7 @@ def draw(values: pd.DataFrame) -> Figure:
     by_length.set_xscale("log")
     by_length.xaxis.set_major_formatter("{x:g}")
     drawing.legend(figure, drawing.lines(list(values["trace"][~is_missing].unique()), looks.__getitem__))
-    drawing.add_to_caption(figure, "The legend gives the number of devices and their mean share of time online.")
+    captions.add_note(figure, "The legend gives the number of devices and their mean share of time online.")
     if is_missing.any():
-        drawing.add_to_caption(figure, f"Missing traces: {', '.join(values['trace'][is_missing])}.")
+        captions.add_note(figure, f"Missing traces: {', '.join(values['trace'][is_missing])}.")
     return figure

@@ -12,7 +12,7 @@ from matplotlib.lines import Line2D
 from matplotlib.patches import Patch
 from matplotlib.patheffects import withStroke
 
-from outagefl.analysis.figures.engine import curves, drawing
+from outagefl.analysis.figures.engine import captions, curves, drawing
 from outagefl.analysis.figures.engine.figure_text import literal
 from outagefl.analysis.measurements.cells import Cells
 from outagefl.analysis.tables.engine import caption
@@ -80,7 +80,7 @@ def draw(panels: Sequence[BarPanel], cells: Cells, methods: Sequence[str] | None
     every_bar = [bar for bars in all_bars for bar in bars]
     if marks := list(_marks(every_bar)):
         drawing.legend(figure, marks)
-    drawing.add_to_caption(figure, " ".join(_caption(panels, [entry for table in tables for entry in table], cells)))
+    captions.add_note(figure, " ".join(_caption(panels, [entry for table in tables for entry in table], cells)))
     return figure
 
 

@@ -1,7 +1,7 @@
 """The frame that all figures share: theme, titled panels, legend, and files in two formats.
 
 A figure has the width of one or two columns of a paper, so that it is printed without scaling. What a reader must know
-about its data goes into its caption (``add_to_caption``).
+about its data goes into the notes below its caption (``captions.add_note``).
 
 These functions take plain text. What a figure gives to Matplotlib itself passes ``literal``, unless it is a formula.
 """
@@ -27,8 +27,9 @@ from matplotlib.lines import Line2D
 from matplotlib.ticker import FuncFormatter, LogLocator, NullLocator
 from numpy.typing import ArrayLike
 from PIL import Image
-from PIL.PngImagePlugin import PngInfo
 
+from outagefl.analysis.figures.engine.captions import LEGEND_KEY as LEGEND_KEY  # noqa: PLC0414 (released under this module)
+from outagefl.analysis.figures.engine.captions import add_note, caption_of
 from outagefl.analysis.figures.engine.figure_text import (
     FAMILY,
     choose_fonts,
@@ -55,8 +56,6 @@ AXIS_ROOM = 0.55  # inches for the numbers and the label of a y axis
 TITLE_CHARACTERS = 15  # in an inch of a title
 LEGEND_ROOM = 0.3  # inches that a figure has for its legend, before it grows
 WIDE = 30  # the ratio of largest to smallest score beyond which a linear axis hides the differences between good ones
-LEGEND_KEY = "Legend"  # a PNG file lists the entries of its legend, so that a caption names only what is drawn
-CAPTION_KEY = "Description"  # a PNG file also holds the sentences that its caption must have
 PERCENT = FuncFormatter(lambda share, _: f"{100 * share:.3g} %")  # of an axis with shares
 SEED = Line2D([], [], linestyle="", marker="o", markersize=3.5, alpha=0.5, color="#777777", label="a seed")
 
@@ -229,39 +228,27 @@ def legend(figure: Figure, entries: Sequence[Artist]) -> None:
         rows.remove()
 
 
-def add_to_caption(figure: Figure, sentence: str) -> None:
-    """Attach a sentence to a figure without drawing it. The report and ``figures.tex`` add it to the caption."""
-    figure.set_label(f"{figure.get_label()} {sentence}".strip())
-
-
-def add_data_note(figure: Figure, note: str) -> None:
-    """Add a note on the data to a figure's caption, unless the note is empty."""
-    if note:
-        add_to_caption(figure, f"Data: {note}.")
-
-
 def save(figure: Figure, pdf: Path | str, png: Path | str, note: str = "") -> None:
     """Write a figure as PDF and PNG. The same figure gives the same bytes: there are no dates in the files.
 
     A ``note`` on the data is drawn above the panels. It is meant for a figure that is shown without a caption.
     """
     if note:
-        _add_note(figure, f"Data: {note}")
-    about = PngInfo()
-    about.add_text(LEGEND_KEY, "\n".join(text.get_text() for each in figure.legends for text in each.get_texts()))
+        _draw_note(figure, f"Data: {note}")
     with theme(), replacing(pdf) as new:  # canvases draw once each, while Figure.savefig would draw everything twice
         families, missing = choose_fonts(figure)
         if families:
             mpl.rcParams["pdf.fonttype"] = 3  # type 42 is for TrueType outlines, which Noto CJK, for one, has not
         if missing:
-            add_to_caption(figure, font_note(missing))
-            about.add_text(KEY, missing)
+            add_note(figure, font_note(missing))
         with _without_layout_tables():
             FigureCanvasPdf(figure).print_pdf(new, metadata={"CreationDate": None})  # type: ignore[no-untyped-call]
         figure.set_layout_engine("none")  # the other file has the same layout
         figure.set_dpi(PIXELS_PER_INCH)
         pixels, size = FigureCanvasAgg(figure).print_to_buffer()  # type: ignore[no-untyped-call]
-    about.add_text(CAPTION_KEY, str(figure.get_label()))
+    about = caption_of(figure).as_metadata()
+    if missing:
+        about.add_text(KEY, missing)
     image = Image.frombytes("RGBA", size, pixels).convert("RGB")
     with replacing(png) as new:  # with few colours a quarter as large, and the eye sees no difference
         image.quantize(method=Image.Quantize.FASTOCTREE).save(new, "png", optimize=True, pnginfo=about)
@@ -283,7 +270,7 @@ def _without_layout_tables() -> Iterator[None]:
         dropped[:] = before
 
 
-def _add_note(figure: Figure, note: str) -> None:
+def _draw_note(figure: Figure, note: str) -> None:
     text = literal(note, int(14 * figure.get_figwidth()))
     before = figure.get_suptitle()
     figure.suptitle(f"{before}\n{text}".lstrip(), x=0.01, ha="left", fontsize=SMALL_FONT, color="#555555")

@@ -13,7 +13,7 @@ from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 from matplotlib.ticker import MaxNLocator
 
-from outagefl.analysis.figures.engine import bars, curves, drawing, inputs
+from outagefl.analysis.figures.engine import bars, captions, curves, drawing, inputs
 from outagefl.analysis.figures.engine.distinct_styles import distinct_looks
 from outagefl.analysis.figures.engine.figure_text import literal
 from outagefl.analysis.figures.engine.grid import Panel, grid, level_of
@@ -109,7 +109,7 @@ class LineDrawing:
         ]
         drawing.legend(figure, [*entries, *self._marks.values()])
         for beginning, items in self._remarks.items():
-            drawing.add_to_caption(figure, f"{beginning}: {'; '.join(dict.fromkeys(items))}.")
+            captions.add_note(figure, f"{beginning}: {'; '.join(dict.fromkeys(items))}.")
         return figure
 
     def _leave_out_untrained(self) -> None:

@@ -16,7 +16,7 @@ from matplotlib.lines import Line2D
 from outagefl.analysis.claims import outcomes, verdicts
 from outagefl.analysis.claims.outcomes import has_verdict
 from outagefl.analysis.claims.verdicts import ClaimResult, headline_claims
-from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.figures.engine import captions, drawing
 from outagefl.analysis.figures.engine.figure_text import line_count, literal
 from outagefl.analysis.wording.claims import describe_basis, format_number, notices, unit
 from outagefl.analysis.wording.outcomes import describe_outcome
@@ -101,7 +101,7 @@ def draw(evaluated: pd.DataFrame) -> Figure:
         frameon=False,
         borderaxespad=0.2,
     )
-    drawing.add_to_caption(figure, _caveats(claims))
+    captions.add_note(figure, _caveats(claims))
     return figure
 
 

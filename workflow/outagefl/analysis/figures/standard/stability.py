@@ -8,7 +8,7 @@ from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 from matplotlib.patches import Patch
 
-from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.figures.engine import captions, drawing
 from outagefl.analysis.measurements.fidelity import DEMONSTRATION
 from outagefl.analysis.stats.effects import ALPHA
 from outagefl.study.display import label
@@ -25,7 +25,7 @@ def write(table: pd.DataFrame, pdf: Path | str, png: Path | str) -> None:
     """Draw a table from ``stability.by_length`` and save the figure, with the note on its data for its caption."""
     with drawing.theme():
         figure = draw(table)
-    drawing.add_data_note(figure, data_note(table))
+    captions.add_data_note(figure, data_note(table))
     drawing.save(figure, pdf, png)
 
 
