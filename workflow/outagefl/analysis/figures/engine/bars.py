@@ -1,7 +1,10 @@
-"""Draw gains as bars, with the published values beside them. A panel shows the numbers of a table."""
+"""Draw gains as bars, with the published values beside them. A panel shows the numbers of a table.
+
+A figure has the panels, clusters and bars for which we have a gain. Without any, it shows the published values.
+"""
 
 import math
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -12,137 +15,206 @@ from matplotlib.lines import Line2D
 from matplotlib.patches import Patch
 from matplotlib.patheffects import withStroke
 
-from outagefl.analysis.figures.engine import captions, curves, drawing
-from outagefl.analysis.figures.engine.figure_text import literal
+from outagefl.analysis.figures.engine import captions, curves, drawing, named_captions
+from outagefl.analysis.figures.engine.bar_values import Bar, PanelBars, published_bars, trained_bars
+from outagefl.analysis.figures.engine.figure_text import line_count, literal
 from outagefl.analysis.measurements.cells import Cells
-from outagefl.analysis.tables.engine import caption
-from outagefl.analysis.tables.engine.grid import TableGrid
+from outagefl.analysis.measurements.coverage import Coverage, Setting
+from outagefl.analysis.tables.engine.caption import MEANINGS, baseline_name
+from outagefl.analysis.tables.engine.grid import Levels
 from outagefl.analysis.tables.engine.named import HEADINGS
-from outagefl.analysis.tables.engine.tuned import at_best_levels
-from outagefl.analysis.tables.engine.values import Number, TableEntry, Value, entries
+from outagefl.analysis.tables.engine.tuned import is_tuned
+from outagefl.analysis.wording.coverage import describe_settings
+from outagefl.analysis.wording.settings import listing
 from outagefl.study import display
+from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.result_figure import BarPanel
+from outagefl.study.formats.result_table import BY_CLIENT
 
 INK = "#222222"
 HALO = withStroke(linewidth=2, foreground="white")  # keeps an interval visible on a dark bar
 ROOM = 0.84  # the share of the distance between two ticks that bars take
 ROW, CLUSTERS, FRAME = 0.17, 1.6, 0.6  # inches: a horizontal bar, a panel of vertical bars, a panel's title and axis
-TICK_CHARACTERS = 88  # in the width of a panel
+NARROW, FEW = 4.6, 2  # the width in inches of a partial figure whose panels have at most so many clusters
+CHARACTERS = 13  # in an inch of the figure's width
 HATCHES = ("", "////", "....", "xxxx", "\\\\\\\\")  # these tell apart the methods that share a colour
-ASTERISK: dict[str, Any] = {"marker": (6, 2, 0), "markeredgewidth": 0.6, "linestyle": ""}  # six spokes
+FILLS = ("full", "left", "bottom", "right", "top")  # and these their marks, where there are no bars
 PUBLISHED: dict[str, Any] = {**curves.PUBLISHED_VALUE, "markersize": 3.5, "markeredgewidth": 0.8}
+
+Cluster = tuple[Levels, str]
 
 
 @dataclass(frozen=True)
-class _Bar:
-    """One value of a panel, with the level of its row and the printed name of its column and metric."""
+class _Panel:
+    """A panel with its texts: its title, and the name of each cluster. A panel without clusters has horizontal bars."""
 
-    row: str
-    cluster: str
-    value: Value
-
-    @property
-    def ours(self) -> Number:
-        return self.value.ours if isinstance(self.value.ours, Number) else Number()
+    layout: BarPanel
+    bars: Sequence[Bar]
+    title: str
+    clusters: Mapping[Cluster, str]
 
     @property
-    def published(self) -> Number:
-        return self.value.published if isinstance(self.value.published, Number) else Number()
+    def height(self) -> float:
+        return CLUSTERS if self.clusters else ROW * len(self.bars)
 
 
-def draw(panels: Sequence[BarPanel], cells: Cells, methods: Sequence[str] | None) -> Figure:
+def draw(result: NamedResult, layouts: Sequence[BarPanel], cells: Cells) -> Figure:
     """Draw panels below each other.
 
     A panel with one value a row has horizontal bars. Otherwise each column or metric is a cluster of vertical bars.
-
-    Args:
-        panels: The layout of each panel.
-        cells: The result's cells.
-        methods: The result's methods, if it orders them.
     """
-    tables = [entries(TableGrid(panel, at_best_levels(cells, panel.tuned), methods), cells) for panel in panels]
-    all_bars = [list(_bars(panel, table)) for panel, table in zip(panels, tables, strict=True)]
-    heights = [
-        CLUSTERS if panel.has_clusters else ROW * len(bars) for panel, bars in zip(panels, all_bars, strict=True)
-    ]
-    height = sum(heights) + FRAME * len(panels) + drawing.LEGEND_ROOM
-    figure = Figure(figsize=(drawing.WIDTH, height), layout="constrained")
-    all_axes = figure.subplots(len(panels), squeeze=False, height_ratios=heights).flatten()
-    for axes, panel, bars in zip(all_axes, panels, all_bars, strict=True):
-        axes.set_title(literal(panel.title, TICK_CHARACTERS))
-        gain = cells.score.with_gain_unit(f"gain over {caption.baseline_name(panel)}")
-        if panel.has_clusters:
-            _draw_clusters(axes, panel, bars)
-            axes.set_ylabel(drawing.along(gain, CLUSTERS))
-        else:
-            _draw_rows(axes, panel, bars)
-            axes.set_xlabel(literal(gain, TICK_CHARACTERS))
-    every_bar = [bar for bars in all_bars for bar in bars]
-    if marks := list(_marks(every_bar)):
-        drawing.legend(figure, marks)
-    captions.add_note(figure, " ".join(_caption(panels, [entry for table in tables for entry in table], cells)))
+    trained = [trained_bars(layout, cells, result.methods) for layout in layouts]
+    shown = [each for each in trained if each.bars]
+    shown = shown or [published_bars(layout, cells, result.methods) for layout in layouts]
+    coverage = Coverage.of(cells)
+    panels = [_panel(each, coverage) for each in shown]
+    is_narrow = coverage.is_partial and all(len(panel.clusters) <= FEW for panel in panels)
+    figure = _draw_panels(panels, cells, NARROW if is_narrow else drawing.WIDTH)
+    bars = [bar for panel in panels for bar in panel.bars]
+    if any(bar.is_trained for bar in bars):
+        drawing.legend(figure, list(_legend_entries(panels, bars)))
+    named_captions.describe(figure, result.title, cells, _shown(panels, bars, cells))
+    for note in dict.fromkeys(_notes(shown, bars, coverage)):
+        captions.add_note(figure, note)
     return figure
 
 
-def _bars(panel: BarPanel, table: Sequence[TableEntry]) -> Iterator[_Bar]:
-    for entry in table:
-        # Bars are read as shares of the line, so it must not stand for more settings than they do.
-        partial = {other.trained for other in table if other.column == entry.column and other.is_partial}
-        if entry.row[0] == panel.line and partial - {entry.trained}:
-            continue
-        names = list(map(display.label, entry.column, panel.columns))
-        for value in entry.values:
-            metric = [HEADINGS[value.name]] if panel.metrics != ["gain"] else []
-            yield _Bar(entry.row[0], display.SEPARATOR.join([*names, *metric]), value)
+def _panel(values: PanelBars, coverage: Coverage) -> _Panel:
+    """Name a panel and its clusters. Settings that all clusters pool go into the title, and others below their own."""
+    layout, title = values.layout, values.layout.title
+    first = {bar.cluster: bar for bar in reversed(values.bars)}
+    clusters = _in_order(values)
+    names = {cluster: _cluster_name(layout, cluster) for cluster in clusters}
+    pooled = {cluster: _pooled_settings(first[cluster], layout, coverage) for cluster in clusters}
+    in_title = []
+    if len(clusters) == 1 and not any(bar.row == layout.line for bar in values.bars):
+        in_title.append(names.pop(clusters[0]))
+    if len(set(pooled.values())) == 1:
+        in_title.append(pooled[clusters[0]])
+    else:
+        names = {cluster: f"{name}\n({pooled[cluster] or 'all settings'})" for cluster, name in names.items()}
+    details = ", ".join(filter(None, in_title))
+    return _Panel(layout, values.bars, ": ".join(filter(None, [title, details])), names)
 
 
-def _draw_rows(axes: Axes, panel: BarPanel, bars: Sequence[_Bar]) -> None:
+def _in_order(values: PanelBars) -> list[Cluster]:
+    """Return a panel's clusters in the paper's order, which the first row alone may not have."""
+    present = {bar.cluster for bar in values.bars}
+    every = [(column, metric) for column in values.columns for metric in values.layout.metrics]
+    return [cluster for cluster in every if cluster in present]
+
+
+def _cluster_name(layout: BarPanel, cluster: Cluster) -> str:
+    column, metric = cluster
+    names = list(map(display.label, column, layout.columns))
+    return display.SEPARATOR.join([*names, HEADINGS[metric]] if layout.metrics != ["gain"] else names)
+
+
+def _pooled_settings(bar: Bar, layout: BarPanel, coverage: Coverage) -> str:
+    """Name the settings behind a bar by the factors that it pools. Empty if these are all that the paper pools."""
+    if not bar.is_partial:
+        return ""
+    all_levels = {pair for setting in coverage.settings_of(bar.cells) for pair in setting}
+    varying = [factor for factor in layout.mean_over if sum(name == factor for name, _ in all_levels) > 1]
+    settings: list[Setting] = []
+    for setting in coverage.settings_of(bar.trained_cells):
+        settings.append(tuple(pair for pair in setting if pair[0] in varying))
+    return describe_settings(list(dict.fromkeys(settings)))
+
+
+def _draw_panels(panels: Sequence[_Panel], cells: Cells, width: float) -> Figure:
+    characters = int(CHARACTERS * width)
+    heights = [panel.height for panel in panels]
+    height = sum(heights) + FRAME * len(panels) + drawing.LEGEND_ROOM
+    figure = Figure(figsize=(width, height), layout="constrained")
+    all_axes = figure.subplots(len(panels), squeeze=False, height_ratios=heights).flatten()
+    has_side_legend = any(panel.clusters for panel in panels)
+    title_width = characters - 14 * has_side_legend - 6
+    for axes, panel in zip(all_axes, panels, strict=True):
+        title = literal(panel.title, title_width)
+        axes.set_title(title)
+        gain = cells.score.with_gain_unit(f"gain over {baseline_name(panel.layout)}")
+        ticks = [literal(name, characters // len(panel.clusters)) for name in panel.clusters.values()]
+        drawing.grow(figure, height=drawing.LINE * (line_count(title) + line_count(*ticks) - 2))
+        if panel.clusters:
+            _draw_clusters(axes, panel)
+            axes.set_xticks(range(len(ticks)), ticks)
+            axes.set_ylabel(drawing.along(gain, CLUSTERS))
+        else:
+            _draw_rows(axes, panel)
+            axes.set_xlabel(literal(gain, title_width))
+    return figure
+
+
+def _draw_rows(axes: Axes, panel: _Panel) -> None:
     """Draw a horizontal bar for each row. Our interval lies above the published one."""
     axes.use_sticky_edges = False  # or a mark at zero would be cut in half
-    for y, bar in enumerate(bars):
-        if not math.isnan(bar.ours.mean):
+    for y, bar in enumerate(panel.bars):
+        if bar.is_trained:
             axes.barh(y, bar.ours.mean, ROOM, color=display.line_style(bar.row)["color"])
-            axes.plot([bar.ours.low, bar.ours.high], [y - 0.2] * 2, color=INK, linewidth=1.2)
-        axes.plot([bar.published.low, bar.published.high], [y + 0.15] * 2, color=INK, linewidth=0.6)
-        axes.plot(bar.published.mean, y + 0.15, color=INK, **PUBLISHED)
-    names = [display.label(bar.row, panel.rows[0]) + caption.PARTIAL * bar.value.is_partial for bar in bars]
-    axes.set_yticks(range(len(bars)), [literal(name, drawing.UNBROKEN) for name in names])
-    axes.set_ylim(len(bars) - 0.4, -0.6)
+            axes.plot([bar.ours.low, bar.ours.high], [y - 0.2] * 2, color=INK, linewidth=1.2, path_effects=[HALO])
+        if bar.is_published:
+            axes.plot([bar.published.low, bar.published.high], [y + 0.15] * 2, color=INK, linewidth=0.6)
+            axes.plot(bar.published.mean, y + 0.15, color=INK, **PUBLISHED)
+    names = [display.label(bar.row, panel.layout.rows[0]) for bar in panel.bars]
+    axes.set_yticks(range(len(names)), [literal(name, drawing.UNBROKEN) for name in names])
+    axes.set_ylim(len(names) - 0.4, -0.6)
     axes.axvline(0, color=INK, linewidth=0.8)
     axes.grid(visible=False, axis="y")
 
 
-def _draw_clusters(axes: Axes, panel: BarPanel, bars: Sequence[_Bar]) -> None:
-    """Draw clusters of vertical bars, and a legend of the rows beside them."""
-    clusters = list(dict.fromkeys(bar.cluster for bar in bars))
-    names = display.labels((bar.row for bar in bars), panel.rows[0])
-    looks = _looks([row for row in names if row != panel.line])
-    shifts = curves.side_by_side(looks, ROOM)
-    for bar in bars:
-        x, ours = clusters.index(bar.cluster) + shifts.get(bar.row, -ROOM / 2), bar.ours
-        mark = PUBLISHED
-        if bar.row in looks and math.isnan(ours.mean):  # without a bar, the colour says whose mark this is
-            mark = PUBLISHED | {"markerfacecolor": looks[bar.row]["facecolor"], "markersize": 5, "markeredgewidth": 0.4}
-        elif bar.row in looks:
-            axes.bar(x, ours.mean, ROOM / len(looks), **looks[bar.row])
-        if bar.row == panel.line:
-            y, width = (bar.published.mean, 0.5) if math.isnan(ours.mean) else (ours.mean, 1.2)
-            axes.plot([x, x + ROOM], [y, y], "--", color=INK, linewidth=width)
-        axes.plot([x, x], [ours.low, ours.high], color=INK, linewidth=1.2, path_effects=[HALO])
-        axes.plot(x, bar.published.mean, color=INK, **mark)
-        if bar.value.is_partial and not math.isnan(ours.mean):
-            ends = [each for each in (ours.mean, ours.low, ours.high, bar.published.mean) if not math.isnan(each)]
-            end, offset = (min(ends), -9) if ours.mean < 0 else (max(ends), 1)
-            axes.annotate(caption.PARTIAL, (x, end), (0, offset), textcoords="offset points", ha="center")
-    axes.set_xticks(range(len(clusters)), [literal(name, TICK_CHARACTERS // len(clusters)) for name in clusters])
-    axes.set_xlim(-0.5, len(clusters) - 0.5)
+def _draw_clusters(axes: Axes, panel: _Panel) -> None:
+    """Draw clusters of vertical bars, and a legend of the rows beside them. All bars have the same width."""
+    line = panel.layout.line
+    names = display.labels((bar.row for bar in panel.bars), panel.layout.rows[0])
+    looks = _looks([row for row in names if row != line])
+    by_cluster = [[bar for bar in panel.bars if bar.cluster == cluster] for cluster in panel.clusters]
+    width = ROOM / max(len(looks), 1)
+    handles: dict[str, Artist] = {}
+    for place, bars in enumerate(by_cluster):
+        rows = [bar.row for bar in bars if bar.row != line]
+        shifts = curves.side_by_side(rows, width * len(rows))
+        for bar in bars:
+            if bar.row == line:
+                handles[bar.row] = _draw_line(axes, bar, place - ROOM / 2)
+            else:
+                handles[bar.row] = _draw_bar(axes, bar, place + shifts[bar.row], width, looks[bar.row])
+    axes.set_xlim(-0.5, len(by_cluster) - 0.5)
     axes.margins(y=0.1)
     axes.axhline(0, color=INK, linewidth=0.8)
     axes.grid(visible=False, axis="x")
-    dashes = Line2D([], [], linewidth=1.2, linestyle="--", color=INK)
-    handles = [Patch(**looks[row]) if row in looks else dashes for row in names]
-    texts = [literal(name, drawing.NAME) for name in names.values()]
-    axes.legend(handles, texts, loc="center left", bbox_to_anchor=(1, 0.5))
+    drawn = dict.fromkeys(bar.row for bar in panel.bars if bar.is_trained or bar.is_published)
+    texts = [literal(names[row], drawing.NAME) for row in drawn]
+    if drawn:
+        axes.legend([handles[row] for row in drawn], texts, loc="center left", bbox_to_anchor=(1, 0.5))
+
+
+def _draw_bar(axes: Axes, bar: Bar, x: float, width: float, look: Mapping[str, Any]) -> Artist:
+    """Draw a vertical bar with its marks, and return what stands for its row in the legend."""
+    if bar.is_trained:
+        axes.bar(x, bar.ours.mean, width, **look)
+        _draw_marks(axes, bar, x)
+        return Patch(**look)
+    # Without a bar, the colour says whose mark this is.
+    fill = FILLS[HATCHES.index(look["hatch"])]
+    coloured = {"markerfacecolor": look["facecolor"], "markerfacecoloralt": "white", "fillstyle": fill}
+    [mark] = axes.plot(x, bar.published.mean, color=INK, **PUBLISHED | coloured | {"markersize": 5})
+    return mark
+
+
+def _draw_line(axes: Axes, bar: Bar, left: float) -> Artist:
+    """Draw a gain as a dashed line across its cluster, and return that line."""
+    y = bar.ours.mean if bar.is_trained else bar.published.mean
+    [dashes] = axes.plot([left, left + ROOM], [y, y], "--", color=INK, linewidth=1.2)
+    if bar.is_trained:
+        _draw_marks(axes, bar, left)
+    return dashes
+
+
+def _draw_marks(axes: Axes, bar: Bar, x: float) -> None:
+    axes.plot([x, x], [bar.ours.low, bar.ours.high], color=INK, linewidth=1.2, path_effects=[HALO])
+    if bar.is_published:
+        axes.plot(x, bar.published.mean, color=INK, **PUBLISHED)
 
 
 def _looks(rows: Sequence[str]) -> dict[str, dict[str, Any]]:
@@ -154,24 +226,67 @@ def _looks(rows: Sequence[str]) -> dict[str, dict[str, Any]]:
     return looks
 
 
-def _marks(bars: Sequence[_Bar]) -> Iterator[Artist]:
-    if any(not math.isnan(bar.ours.mean) for bar in bars):
-        yield Patch(color="#777777", label="ours")
-    if any(not math.isnan(bar.ours.low) for bar in bars):
+def _has_intervals(bars: Sequence[Bar]) -> bool:
+    return any(not math.isnan(bar.ours.low) for bar in bars)
+
+
+def _has_published_intervals(panels: Sequence[_Panel]) -> bool:
+    """Return whether any is drawn. Only horizontal bars have room for them."""
+    return any(not math.isnan(bar.published.low) for panel in panels if not panel.clusters for bar in panel.bars)
+
+
+def _legend_entries(panels: Sequence[_Panel], bars: Sequence[Bar]) -> Iterator[Artist]:
+    yield Patch(color="#777777", label="ours")
+    if _has_intervals(bars):
         yield Line2D([], [], color=INK, linewidth=1.2, label=curves.INTERVAL.get_label())
-    if any(not math.isnan(bar.published.mean) for bar in bars):
+    if any(bar.is_published for bar in bars):
         yield Line2D([], [], color=INK, label="published value", **PUBLISHED)
-    if any(bar.value.is_partial for bar in bars):  # summaries show the figure without its caption
-        yield Line2D([], [], color=INK, label="some settings only", **ASTERISK)
+    if _has_published_intervals(panels):
+        yield Line2D([], [], color=INK, linewidth=0.6, label=f"published {curves.INTERVAL.get_label()}")
 
 
-def _caption(panels: Sequence[BarPanel], table: Sequence[TableEntry], cells: Cells) -> Iterator[str]:
-    yield from caption.explanations(panels, table, cells)
-    if any(not entry.trained for entry in table):
-        yield "What is not trained has no bar, and its mark is the published value of all its settings."
-    yield from caption.gaps(table)
-    if any(panel.line for panel in panels) and any(entry.is_partial for entry in table):
-        yield "A dashed line is left out where it would pool other settings than the bars below it."
-    diverged = display.labels(entry.row[0] for entry in table if entry.diverged)
-    if diverged:
+def _shown(panels: Sequence[_Panel], bars: Sequence[Bar], cells: Cells) -> named_captions.Shown:
+    """Put the bars and marks into the words of a caption."""
+    trained = [bar for bar in bars if bar.is_trained]
+    baselines = listing(baseline_name(panel.layout) for panel in panels)
+    gain = f"the gain in {cells.score.label} over {baselines}"
+    seeds = named_captions.of_seeds({bar.seeds for bar in trained}, "paired seeds")
+    pooled = ", with all settings of a bar counting equally" if any(len(bar.trained_cells) > 1 for bar in bars) else ""
+    subject = f"Bars show {gain} {named_captions.scoring_time(cells)}, {seeds}{pooled}.{cells.score.gain_note}"
+    has_published = any(bar.is_published for bar in bars)
+    marks = ["black lines are their 95 % t intervals"] if _has_intervals(bars) else []
+    if has_published:
+        marks.append("diamonds are the published gains in the same settings" if trained else f"diamonds show {gain}")
+    if _has_published_intervals(panels):
+        marks.append("thin lines are the paper's 95 % intervals")
+    drawn = [cell for bar in trained for cell in bar.trained_cells]
+    return named_captions.Shown(drawn, subject, marks, has_published)
+
+
+def _notes(panels: Sequence[PanelBars], bars: Sequence[Bar], coverage: Coverage) -> Iterator[str]:
+    """Yield the caveats of the bars. One may come several times."""
+    for panel in panels:
+        layout = panel.layout
+        yield from (MEANINGS[metric] for metric in layout.metrics if metric in MEANINGS)
+        if any(is_tuned(cell, layout.tuned) for bar in panel.bars for cell in bar.trained_cells):
+            factors = " and the ".join(map(display.symbol, layout.tuned))
+            yield f"Where the {factors} varies, each method has its best one on each data set, chosen on these runs."
+    if left_out := coverage.settings_of(cell for panel in panels for cell in panel.left_out):
+        yield (
+            "Bars that stand together pool only the settings that all of them have. "
+            f"This leaves out some runs on {describe_settings(left_out)}."
+        )
+    if any(bar.is_partial and bar.is_published for bar in bars):
+        yield "The published gains come from the paper's rounded values, and are missing where it gives none."
+    if diverged := display.labels(bar.row for bar in bars if bar.diverged):
         yield f"Diverged: {'; '.join(diverged.values())}."
+    if coverage.trained and not any(bar.is_trained for bar in bars):
+        yield _why_no_gain([panel.layout for panel in panels], coverage)
+
+
+def _why_no_gain(layouts: Sequence[BarPanel], coverage: Coverage) -> str:
+    has_pairs = len(coverage.methods) > 1 and any(layout.baseline in coverage.methods for layout in layouts)
+    if has_pairs and all(set(layout.metrics) <= set(BY_CLIENT) for layout in layouts):
+        return "These gains need the values of single clients, which recorded runs do not keep."
+    baselines = listing(map(baseline_name, layouts))
+    return f"A gain needs runs of a method and of {baselines} with the same setting and seed."

@@ -234,7 +234,7 @@ def save(figure: Figure, pdf: Path | str, png: Path | str, note: str = "") -> No
     A ``note`` on the data is drawn above the panels. It is meant for a figure that is shown without a caption.
     """
     if note:
-        _draw_note(figure, f"Data: {note}")
+        draw_note(figure, f"Data: {note}")
     with theme(), replacing(pdf) as new:  # canvases draw once each, while Figure.savefig would draw everything twice
         families, missing = choose_fonts(figure)
         if families:
@@ -270,7 +270,8 @@ def _without_layout_tables() -> Iterator[None]:
         dropped[:] = before
 
 
-def _draw_note(figure: Figure, note: str) -> None:
+def draw_note(figure: Figure, note: str) -> None:
+    """Write a note above the panels, for what a reader must know even without the caption."""
     text = literal(note, int(14 * figure.get_figwidth()))
     before = figure.get_suptitle()
     figure.suptitle(f"{before}\n{text}".lstrip(), x=0.01, ha="left", fontsize=SMALL_FONT, color="#555555")

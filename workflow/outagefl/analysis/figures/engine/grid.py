@@ -28,16 +28,44 @@ def level_of(cell: Cell, name: str) -> str:
     return {**cell.levels, METHOD: cell.method, EXPERIMENT: cell.experiment}.get(name, "")
 
 
+def trained_part(layout: FigureLayout, cells: Sequence[Cell]) -> tuple[FigureLayout, list[Cell]]:
+    """Leave out the rows, columns, lines and places on the x axis in which nothing is trained, unless that is all.
+
+    Returns:
+        The layout for the remaining cells, and those cells.
+    """
+    trained = [cell for cell in cells if _has_value(cell, layout, cells)]
+    if not trained:
+        return layout, list(cells)
+    names = [name for placed in layout.places.values() for name in placed]
+    levels = {(name, level_of(cell, name)) for cell in trained for name in names} | {(METHOD, layout.baseline)}
+    kept = [cell for cell in cells if all((name, level_of(cell, name)) in levels for name in names)]
+    if all(cell.method in layout.in_every_panel for cell in trained):  # no method is left to name a panel
+        rows, columns = ([name for name in each if name != METHOD] for each in (layout.rows, layout.columns))
+        layout = layout.model_copy(update={"rows": rows, "columns": columns, "in_every_panel": []})
+    return layout, kept
+
+
+def _has_value(cell: Cell, layout: FigureLayout, cells: Sequence[Cell]) -> bool:
+    """Return whether a cell has runs to draw. A gain needs a run of the baseline with one of the same seeds."""
+    if not layout.baseline:
+        return bool(cell.runs)
+    partners = [each for each in cells if each.method == layout.baseline and each.setting == cell.setting]
+    return cell.method != layout.baseline and any(cell.seeds & each.seeds for each in partners)
+
+
 def grid(layout: FigureLayout, cells: Sequence[Cell]) -> list[list[Panel]]:
     """Return the panels row by row, in the order of the cells, before rows are wrapped."""
     everywhere = [*layout.in_every_panel, layout.baseline]
     own = [cell for cell in cells if cell.method not in everywhere]
+    drawn = [cell for cell in cells if cell.method != layout.baseline]
 
     def levels_in(cell: Cell, names: Sequence[str], metric: str) -> tuple[str, ...]:
         return tuple(metric if name == METRIC else level_of(cell, name) for name in names)
 
     def combinations(names: Sequence[str]) -> list[dict[str, str]]:
-        found = [levels_in(cell, names, metric) for metric, cell in product(layout.metrics, own)]
+        placed = own if METHOD in names else drawn
+        found = [levels_in(cell, names, metric) for metric, cell in product(layout.metrics, placed)]
         first = {(place, level): None for levels in found for place, level in enumerate(levels)}
         rank = {key: number for number, key in enumerate(first)}
         ordered = sorted(set(found), key=lambda levels: [rank[key] for key in enumerate(levels)])

@@ -1,6 +1,6 @@
-"""Draw a paper's figure with its panels and axes, from the runs that are trained and the published values."""
+"""Draw a paper's figure from the runs that are trained, with the published values beside them."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
 from typing import Any
@@ -13,16 +13,17 @@ from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 from matplotlib.ticker import MaxNLocator
 
-from outagefl.analysis.figures.engine import bars, captions, curves, drawing, inputs
+from outagefl.analysis.figures.engine import bars, captions, curves, drawing, inputs, named_captions
 from outagefl.analysis.figures.engine.distinct_styles import distinct_looks
 from outagefl.analysis.figures.engine.figure_text import literal
-from outagefl.analysis.figures.engine.grid import Panel, grid, level_of
+from outagefl.analysis.figures.engine.grid import Panel, grid, level_of, trained_part
 from outagefl.analysis.figures.engine.values import PanelValues
 from outagefl.analysis.measurements import runs
 from outagefl.analysis.measurements.cells import Cell, Cells
 from outagefl.analysis.measurements.numbers import NO_BREAK
 from outagefl.analysis.measurements.score import Score
 from outagefl.analysis.stats.effects import over_seeds
+from outagefl.analysis.wording.settings import listing, span
 from outagefl.analysis.wording.units import TIME_UNITS, readable_unit
 from outagefl.simulation.metric_info import MetricInfo
 from outagefl.study import display
@@ -33,26 +34,37 @@ NOT_TRAINED = "not trained"
 NOTE: dict[str, Any] = {"color": "#555555", "bbox": {"color": "white", "pad": 0.5}, "in_layout": False}
 LOW_PANEL, HIGH_PANEL = 1.7, 1.9  # inches, with more than two rows or three columns, and with fewer
 TICK_CHARACTERS = 13  # that fit into an inch of the figure's width
+MARKS = {  # the clause of a caption for each mark that it explains
+    "curve": "thin lines with hollow dots are the published curves",
+    "value": "hollow diamonds are the published values",
+    "seed": "pale dots are single seeds",
+    "never": "a cross marks a target that is never reached",
+}
 
 
 def draw(result: NamedResult, cells: Cells) -> Figure:
-    """Draw a result that has a figure. The caller sets ``drawing.theme`` and the study's styles.
+    """Draw a result that has a figure, with its caption. The caller sets ``drawing.theme`` and the study's styles.
 
     Lines are means over seeds, as in ``curves.draw_curves``. Published curves are thin lines with hollow dots, and
-    published values are hollow diamonds. A line without any run is marked in the legend. Rows and columns of panels
-    without any run are left out, unless nothing is trained. The caption names them and all other gaps.
+    published values are hollow diamonds. The figure has only the panels, lines and points that have runs. Without any
+    run, it has the paper's panels with the published values.
     """
     layout = result.figure or FigureLayout()
     if layout.inputs:
-        return inputs.draw(layout.inputs, cells.settings)
+        figure = inputs.draw(layout.inputs, cells.settings)
+        captions.describe(figure, result.note, result.title)
+        return figure
     if not cells.cells:
         figure, (axes,) = drawing.panels([""], "", "")
         _mark_as_empty(axes)
         return figure
     with distinct_looks(list(dict.fromkeys(cell.method for cell in cells.cells))):
         if layout.bars:
-            return bars.draw(layout.bars, cells, result.methods)
-        return LineDrawing(layout, cells).figure()
+            return bars.draw(result, layout.bars, cells)
+        lines = LineDrawing(layout, cells)
+        figure = lines.figure()
+    named_captions.describe(figure, result.title, cells, lines.shown())
+    return figure
 
 
 class LineDrawing:
@@ -61,21 +73,23 @@ class LineDrawing:
     shares_one_y_axis = False  # otherwise only neighbours with the same metric share theirs
 
     def __init__(self, layout: FigureLayout, cells: Cells) -> None:
+        layout, kept = trained_part(layout, cells.cells)
+        cells = replace(cells, cells=kept)
         self._layout = layout
         self._cells = cells
         self._values = PanelValues(layout, cells)
         rows = grid(layout, cells.cells)
         self._columns = min(layout.wrap or len(rows[0]), len(rows[0]))
         self._rows = [row[start : start + self._columns] for row in rows for start in range(0, len(row), self._columns)]
-        self._remarks: dict[str, list[str]] = {}  # the beginning of a sentence of the caption → what it lists
+        self._remarks: dict[str, list[str]] = {}  # the beginning of a note → what it lists
         self._leave_out_untrained()
         self._height = LOW_PANEL if len(self._rows) > 2 or self._columns > 3 else HIGH_PANEL
         shown = [cell for cell in cells.cells if cell.method != layout.baseline]
         self._lines = list(dict.fromkeys(level_of(cell, layout.lines) for cell in shown))
         self._style = display.line_style if layout.lines == METHOD else drawing.level_styles(self._lines).__getitem__
         panels = [panel for row in rows for panel in row]
-        trained = [cell for panel in panels for cell in self._trained_cells(panel)]
-        self._trained = {level_of(cell, layout.lines) for cell in trained}
+        self._trained = [cell for panel in panels for cell in self._trained_cells(panel)]
+        self._published_lines: set[str] = set()
         self._marks: dict[str, Artist] = {}
 
     def figure(self) -> Figure:
@@ -102,45 +116,67 @@ class LineDrawing:
                     groups[0].append((axes, panel))
                 else:
                     groups.append([(axes, panel)])
+        for axes, below in zip(all_axes, panels[self._columns :], strict=False):
+            if not below.cells:
+                axes.set_xlabel(all_axes[-1].get_xlabel())
         for group in groups:
             self._draw_group(group)
-        entries = [
-            Line2D([], [], linewidth=1.5, label=self._legend_text(line), **self._style(line)) for line in self._lines
-        ]
-        drawing.legend(figure, [*entries, *self._marks.values()])
+        if entries := [*self._line_entries(), *self._marks.values()]:
+            drawing.legend(figure, entries)
         for beginning, items in self._remarks.items():
             captions.add_note(figure, f"{beginning}: {'; '.join(dict.fromkeys(items))}.")
         return figure
 
+    def shown(self) -> named_captions.Shown:
+        """Put the lines and marks that ``figure`` has drawn into the words of a caption."""
+        marks = [clause for mark, clause in MARKS.items() if mark in self._marks]
+        if "interval" in self._marks and self._layout.x == TIME:
+            marks.insert(0, "the vertical bars at their ends are 95 % t intervals of the last evaluation")
+        elif "interval" in self._marks:
+            marks.insert(0, "vertical bars are their 95 % t intervals")
+        return named_captions.Shown(self._trained, self._subject(), marks, bool(self._published_lines))
+
+    def _subject(self) -> str:
+        """Say what our lines or points are."""
+        layout = self._layout
+        counts = {len(cell.runs) for cell in self._trained}
+        seeds = named_captions.of_seeds(counts)
+        values = listing(f"the {self._y_name(metric)}" for metric in layout.metrics)
+        if layout.x == TIME:
+            return f"Lines show {values} during training, {seeds}."
+        if layout.target is not None:
+            curve = "a single run" if counts == {1} else f"the mean of {span(counts or {0})} seeds"
+            return f"Points show {values} is first reached by {curve}."
+        return f"Points show {values} {named_captions.scoring_time(self._cells)}, {seeds}."
+
+    def _line_entries(self) -> Iterator[Line2D]:
+        """Yield the legend's entry for each line of ours or, without any, for each published one."""
+        names = self._names(self._layout.lines, self._lines)
+        published = curves.PUBLISHED_CURVE if "curve" in self._marks else curves.PUBLISHED_VALUE
+        for line in self._lines:
+            if self._trained:
+                yield Line2D([], [], linewidth=1.5, label=names[line], **self._style(line))
+            elif line in self._published_lines:
+                yield Line2D([], [], label=names[line], **{**self._style(line), **published})
+
     def _leave_out_untrained(self) -> None:
-        """Remove the rows and columns of panels that have no run, unless that would remove all."""
+        """Empty the panels that have no run, and remove the rows and columns of such, unless that would remove all."""
         placed = [(column, panel) for row in self._rows for column, panel in enumerate(row)]
         columns = sorted({column for column, panel in placed if self._trained_cells(panel)})
         if not columns:
             return
-        every = [panel for _, panel in placed if panel.cells]
         rows = [row for row in self._rows if any(map(self._trained_cells, row))]
         self._rows = []
         for row in rows:
-            self._rows.append([row[column] for column in columns if column < len(row)])
+            kept = [row[column] for column in columns if column < len(row)]
+            self._rows.append([panel if self._trained_cells(panel) else replace(panel, cells=[]) for panel in kept])
         self._columns = len(columns)
-        kept = [panel for row in self._rows for panel in row]
-        for panel in every:
-            if panel not in kept:
-                self._remark("Not trained, and left out", self._difference(panel, kept))
 
     def _trained_cells(self, panel: Panel) -> list[Cell]:
         return [cell for cell in self._values.drawn(panel) if self._values.is_trained(cell, panel)]
 
     def _remark(self, beginning: str, item: str) -> None:
         self._remarks.setdefault(beginning, []).append(item)
-
-    def _difference(self, panel: Panel, others: Sequence[Panel]) -> str:
-        """Name a panel by a level that none of the others has, or else by all its levels."""
-        for name, level in panel.levels.items():
-            if level and all(other.levels[name] != level for other in others):
-                return self._place(replace(panel, levels={name: level}))
-        return self._place(panel)
 
     def _place(self, panel: Panel) -> str:
         """Name a panel in one line. Empty for the only panel of a figure."""
@@ -176,7 +212,7 @@ class LineDrawing:
         return float(last)
 
     def _draw_panel(self, axes: Axes, panel: Panel) -> None:
-        """Draw a panel's lines, marks and x axis, and note for the caption what it lacks."""
+        """Draw a panel's lines, marks and x axis, and note what it lacks."""
         values = self._values.ours(panel)
         last = self._draw_lines(axes, panel, values)
         place = self._place(panel)
@@ -184,9 +220,7 @@ class LineDrawing:
             for what, lines in {"Not trained": self._gaps(panel), "Diverged": self._diverged(panel)}.items():
                 for name in lines:
                     self._remark(f"{what} ({place})" if place else what, name)
-        elif axes.has_data():
-            self._remark("Not trained, and shown only as published", place or "the whole figure")
-        else:
+        elif not axes.has_data():
             _mark_as_empty(axes)
         if self._values.has_device_time and not last:  # how long the runs take is known only afterwards
             axes.set_xticks([])
@@ -240,7 +274,7 @@ class LineDrawing:
         Curves that go only ``until`` some time get the published first rounds at targets, in place of a final value.
         """
         last = 0.0
-        for cell in self._values.drawn(panel):
+        for cell in self._trained_cells(panel) if self._trained else self._values.drawn(panel):
             line = level_of(cell, self._layout.lines)
             colour = self._style(line)["color"]
             curve = self._values.published_curve(cell, panel.metric)
@@ -250,6 +284,7 @@ class LineDrawing:
                 self._draw_first_rounds(axes, self._values.published_first_rounds(cell, panel.metric), colour)
             if len(curve):
                 last = max(last, curve["time"].max())
+                self._published_lines.add(line)
                 # Dots at a fixed distance on the page, or those of a narrow panel would merge into a thick line.
                 axes.plot(
                     curve["time"], curve["accuracy"], markevery=0.07, **self._style(line), **curves.PUBLISHED_CURVE
@@ -265,6 +300,7 @@ class LineDrawing:
                     x = _length(cell)
                     last = max(last, x)
                 axes.plot(x, value, color=colour, **curves.PUBLISHED_VALUE)
+                self._published_lines.add(line)
                 self._marks["value"] = Line2D(
                     [], [], label="published value", color="#777777", **curves.PUBLISHED_VALUE
                 )
@@ -287,9 +323,9 @@ class LineDrawing:
         return readable_unit(max(ends, default=1), TIME_UNITS)
 
     def _gaps(self, panel: Panel) -> list[str]:
-        """Name the lines and points that a panel lacks, except the lines that the legend marks as not trained."""
+        """Name the lines and points that a panel lacks."""
         x, lines = self._layout.x, self._layout.lines
-        drawn = [cell for cell in self._values.drawn(panel) if level_of(cell, lines) in self._trained]
+        drawn = self._values.drawn(panel)
         trained = [cell for cell in drawn if self._values.is_trained(cell, panel)]
         missing = [cell for cell in drawn if not self._values.is_trained(cell, panel)]
         empty_levels = {level_of(cell, x) for cell in missing} - {level_of(cell, x) for cell in trained}
@@ -330,14 +366,10 @@ class LineDrawing:
     def _title(self, panel: Panel) -> str:
         """Name a panel by its levels. Its metric is on the y axis, and is the title only if it has no other level."""
         if list(panel.levels) == [METRIC]:
-            return self._y_label(panel.metric).removesuffix(f" ({self._metric(panel.metric).unit})")
+            return self._y_name(panel.metric)
         levels = {name: level for name, level in panel.levels.items() if level and name != METRIC}
         names = [self._names(name, [level])[level] for name, level in levels.items()]
         return ("\n" if self._columns > 2 else display.SEPARATOR).join(names)
-
-    def _legend_text(self, line: str) -> str:
-        name = self._names(self._layout.lines, self._lines)[line]
-        return name if line in self._trained else f"{name}: {NOT_TRAINED}"
 
     def _x_label(self) -> str:
         if self._layout.x != TIME:
@@ -345,6 +377,10 @@ class LineDrawing:
         if self._values.has_device_time:
             return f"simulated time ({self._unit[0]})"
         return "virtual seconds" if self._values.has_seconds else "round"
+
+    def _y_name(self, metric: str) -> str:
+        """Name what a y axis shows, without the unit."""
+        return self._y_label(metric).removesuffix(f" ({self._metric(metric).unit})")
 
     def _y_label(self, metric: str) -> str:
         layout, shown = self._layout, self._metric(metric)
