@@ -1,0 +1,94 @@
+# What the report of the recorded runs and the terminal say about each paper: study → findings → sentences.
+# No number or verdict of ours is written here. A sentence names what it is about, and runs fill its {placeholders}.
+# It is left out if those runs are missing. If its `when` is not met, `otherwise` takes its place, or it is left out.
+# workflow/outagefl/study/formats/findings.py lists the keys, and analysis/wording/findings.py the placeholders.
+
+sfg:
+  - says:
+      - claim: S3
+        text: SFG-Cut is {lead} DFedAvg, as the mean of {settings} ({interval}).
+      - claim: S3
+        when: favourable settings
+        text: "These are among its best: the paper reports {published} for them, and {overall} over all."
+        otherwise: The paper reports {published}.
+  - says:
+      - scores: {experiment: main, task: cifar10, availability: bursty_0.8}
+        text: On CIFAR-10 under bursty outages, the {count} rules with a published accuracy lie {distance} it.
+    details:
+      - scores: {experiment: main, task: cifar100, availability: bursty_0.8}
+        text: On CIFAR-100, the {count} rules that we can compare lie {distance} the paper's values.
+  - says:
+      - scores: {experiment: main, task: cifar10, availability: bursty_0.8, method: sfg_cut}
+        against: {method: limited_merge}
+        when: tie
+        text: "Limited merging, an older baseline, ties SFG-Cut in that setting, as in the paper: they are {size} apart."
+        otherwise: In that setting, SFG-Cut is {lead} limited merging, an older baseline ({interval}).
+
+dflaa:
+  - says:
+      - claim: D3-emnist-50
+        text: At 50 % packet loss, DFL-AA is {lead} SWIFT on EMNIST ({interval}). The paper reports {published}.
+    details:
+      - claim: D3-cifar10-50
+        when: not tested
+        text: We have not tested the larger published lead, {published} points on CIFAR-10.
+        otherwise: On CIFAR-10 it is {lead} SWIFT ({interval}), and the paper reports {published}.
+      - claim: D3-emnist-50
+        when: stand-in data
+        text: Our EMNIST images stand in for the paper's.
+  - says:
+      - scores: {experiment: soft_dsgd, links.loss: 0.1, method: soft_dsgd}
+        against: {experiment: loss, task: emnist}
+        text: >-
+          The released code has a defect: its baseline Soft-DSGD discards most messages. Written as the paper describes it,
+          Soft-DSGD reaches {ours} instead of {other} at 10 % loss.
+    details:
+      - scores: {experiment: soft_dsgd, links.loss: 0.1, method: soft_dsgd}
+        against: {method: swift}
+        text: That is {lead} SWIFT, which the paper ranks second.
+  - says:
+      - claim: D3-weights
+        when: does not hold
+        text: DFL-AA's weights explain little of its lead.
+      - scores: {experiment: soft_dsgd, links.loss: 0.1, method: dflaa}
+        against: {method: soft_dsgd}
+        text: It is {lead} the corrected Soft-DSGD at 10 % loss.
+    details:
+      - scores: {experiment: soft_dsgd, links.loss: 0.5, method: dflaa}
+        against: {method: soft_dsgd}
+        text: At 50 % loss it is {lead} that rule, which averages all models uniformly ({interval}).
+
+fedswe:
+  - says:
+      - claim: [F2-fedau, F2-staircase, F2-stationary]
+        when: below published
+        text: We did not find the published lead over FedAU on CIFAR-10.
+      - claim: F2-fedau
+        text: Under sine availability, FedSWE is {lead} FedAU ({interval}); the paper reports a lead of {published}.
+      - claim: F2-staircase
+        text: Under staircase availability, it is {lead} FedAU ({interval}); the paper reports a lead of {published}.
+      - claim: F2-stationary
+        text: Under stationary availability, it is {lead} FedAU ({interval}); the paper reports a lead of {published}.
+    details:
+      - claim: [F2-fedau, F2-staircase, F2-stationary]
+        when: smaller lead possible
+        text: Our {seeds} do not rule out a smaller lead.
+      - claim: F2-staircase-k0
+        when: includes published
+        text: These runs have k = 100; for k = 0, the only variant with public code, our interval includes the published lead.
+        otherwise: These runs have k = 100; with k = 0, FedSWE is {lead} FedAU under staircase availability ({interval}).
+      - claim: [F2-fedau, F2-staircase]
+        when: other normalisation
+        text: The sine and staircase runs lack the authors' normalisation of the images.
+      - claim: F2-fedau
+        when: other value than chosen
+        key: server_learning_rate
+        text: The sine runs have the server learning rate {value}, whereas our search prefers {chosen}.
+  - says:
+      - scores: {experiment: cyclic_start_seeds, rule.k: 100}
+        against: {rule.k: 0}
+        text: Early in cyclic participation, FedSWE with interpolation (k = 100) is {lead} FedSWE without it.
+    details:
+      - scores: {experiment: cyclic_start_seeds, rule.k: 100}
+        against: {rule.k: 0}
+        text: This is after the first 1,000 of the paper's 20,000 rounds ({interval}), so it says nothing about final accuracy.

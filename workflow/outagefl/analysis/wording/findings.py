@@ -1,0 +1,104 @@
+"""Fill the sentences of ``config/findings.yaml``. The functions below give each kind of subject its placeholders."""
+
+import math
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from outagefl.analysis.claims.findings import (
+    Agreement,
+    CellDifference,
+    ClaimSubject,
+    PaperEvidence,
+    Subject,
+    all_meet,
+)
+from outagefl.analysis.measurements.numbers import NO_BREAK
+from outagefl.analysis.wording.claims import describe_interval, format_number
+from outagefl.study.display import counted
+from outagefl.study.formats.findings import DeclaredFinding, Sentence
+
+
+@dataclass(frozen=True)
+class Finding:
+    """A finding in plain sentences. Its details may be empty."""
+
+    says: str
+    details: str
+
+    def __str__(self) -> str:
+        return f"{self.says} {self.details}".strip()
+
+
+def describe_findings(declared: Iterable[DeclaredFinding], evidence: PaperEvidence) -> list[Finding]:
+    """Return those of a paper's findings for which there are runs."""
+    findings = [Finding(_joined(each.says, evidence), _joined(each.details, evidence)) for each in declared]
+    return [each for each in findings if each.says]
+
+
+def _joined(sentences: Iterable[Sentence], evidence: PaperEvidence) -> str:
+    texts = [_filled(each, evidence) for each in sentences]
+    return " ".join(filter(None, texts)).replace(" %", f"{NO_BREAK}%")
+
+
+def _filled(sentence: Sentence, evidence: PaperEvidence) -> str:
+    subjects = evidence.subjects(sentence)
+    if not subjects:
+        return ""
+    text = sentence.text if all_meet(subjects, sentence.when) else sentence.otherwise
+    return text.format_map(_placeholders(subjects[0]))
+
+
+def _placeholders(subject: Subject) -> dict[str, str]:
+    if isinstance(subject, ClaimSubject):
+        return _of_claim(subject)
+    return _of_difference(subject) if isinstance(subject, CellDifference) else _of_agreement(subject)
+
+
+def _of_claim(subject: ClaimSubject) -> dict[str, str]:
+    result = subject.result
+    settings = f"{result.settings_run:.0f} of the paper's {result.settings_claimed:.0f} settings"
+    return {
+        "lead": _lead(result.ours),
+        "interval": describe_interval(result.low, result.high, result.level),
+        "published": format_number(result.published),
+        "overall": format_number(subject.claim.published or math.nan),
+        "settings": settings if result.is_partial else "all the paper's settings",
+        "seeds": counted(f"{result.n:.0f}", "seeds"),
+        "value": f"{subject.value:g}",
+        "chosen": f"{subject.chosen:g}",
+    }
+
+
+def _of_difference(subject: CellDifference) -> dict[str, str]:
+    difference = subject.ours - subject.other
+    return {
+        "lead": _lead(difference),
+        "size": _points(abs(difference)),
+        "interval": describe_interval(subject.low, subject.high, subject.level),
+        "ours": f"{subject.ours:.1f} %",
+        "other": f"{subject.other:.1f} %",
+        "seeds": counted(str(subject.seeds), "seeds"),
+    }
+
+
+def _of_agreement(subject: Agreement) -> dict[str, str]:
+    sizes = [abs(each) for each in subject.deviations]
+    span = f"{min(sizes):.1f} to {max(sizes):.1f}{NO_BREAK}points"
+    if min(subject.deviations) > 0:
+        distance = f"{span} above"
+    elif max(subject.deviations) < 0:
+        distance = f"{span} below"
+    else:
+        bound = math.ceil(10 * max(sizes)) / 10
+        distance = f"within {bound:.1f}{NO_BREAK}points of"
+    return {"count": str(len(sizes)), "distance": distance}
+
+
+def _lead(difference: float) -> str:
+    """Word a difference so that the name of the other method can follow: ``6.7 points ahead of``."""
+    return f"{_points(abs(difference))} {'behind' if difference < 0 else 'ahead of'}"
+
+
+def _points(size: float) -> str:
+    decimals = 2 if size < 1 else 1
+    return f"{size:.{decimals}f}{NO_BREAK}points"
