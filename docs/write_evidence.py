@@ -18,12 +18,13 @@ from outagefl.analysis.claims.outcomes import FAILS, HOLDS, SMALLER, UNDECIDED, 
 from outagefl.analysis.claims.stored import read_claims
 from outagefl.analysis.claims.verdicts import FINDING, ClaimResult, from_table
 from outagefl.analysis.measurements.numbers import DASH
-from outagefl.analysis.report.combined import claims_of_scales
 from outagefl.analysis.report.shipped import CLAIMS, SHIPPED, shipped_folders
+from outagefl.analysis.report.summary.papers import claims_of_scales
 from outagefl.analysis.tables.standard.claims import sort_claims
 from outagefl.analysis.tables.standard.contents import COMPLETE, CONTENTS, NOT_TRAINED, PARTIAL, Entry, read_contents
-from outagefl.analysis.wording.claims import format_number, unit
+from outagefl.analysis.wording.claims import format_level, format_number, unit
 from outagefl.analysis.wording.outcomes import describe_outcome
+from outagefl.analysis.wording.papers import place_of
 from outagefl.errors import require_known
 from outagefl.study.config import read_study, read_yaml
 from outagefl.study.display import label
@@ -39,7 +40,7 @@ Rows = Iterator[list[str]]
 def coverage(*studies: str) -> Rows:
     """How many of each study's results and claims the recorded runs have tested. Checks of theory do not count."""
     yield ["source", "complete tables and figures", "in part", "claims tested", "hold", "do not hold", "undecided"]
-    for name in studies:
+    for name in sorted(studies, key=lambda each: place_of(_locate_all(each)[0][1])):
         states = Counter(each.state for each in _papers_results(name) if each.cells)
         own = _claims(name)
         by_runs = [each for each in own if each.says != FINDING]
@@ -113,11 +114,11 @@ def claims(study: str, *others: str) -> Rows:
     """The headline claims of a study that runs have tested, and those whose ids are among ``others``."""
     trained = [each for each in _claims(study) if each.n]
     require_known("tested claim", others, [each.id for each in trained], f"table: claims {study}")
-    yield ["claim", "comparison", "published", "ours [interval]", "seeds", "outcome"]
+    yield ["claim", "comparison", "published", "ours [interval]", "level", "seeds", "outcome"]
     for row in (each for each in trained if each.headline or each.id in others):
         comparison = (row.headline or row.text) + (", with equal tuning" if row.is_tuned else "")
         ours = f"{_ours(row)} {unit(row)}"
-        yield [row.id, comparison, _number(row.published), ours, f"{row.n:.0f}", describe_outcome(row)]
+        yield [row.id, comparison, _number(row.published), ours, format_level(row.level), f"{row.n:.0f}", describe_outcome(row)]
 
 
 def _locate(name: str) -> tuple[Path, str]:

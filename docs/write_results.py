@@ -11,6 +11,7 @@ from tempfile import TemporaryDirectory
 from outagefl import packaged
 from outagefl.analysis.report.shipped import shipped_folders
 from outagefl.analysis.tables.standard.contents import CONTENTS, Entry, read_contents
+from outagefl.analysis.wording.papers import in_order
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.costs import rough_seconds
 from outagefl.execution.project import Project
@@ -85,7 +86,8 @@ def _sections(prices: Prices) -> Iterator[str]:
     groups = [[f"`{name}`", meaning, *prices.of(name)] for name, meaning in GROUPS.items()]
     yield _table(["`--only`", "trains", *COSTS], groups)
     recorded = _recorded()
-    for study, settings in prices.settings.study_settings.items():
+    for study in in_order(prices.settings.study_settings):
+        settings = prices.settings.study_settings[study]
         rows = []
         for name, result in settings.results.items():
             if result.is_audit(settings.content):

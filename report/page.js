@@ -100,6 +100,15 @@
     for (const place of places.keys()) seen.observe(place);
   }
 
+  function unfold() {
+    const place = document.getElementById(location.hash.slice(1));
+    const folded = all("details:not([open])").filter((each) => each.contains(place) || (each.parentElement === place && place.matches(".folded")));
+    for (const each of folded) each.open = true;
+    if (folded.length) place.scrollIntoView();
+  }
+
+  unfold();
+  addEventListener("hashchange", unfold);
   const table = document.querySelector("table.claims");
   if (table) claims(table, document.querySelector(".filters"));
   const dialog = document.getElementById("zoom");

@@ -3,6 +3,10 @@
 # These are the numbers of the full study. A smaller scale replaces some of them. "Our choice" marks values on which the
 # paper is silent.
 title: "DFL-AA: asynchronous decentralised learning over lossy links"
+paper:
+  title: Asynchronous Decentralized Federated Learning over Lossy Wireless Links via Reception- and Age-Aware Aggregation
+  authors: [Chanuka A. S. Hewa Kaluannakkage, Rajkumar Buyya]
+  url: https://arxiv.org/abs/2606.10774v2
 idea: Nodes exchange models without rounds, giving less weight to old models and more to those from lossy links.
 caveats: >-
   The released Soft-DSGD discards most messages, because it accepts them only from nodes to which it also sends. The paper

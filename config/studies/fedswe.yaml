@@ -3,6 +3,10 @@
 # These are the numbers of the full study. A smaller scale replaces some of them. "Our choice" marks values on which the
 # paper is silent.
 title: "FedSWE: federated learning under non-stationary client availability"
+paper:
+  title: "Resilience Beyond Stationary Client Unavailability: Unlocking Efficient and Unbiased Federated Learning"
+  authors: [Ming Xiang, Stratis Ioannidis, Edmund Yeh, Carlee Joe-Wong, Lili Su]
+  url: https://arxiv.org/abs/2609.04763
 idea: Clients scale their updates by the rounds they missed, so the server does not favour those often online.
 engine: server
 # Table 7 fits the released code and not the text, so only runs that follow the code decide claims (docs/explanation/fedswe.md).

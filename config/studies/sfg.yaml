@@ -3,6 +3,10 @@
 # These are the numbers of the paper, arXiv:2610.28545 (Section 6.1 and Appendix D). A smaller scale replaces some of them.
 # docs/explanation/sfg.md gives our reading of each point that the paper leaves open.
 title: "SFG: self-inclusive freshness-weighted gossip under client outages"
+paper:
+  title: "Discount Yourself: Self-inclusive Freshness-weighted Gossip for Decentralised Learning under Client Outages"
+  authors: [Qiyuan Wang, Ke Xiao, Christos Anagnostopoulos]
+  url: https://arxiv.org/abs/2610.28545v1
 idea: Clients discount every stale model, their own included; SFG-Cut keeps only the freshest ones.
 engine: gossip
 caveats: >-

@@ -90,7 +90,7 @@ def test_a_report_that_is_ended_with_kill_leaves_nothing_behind(command, monkeyp
 
     unpack(FIRST)
     before, handler = set(Path().iterdir()), signal.getsignal(signal.SIGTERM)
-    monkeypatch.setattr("outagefl.analysis.steps.stored.remake.remake", killed_while_writing)
+    monkeypatch.setattr("outagefl.analysis.steps.stored.remake.remake_scale", killed_while_writing)
     assert command("report", ".") != 0
     assert "interrupted" in capsys.readouterr().err
     assert set(Path().iterdir()) == before

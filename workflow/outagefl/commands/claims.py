@@ -17,7 +17,7 @@ from outagefl.analysis.claims.stored import read_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, TUNING_INCOMPLETE, ClaimResult, from_table
 from outagefl.analysis.measurements.numbers import DASH
 from outagefl.analysis.report.summary.finding import findings
-from outagefl.analysis.tables.standard.claims import LEGEND, name, numbers, short_outcome, sort_claims
+from outagefl.analysis.tables.standard.claims import LEGEND, by_paper, name, numbers, short_outcome, sort_claims
 from outagefl.analysis.wording.claims import calibration, describe_basis, describe_fidelity, notices
 from outagefl.commands.common.arguments import add_folder, show
 from outagefl.commands.results import stored_folder
@@ -46,7 +46,7 @@ def format_claims(claims: pd.DataFrame, width: int) -> str:
     for notice in (*notices(claims), legend):
         lines += [*textwrap.wrap(notice, width), ""]
     found = findings(claims)
-    for study, of_study in claims[claims["family"] != ERRATA].groupby("study", sort=False):
+    for study, of_study in by_paper(claims[claims["family"] != ERRATA]).groupby("study", sort=False):
         tested = of_study[of_study["verdict"] != NOT_RUN]
         others = "; report.html lists the others" if len(tested) < len(of_study) else ""
         lines.append(f"{study}: {len(tested)} of {len(of_study)} claims were measured{others}")

@@ -48,14 +48,14 @@ def execute(arguments: argparse.Namespace) -> int:
         require_readable(results)
         only = getattr(arguments, "only", [])  # programs may build their own arguments
         scopes = scopes_by_folder(folders, only) if only else {}
-        from outagefl.analysis.report.combined import write_combined  # noqa: PLC0415 (Matplotlib takes a second)
-        from outagefl.analysis.steps.stored.remake import remake  # noqa: PLC0415 (imports torch, which takes seconds)
+        from outagefl.analysis.steps.stored.combined import combine  # noqa: PLC0415 (Matplotlib takes a second)
+        from outagefl.analysis.steps.stored.remake import remake_scale  # noqa: PLC0415 (torch takes seconds)
 
         with replacing(output.resolve()) as new:
-            notes = {folder.name: remake(folder, new, scopes.get(folder)) for folder in scopes or folders}
-            papers = write_combined(new / REPORT, new / "results", notes) if len(notes) > 1 and not only else []
-    for scale, of_scale in notes.items():
-        _show_scale(output / "results" / scale, of_scale, only, has_combined_report=bool(papers))
+            remade = {folder.name: remake_scale(folder, new, scopes.get(folder)) for folder in scopes or folders}
+            papers = combine(new, remade) if len(remade) > 1 else []
+    for scale, of_scale in remade.items():
+        _show_scale(output / "results" / scale, of_scale.notes, only, has_combined_report=bool(papers))
     if papers:
         show(f"\n{format_summaries(papers, is_stored=True)}\n\nReport of all scales: {output / REPORT}")
     return 0

@@ -16,8 +16,11 @@ from outagefl.analysis.report.shipped import CLAIMS
 from outagefl.analysis.report.sources import what_was_read
 from outagefl.analysis.report.summary.studies import StudySummary, read_summaries
 from outagefl.analysis.report.summary.terminal import REHEARSED, WIDTH, format_summaries
+from outagefl.analysis.stats.effects import LEVEL
 from outagefl.analysis.tables.standard.contents import COMPUTED, current_contents
+from outagefl.analysis.wording.claims import format_level
 from outagefl.analysis.wording.outcomes import describe_outcome
+from outagefl.analysis.wording.papers import place_of
 from outagefl.commands.common.arguments import add_folder, given_settings, results_folder, show
 from outagefl.conversion import as_model
 from outagefl.execution.project import main_settings
@@ -100,7 +103,7 @@ def selection_lines(results: Path, only: Iterable[str]) -> Iterator[str]:
     names = {OnlyEntry.parse(entry).name for entry in only}
     if names and (results / CLAIMS).is_file():
         yield from _claim_lines(results / CLAIMS, names)
-    entries = current_contents(results)
+    entries = sorted(current_contents(results), key=lambda entry: place_of(entry.study))
     studies = _stored_configuration(results).get("study_settings", {}) if entries else {}
     named = [entry for entry in entries if f"{entry.study}/{entry.name}" in names]
     others = [entry for entry in entries if entry not in named]
@@ -133,10 +136,11 @@ def _gains(file: Path, styles: Styles) -> Iterator[str]:
     table = read_table(file, "a table of differences", (), texts=("method", "setting", "baseline"))
     if "difference" not in table:  # an earlier configuration has written another table under this name
         return
+    level = format_level(LEVEL)
     for row in table.drop_duplicates(["method", "baseline"]).to_dict("records"):
         with use_styles(styles):
             pair = f"{label(row['method'])} over {label(row['baseline'])}"
-        interval = "" if math.isnan(row["low"]) else f" [{row['low']:.3g}, {row['high']:.3g}]"
+        interval = "" if math.isnan(row["low"]) else f" [{level} CI: {row['low']:.3g}, {row['high']:.3g}]"
         yield f"  Gain of {pair} ({row['setting']}): {row['difference']:+.3g}{interval}"
 
 

@@ -445,7 +445,7 @@ def _asked_for(study: str, config: Mapping[str, Any], folder: Path) -> Iterator[
     """Yield everything that a study shows and computes, so that a comparison can stop at the first difference."""
     settings = load({**config, "studies": [study]}, folder)["study_settings"][study]
     names = [name for name, declared in settings["experiments"].items() if not declared.get("skip", False)]
-    yield [settings.get(key) for key in ("title", "theory", "looks", "styles", "idea", "caveats", "protocols")]
+    yield [settings.get(key) for key in ("title", "paper", "theory", "looks", "styles", "idea", "caveats", "protocols")]
     yield [(settings["experiments"][name]["title"], analysis_of(study, settings, name)) for name in names]
     for name in names:
         yield list(experiment_runs(study, settings, name))

@@ -28,7 +28,7 @@ class Card:
     image: Mapping[str, Any] | None
     is_recorded: bool
     caveats: str
-    notes: str = ""
+    notes: Sequence[str] = ()
     picture: Item | None = None
 
     @staticmethod

@@ -4,19 +4,21 @@ It has no dates or versions of the analysis, so the same runs always give the sa
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import Self
 
 import pandas as pd
 from markupsafe import escape
 
-from outagefl.analysis.claims.outcomes import has_verdict
-from outagefl.analysis.claims.verdicts import NOT_RUN, ClaimResult, from_table
+from outagefl.analysis.claims.verdicts import NOT_RUN
 from outagefl.analysis.report import sections
 from outagefl.analysis.report.cards import Card
 from outagefl.analysis.report.page import DATA_NOTES, Content, read_content, write_page
 from outagefl.analysis.report.summary.finding import findings
+from outagefl.analysis.report.summary.papers import ScaleEvidence, claims_of_scales, judged_claims, paper_findings
 from outagefl.analysis.report.summary.studies import StudySummary
+from outagefl.analysis.wording.papers import in_order
 from outagefl.conversion import as_model
 from outagefl.execution.provenance.records import Records
 from outagefl.study.config import read_yaml
@@ -27,62 +29,105 @@ from outagefl.study.styles import packaged_studies
 _FACTS_OF_RUNS = ("Runs", "Trained by", DATA_NOTES, "Device", "What was read")
 
 
-def write_combined(target: Path, results: Path, notes: Mapping[str, Sequence[str]]) -> list[StudySummary]:
-    """Write the page from scales that each have their report, and return its summaries.
+@dataclass(frozen=True)
+class ScalesOfPapers:
+    """The scales of a results folder that have packaged papers.
 
-    Nothing is written unless several scales have a packaged paper. Rehearsals do not count.
-
-    Args:
-        target: The page to write.
-        results: The folder with the scales.
-        notes: For each scale, the sentences on what it leaves out.
+    Attributes:
+        tree: The records of the folder.
+        contents: What the report of each scale shows.
+        sources: For each paper, the scales with evidence on it, the closest to the paper first.
     """
-    tree = Records(results)
-    scales = {scale: _read_scale(tree, scale, notes[scale]) for scale in notes if not scale.endswith(REHEARSAL)}
-    scales = {scale: content for scale, content in scales.items() if _papers(content)}
-    if len(scales) < 2:
-        return []
-    settings = {scale: as_model(RecordedSettings, read_yaml(results / scale / "config.yaml")) for scale in scales}
-    papers = sorted({study for content in scales.values() for study in _papers(content)})
-    sources = {study: _sources(study, scales) for study in papers}
+
+    tree: Records
+    contents: Mapping[str, Content]
+    sources: Mapping[str, Sequence[str]]
+
+    @classmethod
+    def read(cls, results: Path, notes: Mapping[str, Sequence[str]]) -> Self:
+        """Read the scales in ``notes``, which has each one's sentences on what it leaves out, except rehearsals."""
+        tree = Records(results)
+        contents = {scale: _read_scale(tree, scale, notes[scale]) for scale in notes if not scale.endswith(REHEARSAL)}
+        contents = {scale: content for scale, content in contents.items() if _papers(content)}
+        papers = {study for content in contents.values() for study in _papers(content)}
+        return cls(tree, contents, {study: _sources(study, contents) for study in in_order(sorted(papers))})
+
+    @property
+    def used(self) -> list[str]:
+        """The scales that are a source for any paper, the paper's own first."""
+        scales = dict.fromkeys(scale for own in self.sources.values() for scale in own)
+        return sorted(scales, key=lambda scale: scale != FULL_SCALE)
+
+
+@dataclass(frozen=True)
+class CombinedFiles:
+    """What was computed from several scales for their page.
+
+    Attributes:
+        scores: The score of each run, by scale.
+        joined: The main file and the number of trained cells of each ``<study>/<result>`` that joins several scales.
+        picture: The PNG file with our values against the published ones, if there are any.
+    """
+
+    scores: Mapping[str, pd.DataFrame]
+    joined: Mapping[str, tuple[Path, int]]
+    picture: Path | None
+
+
+def write_combined(target: Path, scales: ScalesOfPapers, files: CombinedFiles) -> list[StudySummary]:
+    """Write the page, and return its summaries."""
+    used = {scale: scales.contents[scale] for scale in scales.used}
     tables = []
-    for study in papers:
-        tables.append(claims_of_scales(study, [scales[scale].claims for scale in sources[study]]))
+    for study, sources in scales.sources.items():
+        tables.append(claims_of_scales(study, [used[scale].claims for scale in sources]))
     claims = pd.concat(tables, ignore_index=True)
-    found = findings(claims)
-    cards, studies = [], []
-    for study in papers:
-        card = _papers(scales[sources[study][0]])[study]
-        today = packaged_studies()[study]  # the stored texts describe one scale, at the time of its training
-        summary = replace(card.summary, idea=today.get("idea", ""), finding=found.get(study), methods=None)
-        cards.append(replace(card, summary=summary, caveats=escape(today.get("caveats", ""))))
-        named = [settings[scale] for scale in sources[study] if settings[scale].study_settings[study].results]
-        groups = sections.named_results(tree, named, study, is_brief=True) if named else []
-        studies.append(sections.Section(study, card.summary.title, groups))
-    used = {scale: scales[scale] for own in sources.values() for scale in own}
+    cards = [_card(study, scales, claims, files) for study in scales.sources]
     judged = claims[claims["verdict"] != NOT_RUN]
     experiments = set(zip(judged["scale"], judged["study"] + "/" + judged["experiment"], strict=True))
-    calibration, warnings = [], []
+    calibration = []
     for scale, of_scale in used.items():
         calibration += [row for row in of_scale.calibration if (scale, row["experiment"]) in experiments]
-        warnings += [f"Scale {scale}: {warning}" for warning in of_scale.warnings]
     content = Content(
-        scales=list(scales),
-        studies=studies,
+        scales=list(scales.contents),
+        studies=[_section(card.summary, scales, files) for card in cards],
         cards=cards,
         claims=claims,
         calibration=calibration,
         facts=_facts(used),
-        warnings=warnings,
+        warnings=_warnings(used),
         plots=[],
+        picture=sections.figure_item(files.picture, "reproduction") if files.picture else None,
     )
     write_page(target, content, is_stored=True)
     return [card.summary for card in cards]
 
 
+def _card(study: str, scales: ScalesOfPapers, claims: pd.DataFrame, files: CombinedFiles) -> Card:
+    sources = scales.sources[study]
+    evidence = [ScaleEvidence(scales.contents[scale].claims, files.scores[scale]) for scale in sources]
+    summary = replace(
+        _papers(scales.contents[sources[0]])[study].summary,
+        idea=packaged_studies()[study].get("idea", ""),  # the stored text describes one scale, when it was trained
+        finding=findings(claims).get(study),
+        findings=paper_findings(study, evidence),
+        methods=None,
+    )
+    if summary.findings:
+        summary = replace(summary, recorded=None)
+    return Card(summary, None, is_recorded=False, caveats="")
+
+
+def _section(summary: StudySummary, scales: ScalesOfPapers, files: CombinedFiles) -> sections.Section:
+    study, results = summary.name, scales.tree.results
+    settings = [as_model(RecordedSettings, read_yaml(results / each / "config.yaml")) for each in scales.sources[study]]
+    named = [each for each in settings if each.study_settings[study].results]
+    groups = sections.named_results(scales.tree, named, study, is_brief=True, joined=files.joined) if named else []
+    return sections.Section(study, summary.title, groups, escape(packaged_studies()[study].get("caveats", "")))
+
+
 def _read_scale(tree: Records, scale: str, notes: Sequence[str]) -> Content:
     shown = sections.require_record(tree, f"results/{scale}/report.html").content["settings"]["experiments"]
-    return read_content(tree.results, scale, shown, (), notes)
+    return read_content(tree.results, scale, shown, (), notes, is_stored=True)
 
 
 def _papers(content: Content) -> dict[str, Card]:
@@ -90,38 +135,24 @@ def _papers(content: Content) -> dict[str, Card]:
 
 
 def _sources(study: str, scales: Mapping[str, Content]) -> list[str]:
-    """Return the scales with evidence on a paper: first those that judge its main claim, and among equals ``paper``.
+    """Return the scales with evidence on a paper: first ``paper``, and then by how many of its claims they judge.
 
     A smaller scale that judges nothing is used only if there is no other, so its numbers do not pass for evidence.
     """
-    judged = {}
+    with_paper = {scale: content for scale, content in scales.items() if study in _papers(content)}
+    merits = {scale: (scale == FULL_SCALE, len(judged_claims(study, each.claims))) for scale, each in with_paper.items()}
+    ordered = sorted(merits, key=merits.__getitem__, reverse=True)
+    return [scale for scale in ordered if any(merits[scale])] or ordered[:1]
+
+
+def _warnings(scales: Mapping[str, Content]) -> list[str]:
+    """Return each warning once, with its scale unless all scales have it."""
+    warnings = []
     for scale, content in scales.items():
-        if study in _papers(content):
-            own = [each for each in from_table(content.claims) if each.study == study]
-            judged[scale] = [each for each in own if each.n and has_verdict(each)]
-
-    def merit(scale: str) -> tuple[bool, bool, int]:
-        return any(each.role == "lead" for each in judged[scale]), scale == FULL_SCALE, len(judged[scale])
-
-    ordered = sorted(judged, key=merit, reverse=True)
-    return [scale for scale in ordered if any(merit(scale))] or ordered[:1]
-
-
-def claims_of_scales(study: str, tables: Sequence[pd.DataFrame]) -> pd.DataFrame:
-    """Take each of a study's claims from one scale's table: the first that judges it, or else the first that ran it.
-
-    A claim that no scale ran comes from scale ``paper``, whose note says what the full reproduction still lacks.
-    """
-    table = pd.concat([each[each["study"] == study] for each in tables], ignore_index=True)
-
-    def merit(result: ClaimResult) -> tuple[bool, bool, bool]:
-        is_run = result.verdict != NOT_RUN
-        return has_verdict(result), is_run, not is_run and result.scale == FULL_SCALE
-
-    scale_of: dict[str, str] = {}
-    for result in sorted(from_table(table), key=merit, reverse=True):
-        scale_of.setdefault(result.id, result.scale)
-    return table[table["scale"] == table["id"].map(scale_of)]
+        for warning in content.warnings:
+            is_common = all(warning in each.warnings for each in scales.values())
+            warnings.append(warning if is_common else f"Scale {scale}: {warning}")
+    return list(dict.fromkeys(warnings))
 
 
 def _facts(scales: Mapping[str, Content]) -> dict[str, list[str]]:

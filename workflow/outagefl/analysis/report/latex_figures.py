@@ -46,4 +46,5 @@ def _caption(title: str, item: Item) -> str:
     heading, _, rest = title.partition(": ")
     if rest and "/results/" in item.anchor:  # a paper's own figure, to which LaTeX gives another number
         title = f"{rest} ({heading} in the source)"
-    return f"{title.rstrip('.')}. {item.caption.striptags()}".strip()
+    sentences = [each.striptags() for each in (item.caption, *item.notes)]
+    return " ".join([f"{title.rstrip('.')}.", *filter(None, sentences)])

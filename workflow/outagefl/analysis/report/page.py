@@ -29,6 +29,7 @@ from outagefl.analysis.tables.standard.claims import page_rows
 from outagefl.analysis.wording.advice import read_advice
 from outagefl.analysis.wording.claims import notices
 from outagefl.analysis.wording.outcomes import MEANINGS
+from outagefl.analysis.wording.papers import in_order
 from outagefl.analysis.wording.ranking import describe_ranking
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.execution.provenance.records import RUNS, Record, Records
@@ -58,6 +59,7 @@ class Content:
         facts: What was run, as lines by heading.
         warnings: The sentences that stand above everything else.
         plots: The figures of the headline claims.
+        picture: Our values against the published ones, with which the page of several scales begins.
     """
 
     scales: list[str]
@@ -68,6 +70,7 @@ class Content:
     facts: dict[str, list[str]]
     warnings: list[str]
     plots: list[sections.Item]
+    picture: sections.Item | None = None
 
 
 def write_results(
@@ -88,7 +91,7 @@ def write_results(
     ``notes`` stand at the top of the page. ``figures`` is a LaTeX file to write, with the page's figures and captions.
     ``is_stored``: whether the runs come from stored results, and not from the reader's own workflow.
     """
-    content = read_content(results, scale, shown, checks, notes)
+    content = read_content(results, scale, shown, checks, notes, is_stored=is_stored)
     groups = [(study, group) for study in content.studies for group in study.groups]
     ranked = [(study, group) for study, group in groups if "ranking" in shown.get(group.anchor, {}).get("tables", ())]
     rankings = [_take_ranking(study, group, results / scale / group.anchor / "tables") for study, group in ranked]
@@ -106,6 +109,8 @@ def read_content(
     shown: Mapping[str, Mapping[str, Sequence[str]]],
     checks: Sequence[str],
     notes: Sequence[str] = (),
+    *,
+    is_stored: bool = False,
 ) -> Content:
     """Read what the page of a scale shows. The arguments and errors are those of ``write_results``."""
     tree, folder = Records(results), f"results/{scale}"
@@ -119,7 +124,7 @@ def read_content(
     behind = tree.behind([table, index, resolved, *files])
     compared = {f"results/{run}/metrics.parquet" for run in read_index(tree.at(index))["run"]}
     ran = facts({path: record for path, record in sorted(behind.items()) if record}, compared, configuration)
-    read, warnings = what_was_read(tree, behind, configuration)
+    read, warnings = what_was_read(tree, behind, configuration, is_stored=is_stored)
     calibration = tree.at(f"{folder}/calibration.csv")
     plots = []
     if any(each.verdict != NOT_RUN for each in headline_claims(claims)):
@@ -156,6 +161,7 @@ def write_page(target: Path, content: Content, *, is_stored: bool, rankings: Seq
         scale=", ".join(content.scales),
         sections=content.studies,
         content=content,
+        is_combined=len(content.scales) > 1,
         rankings=rankings,
         cards=unranked,
         source="These runs" if is_stored else "This run",
@@ -240,7 +246,7 @@ def facts(records: Mapping[str, Record], compared: set[str], configuration: Reco
     seconds = [(run["seconds"] + run["seconds_before"]) / run["packed_runs"] for run in runs.values()]
     trained = timedelta(seconds=round(sum(seconds)))
     lines = {
-        "Runs": [_of_study(name, runs, compared, tried) for name in configuration.studies],
+        "Runs": [_of_study(name, runs, compared, tried) for name in in_order(configuration.studies)],
         "Trained by": trained_by(records),
         "Data": [label(run["spec"]["dataset"]["kind"]) for run in runs.values()],
         DATA_NOTES: [run["data_note"] for run in runs.values()],

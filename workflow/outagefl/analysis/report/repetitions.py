@@ -34,8 +34,10 @@ class Shortener:
 
     def caption(self, item: Item) -> Markup:
         """Return an item's caption. If an earlier item had the same explanation, refer to that one."""
-        explanation = str(item.caption).removesuffix(escape(item.notes)).strip()
+        explanation = str(item.caption).strip()
+        if item.is_folded:  # a reader who opens it has not seen the others, and a link into it would lead nowhere
+            return self.text(item.caption)
         first = self._first_with_caption.setdefault(explanation, item.anchor)
         if first == item.anchor or len(explanation.split()) <= _SHORT_CAPTION:
             return self.text(item.caption)
-        return Markup('<a href="#{}">Explained above</a>. {}').format(first, self.text(item.notes)).strip()
+        return Markup('<a href="#{}">Explained above</a>.').format(first)

@@ -6,11 +6,9 @@ An item holds its figure or table whole, so that the page does not depend on any
 import base64
 import hashlib
 import re
-import shlex
 import struct
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import cache
 from pathlib import Path
@@ -28,15 +26,20 @@ from outagefl.analysis.measurements.runs import read_index, read_table
 from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.report import TEMPLATES
 from outagefl.analysis.tables.audit import SWITCH
+from outagefl.analysis.tables.engine.page import read_page, with_code
 from outagefl.analysis.tables.engine.writers import html_table
-from outagefl.analysis.tables.standard.contents import CONTENTS, NOT_TRAINED, OMITTED, Entry, read_contents
+from outagefl.analysis.tables.standard.contents import CONTENTS, NOT_TRAINED, OMITTED, PARTIAL, Entry, read_contents
 from outagefl.analysis.theory.result import findings_table, read_findings
+from outagefl.analysis.wording.coverage import training_command
+from outagefl.analysis.wording.papers import in_order, short_name
+from outagefl.analysis.wording.settings import listing as listed_names
 from outagefl.conversion import accepts_mappings
-from outagefl.errors import ConfigError, DataError
+from outagefl.errors import DataError
 from outagefl.execution.cache.fingerprint import SCRIPT
 from outagefl.execution.provenance.records import RUNS, Record, Records, cache_entry
+from outagefl.execution.selection.entries import OnlyEntry
 from outagefl.study.display import label, symbol
-from outagefl.study.folders import FULL_SCALE, REHEARSAL, name_of
+from outagefl.study.folders import FULL_SCALE, REHEARSAL
 from outagefl.study.settings import RecordedSettings
 from outagefl.study.styles import packaged_studies
 
@@ -69,11 +72,7 @@ def read_legend(path: Path) -> list[str]:
 
 def read_html(path: Path) -> Markup:
     """The table in a page of ``writers.write_html``; DataError where there is none."""
-    page = _read(path).decode("utf-8", "replace")
-    start, end = page.find("<table"), page.rfind("</table>")
-    if start < 0:
-        raise DataError(f"{path}: holds no table; delete it and start the workflow again")
-    return Markup(page[start:end] + "</table>")
+    return read_page(path).table
 
 
 def read_csv(path: Path) -> Markup:
@@ -152,7 +151,22 @@ def when(started: str) -> str:
 
 @dataclass(frozen=True)
 class Item:
-    """A figure (``image``) or a table: its place on the page, title, caption (HTML), origin and file."""
+    """A figure or a table on the page.
+
+    Attributes:
+        anchor: Its place on the page.
+        title: Its heading.
+        caption: The explanation below it.
+        origin: How it was made.
+        image: The attributes of a figure's ``img`` element.
+        table: The HTML of a table.
+        path: Its file.
+        notes: The caveats below the caption, which must go wherever it is shown.
+        is_folded: Whether only its title is visible at first.
+        intro: What a table's own page says above the table.
+        rest: The line on what else the paper has.
+        full: The paper's whole grid, if the table has only a part of it.
+    """
 
     anchor: str
     title: str
@@ -161,8 +175,11 @@ class Item:
     image: Mapping[str, Any] | None = None
     table: Markup | None = None
     path: str = ""
-    notes: str = ""  # the part of a figure's caption that must go wherever the figure is shown
+    notes: Sequence[Markup] = ()
     is_folded: bool = False
+    intro: Markup = field(default_factory=Markup)
+    rest: Markup = field(default_factory=Markup)
+    full: Markup = field(default_factory=Markup)
 
 
 @dataclass(frozen=True)
@@ -202,6 +219,7 @@ def environment() -> Environment:
         loader=loader, autoescape=True, undefined=StrictUndefined, trim_blocks=True, lstrip_blocks=True
     )
     templates.filters |= {"label": label, "symbol": symbol, "slug": lambda text: re.sub(r"\W+", "-", text)}
+    templates.filters |= {"listing": listed_names, "short_name": short_name}
     templates.globals["score"] = ACCURACY
     return templates
 
@@ -227,12 +245,10 @@ def item(
     Raises DataError, which names the file, for a result or record that is missing or damaged.
     """
     content, file = require_record(tree, path).content, tree.at(path)
-    if file.suffix != ".png" and table is None:
-        table = {".html": read_html, ".csv": read_csv}[file.suffix](file)
-    image = read_image(file) if file.suffix == ".png" else None
+    own = _file_item(file, anchor) if table is None else Item(anchor, "", Markup(), {}, table=table)
     # A caption looks into ``shown`` before it explains a mark or a sign that not every figure or table has.
-    shown = read_legend(file) if image else table
-    text = caption(
+    shown = read_legend(file) if own.image else own.table
+    text = own.caption or caption(
         template or content["script"],
         settings=content["settings"],
         wildcards=content["wildcards"],
@@ -240,9 +256,26 @@ def item(
         shown=shown,
         score=score,
     )
-    notes = " ".join(read_caption(file).notes) if image else ""
-    text = (text + " " + notes).strip()
-    return Item(anchor, title or score.worded(title_of(file.stem)), text, origin(tree, path), image, table, path, notes)
+    title = title or score.worded(title_of(file.stem))
+    return replace(own, title=title, caption=text, origin=origin(tree, path), path=path)
+
+
+def figure_item(file: Path, anchor: str) -> Item:
+    """Return the figure in a PNG file with the title, caption and notes that the file holds, and without an origin."""
+    image, words = read_image(file), read_caption(file)
+    notes = [with_code(note) for note in words.notes]
+    return Item(anchor, words.title, with_code(words.text), {}, image, notes=notes)
+
+
+def _file_item(file: Path, anchor: str) -> Item:
+    """Return a PNG, HTML or CSV file as an item with the words that the file itself holds."""
+    if file.suffix == ".png":
+        return figure_item(file, anchor)
+    if file.suffix == ".csv":
+        return Item(anchor, "", Markup(), {}, table=read_csv(file))
+    page = read_page(file)
+    parts = {"notes": page.notes, "intro": page.caption, "rest": page.rest, "full": page.full}
+    return Item(anchor, page.title, Markup(), {}, table=page.table, **parts)
 
 
 def title_of(name: str) -> str:
@@ -262,7 +295,7 @@ def of_studies(
     ``shown``: experiment → its ``figures`` and ``tables``; ``checks``: the theory checks, ``<study>/<check>``.
     """
     folder, sections = f"results/{configuration.scale}", []
-    for study in configuration.studies:
+    for study in in_order(configuration.studies):
         settings = configuration.study_settings[study]
         groups = []
         audits = _audits(configuration, study)
@@ -311,12 +344,33 @@ def _audits(configuration: RecordedSettings, study: str) -> set[str]:
 
 @dataclass(frozen=True)
 class _NamedResult:
-    """A named result at one scale, with its anchor and label on the page."""
+    """A named result at the scale that shows it. ``joined`` is its main file if other scales add cells to it."""
 
     entry: Entry
     configuration: RecordedSettings
-    anchor: str
-    label: str
+    joined: Path | None = None
+
+    @property
+    def anchor(self) -> str:
+        return f"{self.entry.study}/results/{self.entry.name}"
+
+    @property
+    def path(self) -> str:
+        """The file that the page shows, at its scale."""
+        return str(_shown_file(Path("results", self.configuration.scale, self.entry.file)))
+
+    @property
+    def file(self) -> str:
+        """The main file, relative to the folder that has ``results``."""
+        if self.joined:
+            return "/".join(self.joined.parts[-3:])
+        return f"results/{self.configuration.scale}/{self.entry.file}"
+
+    @property
+    def is_selected(self) -> bool:
+        """Whether ``--only`` has named it."""
+        names = {OnlyEntry.parse(entry).name for entry in self.configuration.only or ()}
+        return f"{self.entry.study}/{self.entry.name}" in names
 
 
 def named_results(
@@ -326,29 +380,34 @@ def named_results(
     *,
     lacks_theory: bool = False,
     is_brief: bool = False,
+    joined: Mapping[str, tuple[Path, int]] | None = None,
 ) -> list[Group]:
     """Return a group with the paper's tables and figures and a list of them all, and one with those of our audits.
 
-    The results come from the scales' ``configurations`` as ``_choose_scales`` says. If ``is_brief``, only the first of
-    the nearly empty tables is shown, and likewise of the figures. All are listed.
+    Args:
+        tree: The records of the results folder.
+        configurations: The scales. Each result is taken from the first at which it has something to show.
+        study: The study.
+        lacks_theory: Whether some checks of the theory were not computed.
+        is_brief: Whether to fold all but the paper's first table and figure that have runs, and to only list the
+            nearly empty results after those. Otherwise a partial result is folded if it repeats the runs of others.
+        joined: The main file and the number of trained cells of each ``<study>/<result>`` that joins several scales.
     """
-    listed = list(_choose_scales(tree, configurations, study))
+    listed = list(_choose_scales(tree, configurations, study, joined or {}))
     paper = Group(f"{study}/results", "The paper's tables and figures", [])
     remark = "These runs have settings of our own, so their numbers are not those of the paper's experiments."
     ours = Group(f"{study}/{AUDITS}", "Our audits", [], OURS, remark)
-    shown = [each for each in listed if _is_shown(each.entry)]
+    shown = sorted((each for each in listed if _is_shown(each.entry)), key=lambda each: not each.entry.trained)
     if is_brief:
         further = _further_sparse([each.entry for each in shown])
         shown = [each for each in shown if each.entry not in further]
-    for each in sorted(shown, key=lambda each: not each.entry.trained):
-        entry, configuration = each.entry, each.configuration
-        path = Path("results", configuration.scale, entry.file)
-        path = path.with_suffix(".html" if path.suffix == ".csv" else ".png")
-        result = configuration.study_settings[study].results[entry.name]
-        group = ours if _audits(configuration, study).intersection(result.experiments) else paper
-        group.items.append(item(tree, str(path), each.anchor, "named", f"{each.label}: {entry.title}"))
+    of_audits = [each for each in shown if _is_audit(each)]
+    unfolded = _first_of_each_kind([each for each in shown if each not in of_audits]) if is_brief else _new(tree, shown)
+    for each in sorted(shown, key=lambda each: each not in unfolded):
+        group = ours if each in of_audits else paper
+        group.items.append(replace(_named_item(tree, each), is_folded=each not in unfolded))
     closest = min(configurations, key=lambda each: each.scale != FULL_SCALE)
-    command = _command(closest, study)
+    command = training_command(study, "", closest.plugins, closest.scale.removesuffix(REHEARSAL))
     template = environment().get_template("contents.html.jinja")
     listing = Markup(template.render(results=listed, shown={each.anchor for each in shown}, command=command))
     text = caption("contents", command=command, lacks_theory=lacks_theory)
@@ -358,23 +417,60 @@ def named_results(
     return [group for group in (paper, ours) if group.items]
 
 
-def _choose_scales(tree: Records, configurations: Sequence[RecordedSettings], study: str) -> Iterator[_NamedResult]:
-    """Take each result from the first scale at which it has something to show, and from scale ``paper`` if trained.
+def _named_item(tree: Records, result: _NamedResult) -> Item:
+    """Return a named result under the title that its file gives it, which names the trained settings."""
+    entry = result.entry
+    made = item(tree, result.path, result.anchor, "named")
+    own = _file_item(_shown_file(result.joined) if result.joined else tree.at(result.path), result.anchor)
+    title = own.title or entry.title
+    heading = title if title.startswith(f"{entry.label}:") else escape(f"{entry.label}: ") + title
+    return replace(own, title=Markup(heading).unescape(), caption=own.caption or made.caption, origin=made.origin, path=made.path)
 
-    Otherwise a smaller scale would hide the runs that are closest to the paper's.
-    """
-    by_name: dict[str, list[tuple[Entry, RecordedSettings]]] = {}
+
+def _shown_file(main: Path) -> Path:
+    return main.with_suffix(".html" if main.suffix == ".csv" else ".png")
+
+
+def _is_audit(result: _NamedResult) -> bool:
+    study = result.entry.study
+    declared = result.configuration.study_settings[study].results[result.entry.name]
+    return not _audits(result.configuration, study).isdisjoint(declared.experiments)
+
+
+def _first_of_each_kind(results: Sequence[_NamedResult]) -> list[_NamedResult]:
+    """Return the first table and the first figure among the results that have runs."""
+    first = {Path(each.entry.file).suffix: each for each in reversed(results) if each.entry.trained}
+    return list(first.values())
+
+
+def _new(tree: Records, results: Sequence[_NamedResult]) -> list[_NamedResult]:
+    """Leave out the partial results whose runs are all in earlier ones of their kind, unless they were asked for."""
+    seen: dict[str, set[str]] = {}
+    kept = []
+    for each in results:
+        inputs = {source for source in require_record(tree, each.path).inputs if source.startswith(RUNS)}
+        earlier = seen.setdefault(Path(each.entry.file).suffix, set())
+        if each.entry.state != PARTIAL or each.is_selected or not inputs <= earlier:
+            kept.append(each)
+        earlier |= inputs
+    return kept
+
+
+def _choose_scales(
+    tree: Records, configurations: Sequence[RecordedSettings], study: str, joined: Mapping[str, tuple[Path, int]]
+) -> Iterator[_NamedResult]:
+    """Take each result from the first scale at which it has something to show, or from its file in ``joined``."""
+    by_name: dict[str, list[_NamedResult]] = {}
     for configuration in configurations:
         for entry in read_contents(tree.at(f"results/{configuration.scale}/{CONTENTS}")):
             if entry.study == study:
-                by_name.setdefault(entry.name, []).append((entry, configuration))
+                by_name.setdefault(entry.name, []).append(_NamedResult(entry, configuration))
     for name, versions in by_name.items():
-        first, *others = sorted(versions, key=lambda each: not _is_shown(each[0]))
-        chosen = [first, *((entry, own) for entry, own in others if own.scale == FULL_SCALE and entry.trained)]
-        for place, (entry, configuration) in enumerate(chosen):
-            anchor = f"{study}/results/{name}" + (f"/{configuration.scale}" if place else "")
-            heading = f"{entry.label} at scale {configuration.scale}" if len(chosen) > 1 else entry.label
-            yield _NamedResult(entry, configuration, anchor, heading)
+        first = min(versions, key=lambda each: not _is_shown(each.entry))
+        if f"{study}/{name}" in joined:
+            file, trained = joined[f"{study}/{name}"]
+            first = replace(first, entry=replace(first.entry, trained=trained), joined=file)
+        yield first
 
 
 def _is_shown(entry: Entry) -> bool:
@@ -386,16 +482,6 @@ def _further_sparse(entries: Sequence[Entry]) -> list[Entry]:
     sparse = [entry for entry in entries if entry.trained < SPARSE * entry.cells]
     first = {Path(entry.file).suffix: entry.name for entry in reversed(sparse)}
     return [entry for entry in sparse if entry.name not in first.values()]
-
-
-def _command(configuration: RecordedSettings, study: str) -> str:
-    """Return the command that makes a result of a study, up to the result's name."""
-    own = "" if study in packaged_studies() else f" --study {study}"
-    for folder in configuration.plugins:
-        with suppress(ConfigError):  # a plug-in without a study may have any name
-            if name_of(folder) == study:
-                own = f" --study {shlex.quote(f'./{folder}')}"
-    return f"outagefl reproduce --scale {configuration.scale.removesuffix(REHEARSAL)}{own} --only {study}/"
 
 
 def _theory(tree: Records, folder: str, study: str, checks: Iterable[str]) -> Group:

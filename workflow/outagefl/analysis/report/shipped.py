@@ -4,6 +4,7 @@ from pathlib import Path
 
 from outagefl import packaged
 from outagefl.files import checksum
+from outagefl.study.formats.findings import FINDINGS
 
 SHIPPED = packaged.ROOT / "docs" / "evidence"
 CALIBRATION = "calibration.csv"  # our value beside each published one
@@ -11,6 +12,7 @@ CLAIMS = "claims.csv"
 GROUNDS = "claims.json"  # the typed reasons behind the sentences of the claims
 CURVES = "accuracy_over_time"  # the figure that a summary shows
 PAPERS_FIGURES = "figure_*"  # a summary shows the first of these if the study has no curves
+SCORES = "scores.csv"  # a row for each run
 ORIGIN = "origin.csv"  # a row for each study: who trained its runs, on what, and the command that repeats them
 
 
@@ -21,8 +23,8 @@ def shipped_folders() -> list[Path]:
 
 def shipped_checksums() -> list[str]:
     """Return the checksums of the files that reports show, so that new evidence makes the reports out of date."""
-    patterns = (CLAIMS, GROUNDS, ORIGIN, f"*-{CURVES}.png", f"*-{PAPERS_FIGURES}.png")
-    shown = []
+    patterns = (CLAIMS, GROUNDS, SCORES, ORIGIN, f"*-{CURVES}.png", f"*-{PAPERS_FIGURES}.png")
+    shown = [FINDINGS]
     for folder in shipped_folders():
         for pattern in patterns:
             shown += sorted(folder.glob(pattern))

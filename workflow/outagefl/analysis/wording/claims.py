@@ -10,7 +10,7 @@ from outagefl.analysis.claims.outcomes import lacks_tuning
 from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.measurements import fidelity
 from outagefl.analysis.measurements.differences import OwnSettings
-from outagefl.analysis.measurements.numbers import DASH
+from outagefl.analysis.measurements.numbers import DASH, NO_BREAK
 from outagefl.analysis.wording.calibration import CALIBRATIONS
 from outagefl.analysis.wording.differences import OWN_SETTINGS, describe_differences
 from outagefl.analysis.wording.reasons import describe_flaws, sentence
@@ -64,6 +64,23 @@ def format_number(value: float) -> str:
     if 0 < abs(value) < 1:
         decimals = 1 - math.floor(math.log10(abs(value)))
     return f"{value:z,.{decimals}f}".replace("-", "−")
+
+
+def format_level(level: float) -> str:
+    """Format a confidence level, such as ``97.5 %``."""
+    percent = 100 * level
+    return f"{percent:.{3 if percent < 99.95 else 5}g}{NO_BREAK}%"
+
+
+def describe_interval(low: float, high: float, level: float) -> str:
+    """Word a confidence interval with its level, as in ``95 % interval: 5.7 to 7.7``."""
+    return f"{format_level(level)} interval: {format_number(low)} to {format_number(high)}"
+
+
+def format_interval(low: float, high: float, level: float) -> str:
+    """Format an interval as ``[95 % CI: 5.7, 7.7]``. Earlier releases did not store the level."""
+    name = "" if math.isnan(level) else f"{format_level(level)}{NO_BREAK}CI:{NO_BREAK}"
+    return f"[{name}{format_number(low)},{NO_BREAK}{format_number(high)}]"
 
 
 def capitalised(text: str) -> str:

@@ -301,10 +301,21 @@ class Experiment(FileModel):
     analysis: Analysis | Unset = Field(default=None, description="keys that override the study's analysis")
 
 
+class Paper(FileModel):
+    """The paper that a study reproduces."""
+
+    title: Text = Field(description="its title")
+    authors: Some[Text] = Field(description="a list of the names of its authors")
+    url: Annotated[str, Field(pattern=r"^https?://\S+$")] = Field(
+        default="", description="its address, beginning with https://"
+    )
+
+
 class Study(FileModel):
     """A study, with title, engine, setting, methods and experiments."""
 
     title: str = Field(description="its heading in the report")
+    paper: Paper | Unset = Field(default=None, description="the title, authors and url of the paper, for the report")
     idea: str = Field(default="", description="what its method does, in one sentence for the summary and the report")
     engine: str = Field(description=f"one of {', '.join(spec.RUNS)}")
     own_settings: bool | Unset = Field(

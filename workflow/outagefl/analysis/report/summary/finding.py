@@ -20,6 +20,7 @@ from outagefl.analysis.report.summary.sentence import describe_measurement
 from outagefl.analysis.report.summary.tuning_effect import Lead, tuning_effect
 from outagefl.analysis.wording.claims import capitalised, describe_incomplete_tuning, format_number, unit
 from outagefl.analysis.wording.outcomes import describe_outcome
+from outagefl.analysis.wording.settings import listing, span
 from outagefl.study.display import counted
 
 _CALIBRATION = {
@@ -76,6 +77,7 @@ class StudyFinding:
         counts: How many of all the study's claims have each outcome, among those that training runs have tested.
         failed: All its claims that do not hold, including those of the theory.
         partial: How many of ``counts`` were run in only some of their settings.
+        tested: The results that ``counts`` counts.
     """
 
     lead: ClaimResult
@@ -83,6 +85,7 @@ class StudyFinding:
     counts: Counter[str]
     failed: tuple[ClaimResult, ...]
     partial: Counter[str] = field(default_factory=Counter)
+    tested: tuple[ClaimResult, ...] = ()
 
     @property
     def has_verdict(self) -> bool:
@@ -150,9 +153,22 @@ class StudyFinding:
         parts = []
         for name, verbs in _VERBS.items():
             if count := self.counts[name]:
-                remark = f" ({self.partial[name]} run in only some settings)" if self.partial[name] else ""
-                parts.append(f"{count} {verbs[count > 1]}{remark}")
-        return f"Of {self.counts.total()} claims tested by training, {', '.join(parts)}."
+                parts.append(f"{count} {verbs[count > 1]}")
+        total, partial = self.counts.total(), self.partial.total()
+        text = f"Of {total} claims tested by training, {', '.join(parts)}."
+        if not partial:
+            return text
+        some = f"All {total}" if partial == total else f"Of the {total}, {partial}"
+        return f"{text} {some} {'was' if partial == 1 else 'were'} run in only part of the paper's settings."
+
+    @property
+    def basis(self) -> str:
+        """The data sets and the seeds of all tested claims, as a sentence. Empty if there are none."""
+        data_sets = [name for each in self.tested for name in each.grounds.data_sets]
+        if not data_sets:
+            return ""
+        seeds = counted(span(int(each.n) for each in self.tested), "seeds")
+        return f"We trained on {listing(data_sets)}, with {seeds}."
 
 
 def findings(evaluated: pd.DataFrame) -> dict[str, StudyFinding]:
@@ -187,7 +203,7 @@ def _finding(lead: ClaimResult, others: Sequence[ClaimResult], judged: Sequence[
     counts = Counter(map(outcomes.outcome, trained))
     partial = Counter(outcomes.outcome(each) for each in trained if each.is_partial)
     failed = tuple(each for each in judged if outcomes.outcome(each) == outcomes.FAILS)
-    return StudyFinding(lead, were_run, counts, failed, partial)
+    return StudyFinding(lead, were_run, counts, failed, partial, tuple(trained))
 
 
 def _has_reduced_setting(result: ClaimResult) -> bool:

@@ -1,14 +1,17 @@
 """What the recorded runs found, to be shown beside results that cannot judge a paper themselves."""
 
-from dataclasses import dataclass
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import pandas as pd
 
 from outagefl.analysis.claims.stored import read_claims
 from outagefl.analysis.measurements.runs import read_table
-from outagefl.analysis.report.shipped import CLAIMS, CURVES, ORIGIN, PAPERS_FIGURES, shipped_folders
+from outagefl.analysis.report.shipped import CLAIMS, CURVES, ORIGIN, PAPERS_FIGURES, SCORES, shipped_folders
 from outagefl.analysis.report.summary.finding import StudyFinding, findings
+from outagefl.analysis.report.summary.papers import ScaleEvidence, paper_findings
+from outagefl.analysis.wording.findings import Finding
 
 
 @dataclass(frozen=True)
@@ -20,12 +23,14 @@ class RecordedFinding:
         trained_by: The versions of outagefl that trained them.
         command: The command that repeats them.
         curves: The figure of their learning curves, or else one of the paper's figures, if the package has any.
+        findings: What the recorded runs of all scales found, in plain sentences.
     """
 
     finding: StudyFinding
     trained_by: str
     command: str
     curves: Path | None
+    findings: Sequence[Finding] = ()
 
 
 def recorded_findings() -> dict[tuple[str, str], RecordedFinding]:
@@ -36,7 +41,13 @@ def recorded_findings() -> dict[tuple[str, str], RecordedFinding]:
     recorded: dict[tuple[str, str], RecordedFinding] = {}
     for folder in shipped_folders():
         recorded = _findings_in(folder) | recorded
-    return recorded
+    scales = [_read_evidence(folder) for folder in shipped_folders() if (folder / SCORES).is_file()]
+    return {key: replace(each, findings=paper_findings(key[0], scales)) for key, each in recorded.items()}
+
+
+def _read_evidence(folder: Path) -> ScaleEvidence:
+    scores = read_table(folder / SCORES, "the scores of recorded runs", ("study", "role", "score"))
+    return ScaleEvidence(read_claims(folder / CLAIMS), scores)
 
 
 def read_origins(folder: Path) -> pd.DataFrame:

@@ -8,7 +8,7 @@ from outagefl.analysis.claims.claimed_range import ClaimedRange
 from outagefl.analysis.claims.outcomes import has_verdict, lacks_tuning
 from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.measurements.numbers import NO_BREAK
-from outagefl.analysis.wording.claims import capitalised, format_number, unit
+from outagefl.analysis.wording.claims import capitalised, format_interval, format_number, unit
 
 # Other headlines may begin with a name or a clause, so they get no article and are not negated.
 _LEAD = re.compile(r"(smallest |extra )?(lead|gain|rise)\b", re.IGNORECASE)
@@ -35,7 +35,7 @@ def _main_clause(result: ClaimResult) -> str:
         return f"{subject} was not measured"
     value = f"{format_number(result.ours)}{NO_BREAK}{unit(result)}"
     if not math.isnan(result.low):
-        value += f" [{format_number(result.low)},{NO_BREAK}{format_number(result.high)}]"
+        value += f" {format_interval(result.low, result.high, result.level)}"
     claimed = ClaimedRange.of(result)
     if names_lead and claimed.is_lead and outcomes.outcome(result) == outcomes.FAILS and not result.is_theory:
         noun = noun.removeprefix("smallest ")

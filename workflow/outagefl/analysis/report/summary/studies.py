@@ -1,6 +1,6 @@
 """Collect the summary of each study from a folder of results, of this release or an earlier one."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
@@ -13,8 +13,11 @@ from outagefl.analysis.claims.verdicts import NOT_RUN, to_table
 from outagefl.analysis.report.summary.finding import Statement, StudyFinding, findings
 from outagefl.analysis.report.summary.methods import RankedMethods, has_comparisons, read_methods
 from outagefl.analysis.report.summary.quote import RecordedFinding, recorded_findings
+from outagefl.analysis.wording.findings import Finding
+from outagefl.analysis.wording.papers import in_order
 from outagefl.execution.selection.entries import OnlyEntry
 from outagefl.study.config import read_yaml
+from outagefl.study.formats.study import Paper
 from outagefl.study.styles import packaged_studies, styles_of, use_styles
 
 
@@ -34,6 +37,8 @@ class StudySummary:
         other_experiments: The names of its other experiments with results.
         claims: The number of its claims.
         is_brief: Whether its methods are ranked in one line, so that several packaged papers fit on a screen.
+        paper: The paper that it reproduces, if it names one.
+        findings: What the runs of several scales found about a packaged paper. They take the place of ``statements``.
     """
 
     name: str
@@ -47,6 +52,8 @@ class StudySummary:
     other_experiments: list[str]
     claims: int
     is_brief: bool = False
+    paper: Paper | None = None
+    findings: Sequence[Finding] = ()
 
     @property
     def claim(self) -> str:
@@ -68,7 +75,8 @@ class StudySummary:
     @property
     def lacks_evidence(self) -> bool:
         """Whether it is a packaged paper that neither these results nor the recorded ones can judge."""
-        return self.is_packaged and not self.recorded and self.finding is not None and not self.finding.has_verdict
+        is_quoted = self.recorded or self.findings
+        return self.is_packaged and not is_quoted and self.finding is not None and not self.finding.has_verdict
 
 
 def read_summaries(folder: Path) -> list[StudySummary]:
@@ -88,7 +96,7 @@ def read_summaries(folder: Path) -> list[StudySummary]:
     recorded = recorded_findings() if any(not each.has_verdict for each in found.values()) else {}
     summaries = [
         _summarise(folder, name, studies.get(name, {}), evaluated, found.get(name), recorded)
-        for name in dict.fromkeys([*studies, *evaluated["study"]])
+        for name in in_order(dict.fromkeys([*studies, *evaluated["study"]]))
     ]
     selected = {OnlyEntry.parse(entry).study_or_group for entry in stored.get("only") or ()}
     if selected and selected <= studies.keys():  # otherwise a group, such as headline, selects from all studies
@@ -119,6 +127,7 @@ def _summarise(
     original = _packaged_study(name, title)
     others = [experiment for experiment in experiments if experiment != main]
     needs_recorded = finding is not None and not finding.has_verdict
+    paper = study.get("paper") or original.get("paper")
     return StudySummary(
         name=name,
         title=title,
@@ -130,6 +139,7 @@ def _summarise(
         methods=methods,
         other_experiments=others,
         claims=int((evaluated["study"] == name).sum()),
+        paper=Paper.model_validate(paper) if paper else None,
     )
 
 

@@ -7,6 +7,7 @@ from outagefl.analysis.measurements.numbers import NO_BREAK
 from outagefl.analysis.report.summary.finding import Statement, StudyFinding
 from outagefl.analysis.report.summary.methods import RankedMethods
 from outagefl.analysis.report.summary.studies import StudySummary
+from outagefl.analysis.wording.papers import cite
 
 WIDTH = 120  # characters
 NO_EVIDENCE = "Not tested. Too few runs with the paper's own network and schedule are recorded yet."
@@ -37,9 +38,11 @@ def format_summaries(summaries: Sequence[StudySummary], width: int = WIDTH, *, i
 
 
 def _labelled_texts(study: StudySummary, finding_label: str) -> dict[str, str]:
-    texts = {"Idea": study.idea, "Claim": study.claim}
+    if study.findings:
+        return _texts_of_paper(study)
+    texts = {"Idea": study.idea, "Claim": study.claim if study.statements or not study.recorded else ""}
     if study.recorded:
-        texts["Recorded"] = _paragraph(study.recorded.finding, study.recorded.finding.statements)
+        texts["Recorded"] = "\n".join(each.says for each in study.recorded.findings)
     elif study.lacks_evidence:
         texts["Recorded"] = NO_EVIDENCE
     if study.finding:
@@ -56,6 +59,15 @@ def _labelled_texts(study: StudySummary, finding_label: str) -> dict[str, str]:
         texts[score.title] = f"{', '.join(ranked)}{unit}" + (f" ({remarks})" if remarks else "")
         if study.finding and study.experiment != study.finding.lead.experiment:
             texts[score.title] += f", in another experiment: {study.methods.title}"
+    return texts
+
+
+def _texts_of_paper(study: StudySummary) -> dict[str, str]:
+    """Return the texts on a paper for which several scales have evidence."""
+    texts = {"Paper": cite(study.paper) if study.paper else "", "Idea": study.idea}
+    texts |= {f"Finding {number}": str(each) for number, each in enumerate(study.findings, start=1)}
+    if study.finding:
+        texts["All claims"] = f"{study.finding.basis} {study.finding.tally}".strip()
     return texts
 
 
@@ -103,9 +115,10 @@ def _key(summaries: Sequence[StudySummary]) -> str:
     """Explain those words and signs that the summaries use."""
     sentences = []
     if any(study.recorded or study.lacks_evidence for study in summaries):
-        sentences.append("Recorded: longer runs that come with outagefl.")
+        sentences.append("Recorded: longer runs that come with outagefl; `outagefl report recorded` adds caveats.")
     if any(study.finding and study.finding.lead.n for study in summaries):
         has_points = any(not study.methods or study.methods.score.is_percent for study in summaries)
         brackets = "Points are percentage points; brackets" if has_points else "Brackets"
-        sentences.append(f"{brackets} are confidence intervals.")
+        has_brackets = any(study.statements and not study.findings for study in summaries)
+        sentences.append(f"{brackets} are confidence intervals." if has_brackets else "Points are percentage points.")
     return " ".join(sentences)

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from outagefl.analysis.steps.definition import (
     FORMATS,
@@ -20,6 +20,9 @@ from outagefl.study.expand import StudyContent
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.settings import ExperimentAnalysis
 from outagefl.study.styles import Styles
+
+if TYPE_CHECKING:
+    from outagefl.analysis.measurements.cells import Cells
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -71,19 +74,27 @@ class NamedStep(ResultStep):
 
     def make(self, folder: ProjectFolder) -> None:
         """Write the table or figure."""
+        self.write(folder.files(self.output), folder)
+
+    def cells(self, folder: ProjectFolder) -> "Cells":
+        """Return the result's cells, whose runs are in a project's folder."""
         from outagefl.analysis.measurements.cells import Cell, Cells
+
+        analysis = as_model(ExperimentAnalysis, with_found_files(self.analysis, folder))
+        return Cells(self.study, self.full, analysis, [Cell(**row) for row in self.rows], folder.results)
+
+    def write(self, output: Mapping[str, str], folder: ProjectFolder) -> None:
+        """Write the table or figure to these files, by suffix."""
         from outagefl.analysis.steps.named import NamedFiles
 
         result = as_model(NamedResult, self.result)
-        files = NamedFiles(folder.files(self.output), self.study, self.result_name, result, self.command)
+        files = NamedFiles(output, self.study, self.result_name, result, self.command)
         if result.quantities:
             files.tabulate_check(folder.at(self.of_check["values"]), self.data)
         elif result.theory:
             files.copy(folder.files(self.of_check))
         else:
-            analysis = as_model(ExperimentAnalysis, with_found_files(self.analysis, folder))
-            cells = Cells(self.study, self.full, analysis, [Cell(**row) for row in self.rows], folder.results)
-            files.show_runs(cells, is_rehearsal=self.is_rehearsal)
+            files.show_runs(self.cells(folder), is_rehearsal=self.is_rehearsal)
 
 
 class NamedTableStep(NamedStep):

@@ -18,7 +18,8 @@ from outagefl.analysis.measurements import runs
 from outagefl.analysis.measurements.published import published_beside
 from outagefl.analysis.report.page import trained_by
 from outagefl.analysis.report.sections import require_record
-from outagefl.analysis.report.shipped import CALIBRATION, CLAIMS, GROUNDS, ORIGIN
+from outagefl.analysis.report.shipped import CALIBRATION, CLAIMS, GROUNDS, ORIGIN, SCORES
+from outagefl.analysis.report.summary.papers import TEST
 from outagefl.analysis.tables.engine.writers import write_csv
 from outagefl.analysis.tables.standard.contents import CONTENTS, current_contents
 from outagefl.errors import DataError, require_known
@@ -32,7 +33,6 @@ from outagefl.study.config import read_yaml
 from outagefl.study.resolve import shared_setting
 from outagefl.study.styles import styles_of, use_styles
 
-TEST = "test"
 TRIAL = "trial"  # a run from which hyperparameters were chosen
 
 
@@ -62,16 +62,21 @@ def write_evidence(folder: Path, target: Path, figures: Sequence[str] = (), besi
         if (folder / name).is_file():  # not all scales and releases have these
             shutil.copyfile(folder / name, target / name)
     settings = read_yaml(folder / "config.yaml")
-    scores = pd.DataFrame(_scores(folder, settings["study_settings"]))
+    scores = run_scores(folder)
     if scores.empty:
         raise DataError(f"{folder / 'runs.csv'}: has no runs; expected the results of an experiment")
     scores["diverged"] = [runs.diverged(folder.parent / run) for run in scores["run"]]
     scores["data"] = [runs.record_of(folder.parent / run, required=["data_note"]).data_note for run in scores["run"]]
-    write_csv(scores, target / "scores.csv")
+    write_csv(scores, target / SCORES)
     write_csv(pd.DataFrame(_origins(scores, folder, settings)), target / ORIGIN)
     with use_styles(styles_of(settings["study_settings"].values())):
         if (folder / "claims.png").is_file():  # a scale without claims has no plots of them
             _write_stability(folder, beside, target)
+
+
+def run_scores(folder: Path) -> pd.DataFrame:
+    """Return the score of each run of a scale, beside the published value of its cell."""
+    return pd.DataFrame(_scores(folder, read_yaml(folder / "config.yaml")["study_settings"]))
 
 
 def _scores(folder: Path, studies: Mapping[Any, Any]) -> Iterator[dict[str, Any]]:

@@ -1,7 +1,7 @@
 """Write the tables, figures, claims and report of stored results into a new project folder."""
 
 from collections.abc import Iterable
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import pandas as pd
@@ -13,6 +13,7 @@ from outagefl.analysis.steps.kinds.figure import FigureStep
 from outagefl.analysis.steps.kinds.index import IndexStep
 from outagefl.analysis.steps.kinds.merged_index import MergedIndexStep
 from outagefl.analysis.steps.kinds.methods import MethodsStep
+from outagefl.analysis.steps.kinds.named import NamedStep
 from outagefl.analysis.steps.kinds.report import ReportStep
 from outagefl.analysis.steps.kinds.table import TableStep
 from outagefl.analysis.steps.kinds.theory import TheoryStep
@@ -26,7 +27,25 @@ from outagefl.execution.provenance.steps import ProjectFolder
 from outagefl.execution.selection.scope import Scope
 
 
+@dataclass(frozen=True)
+class RemadeScale:
+    """What was written for a scale.
+
+    Attributes:
+        notes: The notes at the top of its report, which say what is left out.
+        named: The steps that made the papers' own tables and figures.
+    """
+
+    notes: list[str]
+    named: list[NamedStep]
+
+
 def remake(folder: Path, project: Path, scope: Scope | None = None) -> list[str]:
+    """Do what ``remake_scale`` does, and return only the notes."""
+    return remake_scale(folder, project, scope).notes
+
+
+def remake_scale(folder: Path, project: Path, scope: Scope | None = None) -> RemadeScale:
     """Analyse stored results again, and write everything into ``<project>/results``.
 
     Args:
@@ -34,9 +53,6 @@ def remake(folder: Path, project: Path, scope: Scope | None = None) -> list[str]
         project: The new project folder.
         scope: What to write, by default everything. The claims of its studies are judged on all their stored runs,
             so that a selection changes no verdict.
-
-    Returns:
-        The notes at the top of the report, which say what is left out.
 
     Raises:
         DataError: A run, an index or the configuration is missing or does not match its record.
@@ -52,7 +68,7 @@ def remake(folder: Path, project: Path, scope: Scope | None = None) -> list[str]
         remaker.make_all()
     except DataError as error:
         raise DataError(_with_relative_paths(error, target)) from error
-    return remaker.notes
+    return RemadeScale(remaker.notes, remaker.named)
 
 
 def _planned(stored: Stored, target: ProjectFolder, scope: Scope | None) -> Results:
@@ -101,6 +117,7 @@ class _Remaker:
         self._scope = scope
         self._target = results.project
         self._done: set[str] = set()
+        self.named: list[NamedStep] = []
 
     @property
     def notes(self) -> list[str]:
@@ -133,6 +150,8 @@ class _Remaker:
             if step.name in self._done:
                 continue
             self._done.add(step.name)
+            if isinstance(step, NamedStep):
+                self.named.append(step)
             if isinstance(step, TableStep | FigureStep):
                 self._make_or_leave_out(step)
             else:

@@ -10,8 +10,9 @@ from outagefl.analysis.claims import outcomes, verdicts
 from outagefl.analysis.claims.verdicts import THEORY, ClaimResult
 from outagefl.analysis.measurements.fidelity import REDUCED
 from outagefl.analysis.measurements.numbers import DASH, NO_BREAK, p_value
-from outagefl.analysis.wording.claims import calibration, describe_basis, notices
+from outagefl.analysis.wording.claims import calibration, describe_basis, format_level, notices
 from outagefl.analysis.wording.outcomes import describe_outcome, qualifier, why_undecided
+from outagefl.analysis.wording.papers import in_order
 from outagefl.study.formats.claim import ABOUT, AT_LEAST, AT_MOST, ERRATA, HEADLINE
 
 BY_RUNS, BY_COMPUTATION = "by runs", "by computation"  # how a claim is decided
@@ -21,7 +22,7 @@ NUMBERS = {  # heading → the column that is shown there
     **{"p": "p", "p against": "p_against", "p size": "p_size", "seeds": "n"},
 }
 LEGEND = (
-    "Confidence levels are 95 % or more, to allow for a claim's interim analyses and comparisons. The p-values are "
+    "A confidence level above 95 % allows for a claim's interim analyses and comparisons. The p-values are "
     "also corrected for the number of claims, so the interval of an undecided result may exclude its bound."
 )
 # The columns that fit on a printed page. WIDTHS are shares of the line: first the claims' names, then these columns.
@@ -48,6 +49,12 @@ def sort_claims(evaluated: pd.DataFrame) -> pd.DataFrame:
         claim = [evaluated[column].to_numpy() for column in ("study", "id", "protocol")]
         sort_key = sort_key.groupby(claim, dropna=False).transform("min")
     return evaluated.iloc[sort_key.argsort(kind="stable")]
+
+
+def by_paper(evaluated: pd.DataFrame) -> pd.DataFrame:
+    """Sort the rows by study, with the packaged papers in the order in which readers see them."""
+    studies = in_order(evaluated["study"].unique())
+    return evaluated.sort_values("study", key=lambda column: column.map(studies.index), kind="stable")
 
 
 # Formatting one claim
@@ -103,6 +110,8 @@ def numbers(row: ClaimResult, unit: str) -> dict[str, str]:
     """
     sign = SIGNS[row.says] + NO_BREAK if row.says in SIGNS else ""
     ends = f"[{number(row.low)}, {number(row.high)}]"
+    if not math.isnan(row.level):
+        ends += f" at{NO_BREAK}{format_level(row.level)}"
     return {
         "published": sign + number(row.published, unit),
         "ours": number(row.ours, unit),
@@ -158,7 +167,7 @@ def page_rows(evaluated: pd.DataFrame, places: Collection[str]) -> list[dict[Any
         numbers: Maps a heading to its text and to the number to sort by, which is empty if there is none.
     """
     rows = []
-    for row in verdicts.from_table(sort_claims(evaluated)):
+    for row in verdicts.from_table(sort_claims(by_paper(evaluated))):
         group = f"{row.study}/{'theory' if row.is_theory else row.experiment}"
         place = f"{group}/{row.experiment.removeprefix(THEORY)}" if row.is_theory else group
         shown = {
@@ -188,7 +197,7 @@ def _sortable_numbers(row: ClaimResult) -> dict[str, tuple[str, float | str]]:
 
 def claims_table(evaluated: pd.DataFrame) -> pd.DataFrame:
     """Format all claims as a table of texts, for ``claims.html`` and ``claims.tex``."""
-    results = verdicts.from_table(sort_claims(evaluated))
+    results = verdicts.from_table(sort_claims(by_paper(evaluated)))
     columns = ["study", "what is claimed", "outcome", "fidelity", *NUMBERS]
     rows = []
     for row in results:

@@ -1,0 +1,112 @@
+"""Combine the scales that ``remake`` has written: their cells, their scores and one page for the packaged papers."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+from outagefl.analysis.figures.standard import reproduction
+from outagefl.analysis.measurements.coverage import Coverage
+from outagefl.analysis.measurements.reproduced import reproduced_values
+from outagefl.analysis.measurements.runs import data_note
+from outagefl.analysis.report.combined import CombinedFiles, ScalesOfPapers, write_combined
+from outagefl.analysis.report.summary.studies import StudySummary
+from outagefl.analysis.steps.kinds.named import NamedStep
+from outagefl.analysis.steps.named import deviations_of
+from outagefl.analysis.steps.stored.evidence import run_scores
+from outagefl.analysis.steps.stored.remake import RemadeScale
+from outagefl.analysis.wording.coverage import describe_settings
+from outagefl.analysis.wording.papers import short_name
+from outagefl.execution.provenance.steps import ProjectFolder
+from outagefl.study.styles import packaged_studies, use_styles
+
+FOLDER = "combined"  # beside ``results``: the files that are made from several scales
+PAGE = "report.html"
+
+Row = Mapping[str, Any]  # the fields of a cell
+
+
+def combine(project: Path, remade: Mapping[str, RemadeScale]) -> list[StudySummary]:
+    """Write the page of all scales into a project's folder, and return its summaries.
+
+    Nothing is written unless several scales have a packaged paper. Rehearsals do not count.
+    """
+    folder = ProjectFolder.of(project.resolve())
+    scales = ScalesOfPapers.read(folder.results, {scale: each.notes for scale, each in remade.items()})
+    if len(scales.contents) < 2:
+        return []
+    joined = {}
+    for study, sources in scales.sources.items():
+        steps = [step for scale in sources for step in remade[scale].named if step.study == study]
+        joined |= dict(_joined_results(steps, folder))
+    files = CombinedFiles(
+        scores={scale: run_scores(folder.results / scale) for scale in scales.used},
+        joined=joined,
+        picture=_draw_picture(scales, folder),
+    )
+    return write_combined(project / PAGE, scales, files)
+
+
+def _draw_picture(scales: ScalesOfPapers, folder: ProjectFolder) -> Path | None:
+    """Draw our values against the published ones, if there are any, and return the PNG file."""
+    values = [each for each in reproduced_values(folder.results, scales.used) if each.study in scales.sources]
+    if not values:
+        return None
+    names = {study: short_name(packaged_studies()[study]["title"]) for study in scales.sources}
+    png = folder.project / FOLDER / "reproduction.png"
+    reproduction.write(values, names, png.with_suffix(".pdf"), png)
+    return png
+
+
+def _joined_results(steps: Sequence[NamedStep], folder: ProjectFolder) -> Iterator[tuple[str, tuple[Path, int]]]:
+    """Write each result whose cells come from several scales. Yield its name, main file and number of trained cells."""
+    by_result: dict[str, list[NamedStep]] = {}
+    for step in steps:
+        by_result.setdefault(step.subject, []).append(step)
+    for name, versions in by_result.items():
+        parts = parts_by_scale(versions)
+        if len(parts) < 2:
+            continue
+        step = _joined_step(parts, folder)
+        output = {suffix: str(folder.project / FOLDER / f"{name}.{suffix}") for suffix in step.output}
+        with use_styles(step.styles):
+            step.write(output, folder)
+        trained = sum(bool(row["runs"]) for row in step.rows)
+        yield name, (Path(output.get("csv") or output["pdf"]), trained)
+
+
+def parts_by_scale(versions: Sequence[NamedStep]) -> list[NamedStep]:
+    """Keep the runs of each setting at the first scale that has any, and return the steps that still have runs.
+
+    A setting is never split, so that the methods in it are compared on the same data.
+    """
+    taken: set[tuple[str, ...]] = set()
+    parts = []
+    for step in versions:
+        rows = [{**row, "runs": ()} if _setting(row) in taken else row for row in step.rows]
+        if own := {_setting(row) for row in rows if row["runs"]}:
+            parts.append(replace(step, rows=rows))
+            taken |= own
+    return parts
+
+
+def _joined_step(parts: Sequence[NamedStep], folder: ProjectFolder) -> NamedStep:
+    first = parts[0]
+    trained = {(_setting(row), row["method"]): row for part in parts for row in part.rows if row["runs"]}
+    rows = [trained.get((_setting(row), row["method"]), row) for row in first.rows]
+    origins = [_describe_origin(part, folder) for part in parts]
+    note = " ".join(filter(None, [first.result.get("note"), *origins]))
+    return replace(first, rows=rows, result={**first.result, "note": note})
+
+
+def _describe_origin(part: NamedStep, folder: ProjectFolder) -> str:
+    """Say which settings a scale has trained, and how its runs differ from the paper's."""
+    cells = part.cells(folder)
+    with use_styles(part.styles):
+        settings = describe_settings(Coverage.of(cells).settings)
+        differences = "; ".join(filter(None, [data_note(cells.index(), cells.root), deviations_of(cells)]))
+    return f"Scale {part.scale} trained {settings}" + (f" ({differences})." if differences else ".")
+
+
+def _setting(row: Row) -> tuple[str, ...]:
+    return (row["experiment"], *row["levels"].values())
