@@ -666,7 +666,9 @@ results:
           interval: true
           digits: 2
           published_rows: *table_3
-    note: &units The unit of the paper's intervals is the pair of data set and seed, of which it has 15.
+    note: &units >-
+      In a name such as bursty 0.8, the number is the share of rounds offline. The unit of any published 95 % interval is
+      the pair of data set and seed, of which the paper has 15.
   figure_2:
     title: Gain over DFedAvg by rule, by data set, and without each of the three principles
     experiment: main
@@ -1042,7 +1044,7 @@ results:
         aoi_inclusive_catch_up: {gain: 3.88, low: 3.78, high: 3.97, wins: 120, pairs: 120}
     note: >-
       As in the paper, Amplify(3) is not run on STUNner. The paper's other ten rows have PWG, discounted model memory or local
-      counts, which we lack. The unit of its intervals is the pair of data set and seed.
+      counts, which we lack. The unit of its 95 % intervals is the pair of data set and seed.
   table_20:
     title: Gain over DFedAvg by the measure of staleness and its use
     experiment: all_rules
@@ -1120,7 +1122,7 @@ results:
             oracle_gls_10: {gain: [0.26, -0.05]}
     note: The paper also has PWG-L, sparsemax and the oracle's quadratic program, which we lack.
   table_26:
-    title: Gain over DFedAvg by the margin of SFG-Cut, with one pilot seed
+    title: Gain over DFedAvg by the margin of SFG-Cut
     experiment: pilot
     table:
       <<: *by_process
@@ -1139,7 +1141,7 @@ results:
             sfg_cut_2: {gain: [3.89, 3.87]}
             sfg_cut_3: {gain: [3.51, 3.71]}
             sfg: {gain: [3.53, 3.68]}
-    note: The paper's pilot has a seed of its own. Ours is the first seed of the other tables, and we choose nothing by it.
+    note: The paper's pilot has one seed of its own. Ours shares its seeds with the other tables, and we choose nothing by them.
   table_27:
     title: Gain under i.i.d. outages over DFedAvg without outages
     experiment: iid_shares

@@ -140,7 +140,9 @@ def _sources(study: str, scales: Mapping[str, Content]) -> list[str]:
     A smaller scale that judges nothing is used only if there is no other, so its numbers do not pass for evidence.
     """
     with_paper = {scale: content for scale, content in scales.items() if study in _papers(content)}
-    merits = {scale: (scale == FULL_SCALE, len(judged_claims(study, each.claims))) for scale, each in with_paper.items()}
+    merits = {
+        scale: (scale == FULL_SCALE, len(judged_claims(study, each.claims))) for scale, each in with_paper.items()
+    }
     ordered = sorted(merits, key=merits.__getitem__, reverse=True)
     return [scale for scale in ordered if any(merits[scale])] or ordered[:1]
 

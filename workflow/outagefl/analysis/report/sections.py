@@ -424,7 +424,9 @@ def _named_item(tree: Records, result: _NamedResult) -> Item:
     own = _file_item(_shown_file(result.joined) if result.joined else tree.at(result.path), result.anchor)
     title = own.title or entry.title
     heading = title if title.startswith(f"{entry.label}:") else escape(f"{entry.label}: ") + title
-    return replace(own, title=Markup(heading).unescape(), caption=own.caption or made.caption, origin=made.origin, path=made.path)
+    return replace(
+        own, title=Markup(heading).unescape(), caption=own.caption or made.caption, origin=made.origin, path=made.path
+    )
 
 
 def _shown_file(main: Path) -> Path:

@@ -48,24 +48,23 @@ class NamedFiles:
     def show_runs(self, cells: Cells, *, is_rehearsal: bool) -> None:
         """Write the table or figure of the runs in some cells."""
         notes = []
-        if data := data_note(cells.index(), cells.root):
-            notes.append(f"Data: {data}.")
         deviations = REHEARSAL if is_rehearsal else _deviations(cells)
         if deviations:
             notes.append(f"The runs are {deviations}.")
         notes += added_notes(cells)
+        data = data_note(cells.index(), cells.root)
         if self.result.differences:
-            self._write_table(tabulate_differences(self.result.differences, cells), notes)
+            self._write_table(tabulate_differences(self.result.differences, cells), notes, data)
         elif self.result.table:
-            self._tabulate(cells, notes)
+            self._tabulate(cells, notes, data)
         else:
-            self._draw(cells, notes)
+            self._draw(cells, [*notes, f"Data: {data}."] if data else notes)
 
     def tabulate_check(self, values: Path, data: str) -> None:
         """Write a table of quantities from the values of a theory check. ``data`` is a note on the check's data."""
         where = f"studies.{self.study}.results.{self.name}"
         table = tabulate_check(str(values), self.result.quantities, where)
-        self._write_table(table, [f"Data: {data}."] if data else [])
+        self._write_table(table, [], data)
 
     def copy(self, sources: Mapping[str, str]) -> None:
         """Copy the figure of a theory check, given its paths by suffix."""
@@ -88,16 +87,17 @@ class NamedFiles:
             add_note(figure, note)
         save(figure, self.output["pdf"], self.output["png"])
 
-    def _tabulate(self, cells: Cells, notes: list[str]) -> None:
-        """Write the table of some cells, with the ``notes`` on its runs."""
+    def _tabulate(self, cells: Cells, notes: list[str], data: str) -> None:
+        """Write the table of some cells, with the ``notes`` on its runs and the note on their ``data``."""
         table = tabulate(self.result, cells)
         blocks = self.result.table.blocks if self.result.table else []
         searched = {name for block in blocks for name in (*block.best_of, *block.tuned)}
         named = replace(table.coverage, factors=[name for name in table.coverage.factors if name not in searched])
-        rest = self._rest(replace(cells, cells=table.coverage.cells))
+        rest = self._rest(replace(cells, cells=table.coverage.cells) if table.coverage.trained else cells)
         self._write_table(
             table,
             notes,
+            data,
             title=partial_title(self.result.title, named),
             rest=rest,
             prints_rest=not any(cell.is_added for cell in cells.cells),  # the author of a row has no use for it
@@ -108,6 +108,7 @@ class NamedFiles:
         self,
         table: Table,
         on_runs: list[str],
+        data: str,
         *,
         title: str = "",
         rest: str = "",
@@ -117,7 +118,7 @@ class NamedFiles:
         """Write a table's files. The ``title`` defaults to the result's. LaTeX has ``rest`` if ``prints_rest``."""
         result = self.result
         heading, title = result.heading(self.name), title or result.title
-        notes = list(filter(None, [*on_runs, *table.notes, result.note]))
+        notes = list(filter(None, [*on_runs, *table.notes, result.note, data and f"Data: {data}."]))
         source = "" if result.differences else f" ({heading} in the source)"
         caption = f"{title}{source}. {table.caption}"  # LaTeX gives the table its own number
         latex_label = f"{self.study}-{self.name}".replace("_", "-")

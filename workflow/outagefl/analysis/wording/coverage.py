@@ -33,7 +33,11 @@ def describe_settings(settings: Sequence[Setting], among: Sequence[Setting] = ()
     A factor is not named if they have all the levels that it has ``among`` the result's settings.
     """
     text = _listed(settings, among)
-    return text if len(text) <= LONGEST else f"{len(settings)} settings"
+    if len(text) <= LONGEST:
+        return text
+    common = set(settings[0]).intersection(*settings)
+    shared = _phrase({factor: [level] for factor, level in settings[0] if (factor, level) in common})
+    return f"{len(settings)} settings of {shared}" if shared else f"{len(settings)} settings"
 
 
 def describe_pool(settings: Sequence[Setting], among: Sequence[Setting] = ()) -> str:
@@ -54,7 +58,7 @@ def partial_title(title: str, coverage: Coverage) -> str:
     """Add the trained settings to a result's title, unless it has runs in all settings or in none."""
     if not coverage.settings or not coverage.other_settings:
         return title
-    return f"{title}: {describe_settings(coverage.settings, coverage.settings_of(coverage.cells))}"
+    return f"{title}, for {describe_settings(coverage.settings, coverage.settings_of(coverage.cells))}"
 
 
 def describe_rest(coverage: Coverage, command: str, source: str = "paper") -> str:
@@ -74,8 +78,9 @@ def describe_rest(coverage: Coverage, command: str, source: str = "paper") -> st
     if settings := coverage.other_settings:
         parts.append(_more(len(settings), "settings"))
     if methods := coverage.other_methods:
-        parts.append(listing(map(label, methods)) if len(methods) <= MOST_NAMED else _more(len(methods), "methods"))
-    rest = ", and ".join(parts) if len(methods) in range(2, MOST_NAMED + 1) else " and ".join(parts)
+        named = f"the {'methods' if len(methods) > 1 else 'method'} {listing(map(label, methods))}"
+        parts.append(named if len(methods) <= MOST_NAMED else _more(len(methods), "methods"))
+    rest = " and ".join(parts)
     return f"The {source} also has {rest or 'every method in each of these settings'}. `{command}` trains the rest."
 
 
@@ -121,20 +126,13 @@ def _combinations(settings: Sequence[Setting]) -> list[Combinations]:
 def _phrase(combinations: Combinations) -> str:
     data_sets, named, valued = [], [], []
     for factor, levels in combinations.items():
-        names = listing(label(level, factor) for level in levels)
+        names = listing(label(level, factor).removesuffix(f" {symbol(factor)}") for level in levels)
         if factor in DATA_SETS:
             data_sets.append(names)
         elif factor in PHRASES:
             named.append(PHRASES[factor].format(names))
         else:
-            valued.append(f"{symbol(factor)} = {names}" if _is_number(levels[0]) else f"{symbol(factor)} {names}")
+            valued.append(f"{symbol(factor)} = {names}")
     with_values = [f"with {', '.join(valued)}"] if valued else []
     text = " ".join([*data_sets, *named, *with_values])
     return text if data_sets else text.partition(" ")[2]  # no preposition at the beginning
-
-
-def _is_number(level: str) -> bool:
-    with suppress(ValueError):
-        float(level)
-        return True
-    return False

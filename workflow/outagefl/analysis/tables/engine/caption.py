@@ -5,11 +5,10 @@ from collections.abc import Iterator, Sequence
 
 from outagefl.analysis.measurements.cells import Cell, Cells
 from outagefl.analysis.measurements.coverage import Setting
-from outagefl.analysis.measurements.numbers import DASH, NEVER
+from outagefl.analysis.measurements.numbers import NEVER
 from outagefl.analysis.measurements.runs import AREA, last_rounds
 from outagefl.analysis.measurements.score import ACCURACY, Score
 from outagefl.analysis.tables.engine.grid import levels_of
-from outagefl.analysis.tables.engine.pooling import describe_levels
 from outagefl.analysis.tables.engine.trained_part import Block
 from outagefl.analysis.tables.engine.tuned import at_best_levels, is_tuned
 from outagefl.analysis.tables.engine.values import FEWEST_SEEDS, Number, TableEntry
@@ -20,7 +19,6 @@ from outagefl.study.display import counted, label, symbol
 from outagefl.study.expand import LAST_ROUND
 from outagefl.study.formats.result_table import BY_CLIENT, PAIRED, QUARTILES, TableBlock, TableLayout
 
-PARTIAL = "*"  # follows a value that comes from only some of its cells
 MOST_MEANINGS = 2  # sentences of a caption on its kinds of values; further ones are a note
 MEANINGS = {
     "gain_p10": "p10: the gain in the 10th percentile of the clients' scores, counted from the worst.",
@@ -34,14 +32,20 @@ MEANINGS = {
 def caption(blocks: Sequence[Block], cells: Cells, pools: Sequence[Sequence[Setting]] = ()) -> str:
     """Say in two or three sentences what our values are. ``pools`` are as in ``TrainedPart``."""
     entries = [entry for block in blocks for entry in block.entries]
+    meanings = _meanings(blocks, cells)[:MOST_MEANINGS]
     if not any(entry.trained for entry in entries):
-        return " ".join([*_meanings(blocks, cells)[:MOST_MEANINGS], "No value of ours has its runs yet."])
-    origin = _seeds(entries).removesuffix(".")
+        return " ".join([*meanings, "There is no value of ours yet."])
+    origin = f"Our values come from {_seeds(entries)}"
     if pooled := _pooled(blocks, pools):
         origin += f" and are averaged over {pooled}"
-    if any(not math.isnan(number.sd) for number in _numbers(entries)):
-        origin += "; ± is the standard deviation over seeds"
-    return " ".join([*_meanings(blocks, cells)[:MOST_MEANINGS], f"{origin}."])
+    numbers = _numbers(entries)
+    signs = []
+    if any(not math.isnan(number.sd) for number in numbers):
+        signs.append("± is the standard deviation over seeds")
+    if any(not math.isnan(number.low) for number in numbers):
+        signs.append("brackets are 95 % intervals")
+    last = f"{origin}; {', and '.join(signs)}." if signs else f"{origin}."
+    return " ".join([*meanings, last])
 
 
 def notes(
@@ -60,7 +64,10 @@ def notes(
     if further := [*_meanings(blocks, cells)[MOST_MEANINGS:], *_details(blocks, cells)]:
         yield " ".join(further)
     yield from _chosen(layout, cells)
-    if signs := [*_published(layout, entries), *([f"{DASH} stands where there is no value."] if has_gaps else [])]:
+    signs = list(_published(layout, entries))
+    if has_gaps:
+        signs.append("A dash stands where there is no value.")
+    if signs:
         yield " ".join(signs)
     if is_marked:
         shown = {cell.method for entry in entries for cell in entry.used or cells.cells}
@@ -81,7 +88,9 @@ def _shown_layouts(blocks: Sequence[Block]) -> Iterator[TableBlock]:
 
 
 def _meanings(blocks: Sequence[Block], cells: Cells) -> list[str]:
-    return list(dict.fromkeys(each for layout in _shown_layouts(blocks) for each in _metrics(layout, cells)))
+    layouts = list(_shown_layouts(blocks))
+    has_scores = any("test" in layout.metrics for layout in layouts)
+    return list(dict.fromkeys(each for layout in layouts for each in _metrics(layout, cells, has_scores=has_scores)))
 
 
 def _details(blocks: Sequence[Block], cells: Cells) -> list[str]:
@@ -128,45 +137,6 @@ def _lacks_clients(layout: TableLayout, entries: Sequence[TableEntry]) -> bool:
     return is_unknown and any(cell.runs for entry in entries for cell in entry.used)
 
 
-def explanations(blocks: Sequence[TableBlock], entries: Sequence[TableEntry], cells: Cells) -> Iterator[str]:
-    """Yield the sentences that say what our values are, in a table or in panels of bars."""
-    yield from dict.fromkeys(
-        sentence for block in blocks for sentence in (*_metrics(block, cells), *_metric_details(block, cells))
-    )
-    factors = [symbol(name) for block in blocks for name in block.mean_over]
-    if pooled := ", ".join(dict.fromkeys(factors)):
-        is_uniform = all(block.mean_over == blocks[0].mean_over and not block.groups for block in blocks)
-        yield f"{'Values' if is_uniform else 'Unless a heading narrows them, values'} pool all levels of: {pooled}."
-    yield _seeds(entries)
-
-
-def gaps(entries: Sequence[TableEntry]) -> Iterator[str]:
-    """Yield the sentences on values that lack some of their runs."""
-    values = [value for entry in entries for value in entry.values]
-    shares = [f"{entry.trained} of {entry.cells}" for entry in entries if entry.is_partial]
-    if shares:
-        counts = " or ".join(dict.fromkeys(shares))
-        if any(entry.left_out for entry in entries):
-            yield f"{PARTIAL}: this value pools only the {counts} combinations that all partly trained methods share."
-        else:
-            yield f"{PARTIAL}: only {counts} combinations behind this value are trained."
-        if not all(entry.is_comparable for entry in entries):
-            yield "Some of these methods share no combination, so their values cannot be compared."
-    elif any(value.is_partial for value in values):
-        yield f"{PARTIAL}: only some of the combinations behind this value have it."
-    if any(value.is_partial and value.published for value in values):
-        yield (
-            "The published value beside it is computed from the paper's rounded values for the same combinations, "
-            "and is left out if the paper does not give them."
-        )
-    pooled = [level for entry in entries for level in entry.pooled]
-    if levels := describe_levels(pooled):
-        yield f"The values with {PARTIAL} come from these of the pooled levels: {levels}."
-    of_clients = [value.ours for value in values if value.name in BY_CLIENT and isinstance(value.ours, Number)]
-    if of_clients and all(math.isnan(number.mean) for number in of_clients):
-        yield "Percentiles and quartiles need the values of single clients, which recorded runs do not keep."
-
-
 def baseline_name(layout: TableBlock) -> str:
     """Name what a block compares with."""
     return label(layout.baseline) if isinstance(layout.baseline, str) else "its row's baseline"
@@ -178,8 +148,8 @@ def area_note(score: Score) -> str:
     return f"{AREA}: the area under the curve of the test {score.label} ({unit})."
 
 
-def _metrics(layout: TableBlock, cells: Cells) -> Iterator[str]:
-    """Yield a sentence for each kind of value in the table."""
+def _metrics(layout: TableBlock, cells: Cells, *, has_scores: bool) -> Iterator[str]:
+    """Yield a sentence for each kind of value in a block. ``has_scores``: whether the table shows test scores."""
     metrics = set(layout.metrics)
     tail, score = last_rounds(cells.analysis.tail), cells.score
     is_final = cells.analysis.tail <= LAST_ROUND
@@ -208,8 +178,8 @@ def _metrics(layout: TableBlock, cells: Cells) -> Iterator[str]:
         names = ", ".join(map(label, layout.baseline.values()))
         yield f"{layout.title or 'Comparisons'}: each row has its own baseline ({names}), paired by setting and seed."
     elif layout.baseline and metrics & set(PAIRED):
-        scored = "" if "test" in metrics else f" in test {score.label} {when}"
-        yield f"Gains{scored} are over the run of {label(layout.baseline)} with the same setting and seed."
+        scored = "" if has_scores else f", by their test {score.label} {when}"
+        yield f"Each run is compared with the run of {label(layout.baseline)} that has its setting and seed{scored}."
 
 
 def _metric_details(layout: TableBlock, cells: Cells) -> Iterator[str]:
@@ -240,10 +210,7 @@ def _chosen(layout: TableLayout, cells: Cells) -> Iterator[str]:
 
 def _seeds(entries: Sequence[TableEntry]) -> str:
     counts = sorted({entry.seeds for entry in entries if entry.trained})
-    if not counts:
-        return "None of its runs is trained yet."
-    seeds = counted(str(counts[0]), "seeds") if len(counts) == 1 else f"{counts[0]} to {counts[-1]} seeds"
-    return f"Our values come from {seeds}."
+    return counted(str(counts[0]), "seeds") if len(counts) == 1 else f"{counts[0]} to {counts[-1]} seeds"
 
 
 def _published(layout: TableLayout, entries: Sequence[TableEntry]) -> Iterator[str]:

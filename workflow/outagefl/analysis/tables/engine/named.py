@@ -93,7 +93,7 @@ def tabulate(result: NamedResult, cells: Cells) -> NamedTable:
     whole = show(_tidy(sheets), layout, sheets, cells)
     if all(entry.trained == entry.cells for sheet in sheets for entry in sheet.entries):
         return NamedTable(**vars(whole), coverage=Coverage.of(cells))
-    part = trained_part(readers)
+    part = trained_part(readers, cells)
     if part.blocks:
         table = show(whole.tidy, layout, [Sheet.of(block, cells) for block in part.blocks], cells, part.pools)
         return NamedTable(**vars(table), coverage=_shown_coverage(part, cells), full=Grid(whole.shown, whole.marks))

@@ -81,7 +81,7 @@ class TablePage:
 
 def with_code(text: str) -> Markup:
     """Escape a text, and set what stands between backticks as code."""
-    return Markup(re.sub(CODE, r"<code>\1</code>", escape(text)))
+    return Markup(re.sub(CODE, r"<code>\1</code>", str(escape(text))))
 
 
 def read_page(path: Path) -> TablePage:

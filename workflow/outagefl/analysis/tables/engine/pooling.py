@@ -1,8 +1,8 @@
-"""Choose the cells that each place of a partly trained table pools.
+"""Choose the cells that each place pools in the CSV file of a partly trained table.
 
 Some settings are harder than others, so means over different settings could put methods in a false order. Partly
-trained places that stand for the same settings therefore pool only those that all of them have. A fully trained place
-keeps all its cells, since its mean is the one that the paper reports.
+trained places that stand for the same settings therefore pool only those that all of them have, if there are any.
+A fully trained place keeps all its cells, since its mean is the one that the paper reports.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -20,12 +20,10 @@ class Pool:
     Attributes:
         cells: The trained cells that count.
         left_out: The number of further trained cells, which another method lacks.
-        is_comparable: False if the partly trained methods have no setting in common, so that each keeps its own.
     """
 
     cells: Sequence[Cell]
     left_out: int = 0
-    is_comparable: bool = True
 
 
 @dataclass(frozen=True)
@@ -52,7 +50,7 @@ def pools(grid: TableGrid, is_trained: Callable[[Cell], bool]) -> list[Pool]:
         for number in numbers:
             trained = found[number].cells
             kept = [cell for cell in trained if grid.setting(cell) in common]
-            found[number] = Pool(kept, len(trained) - len(kept)) if common else Pool(trained, is_comparable=False)
+            found[number] = Pool(kept, len(trained) - len(kept)) if common else Pool(trained)
     return found
 
 

@@ -9,7 +9,7 @@ from collections.abc import Collection, Hashable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from outagefl.analysis.measurements.cells import Cell
+from outagefl.analysis.measurements.cells import Cell, Cells
 from outagefl.analysis.measurements.coverage import Setting
 from outagefl.analysis.tables.engine.grid import Levels, levels_of
 from outagefl.analysis.tables.engine.values import BlockValues, Number, TableEntry, Value
@@ -49,9 +49,9 @@ class TrainedPart:
         return [entry for block in self.blocks for entry in block.entries]
 
 
-def trained_part(readers: Sequence[BlockValues]) -> TrainedPart:
+def trained_part(readers: Sequence[BlockValues], cells: Cells) -> TrainedPart:
     """Return the trained part of a table, given the values of each of its blocks."""
-    pooling = _Pooling(readers)
+    pooling = _Pooling(readers, cells)
     pools = pooling.pools() if pooling.is_partial else []
     if pools:
         blocks = [pooling.block(reader, pools) for reader in readers]
@@ -60,18 +60,17 @@ def trained_part(readers: Sequence[BlockValues]) -> TrainedPart:
     blocks = list(_with_telling_columns(blocks, is_regrouped=bool(pools)))
     if len(blocks) == 1 and _empty_share(blocks[0]) > MOST_EMPTY:
         blocks = [_columns_as_rows(blocks[0])]
-    return TrainedPart(blocks, pools)
+    return TrainedPart(_without_constant_rows(blocks, cells.factors), pools)
 
 
 class _Pooling:
     """Finds the sets of settings that were run, among those over which some block of a table averages."""
 
-    def __init__(self, readers: Sequence[BlockValues]) -> None:
+    def __init__(self, readers: Sequence[BlockValues], cells: Cells) -> None:
         self._readers = readers
         pooled = [factor for reader in readers for factor in reader.grid.layout.mean_over]
         self._factors = list(dict.fromkeys(pooled))
-        cells = [cell for reader in readers for place in reader.grid.places for cell in place.cells]
-        self._settings = list(dict.fromkeys(map(self._setting, cells)))
+        self._settings = list(dict.fromkeys(map(self._setting, cells.cells)))
 
     @property
     def is_partial(self) -> bool:
@@ -149,7 +148,7 @@ def _with_telling_columns(blocks: Sequence[Block], *, is_regrouped: bool) -> Ite
                 telling.add(key)
             seen.add(source)
         entries = [_with_values(entry, telling) for entry in block.entries]
-        if entries := [entry for entry in entries if entry.values]:
+        if entries := [entry for entry in entries if any(map(_is_known, entry.values))]:
             yield replace(block, entries=entries)
 
 
@@ -173,11 +172,34 @@ def _is_minor(layout: TableBlock, fields: Sequence[tuple[TableEntry, Value]]) ->
 
 
 def _with_values(entry: TableEntry, columns: Collection[Hashable]) -> TableEntry:
+    """Keep an entry's values in these columns. A published value stays only beside one of ours."""
     values = []
-    for value in filter(_is_known, entry.values):
-        if (entry.column, value.name, value.target) in columns:
+    for value in entry.values:
+        if (entry.column, value.name, value.target) not in columns:
+            continue
+        if not _is_known(value):
+            values.append(Value(value.name, Number(), None, value.target))
+        else:
             values.append(replace(value, published=None) if value.published == Number() else value)
     return replace(entry, values=values)
+
+
+def _without_constant_rows(blocks: Sequence[Block], factors: Collection[str]) -> Sequence[Block]:
+    """Leave out of the rows' names each of these factors that has one level in all of them. The title names it."""
+    rows = [entry.row for block in blocks for entry in block.entries]
+    if not rows or not blocks[0].layout.rows:
+        return blocks
+    is_constant = [len(set(levels)) == 1 for levels in zip(*rows, strict=True)]
+    pairs = zip(blocks[0].layout.rows, is_constant, strict=True)
+    is_kept = [name not in factors or not constant for name, constant in pairs]
+    if not any(is_kept):
+        is_kept[-1] = True  # a row needs a name
+    shortened = []
+    for block in blocks:
+        layout = block.layout.model_copy(update={"rows": list(_kept(block.layout.rows, is_kept))})
+        entries = [replace(entry, row=_kept(entry.row, is_kept)) for entry in block.entries]
+        shortened.append(Block(layout, entries, block.columns))
+    return shortened
 
 
 def _empty_share(block: Block) -> float:

@@ -73,7 +73,6 @@ class TableEntry:
         diverged: Whether training diverged in a run behind our values.
         is_added: Whether it belongs to a method that the paper's table lacks.
         left_out: The number of its trained cells that do not count, because another method lacks them.
-        is_comparable: Whether it pools the same settings as the other partly trained methods.
         pooled: If it is partly trained, the levels of the pooled factors that our values come from.
         used: The cells behind our values.
     """
@@ -87,7 +86,6 @@ class TableEntry:
     diverged: bool
     is_added: bool = False
     left_out: int = 0
-    is_comparable: bool = True
     pooled: Sequence[PooledLevel] = ()
     used: Sequence[Cell] = ()
 
@@ -184,7 +182,6 @@ class BlockValues:
             diverged=self._has_diverged(used),
             is_added=place.is_added,
             left_out=pool.left_out,
-            is_comparable=pool.is_comparable,
             pooled=pooled_levels(used, layout.mean_over) if is_partial else (),
             used=used,
         )

@@ -128,9 +128,9 @@ def _has_long_block_names(frame: pd.DataFrame) -> bool:
     return max(map(len, names), default=0) > LONG_BLOCK_NAME and len(frame) + len(names) <= PAGE_ROWS
 
 
-def _block_names(frame: pd.DataFrame) -> list[str]:
+def _block_names(frame: pd.DataFrame, separator: str = SEPARATOR) -> list[str]:
     """Return the name of the block of each row, which is made of all but the last level of its own name."""
-    return [SEPARATOR.join(filter(None, map(str, row[:-1]))) for row in frame.index]
+    return [separator.join(filter(None, map(str, row[:-1]))) for row in frame.index]
 
 
 def _tabular_with_block_rows(text: pd.DataFrame) -> str:
@@ -138,15 +138,14 @@ def _tabular_with_block_rows(text: pd.DataFrame) -> str:
     head, rule, body = _tabular(text.set_axis(text.index.get_level_values(-1))).partition("\\midrule\n")
     rows = iter(body.splitlines())
     blocks = []
-    for name, members in groupby(_block_names(text)):
+    for name, members in groupby(_block_names(text, latex(SEPARATOR))):
         heading = rf"\multicolumn{{{text.shape[1] + 1}}}{{l}}{{\itshape {name}}} \\"
         blocks.append("\n".join([heading, *(next(rows) for _ in members)]))
     return "\n".join([head + rule + "\n\\midrule\n".join(blocks), *rows])
 
 
 def _tabular(text: pd.DataFrame) -> str:
-    while text.columns.nlevels > 1 and not any(text.columns.get_level_values(0)):  # headings of another block only
-        text = text.droplevel(0, axis="columns")
+    text = _without_empty_headings(text)
     tabular = text.style.to_latex(
         hrules=True,
         column_format="l" * text.index.nlevels + "r" * text.shape[1],
@@ -157,6 +156,12 @@ def _tabular(text: pd.DataFrame) -> str:
     tabular = re.sub(r"(\\cline\{[\d-]+\}\s*)+(?=\\bottomrule)", "", tabular)
     tabular = "\n".join(map(_underline_groups, tabular.splitlines()))
     return f"{FIT}\n{tabular.rstrip()}}}"
+
+
+def _without_empty_headings(frame: pd.DataFrame) -> pd.DataFrame:
+    """Leave out the lines of headings that only other parts of a split table need."""
+    empty = [level for level in range(frame.columns.nlevels) if not any(frame.columns.get_level_values(level))]
+    return frame.droplevel(empty, axis="columns") if 0 < len(empty) < frame.columns.nlevels else frame
 
 
 def _underline_groups(row: str) -> str:
@@ -243,8 +248,7 @@ def _html_parts(frame: pd.DataFrame, marks: pd.DataFrame | None) -> Markup:
 
 def _html_with_block_rows(frame: pd.DataFrame, marks: pd.DataFrame | None) -> str:
     """Give the name of each block of rows a line of its own, since a column for it would fill a narrow screen."""
-    while frame.columns.nlevels > 1 and not any(frame.columns.get_level_values(0)):  # headings of another block only
-        frame = frame.droplevel(0, axis="columns")
+    frame = _without_empty_headings(frame)
     if frame.index.nlevels == 1 or not all(frame.index.get_level_values(-1)):
         return html_table(frame, marks)
     table = html_table(frame.set_axis(frame.index.get_level_values(-1)), marks)
