@@ -464,7 +464,7 @@ results:
     title: Probabilities and sampled availability under the three dynamics
     figure:
       inputs: {show: availability, setting: {rounds: 60}, dynamics: [stationary, staircase, sine], probabilities: [0.1, 0.5, 0.9]}
-    note: A box marks a round in which the client is available. The study's own code draws this sample with the first seed.
+    note: The study's own code draws this sample with the first seed.
   table_7:
     title: First round to reach a test accuracy under sine availability
     experiment: dynamics

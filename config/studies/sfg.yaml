@@ -668,7 +668,7 @@ results:
     experiment: main
     figure:
       bars:
-        - {<<: *pooled, title: (a) All settings, methods: *main_rules, interval: true, published_rows: *table_3}
+        - {<<: *pooled, title: (a) By rule, methods: *main_rules, interval: true, published_rows: *table_3}
         - <<: *pooled
           title: (b) By data set
           methods: [aoi_received, aoi_ipw, aoi_inclusive, sfg, sfg_cut, sfg_cut_ipw, always_on]
@@ -690,13 +690,13 @@ results:
             sfg_cut_10: {gain: 1.97, low: 1.86, high: 2.09}
             placebo_cut: {gain: 0.00, low: -0.13, high: 0.13}
     note: >-
-      The dashed line is DFedAvg without outages. The unit of the paper's intervals is the pair of data set and seed.
-      The choice of rules in (b) is ours.
+      "Always on" is DFedAvg without outages. The choice of rules in (b) is ours. The paper's intervals count each pair
+      of a data set and a seed as one sample, and ours count each seed.
   figure_3a:
     label: Figure 3a
     title: Aggregation error of a client that returns to six fresh neighbours, relative to a fresh client's
     theory: self_inclusion
-    note: The paper's text gives neither ρ nor the range of outages, so we chose ρ = 1. DFedAvg and AoI coincide.
+    note: The paper's text gives neither ρ nor the range of outages, so we chose ρ = 1.
   figure_3b:
     title: Accuracy of returning clients by the length of their outage
     omitted: &returns It needs a diagnostic that evaluates clients within the round of their return, which we do not build.
@@ -729,7 +729,7 @@ results:
             sfg: {gain_q1: 1.35, gain_q2: 1.30, gain_q3: 1.61, gain_q4: 1.99}
             sfg_ipw: {gain_q1: 3.19, gain_q2: 2.78, gain_q3: 2.99, gain_q4: 3.15}
             sfg_cut: {gain_q1: 1.21, gain_q2: 1.34, gain_q3: 1.71, gain_q4: 2.08}
-    note: This follows the paper's caption, and the choice of rules is ours.
+    note: The layout follows the paper's caption, and the choice of rules is ours.
   figure_4:
     title: Gains under other protocols, backbones and networks
     experiment: [main, learning_rates, six_days, link_failures, full_model, momentum, ditto, personal_head]

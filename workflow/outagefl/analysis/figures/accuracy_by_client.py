@@ -7,7 +7,7 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
-from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.figures.engine import captions, drawing
 from outagefl.analysis.figures.engine.curves import INTERVAL, side_by_side
 from outagefl.analysis.measurements.runs import client_metrics, collect, require_metric, score_of
 from outagefl.analysis.stats.effects import over_seeds
@@ -19,6 +19,12 @@ FEWEST_GROUPS, MOST_GROUPS = 4, 10
 GROUP_SIZE = 10  # clients, where that gives a number of groups between these limits
 DOTS = 600  # at most so many in a panel, since more would hide the lines
 CLIENT = Line2D([], [], linestyle="", marker="o", markersize=3, alpha=0.4, color="#777777", label="a client")
+
+GROUPS_NOTE = (
+    "The clients of a run are split by their share of time online into four to ten groups of equal size. "
+    "In a large fleet, the pale dots are a sample."
+)
+WEIGHTS_NOTE = "A client without test samples of its own gets the scores of the classes, weighted by its mix of labels."
 
 
 def draw(index: pd.DataFrame, root: Path) -> Figure:
@@ -50,6 +56,8 @@ def draw(index: pd.DataFrame, root: Path) -> Figure:
         axes.plot(places, line["mean"], linewidth=1.5, marker="o", markersize=4.5, markeredgewidth=0, zorder=3, **style)
         axes.vlines(places, line["low"], line["high"], style["color"], linewidth=1.2)
     drawing.legend(figure, [*drawing.lines(methods), CLIENT, *([INTERVAL] if means["low"].notna().any() else [])])
+    captions.add_note(figure, GROUPS_NOTE)
+    captions.add_note(figure, WEIGHTS_NOTE)
     return figure
 
 

@@ -10,7 +10,7 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
-from outagefl.analysis.figures.engine import drawing
+from outagefl.analysis.figures.engine import captions, drawing
 from outagefl.analysis.figures.engine.curves import levels_of
 from outagefl.analysis.measurements.runs import factors, score_of, scores, setting
 from outagefl.analysis.measurements.score import Score
@@ -60,6 +60,9 @@ def draw(index: pd.DataFrame, root: Path, *, baseline: Sequence[str], tail: floa
         scale = f"{score.signed(-widest)} to {score.signed(widest)} {score.gain_unit}".rstrip() + ", with a tick at 0"
         strip = Line2D([], [], color="#777777", linewidth=0.6, marker="|", label=scale)
         drawing.legend(figure, [drawing.SEED, strip])
+    captions.add_note(
+        figure, "The best of many cells is too good on average, so do not choose values from this figure."
+    )
     return figure
 
 

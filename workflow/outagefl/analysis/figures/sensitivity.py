@@ -8,6 +8,7 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
+from outagefl.analysis.figures.engine.captions import add_note
 from outagefl.analysis.figures.engine.drawing import legend, lines, log_if_wide, panels
 from outagefl.analysis.figures.engine.figure_text import literal
 from outagefl.analysis.measurements.searches import Search, distinct, key_name, searches, value_name
@@ -39,6 +40,7 @@ def draw(index: pd.DataFrame, root: Path) -> Figure:
             Line2D([], [], linestyle="", marker="o", color="#777777", mfc="white", label="chosen, at the edge")
         )
     legend(figure, [*lines(list(dict.fromkeys(search.method for search in found))), *marks])
+    add_note(figure, "Unless the search tried every combination of values, a dip may come from another hyperparameter.")
     return figure
 
 

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from outagefl.analysis.figures.engine.captions import add_note
+from outagefl.analysis.figures.engine.captions import add_note, copy_with_note
 from outagefl.analysis.figures.engine.distinct_styles import distinct_looks
 from outagefl.analysis.figures.engine.drawing import save, theme
 from outagefl.analysis.figures.engine.named import draw
@@ -69,9 +69,9 @@ class NamedFiles:
 
     def copy(self, sources: Mapping[str, str]) -> None:
         """Copy the figure of a theory check, given its paths by suffix."""
-        for suffix, target in self.output.items():
-            with replacing(target) as new:
-                shutil.copyfile(sources[suffix], new)
+        with replacing(self.output["pdf"]) as new:
+            shutil.copyfile(sources["pdf"], new)
+        copy_with_note(Path(sources["png"]), Path(self.output["png"]), self.result.note)
 
     def _rest(self, cells: Cells) -> str:
         """Say what else the result has, and how to train it. Empty if it is complete."""
@@ -83,8 +83,8 @@ class NamedFiles:
         """Write the figure, with the ``notes`` on its runs."""
         methods = list(dict.fromkeys(cell.method for cell in cells.cells))
         with theme(), distinct_looks(methods):
-            figure = draw(self.result, cells)
-        for note in notes:
+            figure = draw(self.result, cells, self._rest)
+        for note in (self.result.note, *notes):
             add_note(figure, note)
         save(figure, self.output["pdf"], self.output["png"])
 

@@ -11,6 +11,7 @@ from typing import Any
 from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
+from matplotlib.layout_engine import ConstrainedLayoutEngine
 from matplotlib.lines import Line2D
 from matplotlib.patches import Patch
 from matplotlib.patheffects import withStroke
@@ -18,6 +19,7 @@ from matplotlib.patheffects import withStroke
 from outagefl.analysis.figures.engine import captions, curves, drawing, named_captions
 from outagefl.analysis.figures.engine.bar_values import Bar, PanelBars, published_bars, trained_bars
 from outagefl.analysis.figures.engine.figure_text import line_count, literal
+from outagefl.analysis.figures.engine.named_captions import Shown
 from outagefl.analysis.measurements.cells import Cells
 from outagefl.analysis.measurements.coverage import Coverage, Setting
 from outagefl.analysis.tables.engine.caption import MEANINGS, baseline_name
@@ -25,9 +27,8 @@ from outagefl.analysis.tables.engine.grid import Levels
 from outagefl.analysis.tables.engine.named import HEADINGS
 from outagefl.analysis.tables.engine.tuned import is_tuned
 from outagefl.analysis.wording.coverage import describe_settings
-from outagefl.analysis.wording.settings import listing
+from outagefl.analysis.wording.settings import listing, span
 from outagefl.study import display
-from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.result_figure import BarPanel
 from outagefl.study.formats.result_table import BY_CLIENT
 
@@ -35,7 +36,7 @@ INK = "#222222"
 HALO = withStroke(linewidth=2, foreground="white")  # keeps an interval visible on a dark bar
 ROOM = 0.84  # the share of the distance between two ticks that bars take
 ROW, CLUSTERS, FRAME = 0.17, 1.6, 0.6  # inches: a horizontal bar, a panel of vertical bars, a panel's title and axis
-NARROW, FEW = 4.6, 2  # the width in inches of a partial figure whose panels have at most so many clusters
+NARROW, FEW = 4.8, 12  # the width in inches of a partial figure, if a panel has room for at most so many vertical bars
 CHARACTERS = 13  # in an inch of the figure's width
 HATCHES = ("", "////", "....", "xxxx", "\\\\\\\\")  # these tell apart the methods that share a colour
 FILLS = ("full", "left", "bottom", "right", "top")  # and these their marks, where there are no bars
@@ -57,26 +58,36 @@ class _Panel:
     def height(self) -> float:
         return CLUSTERS if self.clusters else ROW * len(self.bars)
 
+    @property
+    def places(self) -> int:
+        """The number of vertical bars that it has room for."""
+        return len(self.clusters) * max(len({bar.row for bar in self.bars}), 2)
 
-def draw(result: NamedResult, layouts: Sequence[BarPanel], cells: Cells) -> Figure:
-    """Draw panels below each other.
+
+def draw(layouts: Sequence[BarPanel], cells: Cells, methods: Sequence[str] | None) -> tuple[Figure, Shown]:
+    """Draw panels below each other, and return the figure with an account of what it shows.
 
     A panel with one value a row has horizontal bars. Otherwise each column or metric is a cluster of vertical bars.
+
+    Args:
+        layouts: The layout of each panel.
+        cells: The result's cells.
+        methods: The result's methods, if it orders them.
     """
-    trained = [trained_bars(layout, cells, result.methods) for layout in layouts]
+    trained = [trained_bars(layout, cells, methods) for layout in layouts]
     shown = [each for each in trained if each.bars]
-    shown = shown or [published_bars(layout, cells, result.methods) for layout in layouts]
+    shown = shown or [published_bars(layout, cells, methods) for layout in layouts]
     coverage = Coverage.of(cells)
     panels = [_panel(each, coverage) for each in shown]
-    is_narrow = coverage.is_partial and all(len(panel.clusters) <= FEW for panel in panels)
+    is_narrow = coverage.is_partial and all(panel.places <= FEW for panel in panels)
     figure = _draw_panels(panels, cells, NARROW if is_narrow else drawing.WIDTH)
     bars = [bar for panel in panels for bar in panel.bars]
     if any(bar.is_trained for bar in bars):
         drawing.legend(figure, list(_legend_entries(panels, bars)))
-    named_captions.describe(figure, result.title, cells, _shown(panels, bars, cells))
+    captions.add_note(figure, cells.score.gain_note.strip())
     for note in dict.fromkeys(_notes(shown, bars, coverage)):
         captions.add_note(figure, note)
-    return figure
+    return figure, _shown(panels, bars, cells)
 
 
 def _panel(values: PanelBars, coverage: Coverage) -> _Panel:
@@ -94,7 +105,7 @@ def _panel(values: PanelBars, coverage: Coverage) -> _Panel:
     else:
         names = {cluster: f"{name}\n({pooled[cluster] or 'all settings'})" for cluster, name in names.items()}
     details = ", ".join(filter(None, in_title))
-    return _Panel(layout, values.bars, ": ".join(filter(None, [title, details])), names)
+    return _Panel(layout, values.bars, ":\n".join(filter(None, [title, details])), names)
 
 
 def _in_order(values: PanelBars) -> list[Cluster]:
@@ -126,7 +137,7 @@ def _draw_panels(panels: Sequence[_Panel], cells: Cells, width: float) -> Figure
     characters = int(CHARACTERS * width)
     heights = [panel.height for panel in panels]
     height = sum(heights) + FRAME * len(panels) + drawing.LEGEND_ROOM
-    figure = Figure(figsize=(width, height), layout="constrained")
+    figure = Figure(figsize=(width, height), layout=ConstrainedLayoutEngine(hspace=0.06))
     all_axes = figure.subplots(len(panels), squeeze=False, height_ratios=heights).flatten()
     has_side_legend = any(panel.clusters for panel in panels)
     title_width = characters - 14 * has_side_legend - 6
@@ -245,14 +256,15 @@ def _legend_entries(panels: Sequence[_Panel], bars: Sequence[Bar]) -> Iterator[A
         yield Line2D([], [], color=INK, linewidth=0.6, label=f"published {curves.INTERVAL.get_label()}")
 
 
-def _shown(panels: Sequence[_Panel], bars: Sequence[Bar], cells: Cells) -> named_captions.Shown:
+def _shown(panels: Sequence[_Panel], bars: Sequence[Bar], cells: Cells) -> Shown:
     """Put the bars and marks into the words of a caption."""
     trained = [bar for bar in bars if bar.is_trained]
     baselines = listing(baseline_name(panel.layout) for panel in panels)
     gain = f"the gain in {cells.score.label} over {baselines}"
     seeds = named_captions.of_seeds({bar.seeds for bar in trained}, "paired seeds")
-    pooled = ", with all settings of a bar counting equally" if any(len(bar.trained_cells) > 1 for bar in bars) else ""
-    subject = f"Bars show {gain} {named_captions.scoring_time(cells)}, {seeds}{pooled}.{cells.score.gain_note}"
+    sizes = {len(bar.trained_cells) for bar in trained}
+    pooled = f", each averaged over {span(sizes)} settings" if sizes - {1} else ""
+    subject = f"Bars show {gain} {named_captions.scoring_time(cells)}, {seeds}{pooled}."
     has_published = any(bar.is_published for bar in bars)
     marks = ["black lines are their 95 % t intervals"] if _has_intervals(bars) else []
     if has_published:
@@ -260,7 +272,7 @@ def _shown(panels: Sequence[_Panel], bars: Sequence[Bar], cells: Cells) -> named
     if _has_published_intervals(panels):
         marks.append("thin lines are the paper's 95 % intervals")
     drawn = [cell for bar in trained for cell in bar.trained_cells]
-    return named_captions.Shown(drawn, subject, marks, has_published)
+    return Shown(drawn, subject, marks, has_published)
 
 
 def _notes(panels: Sequence[PanelBars], bars: Sequence[Bar], coverage: Coverage) -> Iterator[str]:

@@ -12,6 +12,8 @@ from matplotlib.figure import Figure
 from PIL import Image
 from PIL.PngImagePlugin import PngInfo
 
+from outagefl.files import replacing
+
 TITLE_KEY, CAPTION_KEY, NOTES_KEY, LEGEND_KEY = "Title", "Caption", "Description", "Legend"
 
 _descriptions: WeakKeyDictionary[Figure, tuple[str, str]] = WeakKeyDictionary()
@@ -65,6 +67,17 @@ def caption_of(figure: Figure) -> FigureCaption:
     title, text = _descriptions.get(figure, ("", ""))
     entries = [entry.get_text() for legend in figure.legends for entry in legend.get_texts()]
     return FigureCaption(title, text, tuple(str(figure.get_label()).splitlines()), tuple(entries))
+
+
+def copy_with_note(source: Path, target: Path, note: str) -> None:
+    """Copy a figure's PNG file, and put a further note before its own, unless that note is empty."""
+    with Image.open(source) as image, replacing(target) as new:
+        texts = {str(key): text for key, text in image.info.items() if isinstance(text, str)}
+        texts[NOTES_KEY] = "\n".join([note.replace("\n", " "), texts.get(NOTES_KEY, "")]).strip()
+        metadata = PngInfo()
+        for key, text in texts.items():
+            metadata.add_text(key, text)
+        image.save(new, "png", optimize=True, pnginfo=metadata)
 
 
 def read_caption(png: Path) -> FigureCaption:

@@ -29,6 +29,14 @@ ROW = 0.16  # inches for a client, up to MOST_HEIGHT for all of them
 MOST_HEIGHT = 7.0
 KEY_SHARES = (0.1, 0.5, 1.0)  # the circles in the legend
 BINS = 20
+CAPTIONS = {
+    "classes": "Each row is a client. The area of a circle is the share of a class among that client's samples.",
+    "probabilities": "The histogram counts the clients by their base probability of being available in a round.",
+    "availability": (
+        "The upper panels show a client's probability of being available in each round, with a line for each base "
+        "probability. In the lower panels, a box marks each round in which that client is available."
+    ),
+}
 
 
 def draw(sample: InputSample, study: StudyContent) -> Figure:

@@ -29,6 +29,7 @@ from outagefl.simulation.metric_info import MetricInfo
 from outagefl.study import display
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.formats.result_figure import EXPERIMENT, METHOD, METRIC, TIME, FigureLayout
+from outagefl.study.styles import style_of, styles_in_use, use_styles
 
 NOT_TRAINED = "not trained"
 NOTE: dict[str, Any] = {"color": "#555555", "bbox": {"color": "white", "pad": 0.5}, "in_layout": False}
@@ -42,17 +43,17 @@ MARKS = {  # the clause of a caption for each mark that it explains
 }
 
 
-def draw(result: NamedResult, cells: Cells) -> Figure:
+def draw(result: NamedResult, cells: Cells, rest: named_captions.Rest | None = None) -> Figure:
     """Draw a result that has a figure, with its caption. The caller sets ``drawing.theme`` and the study's styles.
 
     Lines are means over seeds, as in ``curves.draw_curves``. Published curves are thin lines with hollow dots, and
     published values are hollow diamonds. The figure has only the panels, lines and points that have runs. Without any
-    run, it has the paper's panels with the published values.
+    run, it has the paper's panels with the published values. ``rest`` words the note on what else the paper has.
     """
     layout = result.figure or FigureLayout()
     if layout.inputs:
         figure = inputs.draw(layout.inputs, cells.settings)
-        captions.describe(figure, result.note, result.title)
+        captions.describe(figure, inputs.CAPTIONS[layout.inputs.show], result.title)
         return figure
     if not cells.cells:
         figure, (axes,) = drawing.panels([""], "", "")
@@ -60,10 +61,13 @@ def draw(result: NamedResult, cells: Cells) -> Figure:
         return figure
     with distinct_looks(list(dict.fromkeys(cell.method for cell in cells.cells))):
         if layout.bars:
-            return bars.draw(result, layout.bars, cells)
-        lines = LineDrawing(layout, cells)
-        figure = lines.figure()
-    named_captions.describe(figure, result.title, cells, lines.shown())
+            figure, shown = bars.draw(layout.bars, cells, result.methods)
+        else:
+            lines = LineDrawing(layout, cells)
+            figure, shown = lines.figure(), lines.shown()
+    renamed = {name: {**style_of(name), "label": text} for name, text in layout.labels.items()}
+    with use_styles({**styles_in_use(), **renamed}):
+        named_captions.describe(figure, result.title, cells, shown, rest)
     return figure
 
 

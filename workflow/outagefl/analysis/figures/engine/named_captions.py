@@ -1,6 +1,6 @@
 """The title and the caption of a paper's figure, which say what is drawn and from which runs."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from matplotlib.figure import Figure
@@ -15,6 +15,8 @@ from outagefl.study.display import counted
 from outagefl.study.expand import LAST_ROUND
 
 ONLY_PUBLISHED = "published values only"
+
+Rest = Callable[[Cells], str]
 
 
 @dataclass(frozen=True)
@@ -34,10 +36,19 @@ class Shown:
     has_published: bool
 
 
-def describe(figure: Figure, title: str, cells: Cells, shown: Shown) -> None:
-    """Give a figure its title and caption. If it is partial, both name the settings that it shows."""
-    coverage = _coverage(cells, shown.cells)
+def describe(figure: Figure, title: str, cells: Cells, shown: Shown, rest: Rest | None = None) -> None:
+    """Give a figure its title and caption. If it is partial, both name the settings that it shows.
+
+    Args:
+        figure: The figure.
+        title: The title of the complete result.
+        cells: All cells of the result.
+        shown: What is drawn.
+        rest: Words what the result has beyond the runs of the cells that it is given.
+    """
     if shown.cells:
+        cells = _in_settings_of(cells, shown.cells)
+        coverage = Coverage.of(cells)
         sentences = [shown.subject, _sentence(shown.marks), _settings(coverage)]
         captions.describe(figure, " ".join(filter(None, sentences)), partial_title(title, coverage))
     elif shown.has_published:
@@ -46,6 +57,8 @@ def describe(figure: Figure, title: str, cells: Cells, shown: Shown) -> None:
         drawing.draw_note(figure, ONLY_PUBLISHED.capitalize())
     else:
         captions.describe(figure, "This figure has no values of ours yet, and no published ones are known.", title)
+    if rest:
+        captions.add_note(figure, rest(cells))
 
 
 def of_seeds(counts: Collection[int], kind: str = "seeds") -> str:
@@ -61,12 +74,12 @@ def scoring_time(cells: Cells) -> str:
     return f"{'after' if tail <= LAST_ROUND else 'over'} the {last_rounds(tail)}"
 
 
-def _coverage(cells: Cells, drawn: Iterable[Cell]) -> Coverage:
-    """Return the coverage of a result in which only the drawn cells count as trained."""
-    whole = Coverage.of(cells)
-    places = {(whole.setting(cell), cell.method) for cell in drawn}
-    kept = [cell if (whole.setting(cell), cell.method) in places else replace(cell, runs=()) for cell in cells.cells]
-    return replace(whole, cells=kept)
+def _in_settings_of(cells: Cells, drawn: Iterable[Cell]) -> Cells:
+    """Keep the runs of the settings that are drawn. Elsewhere a baseline may be trained, but nothing to compare."""
+    coverage = Coverage.of(cells)
+    settings = coverage.settings_of(drawn)
+    kept = [cell if coverage.setting(cell) in settings else replace(cell, runs=()) for cell in cells.cells]
+    return replace(cells, cells=kept)
 
 
 def _sentence(clauses: Sequence[str]) -> str:

@@ -4,6 +4,7 @@ import math
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import accumulate
+from statistics import mode
 from typing import Any
 
 import numpy as np
@@ -31,6 +32,10 @@ MARKS: dict[str, dict[str, Any]] = {  # Okabe and Ito's colours; the markers rep
 }
 PUBLISHED: dict[str, Any] = {"color": "#111111", "marker": "D", "markersize": 7, "markerfacecolor": "none"}
 NO_EFFECT: dict[str, Any] = {"color": "#555555", "linewidth": 1, "linestyle": ":"}
+SIMULTANEOUS = (
+    "Where a claim has several comparisons, its row shows one of them, with an interval that is widened so that "
+    "those of all hold together at the stated level."
+)
 
 FONT_SIZE = 8  # points
 # Lengths in inches.
@@ -54,6 +59,7 @@ class _Panel:
 
     title: str
     claims: list[ClaimResult]
+    usual_level: str
 
     @property
     def title_height(self) -> float:
@@ -61,14 +67,14 @@ class _Panel:
 
     @property
     def row_heights(self) -> list[float]:
-        return [LINE * line_count(*_texts(claim)) + ROW_GAP for claim in self.claims]
+        return [LINE * line_count(*_texts(claim, self.usual_level)) + ROW_GAP for claim in self.claims]
 
 
 def draw(evaluated: pd.DataFrame) -> Figure:
     """Draw a row for each headline claim that was run: its name, our value with its interval, and its outcome.
 
     An interval that leaves its panel ends in an arrow. A result that does not judge the paper is not drawn beside the
-    published value. The caveats go into the caption.
+    published value. The caveats are notes below the caption.
 
     Args:
         evaluated: The table of results from ``verdicts.to_table``.
@@ -101,7 +107,8 @@ def draw(evaluated: pd.DataFrame) -> Figure:
         frameon=False,
         borderaxespad=0.2,
     )
-    captions.add_note(figure, _caveats(claims))
+    for note in _caveats(claims):
+        captions.add_note(figure, note)
     return figure
 
 
@@ -111,18 +118,33 @@ def _panels(claims: Sequence[ClaimResult]) -> list[_Panel]:
         own = [claim for claim in claims if claim.paper == paper]
         for number, name in enumerate(dict.fromkeys(map(unit, own))):
             title = literal(paper, TITLE) if number == 0 else ""
-            panels.append(_Panel(title, [claim for claim in own if unit(claim) == name]))
+            rows = [claim for claim in own if unit(claim) == name]
+            panels.append(_Panel(title, rows, _usual_level(claims)))
     return panels
 
 
-def _caveats(claims: Sequence[ClaimResult]) -> str:
+def _caveats(claims: Sequence[ClaimResult]) -> list[str]:
     """Return what was run for each paper, followed by the caveats of these results."""
     sentences = []
     for paper in dict.fromkeys(claim.paper for claim in claims):
         own = [claim for claim in claims if claim.paper == paper]
         if facts := describe_basis(own):
             sentences.append(f"{paper.partition(':')[0]}: {facts}.")
-    return " ".join([*sentences, *notices(verdicts.to_table(claims))])
+    if any(claim.comparison and _level(claim) for claim in claims):
+        sentences.append(SIMULTANEOUS)
+    return [*sentences, *notices(verdicts.to_table(claims))]
+
+
+def _level(claim: ClaimResult) -> str:
+    """Name a claim's interval by its level. Empty if it has no interval."""
+    if math.isnan(claim.low):
+        return ""
+    return "confidence interval" if math.isnan(claim.level) else f"{100 * claim.level:.3g} % interval"
+
+
+def _usual_level(claims: Sequence[ClaimResult]) -> str:
+    """Name the commonest kind of interval, which the legend explains. A row with another one says so itself."""
+    return mode([level for level in map(_level, claims) if level] or [""])
 
 
 def _legend_entries(claims: Sequence[ClaimResult]) -> list[Artist]:
@@ -133,14 +155,15 @@ def _legend_entries(claims: Sequence[ClaimResult]) -> list[Artist]:
     ]
     if any(math.isfinite(claim.published) for claim in claims):
         entries.append(Line2D([], [], linestyle="", label="published", **PUBLISHED))
-    if not all(math.isnan(claim.low) for claim in claims):
-        entries.append(Line2D([], [], color="#777777", linewidth=2, label="confidence interval"))
+    if usual := _usual_level(claims):
+        has_others = any(_level(claim) not in ("", usual) for claim in claims)
+        entries.append(Line2D([], [], color="#777777", linewidth=2, label=usual + ", unless stated" * has_others))
     if any(_null_values([claim]) for claim in claims):
         entries.append(Line2D([], [], label="no effect", **NO_EFFECT))
     return entries
 
 
-def _texts(claim: ClaimResult) -> tuple[str, str]:
+def _texts(claim: ClaimResult, usual_level: str) -> tuple[str, str]:
     """Return the wrapped texts on the left and on the right of a claim's row."""
     name = claim.headline
     if claim.is_tuned:
@@ -148,6 +171,8 @@ def _texts(claim: ClaimResult) -> tuple[str, str]:
     if claim.is_theory:
         name += " (theory)"
     value = "" if math.isnan(claim.ours) else f"{format_number(claim.ours)} {unit(claim)}\n"
+    if _level(claim) not in ("", usual_level):
+        value += f"({_level(claim)})\n"
     outcome = describe_outcome(claim, claim.diverged)
     return literal(name, HEADLINE), literal(value + outcome, RESULT)
 
@@ -171,7 +196,7 @@ def _draw_panel(axes: Axes, panel: _Panel) -> None:
     text: dict[str, Any] = {"transform": axes.get_yaxis_transform(), "va": "center", "fontsize": FONT_SIZE}
     for end, height, row in zip(accumulate(panel.row_heights), panel.row_heights, rows, strict=True):
         y = end - height / 2
-        name, result = _texts(row)
+        name, result = _texts(row, panel.usual_level)
         axes.text((MARGIN - AXIS_LEFT) / AXIS_WIDTH, y, name, **text)
         axes.text(1.04, y, result, **text)
         mark = MARKS[outcomes.outcome(row)]

@@ -11,6 +11,7 @@ from matplotlib.patches import Patch
 from outagefl.analysis.figures.engine import captions, drawing
 from outagefl.analysis.measurements.fidelity import DEMONSTRATION
 from outagefl.analysis.stats.effects import ALPHA
+from outagefl.analysis.wording.settings import listing
 from outagefl.study.display import label
 from outagefl.study.formats.claim import PROTOCOLS, RATIO
 from outagefl.study.tuning import TUNED
@@ -19,6 +20,10 @@ COLOURS = ("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#777777", "#e69f00", "#5
 HEIGHT = 1.7  # inches, of a panel
 MARKERS = "os^Dv"
 NO_EFFECT = {"points": 0, RATIO: 1}
+SEVERAL = (
+    "Where a claim has several comparisons, the line shows the one that is least favourable to it, with an interval "
+    "that is widened so that those of all hold together."
+)
 
 
 def write(table: pd.DataFrame, pdf: Path | str, png: Path | str) -> None:
@@ -58,8 +63,11 @@ def draw(table: pd.DataFrame) -> Figure:
                 axes.fill_between(rows["percent"], rows["low"], rows["high"], color=colour, alpha=0.15, linewidth=0)
             else:
                 axes.vlines(rows["percent"], rows["low"], rows["high"], color=colour, alpha=0.5)
-    band = Patch(color="#777777", alpha=0.25, label=f"{100 * (1 - ALPHA):g} % interval")
-    drawing.legend(figure, [*entries.values(), band])
+    levels = [f"{100 * level:.3g} %" for level in sorted(table["level"].fillna(1 - ALPHA))]
+    band = Patch(color="#777777", alpha=0.25, label=f"{listing(levels, 'or')} interval")
+    drawing.legend(figure, [*entries.values(), band] if table["low"].notna().any() else list(entries.values()))
+    if (table["comparison"] != "").any():
+        captions.add_note(figure, SEVERAL)
     return figure
 
 
