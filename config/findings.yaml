@@ -6,23 +6,23 @@
 sfg:
   - says:
       - claim: S3
-        text: SFG-Cut is {lead} DFedAvg, as the mean of {settings} ({interval}).
+        text: SFG-Cut is {lead} DFedAvg, on average over {settings} ({interval}).
       - claim: S3
         when: favourable settings
-        text: "These are among its best: the paper reports {published} for them, and {overall} over all."
+        text: "These include some of its best: the paper reports {published} for them, and {overall} for all settings."
         otherwise: The paper reports {published}.
   - says:
       - scores: {experiment: main, task: cifar10, availability: bursty_0.8}
-        text: On CIFAR-10 under bursty outages, the {count} rules with a published accuracy lie {distance} it.
+        text: On CIFAR-10 under bursty outages, our {count} rules with a published accuracy all lie {distance} it.
     details:
       - scores: {experiment: main, task: cifar100, availability: bursty_0.8}
-        text: On CIFAR-100, the {count} rules that we can compare lie {distance} the paper's values.
+        text: On CIFAR-100, our {count} such rules lie {distance} the published values.
   - says:
       - scores: {experiment: main, task: cifar10, availability: bursty_0.8, method: sfg_cut}
         against: {method: limited_merge}
         when: tie
-        text: "Limited merging, an older baseline, ties SFG-Cut in that setting, as in the paper: they are {size} apart."
-        otherwise: In that setting, SFG-Cut is {lead} limited merging, an older baseline ({interval}).
+        text: As in the paper, the older baseline of limited merging ties SFG-Cut ({size} apart on bursty CIFAR-10).
+        otherwise: On CIFAR-10 under bursty outages, SFG-Cut is {lead} limited merging, an older baseline ({interval}).
 
 dflaa:
   - says:
@@ -52,7 +52,7 @@ dflaa:
         text: DFL-AA's weights explain little of its lead.
       - scores: {experiment: soft_dsgd, links.loss: 0.1, method: dflaa}
         against: {method: soft_dsgd}
-        text: It is {lead} the corrected Soft-DSGD at 10 % loss.
+        text: At 10 % loss, DFL-AA is {lead} the corrected Soft-DSGD.
     details:
       - scores: {experiment: soft_dsgd, links.loss: 0.5, method: dflaa}
         against: {method: soft_dsgd}
@@ -64,22 +64,23 @@ fedswe:
         when: below published
         text: We did not find the published lead over FedAU on CIFAR-10.
       - claim: F2-fedau
-        text: Under sine availability, FedSWE is {lead} FedAU ({interval}); the paper reports a lead of {published}.
+        text: Under sine availability, FedSWE's lead is {difference} ({interval}; published {published}).
       - claim: F2-staircase
-        text: Under staircase availability, it is {lead} FedAU ({interval}); the paper reports a lead of {published}.
+        text: Under staircase availability, its lead is {difference} ({interval}; published {published}).
       - claim: F2-stationary
-        text: Under stationary availability, it is {lead} FedAU ({interval}); the paper reports a lead of {published}.
+        text: Under stationary availability, its lead is {difference} ({interval}; published {published}).
     details:
       - claim: [F2-fedau, F2-staircase, F2-stationary]
         when: smaller lead possible
         text: Our {seeds} do not rule out a smaller lead.
       - claim: F2-staircase-k0
         when: includes published
-        text: These runs have k = 100; for k = 0, the only variant with public code, our interval includes the published lead.
-        otherwise: These runs have k = 100; with k = 0, FedSWE is {lead} FedAU under staircase availability ({interval}).
+        text: These runs have k = 100. For k = 0, which alone has public code, our staircase interval includes the published lead.
+        otherwise: These runs have k = 100. With k = 0, the lead under the staircase is {difference} ({interval}; published {published}).
+  - says:
       - claim: [F2-fedau, F2-staircase]
         when: other normalisation
-        text: The sine and staircase runs lack the authors' normalisation of the images.
+        text: "Our sine and staircase runs may understate FedSWE: they lack the authors' normalisation of the images."
       - claim: F2-fedau
         when: other value than chosen
         key: server_learning_rate
@@ -87,8 +88,8 @@ fedswe:
   - says:
       - scores: {experiment: cyclic_start_seeds, rule.k: 100}
         against: {rule.k: 0}
-        text: Early in cyclic participation, FedSWE with interpolation (k = 100) is {lead} FedSWE without it.
+        text: Early in cyclic participation, FedSWE with interpolation (k = 100) is {lead} k = 0.
     details:
       - scores: {experiment: cyclic_start_seeds, rule.k: 100}
         against: {rule.k: 0}
-        text: This is after the first 1,000 of the paper's 20,000 rounds ({interval}), so it says nothing about final accuracy.
+        text: That gain ({interval}) is after 1,000 of the paper's 20,000 rounds, so it says nothing about final accuracy.

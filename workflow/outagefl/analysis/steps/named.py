@@ -101,6 +101,11 @@ class NamedFiles:
 
 
 def _deviations(cells: Cells) -> str:
+    differences = deviations_of(cells)
+    return f"not as in the paper ({differences})" if differences else ""
+
+
+def deviations_of(cells: Cells) -> str:
     """Say in which settings the runs differ from the paper's. Empty if they do not."""
     differences = []
     for cell in cells.cells:
@@ -108,4 +113,4 @@ def _deviations(cells: Cells) -> str:
             ours = ExperimentRun(cell.levels, cell.method, seed, spec_of(cells.root / path))
             differences += run_differences(ours, replace(ours, seed=cell.spec["seed"], spec=cell.spec))
     fidelity = Fidelity.of(each for each in differences if each.level != AS_PUBLISHED)
-    return f"not as in the paper ({describe_differences(fidelity.differences)})" if fidelity.differences else ""
+    return describe_differences(fidelity.differences)

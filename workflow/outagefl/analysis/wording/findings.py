@@ -59,6 +59,7 @@ def _of_claim(subject: ClaimSubject) -> dict[str, str]:
     settings = f"{result.settings_run:.0f} of the paper's {result.settings_claimed:.0f} settings"
     return {
         "lead": _lead(result.ours),
+        "difference": f"{format_number(result.ours)}{NO_BREAK}points",
         "interval": describe_interval(result.low, result.high, result.level),
         "published": format_number(result.published),
         "overall": format_number(subject.claim.published or math.nan),

@@ -158,7 +158,7 @@ class StudyFinding:
         text = f"Of {total} claims tested by training, {', '.join(parts)}."
         if not partial:
             return text
-        some = f"All {total}" if partial == total else f"Of the {total}, {partial}"
+        some = f"All {total}" if partial == total else f"{partial} of them"
         return f"{text} {some} {'was' if partial == 1 else 'were'} run in only part of the paper's settings."
 
     @property
