@@ -67,11 +67,13 @@ class CombinedFiles:
         scores: The score of each run, by scale.
         joined: The main file and the number of trained cells of each ``<study>/<result>`` that joins several scales.
         picture: The PNG file with our values against the published ones, if there are any.
+        answers: What that picture shows, in sentences.
     """
 
     scores: Mapping[str, pd.DataFrame]
     joined: Mapping[str, tuple[Path, int]]
     picture: Path | None
+    answers: Sequence[str]
 
 
 def write_combined(target: Path, scales: ScalesOfPapers, files: CombinedFiles) -> list[StudySummary]:
@@ -97,6 +99,7 @@ def write_combined(target: Path, scales: ScalesOfPapers, files: CombinedFiles) -
         warnings=_warnings(used),
         plots=[],
         picture=sections.figure_item(files.picture, "reproduction") if files.picture else None,
+        answers=files.answers,
     )
     write_page(target, content, is_stored=True)
     return [card.summary for card in cards]

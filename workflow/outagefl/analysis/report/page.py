@@ -60,6 +60,7 @@ class Content:
         warnings: The sentences that stand above everything else.
         plots: The figures of the headline claims.
         picture: Our values against the published ones, with which the page of several scales begins.
+        answers: What that picture shows, in sentences.
     """
 
     scales: list[str]
@@ -71,6 +72,7 @@ class Content:
     warnings: list[str]
     plots: list[sections.Item]
     picture: sections.Item | None = None
+    answers: Sequence[str] = ()
 
 
 def write_results(

@@ -1,7 +1,7 @@
 """Fill the sentences of ``config/findings.yaml``. The functions below give each kind of subject its placeholders."""
 
 import math
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from outagefl.analysis.claims.findings import (
@@ -14,8 +14,11 @@ from outagefl.analysis.claims.findings import (
 )
 from outagefl.analysis.measurements.numbers import NO_BREAK
 from outagefl.analysis.wording.claims import describe_interval, format_number
+from outagefl.analysis.wording.settings import listing
 from outagefl.study.display import counted
 from outagefl.study.formats.findings import DeclaredFinding, Sentence
+
+CLEARLY = 0.5  # points by which all values must lie on one side of others for a sentence to name that side
 
 
 @dataclass(frozen=True)
@@ -37,7 +40,7 @@ def describe_findings(declared: Iterable[DeclaredFinding], evidence: PaperEviden
 
 def _joined(sentences: Iterable[Sentence], evidence: PaperEvidence) -> str:
     texts = [_filled(each, evidence) for each in sentences]
-    return " ".join(filter(None, texts)).replace(" %", f"{NO_BREAK}%")
+    return " ".join(filter(None, texts)).replace(" %", f"{NO_BREAK}%").replace(" = ", f"{NO_BREAK}={NO_BREAK}")
 
 
 def _filled(sentence: Sentence, evidence: PaperEvidence) -> str:
@@ -83,16 +86,19 @@ def _of_difference(subject: CellDifference) -> dict[str, str]:
 
 
 def _of_agreement(subject: Agreement) -> dict[str, str]:
-    sizes = [abs(each) for each in subject.deviations]
-    span = f"{min(sizes):.1f} to {max(sizes):.1f}{NO_BREAK}points"
-    if min(subject.deviations) > 0:
-        distance = f"{span} above"
-    elif max(subject.deviations) < 0:
-        distance = f"{span} below"
-    else:
-        bound = math.ceil(10 * max(sizes)) / 10
-        distance = f"within {bound:.1f}{NO_BREAK}points of"
-    return {"count": str(len(sizes)), "distance": distance}
+    return {"count": str(len(subject.deviations)), "distance": describe_distance(subject.deviations)}
+
+
+def describe_distance(deviations: Sequence[float]) -> str:
+    """Word where some values lie, so that what they are compared with can follow: ``within 0.3 points of``."""
+    sizes = sorted(abs(each) for each in deviations)
+    ends = listing([f"{sizes[0]:.1f}", f"{sizes[-1]:.1f}"], "to")
+    if min(deviations) > CLEARLY:
+        return f"{ends}{NO_BREAK}points above"
+    if max(deviations) < -CLEARLY:
+        return f"{ends}{NO_BREAK}points below"
+    bound = math.ceil(10 * sizes[-1]) / 10
+    return f"within {bound:.1f}{NO_BREAK}points of"
 
 
 def _lead(difference: float) -> str:

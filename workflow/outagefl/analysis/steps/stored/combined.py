@@ -7,7 +7,7 @@ from typing import Any
 
 from outagefl.analysis.figures.standard import reproduction
 from outagefl.analysis.measurements.coverage import Coverage
-from outagefl.analysis.measurements.reproduced import reproduced_values
+from outagefl.analysis.measurements.reproduced import ReproducedValue, reproduced_values
 from outagefl.analysis.measurements.runs import data_note
 from outagefl.analysis.report.combined import CombinedFiles, ScalesOfPapers, write_combined
 from outagefl.analysis.report.summary.studies import StudySummary
@@ -17,6 +17,7 @@ from outagefl.analysis.steps.stored.evidence import run_scores
 from outagefl.analysis.steps.stored.remake import RemadeScale
 from outagefl.analysis.wording.coverage import describe_settings
 from outagefl.analysis.wording.papers import short_name
+from outagefl.analysis.wording.reproduction import describe_reproduction
 from outagefl.execution.provenance.steps import ProjectFolder
 from outagefl.study.styles import packaged_studies, use_styles
 
@@ -39,20 +40,19 @@ def combine(project: Path, remade: Mapping[str, RemadeScale]) -> list[StudySumma
     for study, sources in scales.sources.items():
         steps = [step for scale in sources for step in remade[scale].named if step.study == study]
         joined |= dict(_joined_results(steps, folder))
+    names = {study: short_name(packaged_studies()[study]["title"]) for study in scales.sources}
+    values = [each for each in reproduced_values(folder.results, scales.used) if each.study in names]
     files = CombinedFiles(
         scores={scale: run_scores(folder.results / scale) for scale in scales.used},
         joined=joined,
-        picture=_draw_picture(scales, folder),
+        picture=_draw_picture(values, names, folder) if values else None,
+        answers=describe_reproduction(values, names),
     )
     return write_combined(project / PAGE, scales, files)
 
 
-def _draw_picture(scales: ScalesOfPapers, folder: ProjectFolder) -> Path | None:
-    """Draw our values against the published ones, if there are any, and return the PNG file."""
-    values = [each for each in reproduced_values(folder.results, scales.used) if each.study in scales.sources]
-    if not values:
-        return None
-    names = {study: short_name(packaged_studies()[study]["title"]) for study in scales.sources}
+def _draw_picture(values: Sequence[ReproducedValue], names: Mapping[str, str], folder: ProjectFolder) -> Path:
+    """Draw our values against the published ones, and return the PNG file."""
     png = folder.project / FOLDER / "reproduction.png"
     reproduction.write(values, names, png.with_suffix(".pdf"), png)
     return png
