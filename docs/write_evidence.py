@@ -55,11 +55,11 @@ def coverage(*studies: str) -> Rows:
 def _count(results: list[ClaimResult]) -> str:
     """Count claims, and say how many of them have a limit that the heading of their column hides."""
     limits = {
-        "run in only some settings": sum(each.is_partial for each in results),
+        "in part of their settings": sum(each.is_partial for each in results),
         "with a smaller effect": sum(outcome(each) == SMALLER for each in results),
     }
-    remarks = ", ".join(f"{count} {limit}" for limit, count in limits.items() if count)
-    return f"{len(results)} ({remarks})" if remarks else str(len(results))
+    remarks = [f"{'all' if count == len(results) else count} {limit}" for limit, count in limits.items() if count]
+    return ", ".join([str(len(results)), *remarks])
 
 
 def result(study: str, name: str, *headings: str) -> Rows:
@@ -118,7 +118,15 @@ def claims(study: str, *others: str) -> Rows:
     for row in (each for each in trained if each.headline or each.id in others):
         comparison = (row.headline or row.text) + (", with equal tuning" if row.is_tuned else "")
         ours = f"{_ours(row)} {unit(row)}"
-        yield [row.id, comparison, _number(row.published), ours, format_level(row.level), f"{row.n:.0f}", describe_outcome(row)]
+        yield [
+            row.id,
+            comparison,
+            _number(row.published),
+            ours,
+            format_level(row.level),
+            f"{row.n:.0f}",
+            describe_outcome(row),
+        ]
 
 
 def _locate(name: str) -> tuple[Path, str]:

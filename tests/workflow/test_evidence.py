@@ -45,13 +45,12 @@ def test_evidence_is_recorded_and_then_quoted_apart_from_what_was_measured(finis
     recorded, here = outagefl(finished, "reproduce", "--hours", "0").split("  Recorded ")[1].split("  This run ")
     page = (finished.root / "results" / "tiny" / "report.html").read_text()
     for text in (recorded, page.split('class="finding recorded"')[1].split("</div>")[0]):
-        assert "Does not hold" in text
-        assert "−7.5" in text
+        assert "SFG-Cut is 7.5 points behind DFedAvg" in " ".join(text.split())
     origin = page.split('class="facts recorded"')[1].split("</dl>")[0]
     assert "(8 runs)" in origin
     assert "outagefl reproduce --scale tiny --study sfg" in origin
     assert "A demonstration" in " ".join(here.split())
-    assert "−7.5" not in here
+    assert not {"−7.5", "behind"} & set(here.split())
 
 
 def test_the_stated_command_selects_the_runs_of_an_override(finished):

@@ -25,6 +25,7 @@ EARLIER = {"title": "Earlier", "setting": {"rounds": 3}, "methods": ["dfedavg"],
 SHOWN = {"sfg/outages": {"figures": FIGURES, "tables": ["wins"]}}
 OUTAGES = "results/tiny/sfg/outages"
 TESTED = {"S3", "S3-wins"}
+PAPER = "https://arxiv.org/abs/2610.28545v1"
 NOT_TESTED = "not tested"
 
 
@@ -85,9 +86,10 @@ def test_everything_is_there_and_nothing_else_is_needed(opened):
     links = script(opened, "[...document.links].map(link => link.getAttribute('href'))")
     ids = script(opened, "[...document.querySelectorAll('[id]')].map(each => each.id)")
     assert len(ids) == len(set(ids))
-    assert {link for link in links if link.removeprefix("#") not in ids} == set()
+    assert {link for link in links if link.removeprefix("#") not in ids} == {PAPER}
     assert not script(opened, "performance.getEntriesByType('resource').filter(e => !e.name.startsWith('data:'))")
-    assert "http" not in script(opened, "document.documentElement.outerHTML.replace(/http-equiv/g, '')")
+    source = script(opened, "document.documentElement.outerHTML.replace(/http-equiv/g, '')")
+    assert "http" not in source.replace(f'<a href="{PAPER}"', "")
     assert opened.get_log("browser") == []
 
 

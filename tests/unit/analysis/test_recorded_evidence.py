@@ -1,5 +1,6 @@
 """The shipped evidence agrees with the pages that print it, with its own scores, and with the scale that repeats it."""
 
+import html
 import math
 import re
 import runpy
@@ -417,15 +418,27 @@ def assert_all_scales_and_each_thing_once(report):
         trained = pd.read_csv(folder / "contents.csv").query("trained > 0.05 * cells")
         assert set(trained["study"] + "/results/" + trained["name"]) <= set(ids)
     assert {"sfg/results/table_3", "sfg/results/figure_2", "fedswe/results/table_2"} <= set(ids)
-    assert "fedswe/results/table_2/paper" in ids  # beside the table of scale full_cpu, which judges the main claim
+    assert not [name for name in ids if name.startswith("fedswe/results/table_2/")]
+    table = page.split('id="fedswe/results/table_2"')[1].split("<details>")[0]
+    for words in ("Scale paper trained CIFAR-10 under staircase", "Scale full_cpu trained CIFAR-10 under sine"):
+        assert words in table
+    assert "not trained" not in table
+    assert (report.parent / "combined/fedswe/table_2.csv").is_file()
+    assert 'class="notice"' not in page
+    places = [page.index(f'id="{name}"') for name in ("reproduces", "summary-sfg", "summary-dflaa", "summary-fedswe")]
+    assert places == sorted(places)
+    for (study, _), recorded in recorded_findings().items():  # the terminal quotes the findings of the page
+        summary = html.unescape(page.split(f'id="summary-{study}"')[1].split("</section>")[0])
+        assert packaged_study(study)["paper"]["url"] in summary
+        assert all(each.says in summary and each.details in summary for each in recorded.findings)
     assert "staircase is not among the levels" not in page  # true at scale full_cpu alone
     assert "sfg/results/table_32" not in ids  # nearly empty, so it is only listed
     assert "paper/sfg/table_32.csv" in page
     findings = page.split('id="summary-dflaa"')[1].split("<section")[0]
     assert "Soft-DSGD discards most messages" in findings
-    assert "Soft-DSGD as described" in findings
+    assert "Written as the paper describes it" in findings
     results, provenance = page.split('<section id="run"')
-    for words in (", commit ", "356 to 2,400 per class"):
+    for words in (", commit ", "356 to 2,400 per class", "also among the training images"):
         assert words not in results
         assert words in provenance
 

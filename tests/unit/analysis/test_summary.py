@@ -293,7 +293,9 @@ def test_a_failed_claim_of_the_theory_is_marked_since_the_tally_leaves_it_out():
 
 def test_the_tally_says_how_many_claims_ran_in_some_of_their_settings():
     found = finding(LEAD, replace(LEAD, id="O", role="", settings_run=1, settings_claimed=2))
-    assert found.tally == "Of 2 claims tested by training, 2 hold (1 run in only some settings)."
+    assert (
+        found.tally == "Of 2 claims tested by training, 2 hold. 1 of them was run in only part of the paper's settings."
+    )
 
 
 @pytest.mark.parametrize(
@@ -439,23 +441,30 @@ def test_a_demonstration_of_the_papers_ends_on_one_screen(tmp_path, capsys, monk
         monkeypatch.setenv(name, value)
     show_results(demonstration(tmp_path))
     output = plain(capsys.readouterr().out).strip()
-    assert len(output.splitlines()) <= 30
+    assert len(output.splitlines()) <= 40
     assert command in output.splitlines()[-1]
     for paragraph in output.split("\n\n")[:3]:
         headings = re.findall(r"^  (\w[\w ]*?) {2,}", paragraph, re.MULTILINE)
-        assert headings == ["Idea", "Claim", "Recorded", "This run", "Accuracy"]
+        assert headings == ["Idea", "Recorded", "This run", "Accuracy"]
         recorded, fresh = paragraph.split("This run")
         assert "−7.5" not in paragraph
-        assert "points [" in recorded
+        assert re.search(r"points .*\([\d.]+ % interval: ", " ".join(recorded.split()))
         assert fresh.lstrip().startswith("A demonstration (")
         assert not re.search("holds|published", fresh, re.IGNORECASE)
         assert "b 83.0, a 81.0, c 80.0 %" in fresh
 
 
-def test_each_recorded_outcome_begins_a_line(tmp_path):
-    lines = plain(format_summaries(read_summaries(demonstration(tmp_path)), 400)).splitlines()
-    (line,) = (line for line in lines if "does not hold." in line)
-    assert line.lstrip().startswith("The explanation does not hold. At packet loss 0.1, there is no gain from its")
+def test_each_recorded_finding_begins_a_line_and_the_papers_have_their_order(tmp_path):
+    text = plain(format_summaries(read_summaries(demonstration(tmp_path)), 400))
+    (line,) = (line for line in text.splitlines() if "Soft-DSGD discards" in line)
+    assert line.lstrip().startswith("The released code has a defect")
+    assert [paragraph.partition(":")[0] for paragraph in text.split("\n\n")[:3]] == ["SFG", "DFL-AA", "FedSWE"]
+
+
+def test_an_interval_says_its_level():
+    [statement] = finding(replace(LEAD, level=0.975)).statements
+    assert "2.0 points [97.5 % CI: 1.0, 3.0]" in plain(statement)
+    assert plain(verdict_table.numbers(replace(LEAD, level=0.998), "")["interval"]) == "[1.00, 3.00] at 99.8 %"
 
 
 def test_a_narrow_terminal_gets_narrow_lines(tmp_path):

@@ -3,7 +3,7 @@
 The command applies this release's analysis to results of this or an earlier release. It needs no training, data or
 plug-ins, and never executes code from an archive. It writes to a new folder, with a copy of the runs, and leaves the
 stored results unchanged. Each scale gets its report. If several have runs of the packaged papers, report.html at the
-top of the new folder combines their evidence.
+top of the new folder combines their evidence, and combined/ has the tables and figures that join several scales.
 """
 
 import argparse

@@ -84,7 +84,9 @@ def test_headline_claims_are_first_and_errata_last():
     frame = with_errata()
     shown = sort_claims(frame)
     assert [shown["id"].iloc[0], shown["id"].iloc[-1]] == ["X12-claim", "X3-claim"]
-    lines = format_claims(frame, 160).splitlines()
+    text = format_claims(frame, 160)
+    assert text.index("\nsfg: ") < text.index("\ndflaa: ")
+    lines = text.partition("\ndflaa: ")[2].splitlines()
     assert lines[[line.startswith("claim ") for line in lines].index(True) + 1].startswith("X12-claim (released)")
 
 

@@ -24,6 +24,7 @@ from outagefl.analysis.measurements import fidelity
 from outagefl.analysis.report import page, sections
 from outagefl.analysis.report.repetitions import Shortener
 from outagefl.analysis.report.sections import Item, commit_name, environment
+from outagefl.analysis.tables.engine.page import read_page
 from outagefl.analysis.tables.engine.writers import html_table, write_csv, write_html
 from outagefl.analysis.tables.standard.claims import page_rows
 from outagefl.analysis.wording.outcomes import MEANINGS
@@ -69,7 +70,9 @@ def test_a_written_table_is_taken_without_its_looks_and_its_text_stays_escaped(t
     table = sections.read_html(tmp_path / "a.html")
     assert table.startswith("<table>")
     assert table.endswith("</table>")
-    assert table.count(SHOWN) == 3
+    assert table.count(SHOWN) == 2
+    assert read_page(tmp_path / "a.html").caption.unescape() == HOSTILE
+    assert "<b>" not in read_page(tmp_path / "a.html").caption
     assert "x id=&quot;y&quot; z" in table
     assert '="' not in table.replace('scope="', "")
 
@@ -167,7 +170,7 @@ def test_claims_are_linked_and_have_keys_to_be_sorted_by():
 
 
 def test_a_row_shows_its_numbers_and_what_it_rests_on():
-    row = page_rows(evaluated().assign(p=0.5, p_against=0.25, experiment="e"), [])[0]
+    row = page_rows(evaluated()[:1].assign(p=0.5, p_against=0.25, experiment="e"), [])[0]
     assert row["remarks"] == "protocol: released; digits; JPEG"
     assert list(row["numbers"].items())[-4:] == [
         ("p", ("0.500", 0.5)),
@@ -231,12 +234,17 @@ def test_only_whole_notes_on_the_data_give_way_to_a_link(text, shown):
     assert Shortener(["shrunk; it's grey"]).text(text) == shown.replace("LINK", link)
 
 
-def test_a_repeated_explanation_is_linked_but_each_figure_keeps_its_own_notes():
-    shorten, explanation = Shortener([]), Markup("Lines are means. " * 6)
-    first = Item("a", "", explanation, {})
-    second = Item("b", "", explanation + "B's run diverged.", {}, notes="B's run diverged.")
-    assert shorten.caption(first) == explanation
-    assert shorten.caption(second) == '<a href="#a">Explained above</a>. B&#39;s run diverged.'
+def test_a_repeated_explanation_is_linked_but_each_figure_keeps_its_own_notes(tmp_path):
+    explanation, image = Markup("Lines are means. " * 6), {"width": 400}
+    first = Item("a", "", explanation, {}, image)
+    second = Item("b", "", explanation, {}, image, notes=["B's run diverged."])
+    study = sections.Section("mine", "Mine", [sections.Group("mine/main", "Main", [first, second])])
+    content = page.Content(["quick"], [study], [], evaluated()[:0], [], {}, [], [])
+    page.write_page(tmp_path / "a.html", content, is_stored=False)
+    captions = re.findall("<figcaption>(.*?)</figcaption>", (tmp_path / "a.html").read_text(), re.DOTALL)
+    assert captions[0].strip() == explanation.strip()
+    assert captions[1].startswith('<a href="#a">Explained above</a>.')
+    assert "<li>B&#39;s run diverged.</li>" in captions[1]
 
 
 def test_captions_are_escaped():
@@ -280,4 +288,4 @@ def test_a_wide_table_continues_below_with_whole_groups_of_columns(tmp_path):
     parts = [re.findall("<td>(.*)</td>", table) for table in page.split("</table>")[:-1]]
     assert [len(cells) for cells in parts] == [6, 6, 3]
     assert [cell for cells in parts for cell in cells] == [*frame.iloc[0][:-1], "<b>ez</b>"]
-    assert page.count("Caption") == 1
+    assert (tmp_path / "a.html").read_text().count("Caption") == 1

@@ -47,7 +47,7 @@ def cards(summaries: Sequence[StudySummary], sections: Sequence[Section]) -> lis
         section = by_name.get(summary.name, Section(summary.name, summary.title, []))
         card = Card(summary, None, is_recorded=False, caveats=section.intro)
         if picture := next(_pictures(summary, section), None):
-            card = replace(card, image=picture.image, notes=picture.notes, picture=picture)
+            card = replace(card, image=picture.image, notes=picture.notes, picture=replace(picture, is_folded=False))
         elif summary.recorded and summary.recorded.curves:
             card = replace(card, image=read_image(summary.recorded.curves), is_recorded=True)
         made.append(card)

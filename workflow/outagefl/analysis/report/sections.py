@@ -275,7 +275,7 @@ def _file_item(file: Path, anchor: str) -> Item:
         return Item(anchor, "", Markup(), {}, table=read_csv(file))
     page = read_page(file)
     parts = {"notes": page.notes, "intro": page.caption, "rest": page.rest, "full": page.full}
-    return Item(anchor, page.title, Markup(), {}, table=page.table, **parts)
+    return Item(anchor, page.title.unescape(), Markup(), {}, table=page.table, **parts)
 
 
 def title_of(name: str) -> str:
@@ -402,7 +402,8 @@ def named_results(
         further = _further_sparse([each.entry for each in shown])
         shown = [each for each in shown if each.entry not in further]
     of_audits = [each for each in shown if _is_audit(each)]
-    unfolded = _first_of_each_kind([each for each in shown if each not in of_audits]) if is_brief else _new(tree, shown)
+    of_paper = [each for each in shown if each not in of_audits]
+    unfolded = _first_of_each_kind(of_paper) if is_brief else _without_repetitions(tree, shown)
     for each in sorted(shown, key=lambda each: each not in unfolded):
         group = ours if each in of_audits else paper
         group.items.append(replace(_named_item(tree, each), is_folded=each not in unfolded))
@@ -422,11 +423,9 @@ def _named_item(tree: Records, result: _NamedResult) -> Item:
     entry = result.entry
     made = item(tree, result.path, result.anchor, "named")
     own = _file_item(_shown_file(result.joined) if result.joined else tree.at(result.path), result.anchor)
-    title = own.title or entry.title
-    heading = title if title.startswith(f"{entry.label}:") else escape(f"{entry.label}: ") + title
-    return replace(
-        own, title=Markup(heading).unescape(), caption=own.caption or made.caption, origin=made.origin, path=made.path
-    )
+    title = (own.title or entry.title).removeprefix(f"{entry.label}: ")
+    text = own.caption or made.caption
+    return replace(own, title=f"{entry.label}: {title}", caption=text, origin=made.origin, path=made.path)
 
 
 def _shown_file(main: Path) -> Path:
@@ -445,17 +444,21 @@ def _first_of_each_kind(results: Sequence[_NamedResult]) -> list[_NamedResult]:
     return list(first.values())
 
 
-def _new(tree: Records, results: Sequence[_NamedResult]) -> list[_NamedResult]:
+def _without_repetitions(tree: Records, results: Sequence[_NamedResult]) -> list[_NamedResult]:
     """Leave out the partial results whose runs are all in earlier ones of their kind, unless they were asked for."""
     seen: dict[str, set[str]] = {}
     kept = []
     for each in results:
-        inputs = {source for source in require_record(tree, each.path).inputs if source.startswith(RUNS)}
+        inputs = _runs_behind(tree, each.path)
         earlier = seen.setdefault(Path(each.entry.file).suffix, set())
         if each.entry.state != PARTIAL or each.is_selected or not inputs <= earlier:
             kept.append(each)
         earlier |= inputs
     return kept
+
+
+def _runs_behind(tree: Records, path: str) -> set[str]:
+    return {source for source in require_record(tree, path).inputs if source.startswith(RUNS)}
 
 
 def _choose_scales(

@@ -35,7 +35,7 @@ def paper_findings(study: str, scales: Sequence[ScaleEvidence]) -> list[Finding]
     A scale that judges none of the paper's claims is too far from the paper to be quoted.
     """
     judging = [each for each in scales if judged_claims(study, each.claims)]
-    if not judging:
+    if not judging or study not in declared_findings():
         return []
     results = from_table(claims_of_scales(study, [each.claims for each in judging]))
     claims = _packaged_claims(study)
@@ -45,7 +45,7 @@ def paper_findings(study: str, scales: Sequence[ScaleEvidence]) -> list[Finding]
         scores=_scores_of_scales(study, [each.scores for each in judging]),
         methods=packaged_studies()[study]["methods"],
     )
-    return describe_findings(declared_findings().get(study, []), evidence)
+    return describe_findings(declared_findings()[study], evidence)
 
 
 def judged_claims(study: str, claims: pd.DataFrame) -> list[ClaimResult]:

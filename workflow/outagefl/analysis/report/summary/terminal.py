@@ -41,8 +41,9 @@ def _labelled_texts(study: StudySummary, finding_label: str) -> dict[str, str]:
     if study.findings:
         return _texts_of_paper(study)
     texts = {"Idea": study.idea, "Claim": study.claim if study.statements or not study.recorded else ""}
-    if study.recorded:
-        texts["Recorded"] = "\n".join(each.says for each in study.recorded.findings)
+    if recorded := study.recorded:
+        sentences = "\n".join(each.says for each in recorded.findings)
+        texts["Recorded"] = sentences or _paragraph(recorded.finding, recorded.finding.statements)
     elif study.lacks_evidence:
         texts["Recorded"] = NO_EVIDENCE
     if study.finding:

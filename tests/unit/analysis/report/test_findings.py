@@ -1,0 +1,121 @@
+"""The findings on the packaged papers follow the runs: their numbers, their wording and whether they appear at all."""
+
+from dataclasses import replace
+
+import pandas as pd
+import pytest
+
+from outagefl.analysis.claims.stored import read_claims
+from outagefl.analysis.measurements.reproduced import ReproducedValue
+from outagefl.analysis.report.shipped import CLAIMS, SCORES, shipped_folders
+from outagefl.analysis.report.summary.papers import ScaleEvidence, paper_findings
+from outagefl.analysis.wording.papers import ORDER, in_order
+from outagefl.analysis.wording.reproduction import describe_reproduction
+from outagefl.study.config import read_yaml
+from outagefl.study.formats.findings import declared_findings
+from tests.paths import CONFIG
+
+
+@pytest.fixture(scope="module")
+def scales():
+    return [ScaleEvidence(read_claims(each / CLAIMS), pd.read_csv(each / SCORES)) for each in shipped_folders()]
+
+
+def said(study, scales):
+    return " ".join(map(str, paper_findings(study, scales))).replace("\u00a0", " ")
+
+
+def with_claim(scales, name, **values):
+    changed = []
+    for scale in scales:
+        claims = scale.claims.copy()
+        claims.loc[claims["id"] == name, list(values)] = list(values.values())
+        changed.append(replace(scale, claims=claims))
+    return changed
+
+
+def with_scores(scales, change):
+    return [replace(scale, scores=change(scale.scores)) for scale in scales]
+
+
+def test_every_declared_claim_exists_and_every_sentence_about_scores_finds_its_runs(scales):
+    claims = read_yaml(CONFIG / "claims.yaml")
+    assert set(declared_findings()) == set(ORDER)
+    for study, declared in declared_findings().items():
+        sentences = [sentence for each in declared for sentence in (*each.says, *each.details)]
+        assert {name for each in sentences for name in each.claims} <= set(claims[study])
+        found = paper_findings(study, scales)
+        assert 2 <= len(found) == len(declared) <= 3
+
+
+def test_the_numbers_are_those_of_the_recorded_runs(scales):
+    scores = scales[0].scores
+    lead = scales[0].claims.query("id == 'D3-emnist-50'").iloc[0]
+    soft = scores[(scores["method"] == "soft_dsgd") & scores["setting"].str.endswith("loss=0.1")]
+    means = soft.groupby("experiment")["score"].mean()
+    text = said("dflaa", scales)
+    assert f"is {lead['ours']:.1f} points ahead of SWIFT on EMNIST ({100 * lead['level']:g} % interval" in text
+    assert f"reaches {means['soft_dsgd']:.1f} % instead of {means['loss']:.1f} %" in text
+
+
+def test_a_lead_that_turns_is_called_behind(scales):
+    turned = with_claim(scales, "D3-emnist-50", ours=-2.0, low=-3.0, high=-1.0)
+    assert "DFL-AA is 2.0 points behind SWIFT" in said("dflaa", turned)
+
+
+def test_a_claim_that_gets_tested_replaces_the_sentence_that_it_is_not(scales):
+    values = {"verdict": "reproduced", "ours": 11.0, "low": 10.0, "high": 12.0, "level": 0.95, "n": 5}
+    text = said("dflaa", with_claim(scales, "D3-cifar10-50", **values))
+    assert "On CIFAR-10 it is 11.0 points ahead of SWIFT" in text
+    assert "not tested" not in text
+
+
+def test_a_conclusion_goes_when_one_of_its_claims_no_longer_supports_it(scales):
+    assert "We did not find the published lead" in said("fedswe", scales)
+    values = {"verdict": "reproduced", "ours": 2.5, "low": 1.5, "high": 3.5, "level": 0.95, "n": 3}
+    text = said("fedswe", with_claim(scales, "F2-stationary", **values))
+    assert "We did not find" not in text
+    assert "Under stationary availability, its lead is 2.5 points" in text
+
+
+def test_settings_are_called_favourable_only_while_they_are(scales):
+    assert "some of its best" in said("sfg", with_claim(scales, "S3", published=6.0))
+    assert "The paper reports 4.1." in said("sfg", with_claim(scales, "S3", published=4.1))
+
+
+def test_a_tie_ends_when_the_scores_part(scales):
+    def lowered(scores):
+        return scores.assign(score=scores["score"] - 3 * (scores["method"] == "limited_merge"))
+
+    assert "ties SFG-Cut" in said("sfg", scales)
+    text = said("sfg", with_scores(scales, lowered))
+    assert "ties" not in text
+    assert "points ahead of limited merging" in text
+
+
+def test_a_finding_without_runs_is_left_out(scales):
+    without = with_scores(scales, lambda scores: scores[scores["experiment"] != "cyclic_start_seeds"])
+    assert "cyclic" in said("fedswe", scales)
+    assert "cyclic" not in said("fedswe", without)
+
+
+def test_a_scale_that_judges_no_claim_is_not_quoted(scales):
+    demonstration = replace(scales[0], claims=scales[0].claims.assign(fidelity="demonstration"))
+    assert paper_findings("sfg", [demonstration]) == []
+
+
+def test_only_the_packaged_papers_change_places():
+    assert in_order(["mine", "fedswe", "other", "dflaa", "sfg"]) == ["mine", "sfg", "other", "dflaa", "fedswe"]
+
+
+def test_the_picture_is_put_into_words_without_single_seeds():
+    def value(method, difference, seeds=3):
+        scores = dict.fromkeys(range(seeds), 60 + difference)
+        return ReproducedValue("mine", "digits", method, method, method == "base", 60, scores, False, False)
+
+    values = [value("base", 0.21), value("a", -2), value("b", -3), value("c", 5, seeds=1)]
+    sentences = [each.replace("\u00a0", " ") for each in describe_reproduction(values, {"mine": "Mine"})]
+    assert "method lie 2.0 to 3.0 points below the published ones" in sentences[0]
+    assert "baselines within 0.3 points of theirs" in sentences[0]
+    assert "(Mine on digits), all 3 lie within 3.0 points" in sentences[1]
+    assert "single seed" in sentences[2]
