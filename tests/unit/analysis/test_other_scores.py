@@ -146,7 +146,9 @@ def test_tables_figures_and_advice_name_the_score(by_rmse, tmp_path):
     ranked = ranking_table.tabulate(*by_rmse, tail=0.1, equivalence_margin=0.005)
     write_csv(ranked.tidy, tmp_path / "ranking.csv")
     stored = ranking.read_ranking(tmp_path / "ranking.csv")
-    text = " ".join([table.caption, ranked.caption, *describe_ranking(stored), *advise(stored)])
+    text = " ".join(
+        [table.caption, *table.notes, ranked.caption, *ranked.notes, *describe_ranking(stored), *advise(stored)]
+    )
     assert "ahead has the lowest mean RMSE after equal tuning, 0.240 kW" in text
     assert "accura" not in text.lower()
     assert "points" not in text

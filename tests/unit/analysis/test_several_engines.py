@@ -192,7 +192,7 @@ class TestTrainedRuns:
         table = ranking.tabulate(mixed.index, mixed.root, tail=0.1, equivalence_margin=0.5)
         assert list(table.shown.loc["FedAvg (active)"])[1:3] == ["50", "52.0"]
         assert SCORED in table.caption
-        assert ONLY_GOSSIP in table.caption
+        assert ONLY_GOSSIP in " ".join(table.notes)
         tidy = fleet.tabulate(mixed.index, mixed.root, tail=0.1, baseline=["dfedavg"]).tidy
         traffic = tidy[tidy["measure"] == "total_bytes"].set_index("method")["value"] * measures.MEGABYTE
         assert dict(traffic) == pytest.approx(dict(table.tidy.set_index("method")["bytes_sent"]))

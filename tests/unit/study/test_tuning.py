@@ -140,7 +140,7 @@ def test_tuning_the_local_steps_is_a_demonstration():
 def test_table_and_figure_show_every_trial(trained):
     table = tuned_values.tabulate(*trained)
     assert table.shown["learning rate"].to_dict() == {("tuned", "fast"): "1", ("tuned", "slow"): "16"}
-    assert "Warning" not in table.caption
+    assert "Warning" not in " ".join([table.caption, *table.notes])
     line = sensitivity.draw(*trained).axes[0].lines[0]
     assert list(line.get_ydata()) == list(table.tidy.query("method == 'fast'")["mean"])
 
@@ -154,7 +154,7 @@ def test_a_best_value_at_the_edge_is_warned_of(values, best, edge, monkeypatch):
     monkeypatch.setattr(tuned_values, "searches", lambda *_: [Search("one", "mifa", {RATE: best}, trials)])
     table = tuned_values.tabulate(None, None)
     assert table.tidy.query("chosen")["edge"].item() == edge
-    assert ("edge of the grid for MIFA" in table.caption) == bool(edge)
+    assert ("edge of the grid for MIFA" in " ".join(table.notes)) == bool(edge)
 
 
 def test_methods_get_equally_many_trials_over_the_keys_that_they_have():

@@ -1,6 +1,7 @@
 """``add_to`` gives a method a place in a paper's result, and changes nothing else about the paper."""
 
 import json
+import re
 from dataclasses import replace
 from pathlib import Path
 
@@ -18,6 +19,8 @@ from outagefl.analysis.steps.checks.named_results import check_listed
 from outagefl.analysis.steps.checks.table_layout import _declared_cells
 from outagefl.analysis.steps.planning import plan_results, result_steps
 from outagefl.analysis.tables.engine.grid import TableGrid
+from outagefl.analysis.tables.engine.page import read_page
+from outagefl.analysis.wording import added_methods
 from outagefl.errors import ConfigError
 from outagefl.execution.project import Project
 from outagefl.execution.provenance.steps import CURRENT
@@ -64,7 +67,23 @@ def test_the_table_has_the_row_and_only_the_trained_columns():
     files = write(small(only=["small/table_1:availability.probability=0.9"]), "table_1")
     table = pd.read_csv(files["csv"]).filter(regex="accuracy$")
     assert table.to_numpy().tolist() == [[52], [62], [41.7], [64]]
-    assert "by 0.32 at most" in files["tex"].read_text()
+    assert "Stored runs were reused" not in files["tex"].read_text()
+
+
+def test_the_latex_table_is_ready_for_a_paper_and_the_page_says_how_to_train_the_rest(monkeypatch):
+    monkeypatch.setattr(added_methods, "is_reused", lambda _: True)
+    files = write(small(only=["small/table_1:availability.probability=0.9"]), "table_1")
+    text = files["tex"].read_text()
+    (caption,) = re.findall(r"\\caption\{(.*)\}", text)
+    assert "p = 0.9" in caption
+    assert len(caption.split()) < 60
+    assert "by 0.32 at most" in text.partition(r"\end{tabular}")[2]
+    assert "outagefl" not in text
+    page = read_page(files["html"])
+    assert page.title.endswith("for p = 0.9")
+    assert "<code>outagefl reproduce --scale paper --study ./small --only small/table_1</code>" in page.rest
+    assert "not trained" not in page.table
+    assert "not trained" in page.full
 
 
 def test_the_differences_are_paired_and_corrected_over_all_rows_and_settings():

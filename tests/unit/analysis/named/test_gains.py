@@ -18,7 +18,8 @@ from outagefl.analysis.steps.checks.named_results import check_result
 from outagefl.analysis.tables.engine.grid import TableGrid
 from outagefl.analysis.tables.engine.named import tabulate
 from outagefl.analysis.tables.engine.values import entries
-from outagefl.analysis.tables.engine.writers import write_latex
+from outagefl.analysis.tables.engine.writers import Grid, write_latex
+from outagefl.analysis.wording.coverage import describe_rest, partial_title
 from outagefl.conversion import as_model
 from outagefl.errors import ConfigError
 from outagefl.execution.provenance.records import WHOLE_METRICS
@@ -71,12 +72,24 @@ def cells_of(name, root, trained, **options):
 
 
 def table_of(name, root, trained, **options):
+    def plain(shown):
+        return shown.map(lambda field: field.replace("\u00a0", " "))
+
     table = tabulate(RESULTS[name], cells_of(name, root, trained, **options))
-    return replace(table, shown=table.shown.map(lambda field: field.replace("\u00a0", " ")))
+    return replace(table, shown=plain(table.shown), full=table.full and Grid(plain(table.full.shown)))
 
 
 def sides(table, row, metric, column=""):
-    return [table.shown.loc[row, (column, metric, side)] for side in ("ours", "paper")]
+    """Return our field and the paper's, which is None if the table has no such column."""
+    fields = table.shown.loc[row]
+    heading = (column, metric) if fields.index.nlevels == 3 else (metric,)
+    if fields.index.nlevels == 1:
+        return [fields[metric], None]
+    return [fields.get((*heading, "ours"), fields.get((*heading, ""))), fields.get((*heading, "paper"))]
+
+
+def whole(table):
+    return replace(table, shown=table.full.shown)
 
 
 def everywhere(accuracies, without=""):
@@ -93,82 +106,125 @@ def test_a_whole_row_stands_beside_the_papers_row(tmp_path):
     ]
     assert table.tidy[[f"{GAIN} low", f"{GAIN} paper high"]].iloc[-1].to_list() == [-5.45, 5.25]
     assert sides(table, "DFedAvg", "local steps") == ["1.00", "1.00"]
-    assert sides(table, "SFG-Cut", GAIN) == ["not trained", "+3.97 [3.79, 4.15]"]
-    assert "whose unit is the seed" in table.caption
+    assert table.shown.index.to_list() == ["DFedAvg", "SFG-Cut+catch-up"]
+    assert sides(whole(table), "SFG-Cut", GAIN) == ["not trained", "+3.97 [3.79, 4.15]"]
+    assert "averaged over 3 data sets and 8 kinds of availability, unless a heading names fewer" in table.caption
+    assert "brackets are 95 % intervals" in table.caption
+    assert "whose unit is the seed" in table.notes[0]
 
 
 def test_one_cell_stands_beside_its_own_published_value_or_none(tmp_path):
     table = table_of("table_3", tmp_path, {BURSTY: {"dfedavg": [65], "sfg_cut": [72], "aoi_received": [66]}})
-    assert sides(table, "SFG-Cut", "accuracy", "CIFAR-10") == ["72.0*", "71.8 ± 0.6*"]
-    assert sides(table, "SFG-Cut", GAIN) == ["+7.00*", "+6.50*"]
-    assert sides(table, "SFG-Cut", "cells") == ["1*", "1*"]
-    assert sides(table, "SFG-Cut", "wins") == ["1*", "–"]
-    assert sides(table, "AoI", GAIN) == ["+1.00*", "–"]
+    assert sides(table, "SFG-Cut", "accuracy") == ["72.0", "71.8 ± 0.6"]
+    assert sides(table, "SFG-Cut", GAIN) == ["+7.00", "+6.50"]
+    assert sides(table, "AoI", GAIN) == ["+1.00", "–"]
+    assert table.shown.columns.get_level_values(0).unique().to_list() == ["accuracy", GAIN, "p10"]
+    counts = table.tidy.set_index("method").loc["SFG-Cut", ["cells", "cells paper", "wins"]]
+    assert counts.to_list() == [1, 1, 1]
+
+
+def test_the_whole_grid_has_only_values_of_all_the_papers_settings(tmp_path):
+    table = whole(table_of("table_3", tmp_path, {BURSTY: {"dfedavg": [65], "sfg_cut": [72]}}))
+    assert sides(table, "SFG-Cut", "accuracy", "CIFAR-10") == ["1 of 8 trained", "70.7"]
+    assert sides(table, "SFG-Cut+catch-up", "accuracy", "CIFAR-10") == ["not trained", "72.0"]
+
+
+def test_a_whole_data_set_stands_beside_the_papers_column(tmp_path):
+    trained = everywhere({"dfedavg": [60], "sfg_cut": [64]})
+    table = table_of("table_3", tmp_path, {key: each for key, each in trained.items() if key[0] == "cifar10"})
+    assert sides(table, "SFG-Cut", "accuracy") == ["64.0", "70.7"]
+    assert table.caption.endswith("and are averaged over 8 kinds of availability.")
+    assert partial_title("Main results", table.coverage) == "Main results, for CIFAR-10"
 
 
 def test_the_published_gain_is_of_the_cells_that_have_a_baseline(tmp_path):
     trained = everywhere({"sfg_cut": [64]}) | everywhere({"dfedavg": [60], "sfg_cut": [64]}, without="stunner")
     table = table_of("table_3", tmp_path, trained)
-    assert sides(table, "SFG-Cut", "accuracy", "CIFAR-10") == ["64.0", "70.7"]
-    assert sides(table, "SFG-Cut", GAIN) == ["+4.00*", "+3.90*"]
+    of_all, _, with_baseline = table.shown.index
+    assert of_all == ("mean of all 24 settings", "SFG-Cut")
+    assert sides(table, of_all, "accuracy", "CIFAR-10") == ["64.0", "70.7"]
+    assert sides(table, of_all, GAIN) == ["–", "–"]
+    assert with_baseline[0].startswith("mean of 21 settings: i.i.d. 0.6, bursty 0.6")
+    assert sides(table, with_baseline, GAIN) == ["+4.00", "+3.90"]
 
 
 def test_cells_count_equally_whatever_their_numbers_of_seeds(tmp_path):
     trained = {BURSTY: {"dfedavg": [60] * 3, "sfg_cut": [65, 66, 67]}, IID: {"dfedavg": [60], "sfg_cut": [62]}}
-    assert sides(table_of("table_3", tmp_path, trained), "SFG-Cut", GAIN) == ["+4.00*", "+5.75*"]
+    tidy = table_of("table_3", tmp_path, trained).tidy.set_index("method")
+    assert tidy.loc["SFG-Cut", [GAIN, f"{GAIN} paper"]].to_list() == [4, 5.75]
+
+
+IN_BURSTY, IN_HETERO = (f"CIFAR-10 under {name} availability" for name in ("bursty 0.8", "hetero 0.6"))
+UNEVEN = {BURSTY: {"dfedavg": [65], "sfg": [71], "sfg_cut": [72]}, HETERO: {"dfedavg": [60], "sfg_cut": [62]}}
 
 
 def test_a_method_does_not_fall_behind_because_it_alone_is_trained_in_a_harder_setting(tmp_path):
-    trained = {BURSTY: {"dfedavg": [65], "sfg": [71], "sfg_cut": [72]}, HETERO: {"dfedavg": [60], "sfg_cut": [62]}}
-    table = table_of("table_3", tmp_path, trained)
-    assert [sides(table, row, GAIN) for row in ("SFG-L", "SFG-Cut")] == [["+6.00*", "+6.30*"], ["+7.00*", "+6.50*"]]
-    assert sides(table, "SFG-Cut", "accuracy", "CIFAR-10") == ["72.0*", "71.8 ± 0.6*"]
+    table = table_of("table_3", tmp_path, UNEVEN)
+    gains = [sides(table, (IN_BURSTY, row), GAIN) for row in ("SFG-L", "SFG-Cut")]
+    assert gains == [["+6.00", "+6.30"], ["+7.00", "+6.50"]]
+    assert sides(table, (IN_BURSTY, "SFG-Cut"), "accuracy") == ["72.0", "71.8 ± 0.6"]
+    assert table.shown.loc[IN_HETERO].index.to_list() == ["DFedAvg", "SFG-Cut"]
     states = table.tidy.set_index("method").loc[["SFG-L", "SFG-Cut"], "state"]
     assert states.to_list() == ["1 of 24 trained", "2 of 24 trained, 1 left out"]
-    assert "only the 1 of 8 or 1 of 24 combinations that all partly trained methods share" in table.caption
 
 
 def test_a_partly_trained_table_names_the_settings_behind_its_values(tmp_path):
-    trained = {BURSTY: {"dfedavg": [65], "sfg": [71], "sfg_cut": [72]}, HETERO: {"dfedavg": [60], "sfg_cut": [62]}}
-    table = table_of("table_3", tmp_path, trained)
-    assert "these of the pooled levels: bursty 0.8 (availability); CIFAR-10 (task)." in table.caption
+    table = table_of("table_3", tmp_path, UNEVEN)
+    assert partial_title("T", table.coverage) == "T, for CIFAR-10 under bursty 0.8 and hetero 0.6 availability"
+    assert describe_rest(table.coverage, "train") == (
+        "The paper also has 22 more settings and 9 more methods. `train` trains the rest."
+    )
     pools = table.tidy.set_index("method")["CIFAR-10 pools only"]
     assert pools.dropna().to_dict() == dict.fromkeys(["DFedAvg", "SFG-L", "SFG-Cut"], "bursty 0.8 (availability)")
 
 
-def test_a_fully_trained_method_keeps_all_its_settings(tmp_path):
+def test_a_setting_with_only_the_baseline_is_not_named_in_a_table_of_gains(tmp_path):
+    table = table_of("table_19", tmp_path, {BURSTY: {"dfedavg": [60], "reset": [61]}, HETERO: {"dfedavg": [60]}})
+    assert partial_title("T", table.coverage) == f"T, for {IN_BURSTY}"
+
+
+def test_a_fully_trained_method_keeps_all_its_settings_and_also_stands_beside_a_partly_trained_one(tmp_path):
     trained = everywhere({"dfedavg": [60], "sfg_cut": [64]}) | {BURSTY: {"dfedavg": [60], "sfg_cut": [88], "sfg": [66]}}
     table = table_of("table_3", tmp_path, trained)
-    assert [sides(table, row, GAIN)[0] for row in ("SFG-L", "SFG-Cut")] == ["+6.00*", "+5.00"]
+    assert sides(table, ("mean of all 24 settings", "SFG-Cut"), GAIN) == ["+5.00", "+3.97 [3.79, 4.15]"]
+    assert [sides(table, (IN_BURSTY, row), GAIN)[0] for row in ("SFG-L", "SFG-Cut")] == ["+6.00", "+28.00"]
 
 
-def test_methods_without_a_common_setting_keep_their_values_with_a_warning(tmp_path):
+def test_methods_without_a_common_setting_stand_apart(tmp_path):
     trained = {BURSTY: {"dfedavg": [65], "sfg": [71]}, HETERO: {"dfedavg": [60], "sfg_cut": [62]}}
-    table = table_of("table_3", tmp_path, trained)
-    assert [sides(table, row, GAIN)[0] for row in ("SFG-L", "SFG-Cut")] == ["+6.00*", "+2.00*"]
-    assert "their values cannot be compared" in table.caption
+    gains = table_of("table_3", tmp_path, trained).shown[GAIN, "ours"]
+    assert gains[gains != "–"].to_dict() == {(IN_BURSTY, "SFG-L"): "+6.00", (IN_HETERO, "SFG-Cut"): "+2.00"}
+
+
+def test_a_sparse_table_gets_a_row_for_each_trained_cell(tmp_path):
+    shown = table_of("table_12", tmp_path, {BURSTY: {"dfedavg": [65], "sfg": [71]}, HETERO: {"sfg_cut": [62]}}).shown
+    assert shown["accuracy", "ours"].to_dict() == {
+        ("bursty 0.8", "DFedAvg"): "65.0",
+        ("bursty 0.8", "SFG-L"): "71.0",
+        ("hetero 0.6", "SFG-Cut"): "62.0",
+    }
 
 
 BY_CLIENT = {HETERO: {"dfedavg": [(50, 60, 70, 80)], "sfg_cut": [(90, 61, 73, 82)]}}
 
 
 def test_the_percentile_ranks_clients_by_score_and_the_quartiles_by_availability(tmp_path):
-    assert sides(table_of("table_3", tmp_path, BY_CLIENT), "SFG-Cut", "p10") == ["+11.60*", "–"]  # 64.6 − 53
+    assert sides(table_of("table_3", tmp_path, BY_CLIENT), "SFG-Cut", "p10") == ["+11.60", None]  # 64.6 − 53
     row = table_of("table_34", tmp_path, BY_CLIENT).shown.loc["SFG-Cut"]
-    assert row.to_list()[:8:2] == ["+1.00*", "+2.00*", "+3.00*", "+40.00*"]
+    assert row.to_list() == ["+1.00", "+2.00", "+3.00", "+40.00"]
 
 
 def test_recorded_runs_have_a_gain_but_no_percentile(tmp_path):
     table = table_of("table_3", tmp_path, BY_CLIENT, is_recorded=True)
-    assert [sides(table, "SFG-Cut", metric)[0] for metric in (GAIN, "p10")] == ["+11.50*", "–"]
-    assert "recorded runs do not keep" in table.caption
+    assert [sides(table, "SFG-Cut", metric)[0] for metric in (GAIN, "p10")] == ["+11.50", None]
+    assert "recorded runs do not keep" in table.notes[-1]
 
 
 def test_each_row_may_have_its_own_baseline(tmp_path):
     trained = {BURSTY: {"dfedavg": [60], "neighbours_lag": [61], "lag_received": [62], "sfg": [65]}}
     shown = table_of("table_31", tmp_path, trained).shown
-    assert shown.loc["lags"].to_list()[:6] == ["+1.00*", "–", "+5.00*", "+6.30*", "+4.00*", "–"]
-    assert shown.loc["lags with the receiver pinned"].to_list()[:6:2] == ["+2.00*", "+5.00*", "+3.00*"]
+    assert shown.loc["lags"].to_list() == ["+1.00", "+5.00", "+6.30", "+4.00"]
+    assert shown.loc["lags with the receiver pinned"].to_list() == ["+2.00", "+5.00", "+6.30", "+3.00"]
 
 
 def test_groups_keep_their_order_in_a_table_with_gaps(tmp_path):
@@ -296,10 +352,13 @@ RATES = (
 
 def test_each_method_and_the_baseline_have_their_own_best_level_for_a_data_set(tmp_path):
     table = table_of("table_32", tmp_path, RATES)
-    assert sides(table, "DFedAvg", "accuracy", "CIFAR-10") == ["61.0*", "–"]
-    assert sides(table, "SFG-L", "accuracy", "FEMNIST") == ["82.0*", "–"]  # Table 12 is not of tuned rates
-    assert sides(table, "SFG-L", GAIN) == ["+4.00*", "–"]  # 6, 4 and 2
-    assert "CIFAR-10: 0.1 for DFedAvg, 0.02 for SFG-L. Our best on FEMNIST: 0.2 for DFedAvg, 0.05 for" in table.caption
+    assert table.shown.columns.to_list() == [("", "accuracy"), ("Difference", GAIN)]  # Table 12 is not of tuned rates
+    assert table.shown["", "accuracy"].xs("DFedAvg", level=1).to_list() == ["60.0", "62.0", "80.0"]
+    assert table.shown["", "accuracy"].xs("SFG-L", level=1).to_list() == ["66.0", "66.0", "82.0"]
+    assert table.shown["Difference", GAIN].xs("SFG-L", level=1).to_list() == ["+6.00", "+4.00", "+2.00"]
+    assert table.tidy.set_index("method").loc["SFG-L", GAIN] == 4
+    chosen = "CIFAR-10: 0.1 for DFedAvg, 0.02 for SFG-L. Our best on FEMNIST: 0.2 for DFedAvg, 0.05 for"
+    assert chosen in " ".join(table.notes)
 
 
 @pytest.mark.slow

@@ -93,6 +93,11 @@ def text(table):
     return table.shown.map(lambda field: field.replace("\u00a0", " "))
 
 
+def whole(table):
+    """Return the paper's grid, which a partly trained table folds away."""
+    return replace(table, shown=table.full.shown, marks=table.full.marks)
+
+
 def fields(table, row):
     return text(table).loc[row].to_list()
 
@@ -107,16 +112,17 @@ def test_every_table_keeps_its_shape_and_published_values_whatever_is_trained(ma
     empty = make(study, result)
     partial = make(study, result, lambda cell: [60] if cell.levels == first.levels else [])
     complete = make(study, result, lambda cell: [60, 62])
-    is_published = empty.shown.columns.get_level_values(-1) == "paper"
-    assert is_published.any()
-    for table in (empty, partial, complete):
+    assert set(empty.shown.columns.get_level_values(-1)) == {"paper"}
+    assert complete.full is None
+    assert "not trained" not in partial.shown.to_numpy()
+    assert partial.shown.size < complete.shown.size
+    for table in (empty, whole(partial), complete):
         assert table.shown.index.equals(empty.shown.index)
-        assert table.shown.loc[:, is_published].equals(empty.shown.loc[:, is_published])
+        assert table.shown[empty.shown.columns].equals(empty.shown)
         assert len(table.tidy) == len(table.shown)
         assert table.tidy.columns.is_unique
         assert table.tidy.columns.equals(empty.tidy.columns)
-    assert set(empty.shown.loc[:, ~is_published].to_numpy().flat) == {"not trained"}
-    assert "None of its runs is trained" in empty.caption
+    assert "no value of ours" in empty.caption
     assert set(complete.tidy.filter(like="state").to_numpy().flat) == {"trained"}
     assert set(complete.tidy.filter(like="seeds").to_numpy().flat) == {2}
     assert set(partial.tidy.filter(like="state").to_numpy().flat) not in ({"trained"}, {"not trained"})
@@ -128,6 +134,8 @@ def test_every_table_keeps_its_shape_and_published_values_whatever_is_trained(ma
 @pytest.mark.slow
 def test_table_2_has_the_rows_and_columns_of_the_paper(make):
     table = make("fedswe", declared("fedswe", "table_2"), lambda cell: [80, 82] * (cell.levels["task"] == "svhn"))
+    assert table.shown.shape == (30, 4)
+    table = whole(table)
     assert table.shown.shape == (30, 12)
     assert table.shown.columns[:3].to_list() == [
         ("SVHN", "train", "ours"),
@@ -154,10 +162,11 @@ def test_the_csv_file_reads_as_the_table(make, tmp_path):
     ]
     assert table.shown.columns.get_level_values(1).to_list() == ["ours", "paper", "ours", "paper", "", "ours", "paper"]
     assert fields(table, "low")[-1].endswith("195‡")
-    assert "‡: read from" in table.caption
-    assert fields(table, "high")[2] == "2.00†"
+    assert table.shown.index.to_list() == ["low", "high"]
+    assert "‡ marks a value that was read from" in " ".join(table.notes)
+    assert fields(table, "high")[2] == "2.00 (diverged)"
     assert "1 to 2 seeds" in table.caption
-    assert "diverged" in table.caption
+    assert "diverged" in table.notes[-1]
 
 
 def test_methods_are_ranked_without_the_aided_ones_and_only_when_all_are_trained(make):
@@ -199,9 +208,8 @@ def test_table_6_has_our_best_rates_beside_those_of_the_paper(make):
 
     table = make("fedswe", declared("fedswe", "table_6"), accuracies)
     assert text(table).loc["SVHN", "FedSWE (k = 0)"].to_list() == ["0.01", "0.1", "5.0", "1.0"]
-    assert text(table).loc["CIFAR-10", "FedSWE (k = 0)"].iloc[0] == "0.1*"
-    assert "only 6 of 36" in table.caption
-    published = text(table).xs(("best learning rate", "paper"), axis=1, level=(1, 2))
+    assert text(table).loc["CIFAR-10", "FedSWE (k = 0)"].iloc[0] == "0.1 (6 of 36 tried)"
+    published = text(whole(table)).xs(("best learning rate", "paper"), axis=1, level=(1, 2))
     assert published.loc["CINIC-10"].to_list() == ["0.05", "0.1", "0.05", "0.05", "0.05", "0.1", "0.05"]
 
 
@@ -215,10 +223,11 @@ def under_outages(cell):
 def test_gains_and_wins_count_only_runs_with_a_partner(make):
     gain, wins, best = (make("sfg", declared("sfg", name), under_outages) for name in ("gain", "wins", "aoi_gain"))
     assert gain.shown.index.to_list() == ["SFG-Cut"]
-    assert fields(gain, "SFG-Cut") == ["+2.5 ± 4.9*"]
+    assert fields(gain, "SFG-Cut") == ["+2.5 ± 4.9"]
+    assert "averaged over 2 data sets, 2 kinds of availability and 2 graphs" in gain.caption
     assert gain.tidy[["seeds", "state"]].to_numpy().tolist() == [[2, "8 of 12 trained"]]
-    assert fields(wins, "SFG-Cut") == ["8*", "16*"]
-    assert fields(best, "all settings") == ["SFG*", "+2.0 ± 0.0*"]
+    assert fields(wins, "SFG-Cut") == ["8", "16"]
+    assert fields(best, "all settings") == ["SFG", "+2.0 ± 0.0"]
 
 
 def test_a_table_may_show_the_baseline_beside_the_gains(make):
@@ -227,7 +236,8 @@ def test_a_table_may_show_the_baseline_beside_the_gains(make):
     table = make("sfg", own("outages", layout, where=where, methods=["dfedavg", "aoi_received"]), under_outages)
     assert table.shown.columns.to_list() == ["accuracy", "gain (points)"]
     assert fields(table, ("CIFAR-10", "DFedAvg")) == ["51.0 ± 1.4", "–"]
-    assert fields(table, ("FEMNIST", "AoI")) == ["52.0 ± 1.4", "not trained"]
+    assert fields(table, ("FEMNIST", "AoI")) == ["52.0 ± 1.4", "–"]
+    assert fields(whole(table), ("FEMNIST", "AoI")) == ["52.0 ± 1.4", "not trained"]
 
 
 def test_a_table_may_join_experiments_with_different_factors(make):

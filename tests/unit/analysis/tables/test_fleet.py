@@ -48,7 +48,7 @@ def test_runs_that_miss_the_target_are_counted_and_shown(tmp_path):
     table = fleet(tmp_path, {"slow": SLOW, "stuck": stuck})
     assert list(table.shown.loc["time to 60 % accuracy (s)", "stuck"]) == ["not reached (1 of 3 runs reach it)", "+∞"]
     assert list(entry(table, "time_to_accuracy", "stuck")[["reached", "pairs", "test"]]) == [1, 3, "sign"]
-    assert "sign test" in table.caption
+    assert "sign test" in " ".join(table.notes)
 
 
 def test_a_run_that_ends_before_its_partner_reaches_the_target_is_not_called_slower(tmp_path):

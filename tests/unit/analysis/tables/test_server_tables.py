@@ -80,7 +80,7 @@ def test_ours_and_theirs_stand_side_by_side(table):
     assert shown.loc["FedAvg (active)", ("sine availability", "test", "paper")] == "82.0\u00a0±\u00a01.3"
     assert shown.loc["FedAU", ("sine availability", "test", "paper")] == "82.5"
     assert shown.loc["FedSWE (k = 0)", ("sine availability", "test", "paper")] == "–"
-    assert shown.loc["FedAU", ("sine availability", "test", "ours")].endswith("†")
+    assert shown.loc["FedAU", ("sine availability", "test", "ours")].endswith("(diverged)")
 
 
 def test_best_and_second_best_are_marked_without_the_aided(table):
@@ -91,13 +91,15 @@ def test_best_and_second_best_are_marked_without_the_aided(table):
 
 
 def test_the_caption_says_what_was_run(table, two):
-    for words in ("last 10 % of the rounds", "from 3 seeds", "except MIFA", "†: training diverged", "full-size"):
+    for words in ("last 10 % of the rounds", "from 3 seeds"):
         assert words in table.caption
+    for words in ("except MIFA", "Diverged: training diverged", "full-size"):
+        assert words in " ".join(table.notes)
     index, root = two
     plain = accuracy_table.tabulate(index[index["method"] != "fedau"], root, tail=1.0)
-    for words in ("except", "†", "Paper"):
-        assert words not in plain.caption
-    assert "best and the second best of the methods." in plain.caption
+    for words in ("except", "iverged", "Paper"):
+        assert words not in " ".join([plain.caption, *plain.notes])
+    assert "Bold and underlined: the best and the second best of the methods shown." in plain.notes
 
 
 def test_equal_accuracies_share_a_mark_and_a_single_seed_has_no_deviation(tmp_path):
@@ -141,11 +143,11 @@ def test_marks_are_written_and_the_rest_is_escaped(table, tmp_path):
     marks = table.marks.rename(index={"FedSWE (k = 0)": "<k_0>"})
     write_html(shown, tmp_path / "t.html", table.caption, marks)
     page = (tmp_path / "t.html").read_text()
-    for part in ("<b>83.0\u00a0±\u00a03.6</b>", "<u>80.0\u00a0±\u00a01.0</u>", "&lt;k_0&gt;"):
+    for part in ("<b>83.0 ±\u00a03.6</b>", "<u>80.0 ±\u00a01.0</u>", "&lt;k_0&gt;"):
         assert part in page
     write_latex(shown, tmp_path / "t.tex", table.caption, "t", marks)
     text = (tmp_path / "t.tex").read_text()
-    for part in (r"\textbf{83.0~$\pm$~3.6}", r"\underline{80.0~$\pm$~1.0}", r"$<$k\_0$>$", r"$\dagger$"):
+    for part in (r"\textbf{83.0~$\pm$~3.6}", r"\underline{80.0~$\pm$~1.0}", r"$<$k\_0$>$", "~(diverged)"):
         assert part in text
     assert text.isascii()
 
@@ -179,7 +181,7 @@ def test_the_first_round_at_which_the_mean_over_seeds_reaches_a_target(rounds):
     ]
     assert list(table.shown.loc["FedAU"]) == ["0", "40", "60", "60", "—", "—"]
     assert list(table.shown.loc["F3AST"]) == ["0", "20", "–", "—", "—", "–"]
-    assert "every 20 (svhn) rounds" in table.caption
+    assert "every 20 (svhn) rounds" in table.notes[0]
 
 
 def test_only_multiples_of_every_are_looked_at(rounds):
@@ -197,7 +199,7 @@ def test_a_data_set_without_targets_is_looked_at_in_every_evaluated_round(rounds
     table = rounds({"fedau": [[0.3, 0.6, 0.86]], "f3ast": [[0.1, 0.1, 0.2]]}, {}, dataset="digits", chance=20)
     assert list(table.tidy["target"][:4]) == [20, 40, 60, 80]
     assert list(table.tidy["rounds"][:4]) == [0, 40, 40, 60]
-    assert "Paper" not in table.caption
+    assert "Paper" not in " ".join([table.caption, *table.notes])
 
 
 @pytest.mark.slow

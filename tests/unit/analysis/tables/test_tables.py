@@ -186,7 +186,7 @@ def test_html_is_one_page_with_escaped_text(tmp_path):
     write_html(AWKWARD, tmp_path / "table.html", "Rates < 5 % & <script>")
     page = Page()
     page.feed((tmp_path / "table.html").read_text())
-    assert page.tags.count("html") == page.tags.count("table") == page.tags.count("caption") == 1
+    assert page.tags.count("html") == page.tags.count("table") == page.tags.count("p") == 1
     assert page.tags.count("td") == 4
     assert not {"b", "script", "link"} & set(page.tags)
     for text in ("Rates < 5 % & <script>", "50 % loss & <more>", "<b>", "61\u00a0± 2", "−1.0"):

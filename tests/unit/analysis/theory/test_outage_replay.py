@@ -67,9 +67,10 @@ def test_the_published_row_tells_the_right_outages_from_similar_ones(share, hold
     assert [(each.expected, each.computed == each.expected) for each in outcome.findings] == [(4, holds), (6, holds)]
     outcome.values.to_csv(tmp_path / "values.csv")
     table = tabulate_check(tmp_path / "values.csv", {"returning": "back"}, "table_9")
-    assert table.shown["back", "paper"].tolist() == ["59.9", "7.0"]
+    assert table.shown["back", "paper"].tolist() == ["59.9"]
+    assert table.full.shown["back", "paper"].tolist() == ["59.9", "7.0"]
     assert table.tidy["back"].tolist() == pytest.approx([100 * share, np.nan], abs=1, nan_ok=True)
-    assert "were not read" in table.caption
+    assert "were not read" in table.notes[0]
 
 
 @pytest.mark.slow

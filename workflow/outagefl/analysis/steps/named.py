@@ -14,7 +14,7 @@ from outagefl.analysis.measurements.coverage import Coverage
 from outagefl.analysis.measurements.fidelity import AS_PUBLISHED, Fidelity, run_differences
 from outagefl.analysis.measurements.runs import data_note, spec_of
 from outagefl.analysis.tables.engine.named import tabulate
-from outagefl.analysis.tables.engine.writers import Grid, Table, write_csv, write_html, write_latex
+from outagefl.analysis.tables.engine.writers import Table, write_csv, write_html, write_latex
 from outagefl.analysis.tables.standard.differences import tabulate_differences
 from outagefl.analysis.tables.standard.theory import tabulate_check
 from outagefl.analysis.wording.added_methods import added_notes
@@ -101,7 +101,6 @@ class NamedFiles:
             title=partial_title(self.result.title, named),
             rest=rest,
             prints_rest=not any(cell.is_added for cell in cells.cells),  # the author of a row has no use for it
-            full=table.full,
         )
 
     def _write_table(
@@ -113,7 +112,6 @@ class NamedFiles:
         title: str = "",
         rest: str = "",
         prints_rest: bool = True,
-        full: Grid | None = None,
     ) -> None:
         """Write a table's files. The ``title`` defaults to the result's. LaTeX has ``rest`` if ``prints_rest``."""
         result = self.result
@@ -133,7 +131,7 @@ class NamedFiles:
             notes=notes,
             title=f"{heading}: {title}",
             rest=rest,
-            full=full,
+            full=table.full,
         )
 
 

@@ -64,11 +64,9 @@ class NamedTable(Table):
 
     Attributes:
         coverage: The settings and methods that it shows, and those that it lacks.
-        full: The paper's whole grid, unless that is what ``shown`` has.
     """
 
     coverage: Coverage
-    full: Grid | None = None
 
 
 def tabulate(result: NamedResult, cells: Cells) -> NamedTable:
@@ -96,8 +94,10 @@ def tabulate(result: NamedResult, cells: Cells) -> NamedTable:
     part = trained_part(readers, cells)
     if part.blocks:
         table = show(whole.tidy, layout, [Sheet.of(block, cells) for block in part.blocks], cells, part.pools)
-        return NamedTable(**vars(table), coverage=_shown_coverage(part, cells), full=Grid(whole.shown, whole.marks))
-    return NamedTable(**vars(_published_only(whole)), coverage=_shown_coverage(part, cells))
+        table = replace(table, full=Grid(whole.shown, whole.marks))
+    else:
+        table = _published_only(whole)
+    return NamedTable(**vars(table), coverage=_shown_coverage(part, cells))
 
 
 def _shown_coverage(part: TrainedPart, cells: Cells) -> Coverage:

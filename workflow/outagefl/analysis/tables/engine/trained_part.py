@@ -14,7 +14,7 @@ from outagefl.analysis.measurements.coverage import Setting
 from outagefl.analysis.tables.engine.grid import Levels, levels_of
 from outagefl.analysis.tables.engine.values import BlockValues, Number, TableEntry, Value
 from outagefl.analysis.wording.coverage import describe_pool
-from outagefl.study.formats.result_table import METHOD, TableBlock
+from outagefl.study.formats.result_table import EXPERIMENT, METHOD, TableBlock
 
 POOL = "pooled settings"  # the factor whose levels name the blocks of rows
 MOST_SINGLE = 3  # so many settings are shown one by one, and more are pooled
@@ -159,7 +159,11 @@ def _is_known(value: Value) -> bool:
 def _source(layout: TableBlock, fields: Sequence[tuple[TableEntry, Value]]) -> Hashable:
     """Identify what a column is computed from."""
     _, value = fields[0]
-    cells = [(entry.row, cell.method, cell.experiment, *cell.runs) for entry, _ in fields for cell in entry.used]
+    cells = set()
+    for entry, _ in fields:
+        for cell in entry.used:
+            factors = [factor for factor in cell.levels if factor not in layout.groups]
+            cells.add((entry.row, *levels_of(cell, [EXPERIMENT, METHOD, *factors])))
     return value.name, value.target, repr(layout.baseline), frozenset(cells)
 
 

@@ -34,12 +34,20 @@ HTML_MARKS = {BOLD: ("<b>", "</b>"), UNDERLINE: ("<u>", "</u>")}
 LATEX_MARKS = {BOLD: (r"\textbf{", "}"), UNDERLINE: (r"\underline{", "}")}
 
 
+class Grid(NamedTuple):
+    """A frame of text with its marks, as in ``Table``."""
+
+    shown: pd.DataFrame
+    marks: pd.DataFrame | None = None
+
+
 @dataclass(frozen=True)
 class Table:
     """A finding as a table: ``tidy`` for machines, ``shown`` (text) for readers, and what they must know.
 
     ``marks``, of the shape of ``shown``, says which cells are BOLD or UNDERLINE; None: none is.
     ``caption`` says what is shown in two or three sentences, and ``notes`` are the caveats that stand below the table.
+    ``full`` is the paper's whole grid, if ``shown`` has only the part of it that was run.
     """
 
     tidy: pd.DataFrame
@@ -47,13 +55,7 @@ class Table:
     caption: str
     marks: pd.DataFrame | None = None
     notes: Sequence[str] = ()
-
-
-class Grid(NamedTuple):
-    """A frame of text with its marks, as in ``Table``."""
-
-    shown: pd.DataFrame
-    marks: pd.DataFrame | None
+    full: Grid | None = None
 
 
 def write_csv(frame: pd.DataFrame, path: Path | str) -> None:
@@ -154,6 +156,7 @@ def _tabular(text: pd.DataFrame) -> str:
         clines="skip-last;data" if text.index.nlevels > 1 else None,
     )
     tabular = re.sub(r"(\\cline\{[\d-]+\}\s*)+(?=\\bottomrule)", "", tabular)
+    tabular = re.sub(r"\\multicolumn\{(\d+)\}\{c\}\{\}", lambda empty: " & " * (int(empty[1]) - 1), tabular)
     tabular = "\n".join(map(_underline_groups, tabular.splitlines()))
     return f"{FIT}\n{tabular.rstrip()}}}"
 

@@ -8,7 +8,7 @@ from outagefl.analysis.measurements.numbers import DASH
 from outagefl.analysis.measurements.runs import read_table
 from outagefl.analysis.tables.engine.layout import spread
 from outagefl.analysis.tables.engine.named import OURS, PAPER
-from outagefl.analysis.tables.engine.writers import Table
+from outagefl.analysis.tables.engine.writers import Grid, Table
 from outagefl.errors import require_known
 from outagefl.study.display import labels
 
@@ -39,9 +39,12 @@ def tabulate_check(file: str, headings: Mapping[str, str], where: str) -> Table:
     for_machines = pd.DataFrame(tidy).round(DIGITS + 1).assign(seeds=seeds).reset_index()
     frame = pd.DataFrame(shown, index=list(seeds.index))
     missing = list(seeds.index[seeds == 0])
-    notes = [f"The paper's other rows need traces that were not read for these results: {'; '.join(missing)}."]
-    computed = frame.drop(missing) if len(missing) < len(frame) else frame
-    return Table(for_machines, computed, caption, notes=notes if missing else [])
+    if not missing:
+        return Table(for_machines, frame, caption)
+    note = f"These rows need traces that were not read for these results: {'; '.join(missing)}."
+    if len(missing) == len(frame):
+        return Table(for_machines, frame, caption, notes=[note])
+    return Table(for_machines, frame.drop(missing), caption, notes=[note], full=Grid(frame))
 
 
 def _text(mean: float, deviation: float = float("nan")) -> str:
