@@ -11,12 +11,12 @@ from matplotlib.text import Text
 from outagefl.analysis.figures.engine import drawing
 
 
-def assert_nothing_is_cut_off_or_overlaps(figure: Figure) -> None:
+def assert_nothing_is_cut_off_or_overlaps(figure: Figure, *, widths: tuple[float, ...] = (3.25, 6.75)) -> None:
     """Draw the figure and look at the boxes of all its parts."""
     canvas = FigureCanvasAgg(figure)
     with drawing.theme():
         canvas.draw()
-    assert figure.get_figwidth() in (3.25, 6.75)
+    assert figure.get_figwidth() in widths
     assert all(text.get_fontsize() >= 7 for text in figure.findobj(Text) if text.get_text())
     whole = figure.get_tightbbox(canvas.get_renderer())
     assert whole.x0 >= 0

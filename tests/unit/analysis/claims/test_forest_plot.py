@@ -54,7 +54,17 @@ def test_a_demonstration_is_not_drawn_beside_the_published_value():
     assert "does not judge the paper" in words(figure)
     assert "−2.0" in words(figure)
     assert not re.search(r"\b(holds?|published)\b", words(figure))
-    assert legend(figure) == ["not tested", "confidence interval", "no effect"]
+    assert legend(figure) == ["not tested", "95 % interval", "no effect"]
+
+
+def test_every_interval_says_its_level_and_the_papers_have_their_order():
+    outcomes = dict.fromkeys(("D3-emnist-50", "D3-order", "S3"), ("reproduced", 6.0, 1.0))
+    table = results(outcomes)
+    figure = draw(table.assign(level=np.where(table["id"] == "S3", 0.95, 0.975))[::-1])
+    assert "97.5 % interval, unless stated" in legend(figure)
+    assert figure.axes[0].texts[1].get_text() == "6.0 points\n(95 % interval)\nholds"
+    assert "%" not in figure.axes[1].texts[1].get_text()
+    assert "97.5 % interval" in legend(draw(table.assign(level=0.975)))
 
 
 def test_only_one_protocol_is_drawn():

@@ -11,6 +11,7 @@ import pytest
 from outagefl.analysis.figures.engine import drawing
 from outagefl.analysis.figures.engine import inputs as figure_inputs
 from outagefl.analysis.figures.engine import named as figure
+from outagefl.analysis.figures.engine.captions import caption_of
 from outagefl.analysis.figures.engine.input_specs import sample_specs
 from outagefl.data.image_data import PreparedData
 from outagefl.simulation.scenario import inputs
@@ -72,8 +73,8 @@ def notes(axes):
     return [" ".join(text.get_text().split()) for text in axes.texts]
 
 
-def caption(drawn):
-    return " ".join(drawn.get_label().split())
+def remarks(drawn):
+    return " ".join(" ".join(caption_of(drawn).notes).split())
 
 
 def legend(drawn):
@@ -105,20 +106,41 @@ def test_a_figure_has_the_panels_and_axes_of_the_paper(key, tmp_path):
         assert not notes(axes)
         if "consensus" in axes.get_ylabel():
             assert axes.get_yscale() == "log"
-    assert not drawn.get_label()
+    assert not remarks(drawn)
+    assert caption_of(drawn).title == FIGURES[key].title
+    assert "single" in caption_of(drawn).text
     assert_nothing_is_cut_off_or_overlaps(drawn)
 
 
-def test_untrained_rows_and_columns_are_left_out_and_the_caption_names_what_is_missing(tmp_path):
+def test_untrained_rows_and_columns_are_left_out_and_title_and_caption_name_what_is_shown(tmp_path):
     key = "dflaa", "figure_4"
     first = untrained_cells(key[0], FIGURES[key], tmp_path).cells[0]
     drawn = draw(key, tmp_path, lambda cell: 50 if cell.levels == first.levels else None, seeds=1)
     assert [axes.get_title() for axes in drawn.axes] == ["EMNIST · packet loss = 0.1"]
     assert not any(map(notes, drawn.axes))
-    assert (
-        caption(drawn)
-        == "Not trained, and left out: packet loss = 0.2; packet loss = 0.3; packet loss = 0.5; CIFAR-10."
+    assert caption_of(drawn).title == f"{FIGURES[key].title}: EMNIST with packet loss = 0.1"
+    assert caption_of(drawn).text == (
+        "Lines show the test accuracy during training, from a single seed. Thin lines with hollow dots are the "
+        "published curves. The figure covers 1 of 8 settings: EMNIST with packet loss = 0.1."
     )
+
+
+def test_a_panel_without_runs_is_left_out_even_if_its_row_and_column_have_some(tmp_path):
+    trained = {("emnist", "0.1"), ("emnist", "0.5"), ("cifar10", "0.1")}
+
+    def final(cell):
+        return 50 if cell.method == "dflaa" and (cell.levels["task"], cell.levels["links.loss"]) in trained else None
+
+    drawn = draw(("dflaa", "figure_4"), tmp_path, final, seeds=1)
+    assert [(len(our_lines(axes)), len(published_lines(axes))) for axes in drawn.axes] == [(1, 1)] * 3
+    assert [axes.get_xlabel() for axes in drawn.axes] == ["", "virtual seconds", "virtual seconds"]
+    assert legend(drawn) == ["DFL-AA", "published"]
+
+
+def test_baselines_alone_get_no_panel_with_the_name_of_an_untrained_method(tmp_path):
+    drawn = draw(("fedswe", "figure_7"), tmp_path, lambda cell: 50 if cell.method == "mifa" else None, seeds=1)
+    assert [axes.get_title() for axes in drawn.axes] == WINDOWS
+    assert legend(drawn) == ["MIFA"]
 
 
 def test_without_any_run_the_panels_have_the_published_curves_and_the_papers_length(tmp_path):
@@ -126,30 +148,40 @@ def test_without_any_run_the_panels_have_the_published_curves_and_the_papers_len
     assert [notes(axes) for axes in drawn.axes] == [[], ["not trained"]] * 2
     assert [len(published_lines(axes)) for axes in drawn.axes] == [5, 0, 5, 0]
     assert {axes.get_xticks()[-1] for axes in drawn.axes} == {4000}
-    assert caption(drawn) == f"Not trained, and shown only as published: {LINKS}; {RESNET}."
-    assert legend(drawn)[0] == "DFL-AA: not trained"
+    assert drawn.get_suptitle() == "Published values only"
+    assert caption_of(drawn).title.endswith(": published values only")
+    assert caption_of(drawn).text.startswith("This figure has no values of ours yet")
+    assert legend(drawn)[0] == "DFL-AA"
     assert legend(drawn)[-1] == "published"
     assert published_lines(drawn.axes[2])[0].get_ydata()[-1] == pytest.approx(43.9, abs=0.3)
 
 
 @pytest.mark.slow
-def test_a_line_without_any_run_is_marked_in_the_legend_and_other_gaps_in_the_caption(tmp_path):
+def test_a_line_without_any_run_is_left_out_and_other_gaps_are_notes(tmp_path):
     def final(cell):
         is_missing = cell.method == "fedavg_drop" or (cell.method == "swift" and cell.experiment == "resnet")
         return None if is_missing else 50
 
     drawn = draw(("dflaa", "figure_8"), tmp_path, final, seeds=1)
-    assert caption(drawn) == f"Not trained ({RESNET}): SWIFT."
-    assert [text for text in legend(drawn) if "not trained" in text] == ["FedAvg (drop): not trained"]
+    assert remarks(drawn) == f"Not trained ({RESNET}): SWIFT."
+    assert legend(drawn) == ["DFL-AA", "SWIFT", "AD-PSGD", "Soft-DSGD", "published"]
+    assert [len(published_lines(axes)) for axes in drawn.axes] == [4, 0, 3, 0]
 
 
 def test_a_line_over_levels_has_the_means_and_breaks_where_a_level_is_not_trained(tmp_path):
     finals = {"0": 40, "1": 50, "50": 60}
-    drawn = draw(("fedswe", "figure_8"), tmp_path, lambda cell: finals.get(cell.levels["rule.k"]))
+
+    def final(cell):
+        is_only_elsewhere = (cell.levels["availability"], cell.levels["rule.k"]) == ("periodic_staircase", "10")
+        return 55 if is_only_elsewhere else finals.get(cell.levels["rule.k"])
+
+    drawn = draw(("fedswe", "figure_8"), tmp_path, final)
     axes = drawn.axes[0]
+    assert [tick.get_text() for tick in axes.get_xticklabels()] == ["0", "1", "10", "50"]
     assert [list(line.get_xdata()) for line in our_lines(axes)] == [[0, 1], [3]]
     assert np.concatenate([line.get_ydata() for line in our_lines(axes)]) == pytest.approx([40, 50, 60])
-    assert f"Not trained ({WINDOWS[0]}): k = 10, 100, 200, 500, 1000." in caption(drawn)
+    assert remarks(drawn) == f"Not trained ({WINDOWS[0]}): k = 10."
+    assert "Vertical bars are their 95 % t intervals." in caption_of(drawn).text
     assert legend(drawn) == ["FedSWE", "95 % interval"]
 
 
@@ -158,7 +190,7 @@ def test_a_target_that_is_never_reached_is_a_cross_and_not_a_gap(tmp_path):
     axes = drawn.axes[0]
     assert list(our_lines(axes)[0].get_ydata()) == [5000] * 7
     assert [line.get_xdata()[0] for line in axes.lines if line.get_marker() == "x"] == [0]
-    assert not caption(drawn)
+    assert not remarks(drawn)
     assert "never reached" in legend(drawn)
 
 
@@ -178,7 +210,9 @@ def test_a_gain_is_paired_by_seed_and_needs_the_baseline(tmp_path):
     with drawing.theme():
         (axes,) = figure.draw(result, replace(cells, cells=fewer_seeds)).axes
     assert [list(line.get_ydata()) for line in our_lines(axes)] == [[pytest.approx(4)]]
-    assert caption(axes.figure) == "Not trained: clients = 100, 200, 300."
+    assert [tick.get_text() for tick in axes.get_xticklabels()] == ["50"]
+    assert "as means over 2 seeds" in caption_of(axes.figure).text
+    assert caption_of(axes.figure).text.endswith("1 of 4 settings: clients = 50.")
 
 
 @pytest.mark.slow
@@ -198,7 +232,7 @@ def test_published_values_stand_beside_final_values(tmp_path):
     result = NamedResult(title="by α", experiment="heterogeneity", methods=["fedau"], figure=layout)
     drawn = draw(("fedswe", ""), tmp_path, result=result)
     assert [line.get_xdata()[0] for line in published_lines(drawn.axes[0])] == [0, 1, 2]
-    assert legend(drawn) == ["FedAU: not trained", "published value"]
+    assert legend(drawn) == ["FedAU", "published value"]
 
 
 def change_metrics(cells, change):
@@ -217,7 +251,7 @@ def test_diverged_runs_are_named_even_if_a_logarithmic_axis_can_show_none_of_the
     change_metrics(cells, lambda metrics, _: metrics.assign(value=np.where(metrics["metric"] == "diverged", 1, value)))
     with drawing.theme():
         drawn = figure.draw(result, cells)
-    assert caption(drawn) == "Diverged: k = 0; k = 1."
+    assert remarks(drawn) == "Diverged: k = 0; k = 1."
     assert_nothing_is_cut_off_or_overlaps(drawn)
 
 

@@ -1,7 +1,6 @@
 """Tables and bars of gains: their metrics, and the published values beside whole and partly trained results."""
 
 import json
-import math
 import re
 from dataclasses import replace
 from functools import cache
@@ -11,8 +10,6 @@ import pandas as pd
 import pytest
 from pydantic import ValidationError
 
-from outagefl.analysis.figures.engine import drawing
-from outagefl.analysis.figures.engine import named as figure
 from outagefl.analysis.measurements.cells import CellFinder, Cells
 from outagefl.analysis.steps.checks.named_results import check_result
 from outagefl.analysis.tables.engine.grid import TableGrid
@@ -25,7 +22,6 @@ from outagefl.execution.provenance.records import WHOLE_METRICS
 from outagefl.study.expand import analysis_of
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.settings import ExperimentAnalysis
-from tests.support.drawing import assert_nothing_is_cut_off_or_overlaps
 from tests.support.simulated_cells import packaged_study
 
 STUDY = packaged_study("sfg")
@@ -176,37 +172,6 @@ def test_groups_keep_their_order_in_a_table_with_gaps(tmp_path):
     assert published.loc["lags"].to_list() == ["+3.97", "+3.81", "–", "+1.97", "–", "+3.49"]
 
 
-def marks(axes):
-    return [line.get_xydata()[0] for line in axes.lines if line.get_marker() == "D"]
-
-
-@pytest.mark.slow
-def test_a_bar_has_the_published_mark_of_its_own_cells(tmp_path):
-    trained = {BURSTY: {"dfedavg": [65], "sfg_cut": [72], "receiver_kept": [67], "always_on": [74]}}
-    with drawing.theme():
-        drawn = figure.draw(RESULTS["figure_2"], cells_of("figure_2", tmp_path, trained))
-    _, by_data_set, ablations = drawn.axes
-    assert [bar.get_width() for bar in ablations.patches] == pytest.approx([7, 2])
-    assert [x for x, _ in marks(ablations)] == pytest.approx([6.5, math.nan, 2.51, 1.97, 0], nan_ok=True)
-    assert [name.get_text() for name in ablations.get_yticklabels()][:3] == ["SFG-Cut*", "Receiver kept*", "Age cut"]
-    assert drawn.legends[0].get_texts()[-1].get_text() == "some settings only"
-    line = next(line for line in by_data_set.lines if line.get_linestyle() == "--")
-    assert (line.get_ydata()[0], marks(by_data_set)[-3][1]) == pytest.approx((9, 73.7 - 65.3))
-    assert_nothing_is_cut_off_or_overlaps(drawn)
-    del trained[BURSTY]["always_on"]
-    by_data_set = figure.draw(RESULTS["figure_2"], cells_of("figure_2", tmp_path, trained)).axes[1]
-    heights = [line.get_ydata()[0] for line in by_data_set.lines if line.get_linestyle() == "--"]
-    assert heights == pytest.approx([33.1 - 25.2, 86.7 - 80.8], abs=0.05)  # none above the bars of one cell
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(("name", "count"), [("figure_3c", 4), ("figure_3d", 24), ("figure_9", 56)])
-def test_untrained_bars_show_the_published_values(name, count, tmp_path):
-    (axes,) = figure.draw(RESULTS[name], cells_of(name, tmp_path, {})).axes
-    assert np.isfinite(marks(axes)).all(axis=1).sum() == count
-    assert not axes.patches
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
@@ -300,18 +265,6 @@ def test_each_method_and_the_baseline_have_their_own_best_level_for_a_data_set(t
     assert sides(table, "SFG-L", "accuracy", "FEMNIST") == ["82.0*", "–"]  # Table 12 is not of tuned rates
     assert sides(table, "SFG-L", GAIN) == ["+4.00*", "–"]  # 6, 4 and 2
     assert "CIFAR-10: 0.1 for DFedAvg, 0.02 for SFG-L. Our best on FEMNIST: 0.2 for DFedAvg, 0.05 for" in table.caption
-
-
-@pytest.mark.slow
-def test_bars_may_come_from_different_experiments(tmp_path):
-    trained = RATES | {("cifar10", "0.6"): {"dfedavg": [60], "sfg": [63]}}
-    with drawing.theme():
-        drawn = figure.draw(RESULTS["figure_4"], cells_of("figure_4", tmp_path, trained))
-    protocols, backbones = drawn.axes
-    assert {round(bar.get_center()[0]): bar.get_height() for bar in protocols.patches} == pytest.approx({1: 4, 4: 3})
-    assert [y for _, y in marks(protocols)[5:10]] == pytest.approx([3.49, math.nan, 5.30, 6.11, math.nan], nan_ok=True)
-    assert len(marks(backbones)) == 12
-    assert_nothing_is_cut_off_or_overlaps(drawn)
 
 
 def test_a_metric_must_suit_the_engine_of_each_method_that_it_reads():

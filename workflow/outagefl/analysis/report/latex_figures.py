@@ -14,12 +14,14 @@ ENVIRONMENT = r"""\begin{%(name)s}[tp]
 \includegraphics[width=\ifdim\linewidth<%(inches).2fin\linewidth\else%(inches).2fin\fi,height=0.8\textheight,keepaspectratio]{%(file)s}
 \caption{%(caption)s}
 \label{fig:%(label)s}
-\end{%(name)s}
+%(notes)s\end{%(name)s}
 """
 
 
 def write_figures(target: Path, items: Iterable[tuple[str, Item]]) -> None:
     """Write an environment for each item that is a figure. It keeps its size, unless the page is too small.
+
+    The notes on a figure follow its caption as comments, so that its author can decide which of them the paper needs.
 
     Args:
         target: The file to write. The paths in it are relative to the folder of the scale.
@@ -35,6 +37,7 @@ def write_figures(target: Path, items: Iterable[tuple[str, Item]]) -> None:
                 "inches": inches,
                 "file": path.with_suffix(".pdf"),
                 "caption": latex(_caption(title, item)),
+                "notes": "".join(f"% Note: {note.striptags()}\n" for note in item.notes),
                 "label": re.sub(r"[\W_]+", "-", str(path.with_suffix(""))),
             }
             parts.append(ENVIRONMENT % values)
@@ -46,5 +49,4 @@ def _caption(title: str, item: Item) -> str:
     heading, _, rest = title.partition(": ")
     if rest and "/results/" in item.anchor:  # a paper's own figure, to which LaTeX gives another number
         title = f"{rest} ({heading} in the source)"
-    sentences = [each.striptags() for each in (item.caption, *item.notes)]
-    return " ".join([f"{title.rstrip('.')}.", *filter(None, sentences)])
+    return f"{title.rstrip('.')}. {item.caption.striptags()}".strip()

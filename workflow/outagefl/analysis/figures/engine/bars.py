@@ -36,7 +36,8 @@ INK = "#222222"
 HALO = withStroke(linewidth=2, foreground="white")  # keeps an interval visible on a dark bar
 ROOM = 0.84  # the share of the distance between two ticks that bars take
 ROW, CLUSTERS, FRAME = 0.17, 1.6, 0.6  # inches: a horizontal bar, a panel of vertical bars, a panel's title and axis
-NARROW, FEW = 4.8, 12  # the width in inches of a partial figure, if a panel has room for at most so many vertical bars
+FEW, SHORT = 12, 18  # the vertical bars, and the characters of a name, that fit one column of a paper
+LEGEND_CHARACTERS, HANDLE = 40, 5  # in a row of the legend below a panel of that width, and for the mark of an entry
 CHARACTERS = 13  # in an inch of the figure's width
 HATCHES = ("", "////", "....", "xxxx", "\\\\\\\\")  # these tell apart the methods that share a colour
 FILLS = ("full", "left", "bottom", "right", "top")  # and these their marks, where there are no bars
@@ -59,9 +60,11 @@ class _Panel:
         return CLUSTERS if self.clusters else ROW * len(self.bars)
 
     @property
-    def places(self) -> int:
-        """The number of vertical bars that it has room for."""
-        return len(self.clusters) * max(len({bar.row for bar in self.bars}), 2)
+    def fits_one_column(self) -> bool:
+        """Whether it has few vertical bars and short names."""
+        names = display.labels((bar.row for bar in self.bars), self.layout.rows[0]).values()
+        places = len(self.clusters) * max(len(names), 2)
+        return places <= FEW and max(map(len, names), default=0) <= SHORT
 
 
 def draw(layouts: Sequence[BarPanel], cells: Cells, methods: Sequence[str] | None) -> tuple[Figure, Shown]:
@@ -79,8 +82,8 @@ def draw(layouts: Sequence[BarPanel], cells: Cells, methods: Sequence[str] | Non
     shown = shown or [published_bars(layout, cells, methods) for layout in layouts]
     coverage = Coverage.of(cells)
     panels = [_panel(each, coverage) for each in shown]
-    is_narrow = coverage.is_partial and all(panel.places <= FEW for panel in panels)
-    figure = _draw_panels(panels, cells, NARROW if is_narrow else drawing.WIDTH)
+    is_narrow = coverage.is_partial and all(panel.fits_one_column for panel in panels)
+    figure = _draw_panels(panels, cells, drawing.SINGLE if is_narrow else drawing.WIDTH)
     bars = [bar for panel in panels for bar in panel.bars]
     if any(bar.is_trained for bar in bars):
         drawing.legend(figure, list(_legend_entries(panels, bars)))
@@ -139,16 +142,16 @@ def _draw_panels(panels: Sequence[_Panel], cells: Cells, width: float) -> Figure
     height = sum(heights) + FRAME * len(panels) + drawing.LEGEND_ROOM
     figure = Figure(figsize=(width, height), layout=ConstrainedLayoutEngine(hspace=0.06))
     all_axes = figure.subplots(len(panels), squeeze=False, height_ratios=heights).flatten()
-    has_side_legend = any(panel.clusters for panel in panels)
-    title_width = characters - 14 * has_side_legend - 6
+    title_width = characters - (8 if width == drawing.SINGLE else 20)  # names and legends take the rest
     for axes, panel in zip(all_axes, panels, strict=True):
         title = literal(panel.title, title_width)
         axes.set_title(title)
         gain = cells.score.with_gain_unit(f"gain over {baseline_name(panel.layout)}")
-        ticks = [literal(name, characters // len(panel.clusters)) for name in panel.clusters.values()]
+        ticks = [literal(name, (characters - 4) // len(panel.clusters)) for name in panel.clusters.values()]
         drawing.grow(figure, height=drawing.LINE * (line_count(title) + line_count(*ticks) - 2))
         if panel.clusters:
-            _draw_clusters(axes, panel)
+            entries = _draw_clusters(axes, panel)
+            _name_bars(figure, axes, entries, line_count(*ticks))
             axes.set_xticks(range(len(ticks)), ticks)
             axes.set_ylabel(drawing.along(gain, CLUSTERS))
         else:
@@ -174,8 +177,8 @@ def _draw_rows(axes: Axes, panel: _Panel) -> None:
     axes.grid(visible=False, axis="y")
 
 
-def _draw_clusters(axes: Axes, panel: _Panel) -> None:
-    """Draw clusters of vertical bars, and a legend of the rows beside them. All bars have the same width."""
+def _draw_clusters(axes: Axes, panel: _Panel) -> dict[str, Artist]:
+    """Draw clusters of vertical bars of equal width, and return the entries of their legend by name."""
     line = panel.layout.line
     names = display.labels((bar.row for bar in panel.bars), panel.layout.rows[0])
     looks = _looks([row for row in names if row != line])
@@ -195,9 +198,21 @@ def _draw_clusters(axes: Axes, panel: _Panel) -> None:
     axes.axhline(0, color=INK, linewidth=0.8)
     axes.grid(visible=False, axis="x")
     drawn = dict.fromkeys(bar.row for bar in panel.bars if bar.is_trained or bar.is_published)
-    texts = [literal(names[row], drawing.NAME) for row in drawn]
-    if drawn:
-        axes.legend([handles[row] for row in drawn], texts, loc="center left", bbox_to_anchor=(1, 0.5))
+    return {literal(names[row], drawing.NAME): handles[row] for row in drawn}
+
+
+def _name_bars(figure: Figure, axes: Axes, entries: Mapping[str, Artist], tick_lines: int) -> None:
+    """Put a panel's legend beside it or, in a narrow figure, below the names of its clusters."""
+    if not entries:
+        return
+    handles, names = list(entries.values()), list(entries)
+    if figure.get_figwidth() > drawing.SINGLE:
+        axes.legend(handles, names, loc="center left", bbox_to_anchor=(1, 0.5))
+        return
+    columns = max(1, LEGEND_CHARACTERS // (HANDLE + max(map(len, names))))
+    below: dict[str, Any] = {"loc": "upper center", "bbox_to_anchor": (0.5, 0), "borderaxespad": 1.3 * tick_lines + 0.5}
+    axes.legend(handles, names, ncols=columns, handlelength=1.4, **below)
+    drawing.grow(figure, height=drawing.LINE * math.ceil(len(names) / columns))
 
 
 def _draw_bar(axes: Axes, bar: Bar, x: float, width: float, look: Mapping[str, Any]) -> Artist:

@@ -143,7 +143,7 @@ class LineDrawing:
     def _subject(self) -> str:
         """Say what our lines or points are."""
         layout = self._layout
-        counts = {len(cell.runs) for cell in self._trained}
+        counts = set(map(self._seed_count, self._trained))
         seeds = named_captions.of_seeds(counts)
         values = listing(f"the {self._y_name(metric)}" for metric in layout.metrics)
         if layout.x == TIME:
@@ -152,6 +152,14 @@ class LineDrawing:
             curve = "a single run" if counts == {1} else f"the mean of {span(counts or {0})} seeds"
             return f"Points show {values} is first reached by {curve}."
         return f"Points show {values} {named_captions.scoring_time(self._cells)}, {seeds}."
+
+    def _seed_count(self, cell: Cell) -> int:
+        """Count the seeds behind a cell's value. Those of a gain are the ones that its baseline has too."""
+        seeds = cell.seeds
+        for other in self._cells.cells:
+            if other.method == self._layout.baseline and other.setting == cell.setting:
+                seeds &= other.seeds
+        return len(seeds)
 
     def _line_entries(self) -> Iterator[Line2D]:
         """Yield the legend's entry for each line of ours or, without any, for each published one."""

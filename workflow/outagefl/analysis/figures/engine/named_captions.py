@@ -93,5 +93,5 @@ def _settings(coverage: Coverage) -> str:
     if not coverage.other_settings:
         return ""
     shown = len(coverage.settings)
-    total = shown + len(coverage.other_settings)
-    return f"The figure covers {shown} of {total} settings: {describe_settings(coverage.settings)}."
+    every = coverage.settings_of(coverage.cells)
+    return f"The figure covers {shown} of {len(every)} settings: {describe_settings(coverage.settings, every)}."

@@ -21,6 +21,7 @@ from outagefl.analysis.figures.engine import captions, drawing
 from outagefl.analysis.figures.engine.figure_text import line_count, literal
 from outagefl.analysis.wording.claims import describe_basis, format_number, notices, unit
 from outagefl.analysis.wording.outcomes import describe_outcome
+from outagefl.analysis.wording.papers import place_of, short_name
 from outagefl.study.formats.claim import EFFECT, RATIO, WINS
 
 MARKS: dict[str, dict[str, Any]] = {  # Okabe and Ito's colours; the markers repeat what they encode
@@ -81,6 +82,7 @@ def draw(evaluated: pd.DataFrame) -> Figure:
     """
     claims = [each for each in headline_claims(evaluated) if each.verdict not in (verdicts.NOT_RUN, verdicts.MISPRINT)]
     claims = [each if has_verdict(each) else replace(each, published=math.nan) for each in claims]
+    claims.sort(key=lambda each: place_of(each.study))
     if not claims:
         figure = Figure(figsize=(WIDTH, 1))
         figure.text(0.5, 0.5, "No headline claim was run.", ha="center")
@@ -129,7 +131,7 @@ def _caveats(claims: Sequence[ClaimResult]) -> list[str]:
     for paper in dict.fromkeys(claim.paper for claim in claims):
         own = [claim for claim in claims if claim.paper == paper]
         if facts := describe_basis(own):
-            sentences.append(f"{paper.partition(':')[0]}: {facts}.")
+            sentences.append(f"{short_name(paper)}: {facts}.")
     if any(claim.comparison and _level(claim) for claim in claims):
         sentences.append(SIMULTANEOUS)
     return [*sentences, *notices(verdicts.to_table(claims))]

@@ -11,6 +11,7 @@ from matplotlib.patches import Patch
 from outagefl.analysis.figures.engine import captions, drawing
 from outagefl.analysis.measurements.fidelity import DEMONSTRATION
 from outagefl.analysis.stats.effects import ALPHA
+from outagefl.analysis.wording.papers import place_of
 from outagefl.analysis.wording.settings import listing
 from outagefl.study.display import label
 from outagefl.study.formats.claim import PROTOCOLS, RATIO
@@ -44,6 +45,7 @@ def draw(table: pd.DataFrame) -> Figure:
     colours_and_markers = zip(cycle(COLOURS), cycle(MARKERS))
     line_styles = dict(zip(table["line"].unique(), colours_and_markers, strict=False))
     claims = [rows for _, rows in table.groupby(["study", "id"], sort=False)]
+    claims.sort(key=lambda rows: place_of(rows["study"].iloc[0]))
     titles = ["{study}, {id}: {headline}".format_map(rows.iloc[0]) for rows in claims]
     figure, panels = drawing.panels(titles, "% of the run's length", "", height=HEIGHT, sharey=False)
     entries: dict[str, Line2D] = {}
