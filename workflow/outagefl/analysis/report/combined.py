@@ -67,11 +67,13 @@ class CombinedFiles:
         scores: The score of each run, by scale.
         joined: The main file and the number of trained cells of each ``<study>/<result>`` that joins several scales.
         picture: The PNG file with our values against the published ones, if there are any.
+        answers: What that picture shows, in sentences.
     """
 
     scores: Mapping[str, pd.DataFrame]
     joined: Mapping[str, tuple[Path, int]]
     picture: Path | None
+    answers: Sequence[str]
 
 
 def write_combined(target: Path, scales: ScalesOfPapers, files: CombinedFiles) -> list[StudySummary]:
@@ -97,6 +99,7 @@ def write_combined(target: Path, scales: ScalesOfPapers, files: CombinedFiles) -
         warnings=_warnings(used),
         plots=[],
         picture=sections.figure_item(files.picture, "reproduction") if files.picture else None,
+        answers=files.answers,
     )
     write_page(target, content, is_stored=True)
     return [card.summary for card in cards]
@@ -140,7 +143,9 @@ def _sources(study: str, scales: Mapping[str, Content]) -> list[str]:
     A smaller scale that judges nothing is used only if there is no other, so its numbers do not pass for evidence.
     """
     with_paper = {scale: content for scale, content in scales.items() if study in _papers(content)}
-    merits = {scale: (scale == FULL_SCALE, len(judged_claims(study, each.claims))) for scale, each in with_paper.items()}
+    merits = {
+        scale: (scale == FULL_SCALE, len(judged_claims(study, each.claims))) for scale, each in with_paper.items()
+    }
     ordered = sorted(merits, key=merits.__getitem__, reverse=True)
     return [scale for scale in ordered if any(merits[scale])] or ordered[:1]
 
