@@ -128,7 +128,8 @@ def _pooled(place: Place, places: Sequence[Place], grid: TableGrid, layout: BarP
     of_bars = [trained(each) for each in cluster if each.row[0] != layout.line] or [trained(place)]
     counts = Counter(setting for settings in of_bars for setting in settings)
     commonest = max(counts, key=counts.__getitem__, default=None)
-    shared = {setting for setting in counts if all(setting in each for each in of_bars if commonest in each)}
+    kept = [settings for settings in of_bars if commonest in settings]
+    shared = set(counts).intersection(*kept)
     return shared if shared <= set(trained(place)) else set()
 
 

@@ -4,6 +4,7 @@ A figure has the panels, clusters and bars for which we have a gain. Without any
 """
 
 import math
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -129,7 +130,8 @@ def _pooled_settings(bar: Bar, layout: BarPanel, coverage: Coverage) -> str:
     if not bar.is_partial:
         return ""
     all_levels = {pair for setting in coverage.settings_of(bar.cells) for pair in setting}
-    varying = [factor for factor in layout.mean_over if sum(name == factor for name, _ in all_levels) > 1]
+    counts = Counter(factor for factor, _ in all_levels)
+    varying = [factor for factor in layout.mean_over if counts[factor] > 1]
     settings: list[Setting] = []
     for setting in coverage.settings_of(bar.trained_cells):
         settings.append(tuple(pair for pair in setting if pair[0] in varying))
@@ -182,10 +184,10 @@ def _draw_clusters(axes: Axes, panel: _Panel) -> dict[str, Artist]:
     line = panel.layout.line
     names = display.labels((bar.row for bar in panel.bars), panel.layout.rows[0])
     looks = _looks([row for row in names if row != line])
-    by_cluster = [[bar for bar in panel.bars if bar.cluster == cluster] for cluster in panel.clusters]
     width = ROOM / max(len(looks), 1)
     handles: dict[str, Artist] = {}
-    for place, bars in enumerate(by_cluster):
+    for place, cluster in enumerate(panel.clusters):
+        bars = [bar for bar in panel.bars if bar.cluster == cluster]
         rows = [bar.row for bar in bars if bar.row != line]
         shifts = curves.side_by_side(rows, width * len(rows))
         for bar in bars:
@@ -193,7 +195,7 @@ def _draw_clusters(axes: Axes, panel: _Panel) -> dict[str, Artist]:
                 handles[bar.row] = _draw_line(axes, bar, place - ROOM / 2)
             else:
                 handles[bar.row] = _draw_bar(axes, bar, place + shifts[bar.row], width, looks[bar.row])
-    axes.set_xlim(-0.5, len(by_cluster) - 0.5)
+    axes.set_xlim(-0.5, len(panel.clusters) - 0.5)
     axes.margins(y=0.1)
     axes.axhline(0, color=INK, linewidth=0.8)
     axes.grid(visible=False, axis="x")
@@ -258,7 +260,8 @@ def _has_intervals(bars: Sequence[Bar]) -> bool:
 
 def _has_published_intervals(panels: Sequence[_Panel]) -> bool:
     """Return whether any is drawn. Only horizontal bars have room for them."""
-    return any(not math.isnan(bar.published.low) for panel in panels if not panel.clusters for bar in panel.bars)
+    horizontal = [panel for panel in panels if not panel.clusters]
+    return any(not math.isnan(bar.published.low) for panel in horizontal for bar in panel.bars)
 
 
 def _legend_entries(panels: Sequence[_Panel], bars: Sequence[Bar]) -> Iterator[Artist]:
@@ -298,14 +301,16 @@ def _notes(panels: Sequence[PanelBars], bars: Sequence[Bar], coverage: Coverage)
         if any(is_tuned(cell, layout.tuned) for bar in panel.bars for cell in bar.trained_cells):
             factors = " and the ".join(map(display.symbol, layout.tuned))
             yield f"Where the {factors} varies, each method has its best one on each data set, chosen on these runs."
-    if left_out := coverage.settings_of(cell for panel in panels for cell in panel.left_out):
+    left_out = [cell for panel in panels for cell in panel.left_out]
+    if left_out:
         yield (
             "Bars that stand together pool only the settings that all of them have. "
-            f"This leaves out some runs on {describe_settings(left_out)}."
+            f"This leaves out some runs on {describe_settings(coverage.settings_of(left_out))}."
         )
     if any(bar.is_partial and bar.is_published for bar in bars):
         yield "The published gains come from the paper's rounded values, and are missing where it gives none."
-    if diverged := display.labels(bar.row for bar in bars if bar.diverged):
+    diverged = display.labels(bar.row for bar in bars if bar.diverged)
+    if diverged:
         yield f"Diverged: {'; '.join(diverged.values())}."
     if coverage.trained and not any(bar.is_trained for bar in bars):
         yield _why_no_gain([panel.layout for panel in panels], coverage)

@@ -38,10 +38,15 @@ def trained_part(layout: FigureLayout, cells: Sequence[Cell]) -> tuple[FigureLay
     if not trained:
         return layout, list(cells)
     names = [name for placed in layout.places.values() for name in placed]
-    levels = {(name, level_of(cell, name)) for cell in trained for name in names} | {(METHOD, layout.baseline)}
-    kept = [cell for cell in cells if all((name, level_of(cell, name)) in levels for name in names)]
+
+    def levels(cell: Cell) -> set[tuple[str, str]]:
+        return {(name, level_of(cell, name)) for name in names}
+
+    shown = {(METHOD, layout.baseline or "")}.union(*map(levels, trained))
+    kept = [cell for cell in cells if levels(cell) <= shown]
     if all(cell.method in layout.in_every_panel for cell in trained):  # no method is left to name a panel
-        rows, columns = ([name for name in each if name != METHOD] for each in (layout.rows, layout.columns))
+        rows = [name for name in layout.rows if name != METHOD]
+        columns = [name for name in layout.columns if name != METHOD]
         layout = layout.model_copy(update={"rows": rows, "columns": columns, "in_every_panel": []})
     return layout, kept
 
