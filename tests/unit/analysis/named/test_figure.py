@@ -118,7 +118,7 @@ def test_untrained_rows_and_columns_are_left_out_and_title_and_caption_name_what
     drawn = draw(key, tmp_path, lambda cell: 50 if cell.levels == first.levels else None, seeds=1)
     assert [axes.get_title() for axes in drawn.axes] == ["EMNIST · packet loss = 0.1"]
     assert not any(map(notes, drawn.axes))
-    assert caption_of(drawn).title == f"{FIGURES[key].title}: EMNIST with packet loss = 0.1"
+    assert caption_of(drawn).title == f"{FIGURES[key].title}, for EMNIST with packet loss = 0.1"
     assert caption_of(drawn).text == (
         "Lines show the test accuracy during training, from a single seed. Thin lines with hollow dots are the "
         "published curves. The figure covers 1 of 8 settings: EMNIST with packet loss = 0.1."
