@@ -441,7 +441,7 @@ def test_a_demonstration_of_the_papers_ends_on_one_screen(tmp_path, capsys, monk
         monkeypatch.setenv(name, value)
     show_results(demonstration(tmp_path))
     output = plain(capsys.readouterr().out).strip()
-    assert len(output.splitlines()) <= 40
+    assert len(output.splitlines()) <= 35
     assert command in output.splitlines()[-1]
     for paragraph in output.split("\n\n")[:3]:
         headings = re.findall(r"^  (\w[\w ]*?) {2,}", paragraph, re.MULTILINE)

@@ -3,6 +3,7 @@
 It has no dates or versions of the analysis, so the same runs always give the same page.
 """
 
+from collections import ChainMap
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -100,6 +101,7 @@ def write_combined(target: Path, scales: ScalesOfPapers, files: CombinedFiles) -
         plots=[],
         picture=sections.figure_item(files.picture, "reproduction") if files.picture else None,
         answers=files.answers,
+        noted_runs=ChainMap(*(dict(each.noted_runs) for each in used.values())),
     )
     write_page(target, content, is_stored=True)
     return [card.summary for card in cards]

@@ -4,7 +4,7 @@ import base64
 import hashlib
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -27,10 +27,11 @@ from outagefl.analysis.stats import ranking
 from outagefl.analysis.tables.standard import calibration as calibration_table
 from outagefl.analysis.tables.standard.claims import page_rows
 from outagefl.analysis.wording.advice import read_advice
-from outagefl.analysis.wording.claims import notices
+from outagefl.analysis.wording.claims import capitalised, notices
 from outagefl.analysis.wording.outcomes import MEANINGS
 from outagefl.analysis.wording.papers import in_order
 from outagefl.analysis.wording.ranking import describe_ranking
+from outagefl.analysis.wording.settings import listing
 from outagefl.conversion import accepts_mappings, as_model
 from outagefl.execution.provenance.records import RUNS, Record, Records
 from outagefl.execution.store.lineage import CHOICES
@@ -61,6 +62,7 @@ class Content:
         plots: The figures of the headline claims.
         picture: Our values against the published ones, with which the page of several scales begins.
         answers: What that picture shows, in sentences.
+        noted_runs: Which runs each of the notes on the data concerns, in words.
     """
 
     scales: list[str]
@@ -73,6 +75,7 @@ class Content:
     plots: list[sections.Item]
     picture: sections.Item | None = None
     answers: Sequence[str] = ()
+    noted_runs: Mapping[str, str] = field(default_factory=dict)
 
 
 def write_results(
@@ -146,6 +149,7 @@ def read_content(
         facts=ran,
         warnings=[*of_rehearsal, *notes, *warnings],
         plots=plots,
+        noted_runs=_noted_runs(behind),
     )
 
 
@@ -261,6 +265,21 @@ def facts(records: Mapping[str, Record], compared: set[str], configuration: Reco
     }
     different = {heading: list(dict.fromkeys(filter(None, texts))) for heading, texts in lines.items()}
     return {heading: texts for heading, texts in different.items() if texts}
+
+
+def _noted_runs(records: Mapping[str, Record | None]) -> dict[str, str]:
+    """Name the runs that have each note on the data, as in ``Some runs of fedswe on CIFAR-10``."""
+    notes_of: dict[str, set[str]] = {}
+    for path, record in sorted(records.items()):
+        if record and path.startswith(RUNS):
+            spec = record.content["spec"]
+            runs = f"{spec['study']} on {label(spec['dataset']['kind'])}"
+            notes_of.setdefault(runs, set()).add(record.content["data_note"])
+    names: dict[str, list[str]] = {}
+    for runs, notes in notes_of.items():
+        for note in notes:
+            names.setdefault(note, []).append(f"{'some' if len(notes) > 1 else 'the'} runs of {runs}")
+    return {note: capitalised(listing(runs)) for note, runs in names.items()}
 
 
 def trained_by(records: Mapping[str, Record | None]) -> list[str]:

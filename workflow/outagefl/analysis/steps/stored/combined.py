@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from outagefl.analysis.figures.standard import reproduction
+from outagefl.analysis.measurements.cells import Cells
 from outagefl.analysis.measurements.coverage import Coverage
 from outagefl.analysis.measurements.reproduced import ReproducedValue, reproduced_values
 from outagefl.analysis.measurements.runs import data_note
@@ -18,6 +19,7 @@ from outagefl.analysis.steps.stored.remake import RemadeScale
 from outagefl.analysis.wording.coverage import describe_settings
 from outagefl.analysis.wording.papers import short_name
 from outagefl.analysis.wording.reproduction import describe_reproduction
+from outagefl.data.notes import phrases
 from outagefl.execution.provenance.steps import ProjectFolder
 from outagefl.study.styles import packaged_studies, use_styles
 
@@ -94,18 +96,24 @@ def _joined_step(parts: Sequence[NamedStep], folder: ProjectFolder) -> NamedStep
     first = parts[0]
     trained = {(_setting(row), row["method"]): row for part in parts for row in part.rows if row["runs"]}
     rows = [trained.get((_setting(row), row["method"]), row) for row in first.rows]
-    origins = [_describe_origin(part, folder) for part in parts]
+    with use_styles(first.styles):
+        origins = list(_describe_origins({part.scale: part.cells(folder) for part in parts}))
     note = " ".join(filter(None, [first.result.get("note"), *origins]))
     return replace(first, rows=rows, result={**first.result, "note": note})
 
 
-def _describe_origin(part: NamedStep, folder: ProjectFolder) -> str:
-    """Say which settings a scale has trained, and how its runs differ from the paper's."""
-    cells = part.cells(folder)
-    with use_styles(part.styles):
+def _describe_origins(by_scale: Mapping[str, Cells]) -> Iterator[str]:
+    """Say which settings each scale has trained, with those differences from the paper that not all scales have."""
+    differences = {scale: _differences(cells) for scale, cells in by_scale.items()}
+    common = set.intersection(*map(set, differences.values()))
+    for scale, cells in by_scale.items():
         settings = describe_settings(Coverage.of(cells).settings)
-        differences = "; ".join(filter(None, [data_note(cells.index(), cells.root), deviations_of(cells)]))
-    return f"Scale {part.scale} trained {settings}" + (f" ({differences})." if differences else ".")
+        own = "; ".join(each for each in differences[scale] if each not in common)
+        yield f"Scale {scale} trained {settings}" + (f" (only there: {own})." if own else ".")
+
+
+def _differences(cells: Cells) -> list[str]:
+    return [*phrases(data_note(cells.index(), cells.root)), *phrases(deviations_of(cells))]
 
 
 def _setting(row: Row) -> tuple[str, ...]:
