@@ -189,7 +189,7 @@ def test_html_is_one_page_with_escaped_text(tmp_path):
     assert page.tags.count("html") == page.tags.count("table") == page.tags.count("p") == 1
     assert page.tags.count("td") == 4
     assert not {"b", "script", "link"} & set(page.tags)
-    for text in ("Rates < 5 % & <script>", "50 % loss & <more>", "<b>", "61\u00a0± 2", "−1.0"):
+    for text in ("Rates < 5 % & <script>", "50 % loss & <more>", "<b>", "61 ± 2", "−1.0"):
         assert text in page.text
 
 

@@ -92,7 +92,8 @@ def _notes(found: list[Search]) -> Iterator[str]:
         return
     trials = len(found[0].trials)
     grids = {label(search.method): math.prod(len(search.tried(key)) for key in search.chosen) for search in found}
-    if thin := [f"{name} ({trials} of {size})" for name, size in grids.items() if size > trials]:
+    thin = [f"{name} ({trials} of {size})" for name, size in grids.items() if size > trials]
+    if thin:
         yield f"Only some combinations of these values were tried for {', '.join(thin)}; more trials may do better."
     if at_edge:
         yield f"Warning: a best value lies at the edge of the grid for {at_edge}. Widen the grid, or give a range."

@@ -2,6 +2,7 @@
 
 import math
 from collections.abc import Iterator, Sequence
+from itertools import chain
 
 from outagefl.analysis.measurements.cells import Cell, Cells
 from outagefl.analysis.measurements.coverage import Setting
@@ -19,6 +20,7 @@ from outagefl.study.display import counted, label, symbol
 from outagefl.study.expand import LAST_ROUND
 from outagefl.study.formats.result_table import BY_CLIENT, PAIRED, QUARTILES, TableBlock, TableLayout
 
+DERIVED = "Paper: the published value for exactly these settings, or one computed from the paper's rounded values."
 MOST_MEANINGS = 2  # sentences of a caption on its kinds of values; further ones are a note
 MEANINGS = {
     "gain_p10": "p10: the gain in the 10th percentile of the clients' scores, counted from the worst.",
@@ -49,7 +51,7 @@ def caption(blocks: Sequence[Block], cells: Cells, pools: Sequence[Sequence[Sett
 
 
 def notes(
-    layout: TableLayout, blocks: Sequence[Block], cells: Cells, *, is_marked: bool, has_gaps: bool
+    layout: TableLayout, blocks: Sequence[Block], cells: Cells, *, is_marked: bool, has_gaps: bool, is_regrouped: bool
 ) -> Iterator[str]:
     """Yield the notes below a table.
 
@@ -59,18 +61,20 @@ def notes(
         cells: Its cells.
         is_marked: Whether the table marks the best methods.
         has_gaps: Whether some of its fields are empty.
+        is_regrouped: Whether its values pool other settings than the paper's table does.
     """
     entries = [entry for block in blocks for entry in block.entries]
     if further := [*_meanings(blocks, cells)[MOST_MEANINGS:], *_details(blocks, cells)]:
         yield " ".join(further)
     yield from _chosen(layout, cells)
-    signs = list(_published(layout, entries))
+    signs = list(_published(layout, entries, is_regrouped=is_regrouped))
     if has_gaps:
         signs.append("A dash stands where there is no value.")
     if signs:
         yield " ".join(signs)
     if is_marked:
-        shown = {cell.method for entry in entries for cell in entry.used or cells.cells}
+        used = [cell for entry in entries for cell in entry.used]
+        shown = {cell.method for cell in used or cells.cells}
         aided = [label(method) for method in cells.analysis.aided if method in shown]
         exceptions = f" except {', '.join(aided)}" if aided else ""
         yield f"Bold and underlined: the best and the second best of the methods shown{exceptions}."
@@ -90,18 +94,22 @@ def _shown_layouts(blocks: Sequence[Block]) -> Iterator[TableBlock]:
 def _meanings(blocks: Sequence[Block], cells: Cells) -> list[str]:
     layouts = list(_shown_layouts(blocks))
     has_scores = any("test" in layout.metrics for layout in layouts)
-    return list(dict.fromkeys(each for layout in layouts for each in _metrics(layout, cells, has_scores=has_scores)))
+    sentences = [each for layout in layouts for each in _metrics(layout, cells, has_scores=has_scores)]
+    return list(dict.fromkeys(sentences))
 
 
 def _details(blocks: Sequence[Block], cells: Cells) -> list[str]:
-    return list(dict.fromkeys(each for layout in _shown_layouts(blocks) for each in _metric_details(layout, cells)))
+    sentences = [each for layout in _shown_layouts(blocks) for each in _metric_details(layout, cells)]
+    return list(dict.fromkeys(sentences))
 
 
 def _pooled(blocks: Sequence[Block], pools: Sequence[Sequence[Setting]]) -> str:
     """Say over what the values are averaged. Empty if each comes from a single setting."""
-    factors = list(dict.fromkeys(factor for block in blocks for factor in block.layout.mean_over))
+    widest_first = sorted((block.layout.mean_over for block in blocks), key=len, reverse=True)
+    factors = list(dict.fromkeys(chain(*widest_first)))
     cells = [cell for block in blocks for entry in block.entries for cell in entry.used]
-    counts = {factor: len({levels_of(cell, [factor]) for cell in cells}) for factor in factors}
+    levels = {factor: {levels_of(cell, [factor]) for cell in cells} for factor in factors}
+    counts = {factor: len(levels[factor]) for factor in factors}
     is_single = all(len(pool) == 1 for pool in pools) if pools else max(counts.values(), default=1) == 1
     if is_single:
         return ""
@@ -213,11 +221,11 @@ def _seeds(entries: Sequence[TableEntry]) -> str:
     return counted(str(counts[0]), "seeds") if len(counts) == 1 else f"{counts[0]} to {counts[-1]} seeds"
 
 
-def _published(layout: TableLayout, entries: Sequence[TableEntry]) -> Iterator[str]:
+def _published(layout: TableLayout, entries: Sequence[TableEntry], *, is_regrouped: bool) -> Iterator[str]:
     values = [value for entry in entries for value in entry.values]
     published = {value.name for value in values if value.published is not None}
     if published - set(layout.best_of):
-        yield "Paper: the published value for the same settings."
+        yield DERIVED if is_regrouped else "Paper: the published value."
     if any(number.read_from for number in _numbers(entries)):
         yield READ_NOTE
     if published & set(layout.best_of):

@@ -331,7 +331,7 @@ def show(
     blocks = [Block(sheet.layout, sheet.entries, sheet.columns) for sheet in sheets]
     is_marked = bool((marks != "").to_numpy().any())
     has_gaps = bool((shown == DASH).to_numpy().any())
-    caveats = notes(layout, blocks, cells, is_marked=is_marked, has_gaps=has_gaps)
+    caveats = notes(layout, blocks, cells, is_marked=is_marked, has_gaps=has_gaps, is_regrouped=bool(pools))
     return Table(tidy, shown, caption(blocks, cells, pools), marks, list(caveats))
 
 
@@ -364,7 +364,8 @@ def _row_names(sheets: Sequence[Sheet]) -> dict[Levels, Levels]:
     for sheet in sheets:
         names |= {row: name for row, name in sheet.row_names().items() if row not in names}
     blocks = list(dict.fromkeys(row[:-1] for row in names))
-    return {row: names[row] for row in sorted(names, key=lambda row: blocks.index(row[:-1]))}
+    ordered = sorted(names, key=lambda row: blocks.index(row[:-1]))
+    return {row: names[row] for row in ordered}
 
 
 def _tidy(sheets: Sequence[Sheet]) -> pd.DataFrame:

@@ -8,6 +8,7 @@ import math
 from collections.abc import Collection, Hashable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
+from itertools import product
 
 from outagefl.analysis.measurements.cells import Cell, Cells
 from outagefl.analysis.measurements.coverage import Setting
@@ -60,6 +61,7 @@ def trained_part(readers: Sequence[BlockValues], cells: Cells) -> TrainedPart:
     blocks = list(_with_telling_columns(blocks, is_regrouped=bool(pools)))
     if len(blocks) == 1 and _empty_share(blocks[0]) > MOST_EMPTY:
         blocks = [_columns_as_rows(blocks[0])]
+    blocks = list(map(_with_gaps, blocks))
     return TrainedPart(_without_constant_rows(blocks, cells.factors), pools)
 
 
@@ -83,8 +85,9 @@ class _Pooling:
         trained = set().union(*found)
         if len(trained) <= MOST_SINGLE and 1 not in self._trained_shares():
             return [[setting] for setting in self._settings if setting in trained]
-        distinct = sorted(dict.fromkeys(map(frozenset, found)), key=len, reverse=True)
-        return [[setting for setting in self._settings if setting in pool] for pool in distinct]
+        distinct = list(dict.fromkeys(map(frozenset, found)))
+        distinct.sort(key=len, reverse=True)
+        return [sorted(pool, key=self._settings.index) for pool in distinct]
 
     def block(self, reader: BlockValues, pools: Sequence[Sequence[Setting]]) -> Block:
         """Compute a block once for each pool. A factor that the pools' names tell needs no columns."""
@@ -147,8 +150,9 @@ def _with_telling_columns(blocks: Sequence[Block], *, is_regrouped: bool) -> Ite
             if source not in seen and not (is_regrouped and _is_minor(block.layout, fields)):
                 telling.add(key)
             seen.add(source)
-        entries = [_with_values(entry, telling) for entry in block.entries]
-        if entries := [entry for entry in entries if any(map(_is_known, entry.values))]:
+        trimmed = [_with_values(entry, telling) for entry in block.entries]
+        entries = [entry for entry in trimmed if any(map(_is_known, entry.values))]
+        if entries:
             yield replace(block, entries=entries)
 
 
@@ -182,10 +186,27 @@ def _with_values(entry: TableEntry, columns: Collection[Hashable]) -> TableEntry
         if (entry.column, value.name, value.target) not in columns:
             continue
         if not _is_known(value):
-            values.append(Value(value.name, Number(), None, value.target))
+            values.append(_emptied(value))
         else:
             values.append(replace(value, published=None) if value.published == Number() else value)
     return replace(entry, values=values)
+
+
+def _with_gaps(block: Block) -> Block:
+    """Add empty entries where rows and columns cross without runs, so that the other methods are not ranked there."""
+    rows = dict.fromkeys(entry.row for entry in block.entries)
+    by_column = {entry.column: entry for entry in block.entries}
+    filled = {(entry.row, entry.column) for entry in block.entries}
+    gaps = []
+    for row, column in product(rows, by_column):
+        if (row, column) not in filled:
+            values = list(map(_emptied, by_column[column].values))
+            gaps.append(TableEntry(row, column, values, seeds=0, trained=0, cells=0, diverged=False))
+    return replace(block, entries=[*block.entries, *gaps])
+
+
+def _emptied(value: Value) -> Value:
+    return Value(value.name, Number(), None, value.target)
 
 
 def _without_constant_rows(blocks: Sequence[Block], factors: Collection[str]) -> Sequence[Block]:

@@ -3,7 +3,7 @@
 import html
 import re
 import textwrap
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import groupby
 from pathlib import Path
@@ -163,7 +163,9 @@ def _tabular(text: pd.DataFrame) -> str:
 
 def _without_empty_headings(frame: pd.DataFrame) -> pd.DataFrame:
     """Leave out the lines of headings that only other parts of a split table need."""
-    empty = [level for level in range(frame.columns.nlevels) if not any(frame.columns.get_level_values(level))]
+    empty: list[Hashable] = [
+        level for level in range(frame.columns.nlevels) if not any(frame.columns.get_level_values(level))
+    ]
     return frame.droplevel(empty, axis="columns") if 0 < len(empty) < frame.columns.nlevels else frame
 
 
