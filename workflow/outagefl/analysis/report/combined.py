@@ -90,6 +90,7 @@ def write_combined(target: Path, scales: ScalesOfPapers, files: CombinedFiles) -
     calibration = []
     for scale, of_scale in used.items():
         calibration += [row for row in of_scale.calibration if (scale, row["experiment"]) in experiments]
+    noted_runs = ChainMap(*(dict(each.noted_runs) for each in used.values()))
     content = Content(
         scales=list(scales.contents),
         studies=[_section(card.summary, scales, files) for card in cards],
@@ -101,7 +102,7 @@ def write_combined(target: Path, scales: ScalesOfPapers, files: CombinedFiles) -
         plots=[],
         picture=sections.figure_item(files.picture, "reproduction") if files.picture else None,
         answers=files.answers,
-        noted_runs=ChainMap(*(dict(each.noted_runs) for each in used.values())),
+        noted_runs=noted_runs,
     )
     write_page(target, content, is_stored=True)
     return [card.summary for card in cards]

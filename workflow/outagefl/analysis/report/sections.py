@@ -274,8 +274,8 @@ def _file_item(file: Path, anchor: str) -> Item:
     if file.suffix == ".csv":
         return Item(anchor, "", Markup(), {}, table=read_csv(file))
     page = read_page(file)
-    parts = {"notes": page.notes, "intro": page.caption, "rest": page.rest, "full": page.full}
-    return Item(anchor, page.title.unescape(), Markup(), {}, table=page.table, **parts)
+    table = Item(anchor, page.title.unescape(), Markup(), {}, table=page.table)
+    return replace(table, notes=page.notes, intro=page.caption, rest=page.rest, full=page.full)
 
 
 def title_of(name: str) -> str:
@@ -397,7 +397,8 @@ def named_results(
     paper = Group(f"{study}/results", "The paper's tables and figures", [])
     remark = "These runs have settings of our own, so their numbers are not those of the paper's experiments."
     ours = Group(f"{study}/{AUDITS}", "Our audits", [], OURS, remark)
-    shown = sorted((each for each in listed if _is_shown(each.entry)), key=lambda each: not each.entry.trained)
+    shown = [each for each in listed if _is_shown(each.entry)]
+    shown.sort(key=lambda each: not each.entry.trained)
     if is_brief:
         further = _further_sparse([each.entry for each in shown])
         shown = [each for each in shown if each.entry not in further]

@@ -39,8 +39,9 @@ def paper_findings(study: str, scales: Sequence[ScaleEvidence]) -> list[Finding]
         return []
     results = from_table(claims_of_scales(study, [each.claims for each in judging]))
     claims = _packaged_claims(study)
+    by_id = {each.id: each for each in reversed(results) if each.id in claims}  # a claim's first row counts
     evidence = PaperEvidence(
-        results={each.id: each for each in reversed(results) if each.id in claims},
+        results=by_id,
         claims=claims,
         scores=_scores_of_scales(study, [each.scores for each in judging]),
         methods=packaged_studies()[study]["methods"],

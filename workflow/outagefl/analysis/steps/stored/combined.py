@@ -19,8 +19,10 @@ from outagefl.analysis.steps.stored.remake import RemadeScale
 from outagefl.analysis.wording.coverage import describe_settings
 from outagefl.analysis.wording.papers import short_name
 from outagefl.analysis.wording.reproduction import describe_reproduction
+from outagefl.analysis.wording.settings import listing
 from outagefl.data.notes import phrases
 from outagefl.execution.provenance.steps import ProjectFolder
+from outagefl.study.display import label
 from outagefl.study.styles import packaged_studies, use_styles
 
 FOLDER = "combined"  # beside ``results``: the files that are made from several scales
@@ -38,9 +40,11 @@ def combine(project: Path, remade: Mapping[str, RemadeScale]) -> list[StudySumma
     scales = ScalesOfPapers.read(folder.results, {scale: each.notes for scale, each in remade.items()})
     if len(scales.contents) < 2:
         return []
-    joined = {}
+    joined: dict[str, tuple[Path, int]] = {}
     for study, sources in scales.sources.items():
-        steps = [step for scale in sources for step in remade[scale].named if step.study == study]
+        steps: list[NamedStep] = []
+        for scale in sources:
+            steps += [step for step in remade[scale].named if step.study == study]
         joined |= dict(_joined_results(steps, folder))
     names = {study: short_name(packaged_studies()[study]["title"]) for study in scales.sources}
     values = [each for each in reproduced_values(folder.results, scales.used) if each.study in names]
@@ -86,7 +90,8 @@ def parts_by_scale(versions: Sequence[NamedStep]) -> list[NamedStep]:
     parts = []
     for step in versions:
         rows = [{**row, "runs": ()} if _setting(row) in taken else row for row in step.rows]
-        if own := {_setting(row) for row in rows if row["runs"]}:
+        own = {_setting(row) for row in rows if row["runs"]}
+        if own:
             parts.append(replace(step, rows=rows))
             taken |= own
     return parts
@@ -94,7 +99,9 @@ def parts_by_scale(versions: Sequence[NamedStep]) -> list[NamedStep]:
 
 def _joined_step(parts: Sequence[NamedStep], folder: ProjectFolder) -> NamedStep:
     first = parts[0]
-    trained = {(_setting(row), row["method"]): row for part in parts for row in part.rows if row["runs"]}
+    trained: dict[tuple[tuple[str, ...], str], Row] = {}
+    for part in parts:
+        trained |= {(_setting(row), row["method"]): row for row in part.rows if row["runs"]}
     rows = [trained.get((_setting(row), row["method"]), row) for row in first.rows]
     with use_styles(first.styles):
         origins = list(_describe_origins({part.scale: part.cells(folder) for part in parts}))
@@ -110,6 +117,9 @@ def _describe_origins(by_scale: Mapping[str, Cells]) -> Iterator[str]:
         settings = describe_settings(Coverage.of(cells).settings)
         own = "; ".join(each for each in differences[scale] if each not in common)
         yield f"Scale {scale} trained {settings}" + (f" (only there: {own})." if own else ".")
+        single = [label(cell.method) for cell in cells.cells if len(cell.runs) == 1]
+        if single:
+            yield f"It has only one seed of {listing(single)}."
 
 
 def _differences(cells: Cells) -> list[str]:
