@@ -14,6 +14,7 @@ from outagefl.analysis.measurements import measures, runs
 from outagefl.analysis.report.methods import ExperimentText
 from outagefl.analysis.report.summary.methods import read_methods
 from outagefl.analysis.stats import advice, judge
+from outagefl.analysis.stats.reasons import Cause, Reason
 from outagefl.analysis.steps.comparisons import write_comparisons
 from outagefl.analysis.tables import fleet, ranking
 from outagefl.analysis.wording.scores import describe_scoring, unequal_conditions
@@ -63,7 +64,7 @@ def test_each_method_must_tune_the_step_sizes_of_its_own_engine(tmp_path, order)
     record = json.loads(file.read_text())
     file.write_text(json.dumps(record | {"spec": record["spec"] | {"engine": "gossip"}}))
     flaws = {method: each.flaw for method, each in judge.tuning_by_method(index, tmp_path).items()}
-    assert flaws == {"peers": "", "server": "server learning rate not tuned"}
+    assert flaws == {"peers": None, "server": Reason(Cause.STEP_SIZE_FIXED, "server learning rate")}
 
 
 def test_a_claim_may_use_the_metrics_that_all_of_its_methods_record():

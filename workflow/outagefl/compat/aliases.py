@@ -240,6 +240,8 @@ MOVED = {
     **_moved("analysis.stats.ranking", "analysis.tables.standard.ranking", "BYTES rank"),
     **_moved("analysis.stats.ranking", "analysis.wording.ranking", "NOT_INFORMATIVE format_interval join_labels"),
     "analysis.stats.ranking.describe_ranking": "analysis.wording.ranking.describe_ranking",
+    "interactive.table.NOT_TUNED": "compat.constants.NOT_TUNED",
+    "analysis.report.summary.methods.Row": "analysis.report.summary.methods.MethodLine",
     "analysis.stats.seeds_needed.too_few_seeds": "analysis.wording.ranking.too_few_seeds",
     **_moved("analysis.stats.advice", "analysis.wording.advice", "NOTABLE_LOST NOTABLE_COST read_advice advise"),
     **_moved("analysis.stats.outage_cost", "analysis.wording.outage_cost", "format_time describe_cost"),

@@ -26,6 +26,7 @@ HEADINGS = ("Paper", "Does it hold?", "Does its idea help?", "Tested on")
 JOBS_PER_EXPERIMENT = 2
 JOBS_PER_SCALE = 5
 NUMBERS_AT_ONCE = 1 << 21
+NOT_TUNED = "nothing was tuned"
 OF_WINDOWS = ("Thumbs.db", "desktop.ini")
 OTHER_RESULTS = "docs/evidence/"
 PERCENT_MEASURES = ("accuracy_at", "wasted_share")
