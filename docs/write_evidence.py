@@ -58,8 +58,11 @@ def _count(results: list[ClaimResult]) -> str:
         "in part of their settings": sum(each.is_partial for each in results),
         "with a smaller effect": sum(outcome(each) == SMALLER for each in results),
     }
-    remarks = [f"{'all' if count == len(results) else count} {limit}" for limit, count in limits.items() if count]
-    return ", ".join([str(len(results)), *remarks])
+    remarks = []
+    for limit, count in limits.items():
+        if count:
+            remarks.append(f"all {limit}" if count == len(results) else f"{count} of them {limit}")
+    return f"{len(results)} ({', '.join(remarks)})" if remarks else str(len(results))
 
 
 def result(study: str, name: str, *headings: str) -> Rows:
