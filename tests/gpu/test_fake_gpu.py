@@ -66,11 +66,8 @@ def test_quick_gives_the_answers_of_a_cpu(
         settings.write("jobs_per_gpu: 2\n")
     script = project.root / "workflow/outagefl/execution/cache/fill.py"
     emulated = script.read_text().replace("as taken:", "as taken, Emulation():")
-    script.write_text(
-        emulated.replace(
-            "    runs = {path: Run", "    from tests.gpu.emulation import Emulation\n\n    runs = {path: Run"
-        )
-    )
+    with_import = "    from tests.gpu.emulation import Emulation\n\n    gc.freeze()"
+    script.write_text(emulated.replace("    gc.freeze()", with_import))
     emulate_checks(project.root)
     variables = {"PYTHONPATH": str(HERE.parents[1]), "XDG_CACHE_HOME": own_cache(tmp_path / "cache")}
     for name, value in (fake_gpu | variables).items():

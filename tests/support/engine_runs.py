@@ -74,7 +74,8 @@ def _scratch():
 
 def inputs_of(spec):
     plan, scratch, _ = _scratch()
-    return {what: read_input(what, scratch.file(plan, path)) for what, path in plan._add_inputs(spec).items()}
+    paths = plan.runs[plan.add_run(spec)].inputs
+    return {what: read_input(what, scratch.file(plan, path)) for what, path in paths.items()}
 
 
 @contextmanager

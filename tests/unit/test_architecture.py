@@ -96,13 +96,11 @@ def test_the_layers_above_data_reach_the_readers_of_users_files_through_one_modu
     assert {module for module in importers - ENTRY_POINTS if layer_of(module) not in ("data", "compat")} == set()
 
 
-def test_the_kernels_are_reached_only_through_their_package():
-    offered = {KERNELS, *(f"{KERNELS}.{name}" for name in ("layouts", "machine_code"))}
+def test_the_kernels_are_reached_only_through_two_modules():
+    offered = {f"{KERNELS}.layouts", f"{KERNELS}.machine_code"}
     edges = [edge for edge in import_graph().edges if edge[1].startswith(KERNELS) and not edge[0].startswith(KERNELS)]
     assert {imported for _, imported in edges} == offered
     assert {module.rpartition(".")[0] for module, _ in edges} == {"outagefl.simulation.training.backends"}
-    for file in (LIBRARY / "simulation/training/backends").glob("*.py"):
-        assert f"from {KERNELS}." not in file.read_text(encoding="utf-8"), file
 
 
 def test_only_the_package_itself_imports_compat():

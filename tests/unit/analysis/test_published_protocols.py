@@ -65,7 +65,8 @@ def notes_about(tmp_path, text):
     file = tmp_path / "values.csv"
     file.write_text(text)
     study = merge(STUDIES["fedswe"], {"analysis": {"published": str(file)}})
-    study["presets"]["protocol"] = {"released": {}, "paper": {"head_init": "kaiming"}}
+    protocols = {"released": {}, "paper": {"head_init": "kaiming"}}
+    study["presets"] = study["presets"] | {"protocol": protocols}  # a copy, because other tests use STUDIES
     return list(published_notes("fedswe", study, [spec_of("fedswe", "mifa")]))
 
 

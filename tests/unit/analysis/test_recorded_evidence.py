@@ -68,6 +68,15 @@ def test_a_study_is_quoted_from_scale_paper_once_that_gives_a_verdict(tmp_path, 
     }
 
 
+def as_recorded(spec):
+    """The recorded runs on CIFAR-10 lack the normalisation and the draws of the released code, as the README says."""
+    if spec["study"] == "sfg" or spec["dataset"]["kind"] != "cifar10":
+        return spec
+    partition = {key: value for key, value in spec["partition"].items() if key != "draws"}
+    dataset = {key: value for key, value in spec["dataset"].items() if key != "normalisation"}
+    return spec | {"dataset": dataset, "partition": partition}
+
+
 @pytest.mark.parametrize("folder", files.shipped_folders(), ids=lambda folder: folder.name)
 def test_the_scale_repeats_the_recorded_runs(folder):
     recorded = read_yaml(folder / "config.yaml")
@@ -77,7 +86,7 @@ def test_the_scale_repeats_the_recorded_runs(folder):
         then = recorded["study_settings"][study]
         assert then["title"] == today[study]["title"]  # or reports would not quote it
         specs = [run.spec for run in experiment_runs(study, then, name)]
-        assert [run.spec for run in experiment_runs(study, today[study], name)] == specs
+        assert [as_recorded(run.spec) for run in experiment_runs(study, today[study], name)] == specs
 
 
 @pytest.mark.parametrize("scale", sorted(file.parent.name for file in RECORDED.glob("*/config.yaml")))

@@ -48,7 +48,9 @@ def changed(one, other):
 
 def test_the_released_code_differs_in_each_point_of_the_audit_and_in_nothing_else():
     found = specs(setting={"task": "cifar10"}, factors={"protocol": ["paper", "released"]})
-    assert changed(found["paper", "dflaa"], found["released", "dflaa"]) == DIFFERENCES
+    paper, released = found["paper", "dflaa"], found["released", "dflaa"]
+    assert released["dataset"].pop("normalisation")["std"] == [0.2023, 0.1994, 0.2010]
+    assert changed(paper, released) == DIFFERENCES
 
 
 @pytest.mark.parametrize(
@@ -73,8 +75,11 @@ def test_the_released_baselines_and_ring_differ(method, setting, expected):
 def test_each_difference_can_be_switched_alone_and_together_they_are_the_released_code():
     protocols = dflaa()["presets"]["protocol"]
     single = {name: keys for name, keys in protocols.items() if name.startswith("only_") and name != "only_parameters"}
-    assert {key: value for keys in single.values() for key, value in keys.items()} == protocols["released"]
-    assert sum(map(len, single.values())) == len(protocols["released"])
+    # The released code's normalisation is that of the task, so it is the paper's protocol that has a key for it.
+    assert single.pop("only_normalisation") == {}
+    assert all(keys.items() >= protocols["paper"].items() for keys in single.values())
+    switched = [entry for keys in single.values() for entry in keys.items() - protocols["paper"].items()]
+    assert sorted(switched) == sorted(protocols["released"].items())
 
 
 def test_the_horizon_does_not_depend_on_the_number_of_nodes():

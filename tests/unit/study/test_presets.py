@@ -39,7 +39,7 @@ def test_a_factor_that_is_a_rules_option_leaves_other_rules_alone():
 def test_a_preset_stands_for_several_keys():
     found = specs(factors={"task": ["svhn", "cinic10"]})
     svhn, cinic10 = (found[task, "fedavg_active"] for task in ("svhn", "cinic10"))
-    assert (svhn["dataset"], svhn["training"]["flip"]) == ({"kind": "svhn"}, False)
+    assert (svhn["dataset"]["kind"], svhn["training"]["flip"]) == ("svhn", False)
     assert (cinic10["model"]["dropout"], cinic10["training"]["flip"]) == (0.2, True)
     assert "task" not in svhn
     assert "protocol" not in svhn
@@ -57,6 +57,7 @@ def test_the_released_protocol_changes_each_of_its_points_and_nothing_else():
         "evaluated": (paper.pop("evaluated"), released.pop("evaluated")),
         "head_init": (paper.pop("head_init"), released.pop("head_init")),
         "labels": tuple(spec[base[0]][base[1]][base[2]].pop("labels") for spec in (paper, released)),
+        "normalisation": (paper["dataset"].get("normalisation"), released["dataset"].pop("normalisation")),
     }
     assert changed == {
         "clip_norm": (0.5, None),
@@ -66,6 +67,7 @@ def test_the_released_protocol_changes_each_of_its_points_and_nothing_else():
         "evaluated": ("global", "client_mean"),
         "head_init": ("kaiming", "pytorch"),
         "labels": ("drawn", "realised"),
+        "normalisation": (None, {"mean": [0.4914, 0.4822, 0.4465], "std": [0.2023, 0.1994, 0.2010]}),
     }
     assert paper == released
 

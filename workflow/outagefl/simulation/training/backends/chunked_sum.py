@@ -7,7 +7,8 @@ from torch import Tensor
 
 from outagefl.errors import InputError
 from outagefl.simulation.training.backends.buffers import address
-from outagefl.simulation.training.kernels import Chunked, machine_code
+from outagefl.simulation.training.kernels import machine_code
+from outagefl.simulation.training.kernels.layouts import Chunked
 
 
 def is_available() -> bool:

@@ -11,7 +11,7 @@ from torch import Tensor, nn
 
 from outagefl.errors import InputError
 from outagefl.simulation.training.backends.buffers import ParameterOffsets, offsets_of, scratch
-from outagefl.simulation.training.kernels import (
+from outagefl.simulation.training.kernels.layouts import (
     ABSENT,
     BAND,
     GROUP,

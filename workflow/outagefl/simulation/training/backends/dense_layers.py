@@ -16,7 +16,8 @@ from outagefl.simulation.training.backends.buffers import ParameterOffsets, addr
 from outagefl.simulation.training.backends.convolutions import Convolutions
 from outagefl.simulation.training.backends.interface import Ids, Pixels, Setup
 from outagefl.simulation.training.batches import PADDING
-from outagefl.simulation.training.kernels import ABSENT, LANES, STRIPE, Dense, Layer, layouts, machine_code
+from outagefl.simulation.training.kernels import layouts, machine_code
+from outagefl.simulation.training.kernels.layouts import ABSENT, LANES, STRIPE, Dense, Layer
 from outagefl.simulation.training.proximal import Proximal
 
 KINDS: dict[type[nn.Module], int] = {

@@ -2,39 +2,6 @@
 
 Kernels get raw pointers and check nothing. Their callers in ``backends`` check every size and index first.
 
-Other packages import only from this module, because importing a kernel's own module compiles it. ``machine_code``
+Other packages import only two modules, because importing a kernel's own module compiles it. ``machine_code``
 returns a compiled kernel by its name. ``layouts`` has the structures that kernels read, and defines their terms.
 """
-
-from outagefl.simulation.training.kernels import layouts, machine_code
-from outagefl.simulation.training.kernels.layouts import (
-    ABSENT,
-    BAND,
-    GROUP,
-    LANES,
-    STRIPE,
-    TILE,
-    TILE_POINTS,
-    Chunked,
-    Convolution,
-    Dense,
-    FeatureMap,
-    Layer,
-)
-
-__all__ = [
-    "ABSENT",
-    "BAND",
-    "GROUP",
-    "LANES",
-    "STRIPE",
-    "TILE",
-    "TILE_POINTS",
-    "Chunked",
-    "Convolution",
-    "Dense",
-    "FeatureMap",
-    "Layer",
-    "layouts",
-    "machine_code",
-]
