@@ -112,6 +112,14 @@ def test_equal_accuracies_share_a_mark_and_a_single_seed_has_no_deviation(tmp_pa
     assert "±" not in table.caption
 
 
+def test_a_single_run_is_not_ranked_against_means_over_seeds(tmp_path):
+    curves = {"fedau": [[0.70], [0.71], [0.72]], "f3ast": [[0.9], [0.9], [0.9]]}
+    index = read_index(write_server_runs(tmp_path, curves, rounds=[20], settings=[SINE]))
+    is_kept = (index["method"] == "fedau") | (index["seed"] == index["seed"].min())
+    table = accuracy_table.tabulate(index[is_kept], tmp_path, tail=0.1)
+    assert list(table.marks["sine availability", "test"]) == ["", ""]
+
+
 def test_a_table_of_only_unrecorded_metrics_is_refused(tmp_path):
     index = read_index(write_runs(tmp_path, {"dfedavg": 0.0}, seeds=1))
     with pytest.raises(DataError, match=r"analysis.metrics: \['train'\], expected a metric that these runs record"):

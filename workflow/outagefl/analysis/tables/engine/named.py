@@ -299,8 +299,15 @@ class Sheet:
         size = groups.transform("size")
         complete = ranked[(size > 1) & (groups.transform("count") == size)]
         complete = complete[complete["goodness"] > -math.inf]
+        complete = complete.groupby("rivals").filter(lambda rivals: not self._mixes_single_seeds(rivals.index))
         marks = marked(complete["goodness"].astype(float), [complete["rivals"]])
         return [marks.get(number, "") for number in range(len(self._items))]
+
+    def _mixes_single_seeds(self, numbers: Iterable[int]) -> bool:
+        """Return whether a single run stands against a mean over seeds among these items. It could win by luck."""
+        items = [self._items[number] for number in numbers]
+        seeds = {item.entry.seeds for item in items if item.source == OURS}
+        return 1 in seeds and len(seeds) > 1
 
     def _ranked(self) -> Iterator[tuple[int, str, float]]:
         """Yield the number, the group of rivals and the goodness of each item that competes with other methods."""
