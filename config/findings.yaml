@@ -9,12 +9,18 @@ sfg:
         text: SFG-Cut is {lead} DFedAvg, on average over {settings} ({interval}).
       - claim: S3
         when: favourable settings
-        text: "These include some of its best: the paper reports {published} for them, and {overall} for all settings."
-        otherwise: The paper reports {published}.
+        text: "These include some of its best: the paper reports a gain of {published} for them, and {overall} for all settings."
+        otherwise: The paper reports a gain of {published}.
+    caveat:
+      - claim: S3
+        when: favourable settings
+        text: We tested its gain in {settings}, and they favour the method.
   - says:
       - scores: {experiment: main, task: cifar10, availability: bursty_0.8}
         text: On CIFAR-10 under bursty outages, our {count} rules with a published accuracy all lie {distance} it.
     details:
+      - scores: {experiment: main, task: cifar10, availability: bursty_0.8}
+        text: In this setting, named bursty 0.8, clients are offline in 80 % of the rounds.
       - scores: {experiment: main, task: cifar100, availability: bursty_0.8}
         text: On CIFAR-100, our {count} such rules lie {distance} the published values.
   - says:
@@ -23,6 +29,11 @@ sfg:
         when: tie
         text: As in the paper, the older baseline of limited merging ties SFG-Cut ({size} apart on bursty CIFAR-10).
         otherwise: On CIFAR-10 under bursty outages, SFG-Cut is {lead} limited merging, an older baseline ({interval}).
+    caveat:
+      - scores: {experiment: main, task: cifar10, availability: bursty_0.8, method: sfg_cut}
+        against: {method: limited_merge}
+        when: tie
+        text: An older baseline ties it under bursty outages on CIFAR-10.
 
 dflaa:
   - says:
@@ -35,7 +46,7 @@ dflaa:
         otherwise: On CIFAR-10 it is {lead} SWIFT ({interval}), and the paper reports {published}.
       - claim: D3-emnist-50
         when: stand-in data
-        text: Our EMNIST images stand in for the paper's.
+        text: Our images are another part of EMNIST than the paper's.
   - says:
       - scores: {experiment: soft_dsgd, links.loss: 0.1, method: soft_dsgd}
         against: {experiment: loss, task: emnist}
@@ -57,6 +68,10 @@ dflaa:
       - scores: {experiment: soft_dsgd, links.loss: 0.5, method: dflaa}
         against: {method: soft_dsgd}
         text: At 50 % loss it is {lead} that rule, which averages all models uniformly ({interval}).
+    caveat:
+      - scores: {experiment: soft_dsgd, links.loss: 0.1, method: dflaa}
+        against: {method: soft_dsgd}
+        text: A defect in the released code weakens one baseline. Once it is corrected, DFL-AA is {lead} it at 10 % loss.
 
 fedswe:
   - says:
@@ -72,11 +87,11 @@ fedswe:
     details:
       - claim: [F2-fedau, F2-staircase, F2-stationary]
         when: smaller lead possible
-        text: Our {seeds} do not rule out a smaller lead.
+        text: Our {seeds} do not rule out a smaller lead, so whether FedSWE leads at all is undecided.
       - claim: F2-staircase-k0
         when: includes published
-        text: These runs have k = 100. For k = 0, which alone has public code, our staircase interval includes the published lead.
-        otherwise: These runs have k = 100. With k = 0, the lead under the staircase is {difference} ({interval}; published {published}).
+        text: These runs have FedSWE's interpolation at k = m = 100. For k = 0, which alone has public code, our staircase interval includes the published lead.
+        otherwise: These runs have FedSWE's interpolation at k = m = 100. With k = 0, the lead under the staircase is {difference} ({interval}; published {published}).
   - says:
       - claim: [F2-fedau, F2-staircase]
         when: other normalisation
@@ -84,7 +99,11 @@ fedswe:
       - claim: F2-fedau
         when: other value than chosen
         key: server_learning_rate
-        text: The sine runs have the server learning rate {value}, whereas our search prefers {chosen}.
+        text: The sine runs have the server learning rate {value}, whereas our tuning prefers {chosen}.
+    caveat:
+      - claim: [F2-fedau, F2-staircase]
+        when: other normalisation
+        text: "The gap may be our fault: our runs lack the authors' normalisation of the images."
   - says:
       - scores: {experiment: cyclic_start_seeds, rule.k: 100}
         against: {rule.k: 0}

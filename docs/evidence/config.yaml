@@ -3115,7 +3115,7 @@ study_settings:
         title: Formulas of the rules
         omitted: It describes rules and has no results.
       table_3:
-        title: Main results on three data sets and eight outage processes
+        title: Main results
         experiment: main
         methods:
         - dfedavg
@@ -3455,8 +3455,9 @@ study_settings:
                 pairs: 120
                 cells: 24
                 steps: 1.71
-        note: The unit of the paper's intervals is the pair of data set and seed,
-          of which it has 15.
+        note: In a name such as bursty 0.8, the number is the share of rounds offline.
+          The unit of any published 95 % interval is the pair of data set and seed,
+          of which the paper has 15.
       figure_2:
         title: Gain over DFedAvg by rule, by data set, and without each of the three
           principles
@@ -3471,7 +3472,7 @@ study_settings:
             metrics:
             - gain
             baseline: dfedavg
-            title: (a) All settings
+            title: (a) By rule
             methods:
             - dfedavg
             - aoi_received
@@ -3700,16 +3701,16 @@ study_settings:
                 gain: 0.0
                 low: -0.13
                 high: 0.13
-        note: The dashed line is DFedAvg without outages. The unit of the paper's
-          intervals is the pair of data set and seed. The choice of rules in (b) is
-          ours.
+        note: '"Always on" is DFedAvg without outages. The choice of rules in (b)
+          is ours. The paper''s intervals count each pair of a data set and a seed
+          as one sample, and ours count each seed.'
       figure_3a:
         label: Figure 3a
         title: Aggregation error of a client that returns to six fresh neighbours,
           relative to a fresh client's
         theory: self_inclusion
         note: The paper's text gives neither ρ nor the range of outages, so we chose
-          ρ = 1. DFedAvg and AoI coincide.
+          ρ = 1.
       figure_3b:
         title: Accuracy of returning clients by the length of their outage
         omitted: It needs a diagnostic that evaluates clients within the round of
@@ -3806,7 +3807,7 @@ study_settings:
                 gain_q2: 1.34
                 gain_q3: 1.71
                 gain_q4: 2.08
-        note: This follows the paper's caption, and the choice of rules is ours.
+        note: The layout follows the paper's caption, and the choice of rules is ours.
       figure_4:
         title: Gains under other protocols, backbones and networks
         experiment:
@@ -3922,7 +3923,7 @@ study_settings:
           of SFG-Cut is not tuned. The published values are those of the tables that
           its caption names.
       table_4:
-        title: All rules on three data sets and eight outage processes
+        title: Results of all rules
         experiment:
         - all_rules
         - model_rules
@@ -4615,8 +4616,9 @@ study_settings:
                 pairs: 120
                 cells: 24
                 steps: 1.71
-        note: The unit of the paper's intervals is the pair of data set and seed,
-          of which it has 15.
+        note: In a name such as bursty 0.8, the number is the share of rounds offline.
+          The unit of any published 95 % interval is the pair of data set and seed,
+          of which the paper has 15.
       table_5:
         title: The cost of outages by their structure and by what they disable
         experiment:
@@ -5485,7 +5487,7 @@ study_settings:
               - 4.36
               - 3.08
       table_19:
-        title: Further baselines on three data sets and eight outage processes
+        title: Further baselines
         experiment:
         - all_rules
         - amplification
@@ -5570,7 +5572,7 @@ study_settings:
               pairs: 120
         note: As in the paper, Amplify(3) is not run on STUNner. The paper's other
           ten rows have PWG, discounted model memory or local counts, which we lack.
-          The unit of its intervals is the pair of data set and seed.
+          The unit of its 95 % intervals is the pair of data set and seed.
       table_20:
         title: Gain over DFedAvg by the measure of staleness and its use
         experiment: all_rules
@@ -5857,7 +5859,7 @@ study_settings:
         note: The paper also has PWG-L, sparsemax and the oracle's quadratic program,
           which we lack.
       table_26:
-        title: Gain over DFedAvg by the margin of SFG-Cut, with one pilot seed
+        title: Gain over DFedAvg by the margin of SFG-Cut
         experiment: pilot
         table:
           metrics:
@@ -5973,8 +5975,8 @@ study_settings:
                 gain:
                 - 3.53
                 - 3.68
-        note: The paper's pilot has a seed of its own. Ours is the first seed of the
-          other tables, and we choose nothing by it.
+        note: The paper's pilot has one seed of its own. Ours shares its seeds with
+          the other tables, and we choose nothing by them.
       table_27:
         title: Gain under i.i.d. outages over DFedAvg without outages
         experiment: iid_shares
@@ -6475,8 +6477,9 @@ study_settings:
                 cut_on_lags:
                 - receiver_kept
                 - sfg_cut
-        note: The unit of the paper's intervals is the pair of data set and seed,
-          of which it has 15.
+        note: In a name such as bursty 0.8, the number is the share of rounds offline.
+          The unit of any published 95 % interval is the pair of data set and seed,
+          of which the paper has 15.
       table_32:
         title: Gains with the best learning rate of each rule
         experiment: learning_rates
@@ -8559,8 +8562,7 @@ study_settings:
             - 0.1
             - 0.5
             - 0.9
-        note: A box marks a round in which the client is available. The study's own
-          code draws this sample with the first seed.
+        note: The study's own code draws this sample with the first seed.
       table_7:
         title: First round to reach a test accuracy under sine availability
         experiment: dynamics

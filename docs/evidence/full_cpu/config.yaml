@@ -1049,8 +1049,7 @@ study_settings:
             - 0.1
             - 0.5
             - 0.9
-        note: A box marks a round in which the client is available. The study's own
-          code draws this sample with the first seed.
+        note: The study's own code draws this sample with the first seed.
       table_7:
         title: First round to reach a test accuracy under sine availability
         experiment: dynamics

@@ -429,7 +429,7 @@ def assert_all_scales_and_each_thing_once(report):
     assert {"sfg/results/table_3", "sfg/results/figure_2", "fedswe/results/table_2"} <= set(ids)
     assert not [name for name in ids if name.startswith("fedswe/results/table_2/")]
     table = page.split('id="fedswe/results/table_2"')[1].split("<details>")[0]
-    for words in ("Scale paper trained CIFAR-10 under staircase", "Scale full_cpu trained CIFAR-10 under sine"):
+    for words in ("are on CIFAR-10 under staircase", "are on CIFAR-10 under sine"):
         assert words in table
     assert "not trained" not in table
     assert (report.parent / "combined/fedswe/table_2.csv").is_file()
@@ -440,6 +440,9 @@ def assert_all_scales_and_each_thing_once(report):
         summary = html.unescape(page.split(f'id="summary-{study}"')[1].split("</section>")[0])
         assert packaged_study(study)["paper"]["url"] in summary
         assert all(each.says in summary and each.details in summary for each in recorded.findings)
+    first_screen = html.unescape(page[places[0] : places[1]])  # close accuracies alone would mislead
+    for words in ("they favour the method", "weakens one baseline", "The gap may be our fault"):
+        assert words in first_screen
     assert "staircase is not among the levels" not in page  # true at scale full_cpu alone
     assert "sfg/results/table_32" not in ids  # nearly empty, so it is only listed
     assert "paper/sfg/table_32.csv" in page

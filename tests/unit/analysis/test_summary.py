@@ -294,7 +294,8 @@ def test_a_failed_claim_of_the_theory_is_marked_since_the_tally_leaves_it_out():
 def test_the_tally_says_how_many_claims_ran_in_some_of_their_settings():
     found = finding(LEAD, replace(LEAD, id="O", role="", settings_run=1, settings_claimed=2))
     assert (
-        found.tally == "Of 2 claims tested by training, 2 hold. 1 of them was run in only part of the paper's settings."
+        found.tally
+        == "Of 2 claims tested by training, 2 hold. We ran 1 of these claims in only part of the paper's settings."
     )
 
 

@@ -42,7 +42,7 @@ def test_every_declared_claim_exists_and_every_sentence_about_scores_finds_its_r
     claims = read_yaml(CONFIG / "claims.yaml")
     assert set(declared_findings()) == set(ORDER)
     for study, declared in declared_findings().items():
-        sentences = [sentence for each in declared for sentence in (*each.says, *each.details)]
+        sentences = [sentence for each in declared for sentence in (*each.says, *each.details, *each.caveat)]
         assert {name for each in sentences for name in each.claims} <= set(claims[study])
         found = paper_findings(study, scales)
         assert 2 <= len(found) == len(declared) <= 3

@@ -23,10 +23,15 @@ CLEARLY = 0.5  # points by which all values must lie on one side of others for a
 
 @dataclass(frozen=True)
 class Finding:
-    """A finding in plain sentences. Its details may be empty."""
+    """A finding in plain sentences. Its details and its caveat may be empty.
+
+    Attributes:
+        caveat: What a reader must know of it who sees only how close our accuracies are to the published ones.
+    """
 
     says: str
     details: str
+    caveat: str = ""
 
     def __str__(self) -> str:
         return f"{self.says} {self.details}".strip()
@@ -34,8 +39,16 @@ class Finding:
 
 def describe_findings(declared: Iterable[DeclaredFinding], evidence: PaperEvidence) -> list[Finding]:
     """Return those of a paper's findings for which there are runs."""
-    findings = [Finding(_joined(each.says, evidence), _joined(each.details, evidence)) for each in declared]
+    findings = [_describe(each, evidence) for each in declared]
     return [each for each in findings if each.says]
+
+
+def _describe(declared: DeclaredFinding, evidence: PaperEvidence) -> Finding:
+    return Finding(
+        says=_joined(declared.says, evidence),
+        details=_joined(declared.details, evidence),
+        caveat=_joined(declared.caveat, evidence),
+    )
 
 
 def _joined(sentences: Iterable[Sentence], evidence: PaperEvidence) -> str:

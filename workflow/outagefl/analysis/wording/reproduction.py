@@ -28,7 +28,7 @@ def describe_reproduction(values: Sequence[ReproducedValue], papers: Mapping[str
         where = f"In the setting with the most methods ({papers[study]} on {setting})"
         sentences.append(f"{where}, all {len(differences)} lie {describe_distance(differences)} the paper.")
     if sentences and any(each.seeds == 1 for each in values):
-        sentences.append("These sentences leave out the values from a single seed.")
+        sentences.append("These distances leave out the pale marks, which have a single seed.")
     return sentences
 
 

@@ -57,6 +57,7 @@ class DeclaredFinding(FileModel):
 
     says: list[Sentence]
     details: list[Sentence] = Field(default=[])
+    caveat: list[Sentence] = Field(default=[], description="its short form, for beside the report's first picture")
 
 
 @cache

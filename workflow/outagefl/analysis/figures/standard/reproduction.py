@@ -120,7 +120,7 @@ def _caption(values: Sequence[ReproducedValue]) -> str:
     return (
         "Each mark is one method in one setting: our final test accuracy, as a mean over seeds, minus the published "
         "one. A mark on the black line equals the published value. "
-        f"Every trained cell with a published accuracy is shown, and those accuracies range from {published} %."
+        f"Every result of ours with a published accuracy is shown, and those accuracies range from {published} %."
     )
 
 
@@ -137,4 +137,4 @@ def _notes(panels: Mapping[str, Rows]) -> Iterator[str]:
         yield f"Trained on a stand-in for the paper's data or trace: {'; '.join(stand_ins)}."
     if read:
         yield f"We read {listing(read)} from figures, because the text does not state them."
-    yield "A mark has all the seeds of its cell, so it can differ from a table that has only some of them."
+    yield "A mark pools every seed that we trained. A table may have fewer seeds, and so another mean."

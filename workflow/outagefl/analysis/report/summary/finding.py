@@ -158,8 +158,8 @@ class StudyFinding:
         text = f"Of {total} claims tested by training, {', '.join(parts)}."
         if not partial:
             return text
-        some = f"All {total}" if partial == total else f"{partial} of them"
-        return f"{text} {some} {'was' if partial == 1 else 'were'} run in only part of the paper's settings."
+        some = "all" if partial == total else str(partial)
+        return f"{text} We ran {some} of these claims in only part of the paper's settings."
 
     @property
     def basis(self) -> str:

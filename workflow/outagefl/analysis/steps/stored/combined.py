@@ -116,10 +116,10 @@ def _describe_origins(by_scale: Mapping[str, Cells]) -> Iterator[str]:
     for scale, cells in by_scale.items():
         settings = describe_settings(Coverage.of(cells).settings)
         own = "; ".join(each for each in differences[scale] if each not in common)
-        yield f"Scale {scale} trained {settings}" + (f" (only there: {own})." if own else ".")
+        yield f'Our runs at the scale "{scale}" are on {settings}' + (f" (only there: {own})." if own else ".")
         single = [label(cell.method) for cell in cells.cells if len(cell.runs) == 1]
         if single:
-            yield f"It has only one seed of {listing(single)}."
+            yield f"They have only one seed of {listing(single)}."
 
 
 def _differences(cells: Cells) -> list[str]:
