@@ -11,10 +11,10 @@ import numpy as np
 import pandas as pd
 import pytest
 import torch
+from outagefl.analysis.runs import read_index
 from scipy.io import savemat
 
 from outagefl import components, hooks, plugins
-from outagefl.analysis.runs import read_index
 from outagefl.api import literal
 from outagefl.errors import DataError
 from outagefl.execution.cache.fingerprint import closure

@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 import yaml
+from outagefl.analysis.outputs import result_steps
 
 from outagefl import components, packaged
 from outagefl.__main__ import main
 from outagefl.analysis.claims.registry import declared_claims
-from outagefl.analysis.outputs import result_steps
 from outagefl.compat.config_copies import DIGESTS
 from outagefl.errors import ConfigError
 from outagefl.execution.project import CONFIG, Project

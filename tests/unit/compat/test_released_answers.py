@@ -4,8 +4,8 @@ import re
 
 import pandas as pd
 import pytest
-
 from outagefl.analysis.claims.verdict_table import read_claims as read_claims_table
+
 from outagefl.compat.answers import format_answers, papers
 from outagefl.study.config import read_claims
 from tests.paths import CONFIG

@@ -18,10 +18,9 @@ from outagefl.study.engines import engines_of
 from outagefl.study.expand import ExperimentRun, StudyContent, experiment_runs, is_declared
 from outagefl.study.folders import StudyLocator
 from outagefl.study.formats.claim import PROTOCOL
-from outagefl.study.resolve import dotted_keys
+from outagefl.study.resolve import NORMALISATION, dotted_keys
 from outagefl.study.settings import Settings
 from outagefl.study.styles import packaged_studies
-from outagefl.study.resolve import NORMALISATION
 from outagefl.study.validation.published_rows import READ_FROM, REMARKS, RunValues, TextTable, format_lines
 
 # All other columns of these tables, except protocol, are keys of a spec.
