@@ -3,7 +3,9 @@
 from pathlib import Path
 
 from outagefl import packaged
+from outagefl.execution.cache.keys import short_hash
 from outagefl.files import checksum
+from outagefl.study.config import read_yaml
 from outagefl.study.formats.findings import FINDINGS
 
 SHIPPED = packaged.ROOT / "docs" / "evidence"
@@ -24,8 +26,9 @@ def shipped_folders() -> list[Path]:
 def shipped_checksums() -> list[str]:
     """Return the checksums of the files that reports show, so that new evidence makes the reports out of date."""
     patterns = (CLAIMS, GROUNDS, SCORES, ORIGIN, f"*-{CURVES}.png", f"*-{PAPERS_FIGURES}.png")
-    shown = [FINDINGS]
+    shown: list[Path] = []
     for folder in shipped_folders():
         for pattern in patterns:
             shown += sorted(folder.glob(pattern))
-    return [checksum(file) for file in shown]
+    findings = short_hash(read_yaml(FINDINGS))  # of the content, so that a comment changes nothing
+    return [findings, *map(checksum, shown)]
