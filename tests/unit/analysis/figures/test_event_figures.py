@@ -171,7 +171,7 @@ def test_leads_have_intervals_over_seeds_and_one_family_of_tests(runs):
     assert lead.loc["lead, paper", ["n"]].item() == 3
     assert (table.tidy["p_holm"].dropna() >= table.tidy["p"].dropna()).all()
     assert table.shown.loc[("packet loss = 0.5", "Soft-DSGD"), "out neighbours"].startswith("+7.0")
-    assert "(lead, released) is the sum" in table.caption
+    assert "(lead, released) is the sum" in " ".join(table.notes)
 
 
 def test_an_audit_needs_neither_the_released_code_as_a_whole_nor_a_control_of_its_own(runs):
@@ -184,7 +184,7 @@ def test_an_audit_needs_neither_the_released_code_as_a_whole_nor_a_control_of_it
     assert parts.loc["swift"].to_dict() == pytest.approx(
         {"lead, paper": 5, "rule": 2.9, "self weight": 2.1, "out neighbours": 0}
     )
-    assert "lead, released" not in table.caption
+    assert "lead, released" not in " ".join([table.caption, *table.notes])
 
 
 @pytest.mark.parametrize(
