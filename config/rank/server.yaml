@@ -1,9 +1,8 @@
 # A rule has the options that its authors gave it, mostly as in the study fedswe. Unless they are given, the k of fedswe_km
-# becomes the number of clients, and the period of gfedavg a day of the trace.
+# becomes the number of clients, and the period of gfedavg a day of the trace. A ranking with FedSWE has `evaluated: client_mean`.
 engine: server
 setting:
   partition: {kind: dirichlet_common_test, alpha: 0.1, class_groups: 1}
-  evaluated: client_mean      # as FedSWE's authors score it; for the other rules, this is the global model
   evaluation: {train_images: 400}
 methods:
   fedavg_active: {rule: {kind: fedavg_active}}

@@ -23,9 +23,9 @@ def _empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, no_plugins: N
     monkeypatch.chdir(tmp_path)
 
 
-def specs_of_rank() -> Specs:
+def specs_of_rank(*flags: str) -> Specs:
     Path("my.csv").write_text("device,start,end\na,0,864000\nb,0,432000\n")
-    arguments = command_line().parse_args(["rank", "--trace", "my.csv", "--seeds", "2"])
+    arguments = command_line().parse_args(["rank", "--trace", "my.csv", "--seeds", "2", *flags])
     experiment = project_of(arguments).plan().experiments["fleet/rules"]
     return {member.method: member.spec for _, member in experiment.members}
 
@@ -70,6 +70,11 @@ def test_clipped_fedswe_scans_high_server_rates_with_the_budget_of_the_others(co
         rates = specs[method]["tuning"]["axes"]["server_learning_rate"]
         assert rates["values"][rates["low"]] <= 1
         assert rates["values"][rates["high"]] >= 32
+
+
+def test_a_ranking_without_fedswe_scores_the_global_model_and_so_keeps_its_cached_runs() -> None:
+    specs = specs_of_rank("--methods", "fedavg_active,fedau")
+    assert {spec.get("evaluated", "global") for spec in specs.values()} == {"global"}
 
 
 def test_rank_weights_fedprox_by_samples_and_tries_the_published_momenta_of_fedavgm() -> None:

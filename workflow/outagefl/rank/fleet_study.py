@@ -76,6 +76,8 @@ def fleet_study(
             "--engines without it)"
         )
     study["analysis"]["left_out"] = left_out
+    if len(engines) == 1:
+        _score_fedswe_as_its_authors(study)
     study = with_search(study, search, study["methods"])
     for experiment in study["experiments"].values():
         experiment.setdefault("methods", list(study["methods"]))
@@ -114,6 +116,16 @@ def _add_plugin_rules(study: dict[str, Any], engine: str) -> None:
     for kind in kinds:
         is_taken = kind in methods and engine_of(study, methods[kind]) != engine
         methods[f"{kind}_{engine}" if is_taken else kind] = {**own_engine, "rule": {"kind": kind}}
+
+
+def _score_fedswe_as_its_authors(study: dict[str, Any]) -> None:
+    """Score the mean of the clients' models if FedSWE is ranked, unless the user has chosen the scored model.
+
+    For the other packaged rules, that mean is the global model. Rankings without FedSWE keep their cached runs.
+    """
+    kinds = {value_at(method, "rule.kind") for method in study["methods"].values()}
+    if "fedswe" in kinds:
+        study["setting"].setdefault("evaluated", "client_mean")
 
 
 def _check_server(setting: Mapping[str, Any]) -> None:
