@@ -12,8 +12,8 @@ GAIN = {"method": "a", "setting": "all", "baseline": "b", "difference": 1.5, "lo
 @pytest.mark.parametrize(
     ("name", "declaration", "gains"),
     [
-        ("table_1_differences", {"differences": ["a"]}, ["  Gain of a over b (all): +1.5 [1, 2]"]),
-        ("paired", {"differences": ["a"]}, ["  Gain of a over b (all): +1.5 [1, 2]"]),
+        ("table_1_differences", {"differences": ["a"]}, ["  Gain of a over b (all): +1.5 [95\u00a0% CI: 1, 2]"]),
+        ("paired", {"differences": ["a"]}, ["  Gain of a over b (all): +1.5 [95\u00a0% CI: 1, 2]"]),
         ("table_1_differences", {"table": {}}, []),
     ],
 )
