@@ -77,7 +77,7 @@ def test_the_paragraph_and_the_captions_state_the_tuning_and_the_notes_on_the_da
     assert "averaged down" in note
     page = (results / "report.html").read_text()
     assert 'Data: <a href="#data-notes">see the notes</a>.</li>' in page
-    assert f"<dd>{note}</dd>" in page
+    assert f"on digits: {note}</dd>" in page
     assert "averaged down" in (results / "figures.tex").read_text()
     compile_paper(results, tmp_path)
 

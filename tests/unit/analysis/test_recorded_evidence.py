@@ -397,7 +397,7 @@ def parts_from_runs(report):
     """The lines of a report without its pixels and the checks of theory, which may differ between machines."""
     others = (
         r"<img .*?>",
-        r'<article [^>]*class="item computed">.*?</article>',
+        r'<article [^>]*class="item computed[^"]*">.*?</article>',
         r'<p class="computed">.*?</p>',
         r'<tr [^>]*data-kind="by computation".*?</tr>',
         r'<section id="errata".*?</section>',
