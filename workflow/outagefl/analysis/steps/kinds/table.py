@@ -1,46 +1,23 @@
 """The step that makes one table of an experiment."""
 
-from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any
 
-from outagefl.analysis.steps.definition import FORMATS, UNRECORDED, WILDCARD, ResultStep, scale_file, with_suffixes
+from outagefl.analysis.steps.component_step import ComponentStep
+from outagefl.analysis.steps.definition import FORMATS, WILDCARD, scale_file, with_suffixes
 from outagefl.execution.provenance.steps import ProjectFolder
-from outagefl.study.styles import Styles
 
 
 @dataclass(frozen=True, kw_only=True)
-class TableStep(ResultStep):
+class TableStep(ComponentStep):
     """Tabulates an experiment's runs with one of the components in ``analysis/tables``, or with a plug-in.
 
     Attributes:
-        experiment: The experiment, as ``<study>/<experiment>``.
         table: The name of the files, which is that of the component or an earlier name of it.
-        component: The name of the component.
-        index: The path of the experiment's index.
-        published: The paths of the files that the options ``published`` and ``curves`` name.
-        options: The options of the component.
-        title: The experiment's title.
-        ran: A summary of its runs, which the report reads from the record.
-        styles: The styles of its study.
     """
 
     KIND = "table"
 
-    experiment: str = field(metadata=WILDCARD)
     table: str = field(metadata=WILDCARD)
-    component: str = field(metadata=UNRECORDED)
-    index: str = field(metadata=UNRECORDED)
-    published: Mapping[str, str] = field(metadata=UNRECORDED)
-    options: Mapping[str, Any]
-    title: str
-    ran: str
-    styles: Styles
-
-    @property
-    def input(self) -> dict[str, str]:
-        """The index, and the published values and curves that the table shows."""
-        return {"index": self.index, **self.published}
 
     @property
     def output(self) -> dict[str, str]:
