@@ -202,6 +202,7 @@ fashion_mnist:
         - http://fashion-mnist.s3-website.eu-central-1.amazonaws.com/t10k-labels-idx1-ubyte.gz
       bytes_at_most: 100000
       checksum: md5:bb300cfdad3c16e7a12a480ee83cd310
+  content: sha256:4acf48359bb8ffa06c85cbd09aa108014cf04cfe1e9cfd4a31d699b9ffcd16ff  # Debian's files differ only in their gzip headers
   images: {shape: [28, 28, 1], classes: 10, train: 60000, test: 10000}
   licence: MIT
   citation: >-

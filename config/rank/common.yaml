@@ -1,10 +1,10 @@
 # The study of `outagefl rank`, with the file of each engine laid over it. The trace gives availability, rounds and the
-# scored window. docs/how_to/rank.md has the reasons for these values.
+# scored window, and methods.yaml the methods. Network and training are those of the benchmark.
 setting:
   clients: 50
   dataset: digits
-  model: {kind: cnn, channels: [], hidden: [64]}
-  training: {steps: 5, batch_size: 16, learning_rate: 0.1, schedule: inverse_sqrt, clip_norm: 0.5}
+  model: {kind: mlp, hidden: [64]}
+  training: {steps: 5, batch_size: 16, learning_rate: 0.1}
 seeds: 12
 analysis:
   tables: [ranking, outage_cost]   # without outage_cost, no run is trained on a fleet that is always online
@@ -15,3 +15,4 @@ experiments:
     tune:                       # its space is in search.yaml
       seeds: [1000, 1001]
       keep_untuned: false
+      curves: false

@@ -1,4 +1,5 @@
-# The first ranges that `outagefl rank` searches, by engine. The search leaves a range if better values lie outside.
+# The first ranges of `outagefl rank`, and of any experiment with `tune: {standard: true}`, by engine. The search leaves a range if
+# better values lie outside.
 # `space` concerns every rule. `options` has the main option of each kind of rule; a method that sets it to 0 keeps that.
 server:
   space:
@@ -32,6 +33,7 @@ gossip:
     sfg_online: {gamma: {low: 0.125, high: 1}}
     limited_merge: {limit: {low: 0.5, high: 8, min: 0.5}}    # likewise, since counts are whole numbers
     neighbours_only: {gamma: {low: 0.125, high: 1}}
+    amplify: {cap: {low: 0.25, high: 4}}
 events:
   space:
     training.learning_rate: {low: 0.025, high: 1.6}

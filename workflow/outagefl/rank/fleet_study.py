@@ -9,12 +9,14 @@ from outagefl.data.trace import DAY
 from outagefl.errors import ConfigError, require_known
 from outagefl.execution.replayed_trace import ReplayedTrace
 from outagefl.rank.description import describe_setting
-from outagefl.rank.search_space import SERVER_RATE, with_search
+from outagefl.rank.search_space import with_search
 from outagefl.study.always_online import with_always_online
 from outagefl.study.config import merge, read_yaml
 from outagefl.study.defaults import with_comparison_defaults, with_defaults
 from outagefl.study.engines import engine_of, engines_of
 from outagefl.study.resolve import assemble
+from outagefl.study.standard_methods import standard_methods
+from outagefl.study.standard_ranges import SERVER_RATE, read_ranges
 from outagefl.study.validation.checks import check
 from outagefl.study.validation.coercion import coerce_study
 from outagefl.study.validation.declarations import unmet_needs, value_at
@@ -23,6 +25,7 @@ from outagefl.study.validation.sizes import check_study
 STUDY = "fleet"
 FEWEST_ROUNDS = 192  # a shorter trace is repeated
 TAU_ROUNDS = 5  # the DFL-AA paper has a tau of 5 s, and its median node is active once a second
+LOSSLESS = {"kind": "homogeneous", "loss": 0}
 EVALUATIONS = 8  # within the scored window
 
 
@@ -53,7 +56,7 @@ def fleet_study(
         _add_plugin_rules(study, each)
     study = coerce_study(merge(study, changes, where))
     check(study, "study", where, partial=True)
-    searches = read_yaml(packaged.find("config/rank/search.yaml"))
+    searches = read_ranges()
     search = reduce(merge, (searches[each] for each in engines))
     _check_changes(with_search(study, search, {}), where)
     _check_server(study["setting"])
@@ -91,16 +94,21 @@ def packaged_study(engine: str, *others: str) -> dict[str, Any]:
 
     Other engines add their methods, and the keys of their settings that the first engine lacks.
     """
-    common, first, *parts = (
-        read_yaml(packaged.find(f"config/rank/{name}.yaml")) for name in ("common", engine, *others)
-    )
-    study = merge(common, first)
-    for part in parts:
+    common = read_yaml(packaged.find("config/rank/common.yaml"))
+    study = merge(common, _part_of_engine(engine))
+    for part in map(_part_of_engine, others):
         study["setting"] = part["setting"] | study["setting"]
         study["methods"] |= {name: {"engine": part["engine"], **each} for name, each in part["methods"].items()}
         study["styles"] = part.get("styles", {}) | study.get("styles", {})
         study["analysis"].pop("score", None)  # it names what one engine measures by default
     return study
+
+
+def _part_of_engine(engine: str) -> dict[str, Any]:
+    """Read an engine's file, with its standard methods. A user's copy of that file may list the methods itself."""
+    part = read_yaml(packaged.find(f"config/rank/{engine}.yaml"))
+    methods = {name: method for name, method in standard_methods().items() if method.pop("engine") == engine}
+    return {"methods": methods} | part
 
 
 def _add_plugin_rules(study: dict[str, Any], engine: str) -> None:
@@ -207,6 +215,8 @@ def _describe_unmet_needs(study: Mapping[str, Any], method: str, where: str) -> 
     is_asynchronous = value_at(fields, "clock.kind") == "buffered" or value_at(fields, "clock.late") == "stale"
     if method == "fedbuff" and not is_asynchronous and not _varies_clock(study):
         return "needs stale updates (clock.kind: buffered, or clock.late: stale), and otherwise equals FedAvg (active)"
+    if method == "fedavg_drop" and fields.get("links") == LOSSLESS:
+        return "needs links that lose messages, and otherwise equals Soft-DSGD"
     if method == "local" and fields.get("evaluated") == "client_mean":
         return "needs evaluated: clients or personal, since clients that never communicate cannot form a mean model"
     needs = unmet_needs({"engine": engine_of(study, setting), **fields})

@@ -24,6 +24,7 @@ from typing import Any
 
 from outagefl import components, hooks, packaged
 from outagefl.errors import ConfigError, Mistake, MistakeKind, require_known, unknown
+from outagefl.study import standard_methods
 from outagefl.study.added_methods import with_added_methods
 from outagefl.study.catalog_layers import SOURCES, read_catalog
 from outagefl.study.defaults import move_styles_out_of_methods, with_defaults
@@ -174,10 +175,21 @@ def _parse_scalars(value: Any, where: str, keys: tuple[str, ...]) -> Any:
 def complete_study(study: dict[str, Any], where: str) -> dict[str, Any]:
     """Upgrade a study's old names, validate it and fill in its defaults; raise ConfigError for a mistake."""
     study = hooks.compatibility().upgrade_study(coerce_study(study), where)
+    study = with_standard_methods(study, where)
     check(study, "study", where)
     study = with_defaults(move_styles_out_of_methods(study))
     sizes.check_study(study, where)
     return study
+
+
+def with_standard_methods(study: dict[str, Any], where: str) -> dict[str, Any]:
+    """Return a study with the standard methods that it names among its own, which are merged over them."""
+    own = study.get("methods", {})
+    if standard_methods.KEY not in study or not isinstance(own, Mapping):
+        return study
+    methods = merge(standard_methods.named_methods(study, where), own, f"{where}: methods")
+    others = {key: value for key, value in study.items() if key != standard_methods.KEY}
+    return others | {"methods": methods}
 
 
 def read_study(file: Path) -> dict[str, Any]:

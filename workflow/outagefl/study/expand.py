@@ -39,6 +39,7 @@ from outagefl.study.resolve import (
     with_value,
 )
 from outagefl.study.spec import DEFAULTS, Training
+from outagefl.study.standard_ranges import with_standard_ranges
 from outagefl.study.typed_run import Spec
 from outagefl.study.unpublished import Unpublished
 from outagefl.study.validation import sizes
@@ -214,6 +215,8 @@ def _variants(
         yield {}, specs
         return
     tune = Tune.model_validate(declared["tune"])
+    if tune.standard:
+        tune = with_standard_ranges(tune, specs, cell.factors)
     where = f"{cell.where}.tune"
     require_unused_seeds(tune.seeds, study, cell.study, f"{where}.seeds")
     cell.check_tuned(tuning.searched_keys(tune))

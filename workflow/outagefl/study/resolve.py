@@ -38,6 +38,7 @@ NESTED = {
     "of": "availability",
     "trace": "trace",
     "probability": "probability",
+    "tied_to": "probability",
     "base": "base",
     "communities": "communities",
     "device_table": "device_table",
@@ -50,6 +51,7 @@ CHOOSE = "choose"  # the key of a method that is no field of its runs, see ``unp
 NORMALISATION = "dataset.normalisation"  # null means that it is measured, as if the key were left out
 DRAWS = "partition.draws"  # like the seed, it decides which scenario is drawn, and not from which distribution
 SETTING = "setting"  # within ``tuning``, see ``shared_setting``
+UNSCORED = "unscored_rounds"  # within ``tuning``: the first rounds, in which trials are not evaluated
 
 Named = Mapping[str, Mapping[str, Any]]  # short names of components, by family
 
@@ -410,4 +412,6 @@ def validation_specs(spec: dict[str, Any]) -> list[dict[str, Any]]:
     choice = choice_of(spec)
     data = {HOLDOUT: choice[HOLDOUT]} if HOLDOUT in choice else {}
     candidates = candidate_specs(without_keep(tuned_in(spec)))
+    if UNSCORED in choice:
+        candidates = [with_value(each, {"evaluation.after": choice[UNSCORED]}) for each in candidates]
     return [{**candidate, **data, "seed": seed} for candidate in candidates for seed in choice["seeds"]]

@@ -20,7 +20,7 @@ def availability_rows(spec: Mapping[str, Any]) -> int:
 
 def trace_of(spec: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the settings of the trace that a run follows, which are empty if it follows none."""
-    trace = get_dotted(spec, "availability.trace")
+    trace = get_dotted(spec, "availability.trace") or get_dotted(spec, "availability.of.trace")
     return trace if isinstance(trace, Mapping) else {}
 
 

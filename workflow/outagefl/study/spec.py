@@ -150,6 +150,8 @@ class _Measured(StrictModel):
 
     images: Count | None = None
     """size of a fixed subset of the common test samples to evaluate on, or null for all"""
+    after: Index = 0
+    """how long nothing is evaluated at first, in the unit of `every`; the end is always evaluated"""
     costs: bool = False
     """whether the local steps and the bytes sent so far are recorded"""
     consensus: bool = False
@@ -461,6 +463,8 @@ class Availability(_Component, total=False):
     """correlation between the states of two clients of one community"""
     of: "Availability"
     """the availability to rearrange"""
+    tied_to: Probabilities
+    """probabilities whose order decides which client gets which device; by default they follow the clients' labels"""
     coupling: Probability
     """share of clients that are rearranged by community; the others get random devices"""
     trace: Trace

@@ -15,7 +15,7 @@ from typing import Any
 
 from outagefl import packaged
 from outagefl.errors import ConfigError
-from outagefl.study.config import read_yaml
+from outagefl.study.config import read_yaml, with_standard_methods
 from outagefl.study.resolve import NESTED
 
 Styles = Mapping[str, Mapping[str, Any]]  # name of a method or level, or a ``level_key`` → label, colour, dash
@@ -30,7 +30,7 @@ def packaged_studies() -> dict[str, dict[str, Any]]:
     studies = {}
     for file in sorted(packaged.CONFIG.glob("studies/*.yaml")):
         with suppress(ConfigError):  # an invalid study is reported when that study is run
-            studies[file.stem] = read_yaml(file)
+            studies[file.stem] = with_standard_methods(read_yaml(file), str(file))
     return studies
 
 

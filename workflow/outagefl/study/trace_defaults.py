@@ -10,6 +10,7 @@ DEFAULTS: dict[tuple[str, str], dict[str, Any]] = {  # by family and kind
         "drop_never_online": True,
         "replacement": "when_needed",
     },
+    ("availability", "tied"): {"tied_to": {"kind": "stationary", "base": {"kind": "label_mix", "labels": "realised"}}},
     ("devices", "table"): {"device_table": "device_table"},
     ("trace", "custom"): {"slot_minutes": 30, "days": 7},
     ("trace", "fedscale"): {"slot_minutes": 30},

@@ -19,7 +19,7 @@ from outagefl.errors import ConfigError, require_known
 from outagefl.study.formats.tune import Range, Tune
 from outagefl.study.lookup import get_dotted
 from outagefl.study.ranges import range_axis
-from outagefl.study.resolve import TUNING, check_spec, chosen_option, dotted_keys, with_value
+from outagefl.study.resolve import TUNING, UNSCORED, check_spec, chosen_option, dotted_keys, with_value
 from outagefl.study.typed_run import Spec as Spec  # noqa: PLC0414 (programs import it from here)
 from outagefl.study.validation import limits
 
@@ -72,9 +72,19 @@ def tuned_specs(tune: Tune, specs: Mapping[str, Spec], tail: float, where: str) 
     tuned = {}
     for method, spec in specs.items():
         search = searches[method] | {"seeds": sorted(tune.seeds), "holdout": tune.holdout, "tail": tail}
+        unscored = 0 if tune.curves else _unscored_rounds(spec, tail)
+        if unscored:
+            search[UNSCORED] = unscored
         tuned[method] = {**with_value(spec, search["trials"][0]), TUNING: search}
         check_spec({**tuned[method], "seed": 0}, f"{where}, method {method}")
     return tuned
+
+
+def _unscored_rounds(spec: Spec, tail: float) -> int:
+    """Return the number of rounds before the ``tail``. A run that is measured in seconds has none."""
+    rounds = spec.get("rounds") or 0
+    scored = tail if tail > 1 else tail * rounds
+    return max(0, math.floor(rounds - scored))
 
 
 def _grid_trials(spec: Spec, space: Space, count: int) -> list[dict[str, Any]]:

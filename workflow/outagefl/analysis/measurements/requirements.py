@@ -115,7 +115,7 @@ def _evaluated_multiples(spec: Spec, step: int) -> Iterator[int]:
     evaluation = spec["evaluation"]
     if "horizon" in spec:  # every evaluation counts as a round
         return iter(range(step, int(-(-spec["horizon"] // evaluation["every"])) + 1, step))
-    schedule = {key: evaluation[key] for key in ("every", "last", "last_every") if key in evaluation}
+    schedule = {key: evaluation[key] for key in ("every", "last", "last_every", "after") if key in evaluation}
     return (number for number in range(step, spec["rounds"] + 1, step) if due(number, spec["rounds"], **schedule))
 
 

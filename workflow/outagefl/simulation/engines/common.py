@@ -85,7 +85,7 @@ def mean_score(scores: NDArray[np.float64]) -> float:
     return float(known.mean()) if len(known) else math.nan
 
 
-def due(round_number: int, rounds: int, *, every: int, last: int = 0, last_every: int = 1) -> bool:
+def due(round_number: int, rounds: int, *, every: int, last: int = 0, last_every: int = 1, after: int = 0) -> bool:
     """Return whether a round is followed by an evaluation. The final round always is.
 
     Args:
@@ -94,8 +94,11 @@ def due(round_number: int, rounds: int, *, every: int, last: int = 0, last_every
         every: The number of rounds between evaluations.
         last: The number of final rounds that get additional evaluations.
         last_every: The number of rounds between those additional evaluations, counted back from the end.
+        after: The number of first rounds that get no evaluation.
     """
     left = rounds - round_number
+    if round_number <= after:
+        return left == 0
     return round_number % every == 0 or left == 0 or (left < last and left % last_every == 0)
 
 

@@ -125,6 +125,7 @@ def run(
         scorer=scorer,
         costs=evaluation.costs,
         round_seconds=spec.round_seconds if spec.rounds else None,
+        after=evaluation.after,
     )
     network = make_network(spec, topology, links, len(row) if spec.exchange == "all" else len(trainer.network.trained))
     if trainer.backend.name == "compiled":
@@ -450,6 +451,7 @@ class Evaluator:
         scorer: Scorer | None = None,
         costs: bool = False,
         round_seconds: float | None = None,
+        after: float = 0,
     ) -> None:
         """Set the schedule and draw the test samples.
 
@@ -465,11 +467,13 @@ class Evaluator:
             scorer: Scores the models. By default each node's model is scored on those samples.
             costs: Whether to record the local steps and the bytes sent.
             round_seconds: If given, ``every`` counts rounds of this length.
+            after: No model is scored up to this time, which has the unit of ``every``. The end is always scored.
         """
         self._trainer, self._horizon, self._report = trainer, horizon, report
         self._every, self._clock = every, clock
         self._scorer = scorer or Scorer(Clients(trainer, {}), "clients", images)
         self._costs, self._round_seconds = costs, round_seconds
+        self._unscored_seconds = after * (round_seconds or 1)
 
     def _due(self, state: EventState) -> float:
         """Return the time at which the next evaluation is due."""
@@ -509,15 +513,24 @@ class Evaluator:
         state.times.append(time)
         state.metrics.append(measured)
         scores = measured[common.objective(self._trainer).score]
-        self._report(len(state.times), common.mean_score(np.atleast_1d(scores)))
+        if self._is_scored(time):
+            self._report(len(state.times), common.mean_score(np.atleast_1d(scores)))
+
+    def _is_scored(self, time: float) -> bool:
+        end = self._horizon - HEAD_START if self._clock == "events" else self._horizon
+        return not self._unscored_seconds or time > self._unscored_seconds or time >= end
 
     def _measure(self, time: float, state: EventState) -> dict[str, Floats]:
         scorer = self._scorer
         results = np.tile(common.chance_values(self._trainer), (len(state.models), 1)).T
-        if not state.diverged:
+        is_scored = self._is_scored(time)
+        if not is_scored:
+            results = np.full_like(results, np.nan)
+        elif not state.diverged:
             with common.divergence_noted(state):
                 results = scorer.measure(scorer.models(state.models, state.activations), len(state.times) + 1)
-        distance = consensus_distance(state.models[:, : len(self._trainer.network.trained)])
+        parameters = state.models[:, : len(self._trainer.network.trained)]
+        distance = consensus_distance(parameters) if is_scored else np.nan
         measured = {
             **common.named(common.objective(self._trainer), results if scorer.per_client else results[:, 0]),
             "age": ages(state, time),

@@ -137,7 +137,7 @@ def run(
             neighbours = adjacency(topology[is_up], clients)
         online = availability[state.round]
         advance(state, rule, peers, neighbours, online, spec.order, spec.returning, spec.seed, spec.offline, exchange)
-        if common.due(state.round, rounds, every=spec.evaluation.every):
+        if common.due(state.round, rounds, every=spec.evaluation.every, after=spec.evaluation.after):
             evaluate(state, trainer, scorer)
             _record_requested(state, trainer, spec.evaluation)
             report(state.round, common.mean_score(state.results[0]))

@@ -140,7 +140,7 @@ def run(
         Clients.of(rule, trainer, state.memory, state.client_states, state.trained), spec.evaluated, evaluation.images
     )
     own = scorer.clients.own
-    schedule = {"every": evaluation.every, "last": evaluation.last, "last_every": evaluation.last_every}
+    schedule = evaluation.model_dump(include={"every", "last", "last_every", "after"})
     train_images = common.some_images(
         len(dataset.y_train), evaluation.train_images, generator(trainer.seed, "evaluation")
     )

@@ -351,6 +351,10 @@ class Study(FileModel):
         default={}, description="named groups of settings, which a key such as `task` or `protocol` selects"
     )
     methods: dict[str, Method] = Field(min_length=1, description="a mapping of names to methods")
+    standard_methods: Some[str] | Unset = Field(
+        default=None,
+        description="a list of methods to take from config/rank/methods.yaml; an entry under methods changes one",
+    )
     use_choices: bool = Field(
         default=True, description="true or false: whether to use the values that methods determine with `choose`"
     )

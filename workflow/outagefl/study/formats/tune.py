@@ -64,8 +64,13 @@ class Tune(FileModel):
     """A search space, in which every method gets the same budget of trials."""
 
     space: dict[str, Values] = Field(
-        min_length=1,
+        default={},
         description="a mapping of dotted keys, such as training.learning_rate, to lists of values or to ranges",
+    )
+    standard: bool = Field(
+        default=False,
+        description="true or false: whether each method also searches its learning rates and its main option, in the "
+        "ranges of config/rank/search.yaml; without this, space is required",
     )
     method_spaces: dict[str, dict[str, Values]] = Field(
         default={}, description="a mapping of methods to keys that override their search space"
@@ -88,12 +93,26 @@ class Tune(FileModel):
     keep_untuned: bool = Field(
         default=True, description="true or false: whether the methods also run with the study's own values"
     )
+    curves: bool = Field(
+        default=True,
+        description="true or false: whether trials are also evaluated before the rounds that are scored; false is "
+        "faster, and chooses the same values",
+    )
+
+    @model_validator(mode="after")
+    def _searches_something(self) -> Self:
+        if self.space or self.standard:
+            return self
+        expected = f"{Tune.model_fields['space'].description}, unless standard is true"
+        if "space" in self.model_fields_set:
+            raise BadKeyError("space", self.space, expected)
+        raise MissingKeyError("space", expected)
 
     @property
     def has_ranges(self) -> bool:
         """Whether any key has a range. All methods are then tuned by the adaptive search, and not on a fixed grid."""
         spaces = (self.space, *self.method_spaces.values())
-        return any(isinstance(values, Range) for space in spaces for values in space.values())
+        return self.standard or any(isinstance(values, Range) for space in spaces for values in space.values())
 
     @property
     def budget(self) -> int:
@@ -132,6 +151,7 @@ class Search(FileModel):
     seeds: NotEmpty[Index]
     holdout: Holdout | None = None
     tail: Positive
+    unscored_rounds: Count | None = None
     setting: dict[str, Any] | None = None
     axes: dict[str, Axis] | None = None
     budget: Count | None = None

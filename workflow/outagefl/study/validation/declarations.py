@@ -130,7 +130,8 @@ def _check_schema(schema: dict[str, Any], where: str) -> None:
 
 def components_of(spec: Mapping[str, Any]) -> Iterator[tuple[str, str, Mapping[str, Any]]]:
     """Yield the dotted key, family and settings of each component in a spec, at any depth."""
-    families = {"rule": f"{spec.get('engine')} rule", "of": "availability"}  # other families are named like their keys
+    # Other families are named like their keys.
+    families = {"rule": f"{spec.get('engine')} rule", "of": "availability", "tied_to": "probability"}
     for field, value in spec.items():
         if isinstance(value, Mapping) and "kind" in value:
             yield field, families.get(field, field), value
