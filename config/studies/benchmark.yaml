@@ -3,6 +3,11 @@
 title: Which method works on real phones?
 engine: server
 own_settings: true
+idea: All published methods train the same small network on the same recorded phones, with the same budget for tuning.
+caveats: >-
+  The setting is our own, so it judges no paper's claims. The network is small and trains for only four days, and the order may be
+  another on a larger task. A server reaches every online phone and loses no message, so its runs are the same with and without lossy
+  links. Gossip and FedSWE are scored by the mean of the clients' models, which includes those of phones that have long been offline.
 
 setting:
   dataset: fashion_mnist
@@ -60,3 +65,7 @@ experiments:
     factors: {fleet: [random_phones, tied_phones, lossy_links]}
     methods: *methods
     tune: {standard: true, trials: 120, seeds: [1100, 1101], keep_untuned: false, curves: false}
+
+results:
+  table: {title: Accuracy on three fleets, label: Table, experiment: fleets, leaderboard: table}
+  figure: {title: Accuracy against traffic, label: Figure, experiment: fleets, leaderboard: figure}

@@ -11,6 +11,7 @@ from outagefl.errors import ConfigError, unknown
 
 ROOT = Path(__file__).resolve().parents[2]  # a checkout, or the folder of an installed wheel, which has the same layout
 CONFIG = ROOT / "config"
+BENCHMARK = "benchmark"  # the packaged study that is no paper
 FOLDERS = ("config", "profiles", "report")
 
 
@@ -66,6 +67,11 @@ def config_file(folder: Path, name: str) -> Path:
             return file
     valid = config_names(folder, os.path.dirname(name))
     raise ConfigError(f"{own}: no such file; {unknown('name', own.stem, valid)}")
+
+
+def reserved_studies(folder: Path) -> list[str]:
+    """Return the names that a study's own folder cannot have. One that is named like the benchmark replaces it."""
+    return [name for name in config_names(folder, "studies") if name != BENCHMARK]
 
 
 def config_names(folder: Path, kind: str) -> list[str]:

@@ -30,7 +30,7 @@ def execute(arguments: argparse.Namespace) -> int:
     name = name_of(folder)
     if os.path.lexists(folder):
         raise ConfigError(f"{folder}: exists already; expected a new folder")
-    if name in packaged.config_names(CONFIG, "studies"):
+    if name in packaged.reserved_studies(CONFIG):
         raise ConfigError(f"{folder}: there is another study {name!r}; expected another name")
     texts = files_of(name, arguments.engine)
     with replacing(folder) as new:

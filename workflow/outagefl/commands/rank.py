@@ -7,22 +7,24 @@ same command resumes after an interruption, and adding seeds or a rule trains on
 import argparse
 import re
 import textwrap
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
+import pandas as pd
 from anyascii import anyascii
 
 from outagefl import plugins
-from outagefl.analysis.stats import ranking
+from outagefl.analysis.measurements import runs
+from outagefl.analysis.stats import advice, ranking
 from outagefl.analysis.steps.planning import describe_experiment
 from outagefl.analysis.tables.ranking import for_readers
-from outagefl.analysis.wording.advice import read_advice
+from outagefl.analysis.wording.advice import describe_ties, read_advice
 from outagefl.analysis.wording.claims import WIDTH
 from outagefl.analysis.wording.ranking import describe_ranking, too_few_seeds
 from outagefl.commands.common import file_options, rank_flags
-from outagefl.commands.common.arguments import RESULTS, add_cores, show
+from outagefl.commands.common.arguments import RESULTS, add_cores, add_data_access, show
 from outagefl.commands.common.launch import Launch, default_options
 from outagefl.commands.common.rank_flags import positive
 from outagefl.commands.estimate import count_cores
@@ -39,6 +41,7 @@ from outagefl.files import replacing
 from outagefl.rank.description import describe_trace
 from outagefl.rank.fleet_study import STUDY, fleet_study
 from outagefl.rank.own_code import engines_of_rule, use_rule
+from outagefl.rank.recipe import Recipe
 from outagefl.study import always_online
 from outagefl.study.config import merge, parse_scalars, read_yaml
 from outagefl.study.validation.checks import check
@@ -75,6 +78,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--changes", type=Path, metavar="FILE", help="a YAML file that overrides study keys, such as the search space")
     add("--name", help="write to results/rank-NAME; default: derived from the trace's file name")
     add("--device", choices=["auto", "cpu", "cuda"], help="where to train")
+    add_data_access(parser)
     add("--profile", metavar="FOLDER", help="a Snakemake profile, such as the one from `outagefl init`")
     add_cores(parser)
     parser.set_defaults(creates_directory=True)
@@ -100,10 +104,12 @@ def execute(arguments: argparse.Namespace) -> int:
     profile = ["--profile", arguments.profile] if arguments.profile else []
     if status := Launch(project, cores, [*default_options(cores), *profile]).run(plan):
         return status
+    tables = {name: ranking.read_ranking(project.results / name / "tables/ranking.csv") for name in rankings}
     for name, experiment in rankings.items():
-        tidy = ranking.read_ranking(project.results / name / "tables/ranking.csv")
-        show(f"\n{experiment.title} ({describe_experiment(experiment)})\n\n{for_readers(tidy).to_string()}\n")
-        _show_paragraphs(describe_ranking(tidy))
+        for paragraph in describe_ties(tables[name]):
+            _show_paragraphs(["", paragraph])
+        show(f"\n{experiment.title} ({describe_experiment(experiment)})\n\n{for_readers(tables[name]).to_string()}\n")
+        _show_paragraphs([project.resolved.study_settings[STUDY].caveats, *describe_ranking(tables[name])])
     show(f"\n{project.results / 'report.html'}: the advice, ranking, learning curves and tuning on one page")
     for warning in closing_lines(plan, RESULTS, project.warnings):
         show(warning)
@@ -113,7 +119,22 @@ def execute(arguments: argparse.Namespace) -> int:
             show(f"\n{experiment.title}")
         for paragraph in read_advice(project.results / name / "tables", has_cost=has_cost):
             _show_paragraphs(["", paragraph])
+        for recipe in _recipes(experiment, tables[name], project):
+            show(f"\nThis trains {recipe.label} with all these settings, and gives {recipe.score}:")
+            show(f"  {recipe.write(project)}")
     return 0
+
+
+def _recipes(experiment: PlannedExperiment, tidy: pd.DataFrame, project: Project) -> Iterator[Recipe]:
+    """Yield the recommended rule of each setting that has one."""
+    index = runs.read_index(project.results / experiment.study / experiment.name / "runs.csv")
+    for name, rows in tidy[tidy["left_out"] == ""].groupby("setting", sort=False):
+        choice = advice.recommend(rows)
+        if choice.is_supported:
+            own = index[(runs.setting(index) == name) & (index["method"] == choice.rule["method"])]
+            paths = dict(zip(map(int, own["seed"]), own["run"], strict=True))
+            score = ranking.score_of(rows).amount(choice.rule["accuracy"], 2)
+            yield Recipe(experiment, choice.rule["method"], choice.rule["label"], paths, score)
 
 
 def _show_paragraphs(paragraphs: Iterable[str]) -> None:
@@ -142,7 +163,9 @@ def _try_tiny_rounds(plan: Plan) -> None:
 def project_of(arguments: argparse.Namespace) -> Project:
     """The user's project with the study of the fleet, at a scale of its own, in place of the papers."""
     engines = rank_flags.ranked_engines(arguments)
-    main = parse_scalars(main_settings({"device": arguments.device} if arguments.device else {}))
+    given = vars(arguments)  # the namespace of an older program lacks some flags
+    keys = {"device": arguments.device, "offline": given.get("offline"), "local": dict(given.get("local", ())) or None}
+    main = parse_scalars(main_settings({key: value for key, value in keys.items() if value is not None}))
     check(main, "config", "config")
     plugins.use(main["plugins"])
     folders = [

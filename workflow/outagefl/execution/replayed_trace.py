@@ -13,7 +13,7 @@ from numpy.typing import NDArray
 from outagefl import components
 from outagefl.data.own_files import unpacked
 from outagefl.data.recipes import unread_folder
-from outagefl.data.trace import DAY, ONLINE, Trace, is_parquet_folder, read_checked
+from outagefl.data.trace import DAY, ONLINE, UNKNOWN, Trace, is_parquet_folder, read_checked
 from outagefl.data.traces import extrasensory, flash_matrix
 from outagefl.errors import ConfigError, DataError, faults_named
 from outagefl.study.resolve import component
@@ -37,6 +37,7 @@ class ReplayedTrace:
         all_devices: The number of devices in the whole trace.
         all_slots: The number of slots in the whole trace.
         states: Whether each of those devices is online in each replayed slot.
+        unknown: The fraction of these states that were not recorded. They count as offline.
     """
 
     availability: dict[str, Any]
@@ -47,6 +48,7 @@ class ReplayedTrace:
     all_devices: int = 0
     all_slots: int = 0
     states: NDArray[np.bool_] | None = field(default=None, compare=False, repr=False)
+    unknown: float = 0.0
 
     def online_in(self, rounds: int) -> float:
         """Return the online share of a run of so many rounds. It follows only the devices that are online in them."""
@@ -105,17 +107,24 @@ def read_replayed_trace(
     flags = {key: value for key, value in {"kind": kind, "slot_minutes": slot_minutes}.items() if value is not None}
     settings, trace = read_trace(file, {**(options or {}), **flags})
     day = max(1, round(DAY / 60 / trace.slot_minutes))
-    start = 0 if WINDOW in settings else SKIPPED_DAYS.get(settings["kind"], 0) * day
+    skipped = 0 if WINDOW in settings else SKIPPED_DAYS.get(settings["kind"], 0) * day
+    is_known = trace.state != UNKNOWN
+    first_recorded = int(is_known.any(axis=1).argmax())
+    start = max(skipped, first_recorded)
     online = trace.state[start:] == ONLINE
     if not online.any():
         message = f"{file}: no device is online at the start of any slot of {trace.slot_minutes:g} minutes"
         raise DataError("; ".join([message, *trace.warnings]))
     slots = int(np.flatnonzero(online.any(axis=1))[-1]) + 1
-    replayed = online[:slots, online.any(axis=0)]
+    is_followed = online.any(axis=0)
+    replayed = online[:slots, is_followed]
+    unknown = float(1 - is_known[start : start + slots, is_followed].mean())
     availability = {"kind": "trace", "trace": settings, "start_slot": start}
+    if first_recorded > skipped:  # the time before the recording is no outage, also when the trace repeats
+        availability["repeat_slot"] = start
     all_slots, all_devices = trace.state.shape
     return ReplayedTrace(
-        availability, slots, day, replayed.shape[1], float(replayed.mean()), all_devices, all_slots, replayed
+        availability, slots, day, replayed.shape[1], float(replayed.mean()), all_devices, all_slots, replayed, unknown
     )
 
 

@@ -10,12 +10,27 @@ from outagefl.study.lookup import get_dotted
 def describe_trace(fleet: ReplayedTrace) -> str:
     """Summarise the replayed part of the trace, such as ``500 of 723 devices, online in 10.5 % of 193 slots``."""
     devices = f"{fleet.devices:,}" + (f" of {fleet.all_devices:,}" if fleet.all_devices > fleet.devices else "")
-    return f"{devices} devices, online in {100 * fleet.online:.1f} % of {fleet.slots:,} slots"
+    unknown = f", and unknown in {100 * fleet.unknown:.1f} %" if fleet.unknown else ""
+    return f"{devices} devices, online in {100 * fleet.online:.1f} % of {fleet.slots:,} slots{unknown}"
 
 
 def describe_setting(fleet: ReplayedTrace, setting: Mapping[str, Any]) -> str:
     """Explain in a paragraph which devices the runs follow, and how many clients take part in a round."""
-    return " ".join([*_followed_devices(fleet), *_rounds(fleet, setting)])
+    return " ".join([*_followed_devices(fleet), *_unknown_states(fleet, setting), *_rounds(fleet, setting)])
+
+
+def _unknown_states(fleet: ReplayedTrace, setting: Mapping[str, Any]) -> Iterator[str]:
+    if fleet.unknown and _follows(fleet, setting):
+        yield (
+            f"Of the replayed states, {100 * fleet.unknown:.1f} % are unknown and count as offline, so the fleet may "
+            "be online more often than these runs assume. Of the known states, "
+            f"{100 * fleet.online / (1 - fleet.unknown):.1f} % are online."
+        )
+
+
+def _follows(fleet: ReplayedTrace, setting: Mapping[str, Any]) -> bool:
+    """Return whether the runs replay the trace as it was read. The user's changes may have replaced it."""
+    return fleet.availability in (setting.get("availability"), get_dotted(setting, "availability.of"))
 
 
 def _followed_devices(fleet: ReplayedTrace) -> Iterator[str]:
@@ -29,7 +44,7 @@ def _followed_devices(fleet: ReplayedTrace) -> Iterator[str]:
 
 
 def _rounds(fleet: ReplayedTrace, setting: Mapping[str, Any]) -> Iterator[str]:
-    if setting.get("availability") != fleet.availability:
+    if not _follows(fleet, setting):
         return
     share = fleet.online if "devices" in setting else fleet.online_in(setting["rounds"])
     online = share * setting["clients"]

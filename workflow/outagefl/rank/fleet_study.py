@@ -55,6 +55,8 @@ def fleet_study(
     for each in engines:
         _add_plugin_rules(study, each)
     study = coerce_study(merge(study, changes, where))
+    if value_at(study, "setting.availability.kind") == "tied":
+        study["setting"]["availability"] = {"of": fleet.availability} | study["setting"]["availability"]
     check(study, "study", where, partial=True)
     searches = read_ranges()
     search = reduce(merge, (searches[each] for each in engines))

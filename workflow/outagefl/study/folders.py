@@ -83,16 +83,15 @@ class StudyLocator:
         for given in filter(is_study, main.get("plugins", [])):
             name = name_of(given)
             folder = Path(os.path.expanduser(given))
-            if name in packaged.config_names(config, "studies") or not folders.setdefault(name, folder).samefile(
-                folder
-            ):
+            first = folders.setdefault(name, folder)
+            if name in packaged.reserved_studies(config) or not first.samefile(folder):
                 raise ConfigError(f"{folder}: there is another study {name!r}; expected a folder of another name")
         return cls(config, folders)
 
     @property
     def studies(self) -> list[str]:
         """The names of the studies."""
-        return [*packaged.config_names(self.config, "studies"), *self.folders]
+        return list(dict.fromkeys([*packaged.config_names(self.config, "studies"), *self.folders]))
 
     @property
     def scales(self) -> list[str]:

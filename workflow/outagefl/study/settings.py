@@ -46,6 +46,10 @@ class ResolvedStudy(Study):
         """Return the result whose added methods this table of differences compares. Empty for any other result."""
         return next((key for key in self.add_to if result == differences_name(key)), "")
 
+    def has_leaderboard(self, experiment: str) -> bool:
+        """Return whether a leaderboard shows an experiment, and so takes the place of its own tables and figures."""
+        return any(result.leaderboard and experiment in result.experiments for result in self.results.values())
+
     def seeds_of_experiment(self, name: str) -> int | list[int]:
         """Return an experiment's seeds as they are declared: its own, or else the study's."""
         return self.experiments[name].seeds or self.seeds

@@ -471,6 +471,8 @@ class Availability(_Component, total=False):
     """the trace that clients follow"""
     start_slot: Index
     """slot of the trace in the first round, counted from 0"""
+    repeat_slot: Index
+    """slot with which a run goes on after the last one; at most `start_slot` (default: 0)"""
     unknown: Literal["offline", "online", "drop_device"]
     """what an unknown state means; drop_device leaves out devices that have any"""
     min_coverage: Probability

@@ -15,7 +15,7 @@ from typing import Any
 
 from outagefl import packaged
 from outagefl.errors import ConfigError
-from outagefl.study.config import read_yaml, with_standard_methods
+from outagefl.study.config import read_yaml
 from outagefl.study.resolve import NESTED
 
 Styles = Mapping[str, Mapping[str, Any]]  # name of a method or level, or a ``level_key`` → label, colour, dash
@@ -26,11 +26,11 @@ _in_use: ContextVar[Styles] = ContextVar("styles")
 
 @cache
 def packaged_studies() -> dict[str, dict[str, Any]]:
-    """Return the content of each packaged study's file, by the study's name."""
+    """Return the content of each packaged paper's file, by the study's name."""
     studies = {}
-    for file in sorted(packaged.CONFIG.glob("studies/*.yaml")):
+    for name in packaged.reserved_studies(packaged.CONFIG):
         with suppress(ConfigError):  # an invalid study is reported when that study is run
-            studies[file.stem] = with_standard_methods(read_yaml(file), str(file))
+            studies[name] = read_yaml(packaged.CONFIG / f"studies/{name}.yaml")
     return studies
 
 

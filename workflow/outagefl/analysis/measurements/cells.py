@@ -147,7 +147,8 @@ class CellFinder:
         """Return the cells of a result, each with its runs in the order of their seeds."""
         cells: list[Cell] = []
         for name in result.experiments:
-            members = [each for each in self._full[name].members if result.shows(each.factors, each.method)]
+            declared = self._full[name].tuned_members if result.leaderboard else self._full[name].members
+            members = [each for each in declared if result.shows(each.factors, each.method)]
             if order := result.methods:
                 settings = list(dict.fromkeys(tuple(each.factors.values()) for each in members))
                 members.sort(key=lambda each: (settings.index(tuple(each.factors.values())), order.index(each.method)))

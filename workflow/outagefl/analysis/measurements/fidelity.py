@@ -37,7 +37,7 @@ from outagefl.study.expand import ExperimentRun, StudyContent, analysis_of, expe
 from outagefl.study.lookup import get_dotted, without_option
 from outagefl.study.resolve import DRAWS, NORMALISATION, choice_of, shared_setting, with_value
 from outagefl.study.spec import DEFAULTS
-from outagefl.study.tuning import tuned_keys
+from outagefl.study.tuning import FACTOR, UNTUNED, tuned_keys
 from outagefl.study.unpublished import Unpublished, without_mark
 
 AS_PUBLISHED = "as published"  # the runs have the study's full settings
@@ -127,9 +127,17 @@ class FullExperiment:
     @cached_property
     def members(self) -> list[ExperimentRun]:
         """The experiment's runs for one seed. Empty if the study is incomplete without a scale."""
-        one_seed = {**self.settings["experiments"][self.name], "seeds": 1}
-        one_seed.pop("tune", None)
-        settings = {**self.settings, "experiments": {self.name: one_seed}}
+        untuned = {key: value for key, value in self.settings["experiments"][self.name].items() if key != "tune"}
+        return self._runs_of_one_seed(untuned)
+
+    @cached_property
+    def tuned_members(self) -> list[ExperimentRun]:
+        """The experiment's tuned runs for one seed, or its ``members`` if it tunes nothing."""
+        members = self._runs_of_one_seed(self.settings["experiments"][self.name])
+        return [member for member in members if member.factors.get(FACTOR) != UNTUNED]
+
+    def _runs_of_one_seed(self, declared: Mapping[str, Any]) -> list[ExperimentRun]:
+        settings = {**self.settings, "experiments": {self.name: {**declared, "seeds": 1}}}
         try:
             return list(experiment_runs(self.study, settings, self.name, mark_choices=True))
         except ConfigError:
@@ -158,7 +166,8 @@ class FullExperiment:
         tune = self.settings["experiments"].get(self.name, {}).get("tune")
         if not tune or not self.settings.get("own_settings"):
             return []
-        spaces = (tune.get("space", {}), *tune.get("method_spaces", {}).values())
+        spaces = [tune.get("space", {}), *tune.get("method_spaces", {}).values()]
+        spaces += [tuned_keys(member.spec) for member in self.tuned_members]
         return [_tuned(key) for space in spaces for key in space]
 
     def fidelity(
@@ -247,6 +256,8 @@ def run_differences(run: ExperimentRun, full: ExperimentRun) -> list[Difference]
     ours = {**without_mark(run.spec), "training": DEFAULTS | run.spec["training"], "seed": full.seed}
     papers = without_mark(full.spec)
     unpublished = Unpublished.of_spec(full.spec)
+    if full.factors.get(FACTOR) and choice_of(ours) == choice_of(papers):  # the study declares this tuning
+        ours, papers = with_value(ours, {}), with_value(papers, {})
     keys = tuned_keys(ours)
     found = [_tuning_difference(key, ours, unpublished) for key in keys]
     if unpublished and unpublished.key not in keys:

@@ -26,7 +26,7 @@ from outagefl.analysis.report.summary.terminal import NO_EVIDENCE, REHEARSED
 from outagefl.analysis.stats import ranking
 from outagefl.analysis.tables.standard import calibration as calibration_table
 from outagefl.analysis.tables.standard.claims import page_rows
-from outagefl.analysis.wording.advice import read_advice
+from outagefl.analysis.wording.advice import describe_ties, read_advice
 from outagefl.analysis.wording.claims import capitalised, notices
 from outagefl.analysis.wording.outcomes import MEANINGS
 from outagefl.analysis.wording.papers import in_order
@@ -197,11 +197,12 @@ def _take_ranking(study: sections.Section, group: sections.Group, tables: Path) 
     by_anchor = {each.anchor: each for each in group.items}
     items = [by_anchor[anchor] for anchor in anchors if anchor in by_anchor]
     group.items[:] = [each for each in group.items if each.anchor not in anchors]
+    tidy = ranking.read_ranking(tables / "ranking.csv")
     return {
         "study": study,
         "group": group,
-        "advice": read_advice(tables, has_cost=len(items) > 1),
-        "findings": describe_ranking(ranking.read_ranking(tables / "ranking.csv")),
+        "advice": [*describe_ties(tidy), *read_advice(tables, has_cost=len(items) > 1)],
+        "findings": describe_ranking(tidy),
         "tables": items,
         "curves": curves_of(group),
     }

@@ -19,7 +19,8 @@ from outagefl.study.margins import DEFAULT_MARGIN
 
 TARGET = 0.9  # the default target, as a share of the best final accuracy
 TEXTS = ("setting", "method", "label", "tuned", "edge", "left_out")  # the columns that hold no numbers
-LATER_TEXTS = ("untuned", "dataset", "training", "decision", "verdict", "reason", "tuning_flaw")  # not in all releases
+# Not all releases have written these.
+LATER_TEXTS = ("untuned", "fixed", "dataset", "training", "decision", "verdict", "reason", "tuning_flaw")
 CONDITIONS = "conditions"  # the column that says what only some engines of a ranking are subject to
 
 STEEP = 2.0  # a late gain above this many points is mentioned even if it is not significant

@@ -5,10 +5,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+from matplotlib.figure import Figure
+
 from outagefl.analysis.figures.engine.captions import add_note, copy_with_note
 from outagefl.analysis.figures.engine.distinct_styles import distinct_looks
 from outagefl.analysis.figures.engine.drawing import save, theme
 from outagefl.analysis.figures.engine.named import draw
+from outagefl.analysis.figures.standard.leaderboard import draw_leaderboard
 from outagefl.analysis.measurements.cells import Cells
 from outagefl.analysis.measurements.coverage import Coverage
 from outagefl.analysis.measurements.fidelity import AS_PUBLISHED, Fidelity, run_differences
@@ -16,6 +19,7 @@ from outagefl.analysis.measurements.runs import data_note, spec_of
 from outagefl.analysis.tables.engine.named import tabulate
 from outagefl.analysis.tables.engine.writers import Table, write_csv, write_html, write_latex
 from outagefl.analysis.tables.standard.differences import tabulate_differences
+from outagefl.analysis.tables.standard.leaderboard import tabulate_leaderboard
 from outagefl.analysis.tables.standard.theory import tabulate_check
 from outagefl.analysis.wording.added_methods import added_notes
 from outagefl.analysis.wording.coverage import describe_rest, partial_title, training_command
@@ -55,6 +59,8 @@ class NamedFiles:
         data = data_note(cells.index(), cells.root)
         if self.result.differences:
             self._write_table(tabulate_differences(self.result.differences, cells), notes, data)
+        elif self.result.leaderboard == "table":
+            self._write_table(tabulate_leaderboard(cells), notes, data, rest=self._rest(cells))
         elif self.result.table:
             self._tabulate(cells, notes, data)
         else:
@@ -82,10 +88,17 @@ class NamedFiles:
         """Write the figure, with the ``notes`` on its runs."""
         methods = list(dict.fromkeys(cell.method for cell in cells.cells))
         with theme(), distinct_looks(methods):
-            figure = draw(self.result, cells, self._rest)
+            figure = self._figure(cells)
         for note in (self.result.note, *notes):
             add_note(figure, note)
         save(figure, self.output["pdf"], self.output["png"])
+
+    def _figure(self, cells: Cells) -> Figure:
+        if not self.result.leaderboard:
+            return draw(self.result, cells, self._rest)
+        figure = draw_leaderboard(cells, self.result.title)
+        add_note(figure, self._rest(cells))
+        return figure
 
     def _tabulate(self, cells: Cells, notes: list[str], data: str) -> None:
         """Write the table of some cells, with the ``notes`` on its runs and the note on their ``data``."""
@@ -117,7 +130,7 @@ class NamedFiles:
         result = self.result
         heading, title = result.heading(self.name), title or result.title
         notes = list(filter(None, [*on_runs, *table.notes, result.note, data and f"Data: {data}."]))
-        source = "" if result.differences else f" ({heading} in the source)"
+        source = "" if result.differences or result.leaderboard else f" ({heading} in the source)"
         caption = f"{title}{source}. {table.caption}"  # LaTeX gives the table its own number
         latex_label = f"{self.study}-{self.name}".replace("_", "-")
         printed = [rest, *notes] if rest and prints_rest else notes
@@ -137,7 +150,8 @@ class NamedFiles:
 
 def _deviations(cells: Cells) -> str:
     differences = deviations_of(cells)
-    return f"not as in the paper ({differences})" if differences else ""
+    source = "study" if cells.settings.get("own_settings") else "paper"
+    return f"not as in the {source} ({differences})" if differences else ""
 
 
 def deviations_of(cells: Cells) -> str:

@@ -5,7 +5,8 @@
     indexes → the methods paragraph and references of each study
 
 An experiment of which a selection has only some runs gets an index, for the claims, and nothing else.
-So does one that trains the methods of ``add_to``, but the claims do not read its index.
+So does one that trains the methods of ``add_to``, but the claims do not read its index. So does one that a leaderboard
+shows.
 Theory checks need no runs. Descriptions of data and scenarios are made only on request.
 
 Each kind of step is defined in ``kinds``. ``workflow/rules`` has one rule for each, and spells out the same output
@@ -27,7 +28,7 @@ from outagefl.analysis.report import template_files
 from outagefl.analysis.report.shipped import shipped_checksums
 from outagefl.analysis.steps.added_methods import extended_result
 from outagefl.analysis.steps.checks.named_results import check_listed, check_result
-from outagefl.analysis.steps.checks.recorded_metrics import require_recorded_metrics
+from outagefl.analysis.steps.checks.recorded_metrics import require_recorded_metrics, require_traffic
 from outagefl.analysis.steps.checks.scores import require_suitable_scores
 from outagefl.analysis.steps.definition import PUBLISHED, ResultStep, scale_file
 from outagefl.analysis.steps.kinds.claims import CLAIM_DETAILS, ClaimsStep
@@ -129,6 +130,7 @@ def _checked_results(settings: Settings, plan: Plan, folder: Path, targets: Coll
     claims = registry.declared_claims(settings, folder)
     require_suitable_scores(settings, plan, claims)
     require_recorded_metrics(plan, claims, settings.scale)
+    require_traffic(plan, settings)
     for study, declared in settings.study_settings.items():
         for name in declared.results:
             check_listed(study, name, declared, full[study])
@@ -507,8 +509,12 @@ class Results:
 
     @property
     def _compared(self) -> dict[str, PlannedExperiment]:
-        whole = {name: each for name, each in self.plan.whole_experiments.items() if not self._is_copy(each)}
+        whole = {name: each for name, each in self.plan.whole_experiments.items() if self._has_own_outputs(each)}
         return {name: each for name, each in whole.items() if self.compared is None or name in self.compared}
+
+    def _has_own_outputs(self, experiment: PlannedExperiment) -> bool:
+        has_leaderboard = self.settings.study_settings[experiment.study].has_leaderboard(experiment.name)
+        return not has_leaderboard and not self._is_copy(experiment)
 
     def _is_copy(self, experiment: PlannedExperiment) -> bool:
         """Return whether an experiment only trains the methods that ``add_to`` adds to a result."""

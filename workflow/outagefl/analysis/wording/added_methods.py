@@ -11,13 +11,14 @@ from outagefl.study.display import label
 from outagefl.study.formats.study import Method, Style
 from outagefl.study.lookup import get_dotted
 from outagefl.study.resolve import dotted_keys
-from outagefl.study.tuning import STEP_SIZES, tuned_keys
+from outagefl.study.tuning import FACTOR, STEP_SIZES, TUNED, tuned_keys
 from outagefl.study.typed_run import Spec
 from outagefl.study.unpublished import Unpublished
 
 RATES = (*STEP_SIZES, "training.schedule")
 # The parts of a spec that a method can set for its runs alone, besides its rule.
 SETTINGS = Method.model_fields.keys() - {"rule", "choose", *Style.model_fields}
+MOST_NAMED = 12  # of the methods whose runs were reused
 # docs/how_to/add_a_row.md describes this measurement.
 PROCESSORS = (
     "Rounding differs between processors, which moved the accuracies of a small network by 0.06 points on average "
@@ -29,14 +30,21 @@ def added_notes(cells: Cells) -> Iterator[str]:
     """Yield the notes on a result's added methods, if it has any."""
     added = [cell for cell in cells.cells if cell.is_added]
     if added:
-        yield f"Added to the paper's methods: {listing(label(cell.method) for cell in added)}."
+        yield f"Added to the {_source(cells)}'s methods: {listing(label(cell.method) for cell in added)}."
     if any(cell.runs for cell in added):
         yield from _own_settings(cells)
-        yield " ".join(_learning_rates(cells))
+        is_tuned_equally = all(cell.levels.get(FACTOR) == TUNED for cell in cells.cells)
+        if not is_tuned_equally:
+            yield " ".join(_learning_rates(cells))
         runs = [(cell.method, run) for cell in cells.cells for _, run in cell.runs]
-        reused = [label(method) for method, run in runs if is_reused(cells.root / run)]
+        reused = dict.fromkeys(label(method) for method, run in runs if is_reused(cells.root / run))
         if reused:
-            yield f"Stored runs were reused for {listing(reused)}. {PROCESSORS}"
+            whom = listing(reused) if len(reused) <= MOST_NAMED else f"{len(reused)} methods"
+            yield f"Stored runs were reused for {whom}. {PROCESSORS}"
+
+
+def _source(cells: Cells) -> str:
+    return "study" if cells.settings.get("own_settings") else "paper"
 
 
 def _own_settings(cells: Cells) -> Iterator[str]:
@@ -65,7 +73,7 @@ def _learning_rates(cells: Cells) -> Iterator[str]:
             exceptions.setdefault(label(cell.method), []).extend(other)
         elif cell.is_added and any(_other_rates(spec, each) for each in of_paper):
             borrowed.append(f"{label(cell.method)} has those of {label(nearest.method)}")
-    source = "study" if cells.settings.get("own_settings") else "paper"
+    source = _source(cells)
     if exceptions:
         named = listing(f"{method} ({', '.join(dict.fromkeys(rates))})" for method, rates in exceptions.items())
         yield f"The learning rates of {named} are not the {source}'s."

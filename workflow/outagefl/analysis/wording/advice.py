@@ -15,6 +15,7 @@ from outagefl.data.input_summary import format_duration
 from outagefl.data.trace import DAY
 from outagefl.study.display import counted
 
+BENCHMARK_FLAGS = "--dataset fashion_mnist --clients 100"  # with these, `outagefl rank` has the benchmark's task
 NOTABLE_LOST = 1  # % of the selected clients
 NOTABLE_COST = 2  # points; outages that surely cost more than this get advice of their own
 
@@ -28,6 +29,26 @@ def read_advice(tables: Path, *, has_cost: bool) -> list[str]:
     """
     costs = outage_cost.read_outage_cost(tables / "outage_cost.csv") if has_cost else None
     return advise(ranking.read_ranking(tables / "ranking.csv"), costs)
+
+
+def describe_ties(tidy: pd.DataFrame) -> list[str]:
+    """Return a warning for each setting in which half of the other rules, or more, cannot be told from the best."""
+    settings = tidy[tidy["left_out"] == ""].groupby("setting", sort=False)
+    warnings = []
+    for name, rows in settings:
+        best, others = rows.iloc[0], rows.iloc[1:]
+        tied = others[others["tied"].astype(bool)]
+        if tied.empty or 2 * len(tied) < len(others):
+            continue
+        which = f"{len(tied)} of the {len(others)} other rules are" if len(tied) > 1 else f"{join_labels(tied)} is"
+        text = (
+            f"This task does not separate the rules. With {counted(str(int(best['n'])), 'seeds')}, {which} not "
+            f"significantly behind the best, {best['label']}."
+        )
+        if best.get("dataset") == "digits":
+            text += f" The digits are too easy, so rank the rules on the benchmark's task: add {BENCHMARK_FLAGS}."
+        warnings.append(f"{name}: {text}" if settings.ngroups > 1 else text)
+    return warnings
 
 
 def advise(tidy: pd.DataFrame, costs: pd.DataFrame | None = None) -> list[str]:
@@ -83,6 +104,8 @@ def _recommendation(choice: Recommendation, rows: pd.DataFrame) -> Iterator[str]
         "Provisional recommendation" if (ranking.with_verdicts(rows)["tuning_flaw"] != "").any() else "Recommendation"
     )
     yield f"{heading}: use {rule['label']}" + (f", with {rule['tuned']}." if rule["tuned"] else ".")
+    if rule.get("fixed"):
+        yield f"Its other options are {rule['fixed']}."
     if rule["tuned"] and rule.get("training"):
         yield f"These values were tuned for {rule['training']}; tune them again for another task."
     if not choice.is_best and math.isnan(rule["low"]):

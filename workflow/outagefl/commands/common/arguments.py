@@ -50,17 +50,10 @@ def add_config(parser: argparse.ArgumentParser) -> None:
         action="append",
         default=[],
         metavar="NAME",
-        help="sfg, fedswe, dflaa, or your study's name or folder; a folder may also be given without the flag. "
-        "For several studies, repeat the flag or use commas",
+        help="sfg, fedswe, dflaa, benchmark, or your study's name or folder; a folder may also be given without the "
+        "flag. For several studies, repeat the flag or use commas",
     )
-    group.add_argument(
-        "--local",
-        action="append",
-        default=[],
-        type=_local,
-        metavar="SOURCE=PATH",
-        help="read a data set or trace from this path instead of downloading it; may be repeated",
-    )
+    add_data_access(group)
     group.add_argument(
         "--reuse",
         action="append",
@@ -84,7 +77,6 @@ def add_config(parser: argparse.ArgumentParser) -> None:
         "--rehearse", action="store_true", default=None, help="test with a few rounds per run; gives no verdicts"
     )
     group.add_argument("--device", choices=["auto", "cpu", "cuda"], help="where to train")
-    group.add_argument("--offline", action=argparse.BooleanOptionalAction, help="never use the network")
     group.add_argument(
         "--configfile",
         action="append",
@@ -97,6 +89,19 @@ def add_config(parser: argparse.ArgumentParser) -> None:
         "--config", action="extend", nargs="*", default=[], metavar="KEY=VALUE", help="set any key to a YAML value"
     )
     group.add_argument("--pairs", dest="config", action="extend", type=_pairs, help=argparse.SUPPRESS)
+
+
+def add_data_access(parser: argparse._ActionsContainer) -> None:
+    """Declare the flags ``--local`` and ``--offline``."""
+    parser.add_argument(
+        "--local",
+        action="append",
+        default=[],
+        type=_local,
+        metavar="SOURCE=PATH",
+        help="read a data set or trace from this path instead of downloading it; may be repeated",
+    )
+    parser.add_argument("--offline", action=argparse.BooleanOptionalAction, help="never use the network")
 
 
 def add_only(parser: argparse._ActionsContainer, form: str, meaning: str) -> None:

@@ -23,7 +23,13 @@ from outagefl.execution.cache.unfinished import saved_round, share_left
 from outagefl.execution.costs import UNKNOWN_WORK, CostModel, ImageFacts, trains_on_gpu
 from outagefl.execution.orchestration import events
 from outagefl.execution.orchestration.events import Event
-from outagefl.execution.orchestration.job_log import WARNING, last_lines, training_progress, warnings_in
+from outagefl.execution.orchestration.job_log import (
+    WARNING,
+    finished_trials,
+    last_lines,
+    training_progress,
+    warnings_in,
+)
 from outagefl.live import View
 from outagefl.study.settings import Settings
 
@@ -69,6 +75,7 @@ class Progress:
         self._finished: set[str] = set()  # runs and steps
         self._trained: dict[int, dict[str, float]] = {}  # job → name of a run → the share that its log has reported
         self._kinds: dict[int, dict[str, Kind]] = {}  # training job → the kind of each of its parts
+        self._trials: dict[int, int] = {}  # job of a search → the number of its finished trials
         self._began: dict[int, float] = {}  # job → start time
         self._is_error = False
         self._is_repeat = False  # whether the current error was shown before, and the workflow repeats it at its end
@@ -139,9 +146,12 @@ class Progress:
         self.share = done / (sum(total.values()) or 1)
         runs = "1 run is" if len(self._runs) == 1 else f"{len(self._runs)} runs are"
         counts = [f"{len(self._runs & self._finished)} of {runs} trained"] if self._runs else []
+        if trials := sum(self._trials.values()):
+            counts.insert(0, f"{trials:,} tuning trial{'s are' if trials > 1 else ' is'} done")
         if searches := sum(job.may_end_early and not job.has_ended for job in jobs.values()):
             counts.append(f"{searches} search{'es' * (searches > 1)} may end early")
-        count = ", and ".join(counts) or "No run is missing"
+        *first, last = counts or ["No run is missing"]
+        count = f"{', '.join(first)}, and {last}" if first else last
         if self._has_costs or self._forecast.knows_speed:
             yield f"About {duration(left)} left. {count}."
         else:
@@ -193,6 +203,7 @@ class Progress:
         log = last_lines(self._logs[job], self._began[job])
         for warning in warnings_in("\n".join(log)):
             self._warnings.setdefault(warning, False)
+        self._trials[job] = max(self._trials.get(job, 0), finished_trials("\n".join(log)))
         for name, done, rounds, _ in training_progress("\n".join(log)):
             self._trained.setdefault(job, {})[name] = self._share_trained(name, done, rounds)
         return log

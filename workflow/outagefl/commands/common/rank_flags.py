@@ -44,6 +44,9 @@ def add_flags(parser: argparse.ArgumentParser) -> None:
     """Declare the flags."""
     add = parser.add_argument
     add("--data", type=Path, metavar="PATH", help="your table, arrays, texts or LEAF files; each user becomes a client")
+    add(
+        "--dataset", metavar="NAME", help="a published data set, such as the benchmark's fashion_mnist; default: digits"
+    )
     add("--model", metavar="FILE|KIND", help="a Python file with a function build, or a network such as mlp")
     add(
         "--cohort", type=_count, metavar="N", help="how many clients the server selects in a round; default: all online"
@@ -105,9 +108,12 @@ def read_flags(arguments: argparse.Namespace) -> FlagSettings:
                 f"--{flag} makes a server follow the trace in seconds, whereas gossip follows it in rounds; expected "
                 f"either --{flag} or {choice}"
             )
-    if given.get("data") and arguments.images:
-        raise ConfigError("--data and --images both give the data set; expected one of them")
+    sources = list(filter(given.get, ("data", "images", "dataset")))
+    if len(sources) > 1:
+        raise ConfigError(f"--{sources[0]} and --{sources[1]} both give the data set; expected one of them")
     flags = FlagSettings()
+    if given.get("dataset"):
+        flags.setting["dataset"] = component(arguments.dataset, "dataset", {}, "--dataset")
     _add_server(arguments, flags)
     _add_network(arguments, flags)
     _add_data(arguments, flags)
@@ -152,8 +158,7 @@ def _add_network(arguments: argparse.Namespace, flags: FlagSettings) -> None:
     flags.setting["model"] = {"kind": kind, **options}
     components.check("model", flags.setting["model"], "--model")
     check(flags.setting["model"], "Model", "--model-option")
-    # The packaged limit suits the default network. It would turn every step of a network with larger gradients into a
-    # normalised step, which is not how the user's clients train.
+    # A copy of an earlier config/rank clips gradients at a limit that suits only the default network.
     flags.defaults["training"] = {"clip_norm": None}
 
 

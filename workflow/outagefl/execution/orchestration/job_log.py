@@ -25,6 +25,8 @@ SCARCE = 100e6  # a disk with fewer free bytes counts as full
 TAIL = 20_000  # bytes at the end of a log, enough for one line about each run in training, including batched runs
 PROGRESS = "%s: round %d/%d, %s, ETA %.0f s"  # the log line that reports a run's progress, with ``logged_score``
 ROUND = "%s: round %d/%d, accuracy %.3f, ETA %.0f s"  # the same line if the score is the accuracy
+TRIAL = "trial %d of at most %d: %s: %s"  # the log line that reports a trial of a search, with its values and score
+_TRIAL_PATTERN = re.compile(r"^trial (\d+) of at most ", re.MULTILINE)
 _PROGRESS_PATTERN = re.compile(
     r"(\S+): round (\d+)/(\d+), (\w+) (-?(?:[\d.]+(?:e[+-]\d+)?|inf|nan))( [^\n]*?)?(?:, ETA|$)", re.MULTILINE
 )
@@ -115,6 +117,11 @@ def training_progress(text: str) -> Iterator[tuple[str, int, int, float]]:
     """Yield the run's name, the round, the number of rounds and the logged score from each ``PROGRESS`` line."""
     for name, done, total, _, value, _ in _PROGRESS_PATTERN.findall(text):
         yield name, int(done), int(total), float(value)
+
+
+def finished_trials(text: str) -> int:
+    """Return the number of the last trial that a search's log reports, or 0."""
+    return max(map(int, _TRIAL_PATTERN.findall(text)), default=0)
 
 
 def training_scores(text: str) -> Iterator[tuple[str, int, str, str, float]]:

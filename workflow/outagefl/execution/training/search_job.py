@@ -17,6 +17,7 @@ from typing import Any
 from outagefl.errors import DataError, TrainingError
 from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.cache.tuning import RangeSearch
+from outagefl.execution.orchestration.job_log import TRIAL
 from outagefl.execution.store.run_folder import is_finished
 from outagefl.files import write_json
 from outagefl.simulation.metric_info import MetricInfo, read_objective
@@ -102,7 +103,7 @@ def run_search(planned: RangeSearch, root: Path, train: Trainer) -> Choice:
             outcomes.append(None if has_diverged else merit(fmean(scores), metric()))
             shown = f"{fmean(scores):.2f} %" if metric().is_percent else f"{fmean(scores):.4g} {metric().unit}".rstrip()
             number = len(candidates) + len(infeasible)
-            log.info("trial %d of at most %d: %s: %s", number, settings["budget"], trial, shown)
+            log.info(TRIAL, number, settings["budget"], trial, shown)
         return outcomes
 
     axes = {key: Axis(**axis) for key, axis in settings["axes"].items()}

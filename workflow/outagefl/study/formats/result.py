@@ -1,7 +1,7 @@
 """The model of a named result: a table or figure of the paper, under the paper's own number."""
 
 from collections.abc import Mapping
-from typing import Annotated, Any, Self
+from typing import Annotated, Any, Literal, Self
 
 from pydantic import Field, model_validator
 
@@ -30,6 +30,11 @@ class NamedResult(FileModel):
     differences: Some[str] | Unset = Field(
         default=None, description="a list of methods, for a table of their paired differences to each other method"
     )
+    leaderboard: Literal["table", "figure"] | Unset = Field(
+        default=None,
+        description="table or figure: all methods from best to worst in each setting, tuned if the experiment has "
+        "tune; the figure needs evaluation.costs, and the experiment gets no tables and figures of its own",
+    )
     theory: Text | Unset = Field(default=None, description="the theory check that draws it")
     quantities: dict[str, Text] = Field(
         default={}, description="for a table from a theory check, a mapping of the check's quantities to headings"
@@ -39,8 +44,8 @@ class NamedResult(FileModel):
 
     @model_validator(mode="after")
     def _is_made_one_way(self) -> Self:
-        self.require_one("table", "figure", "differences", "theory", "omitted")
-        if (self.table or self.differences) and not self.experiment:
+        self.require_one("table", "figure", "differences", "leaderboard", "theory", "omitted")
+        if (self.table or self.differences or self.leaderboard) and not self.experiment:
             raise MissingKeyError("experiment", "the experiment whose runs the table shows")
         if self.quantities and not self.theory:
             raise MissingKeyError("theory", "the theory check that computes the quantities")
@@ -54,7 +59,7 @@ class NamedResult(FileModel):
     @property
     def is_table(self) -> bool:
         """Whether it is a table, of runs or of a theory check."""
-        return bool(self.table or self.differences or self.quantities)
+        return bool(self.table or self.differences or self.quantities or self.leaderboard == "table")
 
     @property
     def experiments(self) -> list[str]:

@@ -13,6 +13,8 @@ from outagefl.analysis.claims.verdicts import NOT_RUN, to_table
 from outagefl.analysis.report.summary.finding import Statement, StudyFinding, findings
 from outagefl.analysis.report.summary.methods import RankedMethods, has_comparisons, read_methods
 from outagefl.analysis.report.summary.quote import RecordedFinding, recorded_findings
+from outagefl.analysis.tables.standard.contents import current_contents
+from outagefl.analysis.tables.standard.leaderboard import read_leaderboard
 from outagefl.analysis.wording.findings import Finding
 from outagefl.analysis.wording.papers import in_order
 from outagefl.execution.selection.entries import OnlyEntry
@@ -39,6 +41,7 @@ class StudySummary:
         is_brief: Whether its methods are ranked in one line, so that several packaged papers fit on a screen.
         paper: The paper that it reproduces, if it names one.
         findings: What the runs of several scales found about a packaged paper. They take the place of ``statements``.
+        leaderboards: The rows of each of its leaderboards that has runs.
     """
 
     name: str
@@ -54,6 +57,7 @@ class StudySummary:
     is_brief: bool = False
     paper: Paper | None = None
     findings: Sequence[Finding] = ()
+    leaderboards: Sequence[pd.DataFrame] = ()
 
     @property
     def claim(self) -> str:
@@ -140,7 +144,15 @@ def _summarise(
         other_experiments=others,
         claims=int((evaluated["study"] == name).sum()),
         paper=Paper.model_validate(paper) if paper else None,
+        leaderboards=_leaderboards(folder, name, study),
     )
+
+
+def _leaderboards(folder: Path, name: str, study: Mapping[str, Any]) -> list[pd.DataFrame]:
+    tables = [result for result, declared in study.get("results", {}).items() if declared.get("leaderboard") == "table"]
+    entries = current_contents(folder) if tables else []
+    written = [each for each in entries if each.study == name and each.name in tables and each.is_written]
+    return [read_leaderboard(folder / entry.file) for entry in written if entry.trained]
 
 
 def _packaged_study(name: str, title: str) -> Mapping[str, Any]:

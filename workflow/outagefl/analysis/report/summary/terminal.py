@@ -2,11 +2,17 @@
 
 import textwrap
 from collections.abc import Iterator, Sequence
+from itertools import compress
+
+import pandas as pd
 
 from outagefl.analysis.measurements.numbers import NO_BREAK
 from outagefl.analysis.report.summary.finding import Statement, StudyFinding
 from outagefl.analysis.report.summary.methods import RankedMethods
 from outagefl.analysis.report.summary.studies import StudySummary
+from outagefl.analysis.stats.ranking import score_of
+from outagefl.analysis.tables.standard.leaderboard import for_readers
+from outagefl.analysis.wording import leaderboard
 from outagefl.analysis.wording.papers import cite
 
 WIDTH = 120  # characters
@@ -31,6 +37,8 @@ def format_summaries(summaries: Sequence[StudySummary], width: int = WIDTH, *, i
                 noun = "experiments" if len(study.other_experiments) > 1 else "experiment"
                 others = f"The report also has the {noun} {', '.join(study.other_experiments)}."
                 lines += _indented(others, width)
+        for tidy in study.leaderboards:
+            lines += ["", *_leaderboard(tidy, width)]
         paragraphs.append("\n".join(lines))
     if key := _key(summaries):
         paragraphs.append(textwrap.fill(key, width))
@@ -106,6 +114,22 @@ def _table(methods: RankedMethods, width: int) -> Iterator[str]:
         yield from map(line, rows)
     for note in methods.notes:
         yield from _indented(note, width)
+
+
+def _leaderboard(tidy: pd.DataFrame, width: int) -> Iterator[str]:
+    shown = for_readers(tidy)
+    score = score_of(tidy)
+    yield from _indented(
+        f"{score.heading}, as the mean of {leaderboard.count_seeds(tidy)}. {leaderboard.GROUPS}", width
+    )
+    headings, *rows = shown.droplevel(0).to_string().splitlines()
+    yield f"    {headings}"
+    engines = shown.index.get_level_values(0)
+    for engine in engines.unique():
+        yield f"  {engine}:"
+        yield from (f"    {row}" for row in compress(rows, engines == engine))
+    for caveat in leaderboard.caveats(tidy):
+        yield from _indented(caveat, width)
 
 
 def _indented(text: str, width: int) -> list[str]:

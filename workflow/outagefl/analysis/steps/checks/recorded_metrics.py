@@ -13,6 +13,7 @@ from outagefl.execution.cache.plan import Plan, PlannedExperiment
 from outagefl.study.always_online import ALWAYS_ONLINE
 from outagefl.study.expand import ExperimentRun
 from outagefl.study.formats.claim import Claim
+from outagefl.study.settings import Settings
 
 
 def require_recorded_metrics(plan: Plan, claims: ClaimEntries, scale: str) -> None:
@@ -41,6 +42,18 @@ def require_recorded_metrics(plan: Plan, claims: ClaimEntries, scale: str) -> No
             measured = " of ".join(repr(claim.measure[key]) for key in ("kind", "metric") if key in claim.measure)
             for requirement in requirements.of_measure(claim.measure):
                 _require(requirement, runs, f"claims: {study}.{name}.measure: {measured}")
+
+
+def require_traffic(plan: Plan, settings: Settings) -> None:
+    """Raise ConfigError if the figure of a leaderboard would show runs that do not record their traffic."""
+    for experiment in plan.experiments.values():
+        is_recorded = all(run.spec["evaluation"].get("costs") for _, run in experiment.members)
+        for name, result in settings.study_settings[experiment.study].results.items():
+            if result.leaderboard == "figure" and experiment.name in result.experiments and not is_recorded:
+                raise ConfigError(
+                    f"studies.{experiment.study}.results.{name}.leaderboard: 'figure' shows the traffic of runs "
+                    "(expected: evaluation: {costs: true} in the setting)"
+                )
 
 
 def _needs_of_outputs(experiment: PlannedExperiment) -> Iterator[tuple[str, Requirement, list[ExperimentRun]]]:

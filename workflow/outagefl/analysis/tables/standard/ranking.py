@@ -20,8 +20,13 @@ from outagefl.simulation.metric_info import SCORE
 from outagefl.study import tuning
 from outagefl.study.always_online import ALWAYS_ONLINE
 from outagefl.study.display import label
+from outagefl.study.spec import DEFAULTS
 
 BYTES = 4  # per model parameter
+TRAINING_PHRASES = {
+    "schedule": "a rate that is divided by √(t/10 + 1) in round t",
+    "clip_norm": "gradients that are clipped at the norm {}",
+}
 
 
 def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: float | None) -> pd.DataFrame:
@@ -72,7 +77,8 @@ def rank(index: pd.DataFrame, root: Path, tail: float, margin: float, target: fl
             "changes_training": _changes_training(spec),
             "duration": _duration(folders) if spec.get("devices") else math.nan,
             **participation,
-            "training": _describe_training(spec["training"]) if "training" in spec else "",
+            "fixed": _fixed_options(spec),
+            "training": _describe_training(spec) if "training" in spec else "",
             "dataset": spec["dataset"]["kind"],
             "margin": margin,
             **spent[method],
@@ -126,13 +132,23 @@ def _participation(folders: list[Path]) -> dict[str, float]:
     return {"updates": updates, "lost": lost, "without_updates": sum(map(runs.has_no_update, folders))}
 
 
-def _describe_training(training: Mapping[str, Any]) -> str:
-    """Describe the local training that a tuned learning rate belongs to."""
+def _fixed_options(spec: Mapping[str, Any]) -> str:
+    """List the options that a run's rule was given and that were not tuned, with their values."""
+    tuned = tuning.tuned_keys(spec)
+    options = {key: value for key, value in spec["rule"].items() if key != "kind" and f"rule.{key}" not in tuned}
+    return ", ".join(f"{key_name(key)} {value_name(value)}" for key, value in options.items())
+
+
+def _describe_training(spec: Mapping[str, Any]) -> str:
+    """Describe the local training that a tuned learning rate belongs to, with all that differs from plain SGD."""
+    training, tuned = spec["training"], tuning.tuned_keys(spec)
     unit = "epochs" if training.get("unit") == "epochs" else "steps"
-    decay = (
-        ", and a rate that is divided by √(t/10 + 1) in round t" if training.get("schedule") == "inverse_sqrt" else ""
-    )
-    return f"{training['steps']} local {unit} with batches of {training['batch_size']}{decay}"
+    parts = [f"{training['steps']} local {unit} with batches of {training['batch_size']}"]
+    for key, default in DEFAULTS.items():
+        value = training.get(key, default)
+        if value != default and key != "unit" and f"training.{key}" not in tuned:
+            parts.append(TRAINING_PHRASES.get(key, f"{key_name(key)} {{}}").format(value_name(value)))
+    return ", and ".join(parts)
 
 
 def _duration(folders: list[Path]) -> float:

@@ -27,10 +27,11 @@ def matrix(
     min_coverage: float,
     drop_never_online: bool,
     replacement: str,
+    repeat_slot: int = 0,
 ) -> NDArray[np.bool_]:
     """Draw a device for each client and replay its states, one slot per round, (rounds, clients).
 
-    ``trace`` is the file of a prepared trace (``outagefl.data.trace``), which repeats after its last slot.
+    ``trace`` is the file of a prepared trace (``outagefl.data.trace``), which repeats from ``repeat_slot``.
     ``study.spec`` explains the other options. ``drop_never_online`` exists because a client that never takes part
     scores the same under every method.
 
@@ -40,9 +41,10 @@ def matrix(
     """
     state = traces.load(trace).state
     checks.whole("availability.start_slot", start_slot, 0, len(state) - 1)
+    checks.whole("availability.repeat_slot", repeat_slot, 0, start_slot)
     known = state != UNKNOWN
     devices = np.flatnonzero(known.mean(axis=0) >= (1 if unknown == "drop_device" else min_coverage))
-    slots = (start_slot + np.arange(rounds)) % len(state)
+    slots = repeat_slot + (start_slot - repeat_slot + np.arange(rounds)) % (len(state) - repeat_slot)
     ever_online = _online(state[np.ix_(np.unique(slots), devices)], unknown).any(axis=0)
     if len(devices) and not ever_online.any():
         raise InputError(_nobody(state[:, devices], unknown, start_slot, rounds))
