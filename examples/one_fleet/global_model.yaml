@@ -3,11 +3,11 @@ overrides:
   one_fleet:
     setting: {evaluated: global}
     methods:
-      fedswe: {server_learning_rate: 16, training: {learning_rate: 0.2}}
+      fedswe_km: {server_learning_rate: 16, training: {learning_rate: 0.2}}
       fedavg_active: {training: {learning_rate: 0.8}}
     experiments:
       main:
         title: The server rules, scored by their global models
-        methods: [fedavg_active, fedswe]
+        methods: [fedavg_active, fedswe_km]
         tune: null
         analysis: {baseline: [fedavg_active]}

@@ -28,13 +28,12 @@ setting:
   topology: {kind: random_regular, degree: 6}    # for both kinds of gossip
   round_seconds: 1            # for asynchronous gossip; tau then counts rounds
 
+standard_methods: &methods [fedavg_active, fedswe_km, dfedavg, sfg_cut, soft_dsgd, dflaa]    # from config/rank/methods.yaml
 methods:
-  fedavg_active: {rule: fedavg_active}
-  fedswe: {rule: {kind: fedswe, k: 50, innovation_clip: 0.5}}    # clipped as in its authors' code
-  dfedavg: {engine: gossip, rule: dfedavg, colour: "#56b4e9"}
-  sfg_cut: {engine: gossip, rule: {kind: sfg_cut, margin: 1}, colour: "#0173b2"}
-  soft_dsgd: {engine: events, rule: {kind: soft_dsgd, over: in_neighbours}}
-  dflaa: {engine: events, rule: {kind: dflaa, tau: 5, beta: 0.05, c_min: 0.1, q_floor: 0.05, update_on: reception}}
+  fedswe_km: {rule: {k: 50}}
+  dfedavg: {colour: "#56b4e9"}
+  sfg_cut: {colour: "#0173b2"}
+  dflaa: {rule: {tau: 5}}
 
 seeds: 5
 
@@ -47,14 +46,5 @@ analysis:
 experiments:
   main:
     title: A server, gossip and asynchronous gossip, tuned equally
-    methods: [fedavg_active, fedswe, dfedavg, sfg_cut, soft_dsgd, dflaa]
-    tune:
-      space:                  # each method searches the keys that it has
-        training.learning_rate: {low: 0.025, high: 0.8}
-        # FedSWE clips its step, and then keeps the share |A| / (|A| + k) of it: an eleventh with five phones online.
-        server_learning_rate: {low: 0.5, high: 32}
-        rule.k: {low: 1, high: 200, step: 4}
-        rule.margin: {low: 0.5, high: 8, min: 0.5}
-        rule.tau: {low: 1.25, high: 20, step: 4}
-      trials: 60
-      keep_untuned: false
+    methods: *methods
+    tune: {standard: true, keep_untuned: false, curves: false}    # with the ranges of config/rank/search.yaml
