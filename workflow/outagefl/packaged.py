@@ -12,6 +12,7 @@ from outagefl.errors import ConfigError, unknown
 ROOT = Path(__file__).resolve().parents[2]  # a checkout, or the folder of an installed wheel, which has the same layout
 CONFIG = ROOT / "config"
 BENCHMARK = "benchmark"  # the packaged study that is no paper
+BENCHMARK_RECORD = "recorded/benchmark.tar.xz"  # of all recorded runs, only these come with the wheel
 FOLDERS = ("config", "profiles", "report")
 
 
@@ -21,7 +22,7 @@ def find(path: Path | str, project: Path = Path()) -> Path:
     If neither exists, the path is returned unchanged. The path of the user's file is relative to ``project``.
     """
     path = Path(path)
-    has_packaged = any(map(path.is_relative_to, FOLDERS)) and (ROOT / path).exists()
+    has_packaged = any(map(path.is_relative_to, (*FOLDERS, BENCHMARK_RECORD))) and (ROOT / path).exists()
     if not has_packaged:
         return path
     folder, *inside = path.parts

@@ -477,7 +477,7 @@ def assert_fleet_table_as_printed(experiment):
     comparisons = pd.read_csv(experiment / "comparisons.csv", index_col=["baseline", "method"]).fillna({"reason": ""})
     page = (RECORDED.parent / "examples/one_fleet/README.md").read_text().replace("−", "-")
     for baseline, baseline_label, method, label in (
-        ("fedavg_active", "FedAvg", "fedswe", "FedSWE"),
+        ("fedavg_active", "FedAvg", "fedswe_km", "FedSWE"),
         ("dfedavg", "DFedAvg", "sfg_cut", "SFG-Cut"),
         ("soft_dsgd", "Soft-DSGD", "dflaa", "DFL-AA"),
     ):

@@ -42,8 +42,8 @@ def shrink_with_phones(study):
 
 def shrink_one_fleet(study):
     """Also keep only the papers' own methods, one for each engine."""
-    study["experiments"]["main"]["methods"] = ["fedswe", "sfg_cut", "dflaa"]
-    study["analysis"]["baseline"] = "fedswe"
+    study["experiments"]["main"]["methods"] = ["fedswe_km", "sfg_cut", "dflaa"]
+    study["analysis"]["baseline"] = "fedswe_km"
     return shrink_with_phones(study)
 
 

@@ -17,9 +17,11 @@ from outagefl.analysis.stats import ranking
 from outagefl.analysis.wording.ranking import describe_ranking
 from outagefl.commands.rank import execute, project_of
 from outagefl.errors import OutageflError
+from outagefl.execution.cache.plan import make_input, with_needs
 from outagefl.execution.replayed_trace import read_replayed_trace
 from outagefl.packaged import ROOT
 from outagefl.rank.fleet_study import packaged_study
+from outagefl.simulation.scenario.inputs import load_array
 from outagefl.study import tuning
 from outagefl.study.styles import packaged_studies
 from tests.workflow import warm
@@ -48,8 +50,7 @@ def test_every_rule_is_ranked_or_left_out(flags, left_out):
     specs = [run.spec for run in plan.runs.values()]
     assert plan.experiments["fleet/rules"].analysis["left_out"].keys() == left_out
     kinds = components.signatures(f"{specs[0]['engine']} rule").keys()
-    ablations = {"age_cut", "model_age", "oracle_gls", "placebo_cut", "random_mixing", "receiver_kept", "self_only"}
-    ablations |= {"amplify", "model_memory", "relative_variance"}  # the paper shows that these do harm
+    ablations = {"age_cut", "oracle_gls", "placebo_cut", "random_mixing", "receiver_kept", "self_only"}
     assert {spec["rule"]["kind"] for spec in specs} == kinds - left_out - ablations
     assert {search.most_runs for search in plan.searches.values()} == {120}
 
@@ -391,6 +392,79 @@ def test_a_rule_of_ones_own_is_ranked_and_the_stored_results_open_without_it():
     table = ranking.read_ranking(Path("results/rank-my/fleet/rules/tables/ranking.csv")).set_index("method")
     parameters = 65 * 64 + 65 * 10
     assert table.loc["mine", "server_bytes"] == 4 * parameters * (1 + 4)
+
+
+@pytest.mark.slow
+def test_the_recommendation_states_every_setting_and_its_recipe_gives_the_stated_score():
+    Path("small.yaml").write_text(
+        "setting: {training: {clip_norm: 0.5, schedule: inverse_sqrt, weight_decay: 0.001}}\n"
+        "analysis: {figures: [], tables: [ranking]}\n"
+        "experiments: {rules: {tune: {space: {training.learning_rate: [0.4, 3.2]}, seeds: [7]}}}"
+    )
+    flags = "--methods fedavg_active,fedavg_all --changes small.yaml --rounds 12 --clients 4 --seeds 6 --offline"
+    printed = " ".join(outagefl(f"rank --trace my.csv {flags}").split())
+    page = Path("results/rank-my/report.html").read_text()
+    for setting in ("clipped at the norm 0.5", "divided by √(t/10 + 1)", "weight decay 0.001"):
+        assert setting in printed
+        assert setting in page
+    # Both devices are online in these rounds, so the two rules are the same.
+    assert printed.index("This task does not separate the rules") < printed.index("accuracy (%)")
+    assert page.index("This task does not separate the rules") < page.index("ecommendation:")
+    assert "add --dataset fashion_mnist --clients 100" in printed
+
+    stated, command = re.search(r"and gives ([\d.]+) %: outagefl (reproduce .*config\.yaml)", printed).groups()
+    outagefl(command)
+    (comparisons,) = Path("results/recipe").glob("*/main/comparisons.csv")
+    assert f"{pd.read_csv(comparisons)['mean'].item():.2f}" == stated
+
+    study = Path(command.split()[-1]).with_name("study.yaml")
+    study.write_text("my own notes")
+    assert "_2/config.yaml" in outagefl(f"rank --trace my.csv {flags}")
+    assert study.read_text() == "my own notes"
+
+
+def write_matrix_that_begins_late():
+    states = np.ones((48, 3))
+    states[:18] = np.nan
+    states[18:24, 0] = np.nan
+    states[24:33, 1] = 0
+    np.save("late.npy", states)
+
+
+def test_time_before_the_recording_is_no_outage_and_unknown_states_are_named(capsys):
+    write_matrix_that_begins_late()
+    ranked = project("--trace", "late.npy", "--trace-option", "layout=times_by_devices", "--clients", "3", "--seeds", "2")
+    study = ranked.settings["study_settings"]["fleet"]
+    assert "online in 83.3 % of 30 slots, and unknown in 6.7 %" in study["title"]
+    assert "6.7 % are unknown and count as offline" in study["caveats"]
+    assert "Of the known states, 89.3 % are online" in study["caveats"]
+    plan = ranked.plan()
+    run = next(iter(plan.runs.values()))
+    for path in with_needs(plan, run.inputs["availability"]):
+        planned = plan.inputs[path]
+        needs = {name: Path(need) for name, need in planned.needs.items()} or {"source": Path("late.npy")}
+        make_input(planned.what, planned.spec, needs, Path(path))
+    online = load_array(run.inputs["availability"])
+    assert len(online) == 192
+    assert online.any(axis=1).all()  # also each time that the trace repeats
+
+
+def test_a_users_trace_can_be_tied_to_the_data():
+    Path("tied.yaml").write_text("setting: {availability: {kind: tied}}")
+    spec = first_specs("--methods", "mifa,fedau", "--changes", "tied.yaml")["mifa"]
+    assert spec["availability"]["of"] == first_specs("--methods", "mifa,fedau")["mifa"]["availability"]
+
+
+def test_a_published_data_set_is_read_offline_from_a_local_path():
+    Path("clothes").mkdir()
+    ranked = project("--dataset", "fashion_mnist", "--local", "fashion_mnist=clothes", "--offline")
+    assert ranked.config.offline
+    assert ranked.config.local["fashion_mnist"] == "clothes"
+    assert ranked.settings["study_settings"]["fleet"]["setting"]["dataset"] == {"kind": "fashion_mnist"}
+    with pytest.raises(OutageflError, match=r"--dataset.*'fashion_minst'.*fashion_mnist"):
+        project("--dataset", "fashion_minst")
+    with pytest.raises(OutageflError, match="--images and --dataset both give the data set"):
+        project("--dataset", "fashion_mnist", "--images", "clothes")
 
 
 def test_rules_of_all_engines_are_ranked_on_the_same_fleet_with_the_same_budget():

@@ -8,8 +8,11 @@ import pytest
 import yaml
 
 from outagefl.__main__ import command_line
+from outagefl.analysis.wording.advice import BENCHMARK_FLAGS
 from outagefl.commands.common.launch import prepare
 from outagefl.commands.rank import project_of
+from outagefl.study.config import read_study
+from outagefl.study.expand import experiment_runs
 from tests.paths import REPOSITORY
 
 FEDSWE_CLIP = 0.5  # util/util.py in the released code of FedAWE
@@ -37,6 +40,12 @@ def specs_of_one_fleet() -> Specs:
     return {member.method: member.spec for _, member in experiment.members}
 
 
+def specs_of_benchmark() -> Specs:
+    settings = read_study(REPOSITORY / "config/studies/benchmark.yaml")
+    runs = experiment_runs("benchmark", settings, "fleets")
+    return {run.method: run.spec for run in runs if run.factors["fleet"] == "random_phones"}
+
+
 def fedswe_rules(settings: Any) -> Iterator[Mapping[str, Any]]:
     """Yield each rule of the kind fedswe, at any depth of a YAML file."""
     if isinstance(settings, Mapping):
@@ -54,12 +63,17 @@ def test_every_packaged_method_of_fedswe_is_clipped() -> None:
         rules = fedswe_rules(yaml.safe_load(file.read_bytes()))
         if found := {rule.get("innovation_clip") for rule in rules}:
             clips[file.relative_to(REPOSITORY).as_posix()] = found
-    assert clips.keys() >= {"config/rank/server.yaml", "config/studies/fedswe.yaml", "examples/one_fleet/study.yaml"}
+    assert clips.keys() >= {"config/rank/methods.yaml", "config/studies/fedswe.yaml"}
     assert clips == {file: {FEDSWE_CLIP} for file in clips}
 
 
 @pytest.mark.parametrize(
-    ("comparison", "methods"), [(specs_of_rank, ["fedswe_k0", "fedswe_km"]), (specs_of_one_fleet, ["fedswe"])]
+    ("comparison", "methods"),
+    [
+        (specs_of_rank, ["fedswe_k0", "fedswe_km"]),
+        (specs_of_one_fleet, ["fedswe_km"]),
+        (specs_of_benchmark, ["fedswe_k0", "fedswe_km"]),
+    ],
 )
 def test_clipped_fedswe_scans_high_server_rates_with_the_budget_of_the_others(comparison, methods) -> None:
     specs = comparison()
@@ -70,6 +84,24 @@ def test_clipped_fedswe_scans_high_server_rates_with_the_budget_of_the_others(co
         rates = specs[method]["tuning"]["axes"]["server_learning_rate"]
         assert rates["values"][rates["low"]] <= 1
         assert rates["values"][rates["high"]] >= 32
+
+
+def test_rank_with_the_advised_flags_has_the_task_methods_and_searches_of_the_benchmark() -> None:
+    of_benchmark = specs_of_benchmark()
+    of_rank = specs_of_rank("--engines", "server,gossip,events", *BENCHMARK_FLAGS.split())
+    assert of_benchmark.keys() - of_rank.keys() == {"fedavg_drop"}  # it needs lossy links
+    for method in of_benchmark.keys() - {"fedavg_drop", "dflaa"}:  # tau is in seconds, and the rounds differ in length
+        for key in ("dataset", "clients", "partition", "model", "training", "evaluated", "rule"):
+            assert of_rank[method][key] == of_benchmark[method][key], (method, key)
+        assert of_rank[method]["tuning"]["axes"] == of_benchmark[method]["tuning"]["axes"], method
+
+
+def test_one_fleet_searches_what_the_benchmark_does() -> None:
+    of_benchmark = specs_of_benchmark()
+    for method, spec in specs_of_one_fleet().items():
+        axes, expected = (each["tuning"]["axes"] for each in (spec, of_benchmark[method]))
+        assert axes.keys() == expected.keys()
+        assert all(axes[key] == expected[key] for key in axes.keys() - {"rule.k"})  # k starts at the number of clients
 
 
 def test_a_ranking_without_fedswe_scores_the_global_model_and_so_keeps_its_cached_runs() -> None:

@@ -148,7 +148,8 @@ class _Work:
             state = progress(path, search, root)
             self.uncertain.update(dict.fromkeys((search.first[0].spec["study"], "in all"), state.further))
             self._all_jobs.append([path] * (len(state.runs) + state.further))
-            if left := state.left(root):
+            left = 0 if path in plan.reuse.taken else state.left(root)  # a store may lack the runs of its trials
+            if left:
                 self._missing_jobs.append([path] * left)
 
     @property

@@ -19,6 +19,7 @@ from outagefl.execution.provenance.records import (
     metrics_file,
     read_sealed,
 )
+from outagefl.execution.store import packed
 from outagefl.execution.store.conflicts import conflict_among
 from outagefl.execution.store.folders import LISTINGS, is_recorded, manifest_faults, open_results, scale_folders
 from outagefl.execution.store.run_store import RunStore
@@ -41,16 +42,17 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def execute(arguments: argparse.Namespace) -> int:
     """Check the results and print the faults. Return 1 if there are any."""
     path = results_folder(arguments, may_be_recorded=True)
-    is_archive = path.is_file()
+    is_packed = path.name.endswith(packed.SUFFIX)
+    is_archive = path.is_file() or is_packed
     with open_results(path) as source:
         folders = scale_folders(source, arguments.scale if arguments.results else None)
-        faults = manifest_faults(source) if is_archive else {}
+        faults = manifest_faults(source) if is_archive and not is_packed else {}
         checked = set(faults)
         for folder in folders:
             paths, found = check(folder)
             checked |= paths
             faults |= found
-        notes = [note for folder in folders for note in unfinished(folder)]
+        notes = [] if is_packed else [note for folder in folders for note in unfinished(folder)]
         remedy = "Get a new copy of the archive from its source." if is_archive else REMEDY
         if not is_archive and is_recorded(root := folders[0].parent):
             faults = {str(root / path.removeprefix("results/")): fault for path, fault in faults.items()}

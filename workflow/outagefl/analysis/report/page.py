@@ -201,7 +201,8 @@ def _take_ranking(study: sections.Section, group: sections.Group, tables: Path) 
     return {
         "study": study,
         "group": group,
-        "advice": [*describe_ties(tidy), *read_advice(tables, has_cost=len(items) > 1)],
+        "ties": describe_ties(tidy),
+        "advice": read_advice(tables, has_cost=len(items) > 1),
         "findings": describe_ranking(tidy),
         "tables": items,
         "curves": curves_of(group),

@@ -394,7 +394,8 @@ def named_results(
         joined: The main file and the number of trained cells of each ``<study>/<result>`` that joins several scales.
     """
     listed = list(_choose_scales(tree, configurations, study, joined or {}))
-    paper = Group(f"{study}/results", "The paper's tables and figures", [])
+    is_own = configurations[0].study_settings[study].own_settings
+    paper = Group(f"{study}/results", "Tables and figures" if is_own else "The paper's tables and figures", [])
     remark = "These runs have settings of our own, so their numbers are not those of the paper's experiments."
     ours = Group(f"{study}/{AUDITS}", "Our audits", [], OURS, remark)
     shown = [each for each in listed if _is_shown(each.entry)]

@@ -27,9 +27,18 @@ def recorded_at_hand() -> tuple[RunStore, ...]:
     return tuple(RunStore.at(folder) for folder in found[:1])
 
 
+def _recorded_for(plan: Plan) -> Iterator[RunStore]:
+    """Yield the recorded runs at hand, and those of the benchmark if a plan has runs of it to train."""
+    yield from recorded_at_hand()
+    of_benchmark = [path for path in plan.runs if path.startswith(f"runs/{packaged.BENCHMARK}/")]
+    is_missing = not all(plan.has(path, RESULTS) for path in of_benchmark)
+    if is_missing and packaged.find(packaged.BENCHMARK_RECORD).is_file():
+        yield RunStore.open(packaged.BENCHMARK_RECORD)
+
+
 def offers(plan: Plan, settings: Settings, read_claims: Callable[[], Claims]) -> Iterator[str]:
     """Yield a note if recorded runs could stand for runs that a plan is about to train."""
-    for store in recorded_at_hand():
+    for store in _recorded_for(plan):
         slugs = {path.rpartition("-")[0] for path in store.runs}
         alike = [path for path in plan.runs if path.rpartition("-")[0] in slugs and not plan.has(path, RESULTS)]
         with suppress(DataError):  # damage matters only to those who ask for these runs

@@ -1,15 +1,19 @@
-"""Find stored results in a folder or a zip file. Nothing in them is executed or changed."""
+"""Find stored results in a folder, a zip file or a file of packed runs. Nothing in them is executed or changed."""
 
 import shutil
 import stat
-from collections.abc import Iterator
+import tarfile
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path, PurePosixPath
 from tempfile import TemporaryDirectory
+from typing import NamedTuple
 from zipfile import ZipFile
 
+from outagefl import packaged
 from outagefl.errors import ConfigError, DataError, OutageflError, faults_named, require_known
 from outagefl.execution.provenance.records import SHARED
+from outagefl.execution.store import packed
 from outagefl.files import checksum, replacing
 
 LISTINGS = "listings"  # in the folder of a recorded scale, see ``analysis.steps.stored.listings``
@@ -20,16 +24,18 @@ RECORDED_MARK = "# Written by `outagefl record`. Git must not convert line ends,
 
 @contextmanager
 def open_results(path: Path) -> Iterator[Path]:
-    """Yield a folder unchanged, or unpack a zip file into a temporary folder and yield that.
+    """Yield a folder unchanged, or unpack an archive or packed runs into a temporary folder and yield that.
 
-    Raises DataError for a damaged or unsafe zip file.
+    Raises DataError for a damaged or unsafe file.
     """
+    path = packaged.find(path)
     if not path.is_file():
         yield path
         return
     with TemporaryDirectory(prefix="outagefl-") as name:
         folder = Path(name).resolve()
-        _unpack(path, folder)
+        unpack = _unpack_tar if path.name.endswith(packed.SUFFIX) else _unpack_zip
+        unpack(path, folder)
         entries = list(folder.iterdir())
         is_wrapped = len(entries) == 1 and entries[0].is_dir()
         try:
@@ -38,28 +44,56 @@ def open_results(path: Path) -> Iterator[Path]:
             raise type(error)(str(error).replace(str(folder), str(path))) from None
 
 
-def _unpack(path: Path, folder: Path) -> None:
+class _Member(NamedTuple):
+    """An entry of an archive. ``is_plain`` says that it is a file or a folder."""
+
+    name: str
+    size: int
+    is_plain: bool
+
+
+def _unpack_zip(path: Path, folder: Path) -> None:
     with faults_named(path), ZipFile(path) as archive:
-        seen = set()
-        for member in archive.infolist():
-            name = PurePosixPath(member.filename)
-            if name.is_absolute() or ".." in name.parts or "\\" in member.filename:
-                raise DataError(f"{path}: unsafe: {member.filename!r} would lie outside the archive's folder")
-            if stat.S_ISLNK(member.external_attr >> 16):
-                raise DataError(f"{path}: unsafe: {member.filename!r} is a link; expected files and folders")
-            if name in seen:
-                raise DataError(f"{path}: unsafe: it holds {member.filename!r} twice")
-            if member.header_offset < 0:
-                raise DataError(f"{path}: damaged: bytes are missing before {member.filename!r}")
-            seen.add(name)
-        needed = sum(member.file_size for member in archive.infolist())
-        free = shutil.disk_usage(folder).free
-        if needed > free:
-            raise DataError(
-                f"{path}: unpacks to {needed:,} bytes, but {folder.parent} has only {free:,} free; set TMPDIR to a "
-                "folder with more space"
-            )
+        members = []
+        for entry in archive.infolist():
+            if entry.header_offset < 0:
+                raise DataError(f"{path}: damaged: bytes are missing before {entry.filename!r}")
+            is_link = stat.S_ISLNK(entry.external_attr >> 16)
+            members.append(_Member(entry.filename, entry.file_size, not is_link))
+        _require_safe(members, path, folder)
         archive.extractall(folder)
+
+
+def _unpack_tar(path: Path, folder: Path) -> None:
+    with faults_named(path), tarfile.open(path, "r:xz") as archive:
+        entries = archive.getmembers()
+        _require_safe([_Member(each.name, each.size, each.isfile() or each.isdir()) for each in entries], path, folder)
+        for entry in entries:
+            if content := archive.extractfile(entry):  # unlike extract, this sets no owner and no permissions
+                (folder / entry.name).parent.mkdir(parents=True, exist_ok=True)
+                with (folder / entry.name).open("wb") as file:
+                    shutil.copyfileobj(content, file)
+
+
+def _require_safe(members: Sequence[_Member], path: Path, folder: Path) -> None:
+    """Raise DataError unless the members of the archive at ``path`` stay within a folder, and fit into it."""
+    seen = set()
+    for member in members:
+        name = PurePosixPath(member.name)
+        if name.is_absolute() or ".." in name.parts or "\\" in member.name:
+            raise DataError(f"{path}: unsafe: {member.name!r} would lie outside the archive's folder")
+        if not member.is_plain:
+            raise DataError(f"{path}: unsafe: {member.name!r} is a link; expected files and folders")
+        if name in seen:
+            raise DataError(f"{path}: unsafe: it holds {member.name!r} twice")
+        seen.add(name)
+    needed = sum(member.size for member in members)
+    free = shutil.disk_usage(folder).free
+    if needed > free:
+        raise DataError(
+            f"{path}: unpacks to {needed:,} bytes, but {folder.parent} has only {free:,} free; set TMPDIR to a "
+            "folder with more space"
+        )
 
 
 def scale_folders(path: Path, scale: str | None = None) -> list[Path]:

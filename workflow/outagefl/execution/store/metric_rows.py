@@ -1,7 +1,7 @@
 """The rows of a run's metrics as an Arrow table. Planning seldom needs them, so Arrow is imported on first use."""
 
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
 from outagefl.execution.provenance.records import RUN_METRICS
 
@@ -13,11 +13,11 @@ def read_rows(run: Path) -> Any:
     return pq.read_table(run / RUN_METRICS).replace_schema_metadata()
 
 
-def write_rows(run: Path, table: Any) -> None:
+def write_rows(run: Path, table: Any, compression: Literal["zstd", "none"] = "zstd") -> None:
     """Write the metrics into a run's folder."""
     import pyarrow.parquet as pq  # noqa: PLC0415 (slow)
 
-    pq.write_table(table, run / RUN_METRICS, compression="zstd")
+    pq.write_table(table, run / RUN_METRICS, compression=compression)
 
 
 def is_mean(table: Any) -> Any:

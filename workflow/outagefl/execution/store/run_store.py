@@ -9,6 +9,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Self
 
+from outagefl import packaged
 from outagefl.errors import ConfigError, DataError
 from outagefl.execution.provenance.records import Records, metrics_file
 from outagefl.execution.store.conflicts import conflict_among
@@ -48,12 +49,13 @@ class RunStore:
             DataError: The archive is damaged or unsafe.
         """
         given = Path(os.path.expanduser(name))
-        if not given.is_file():
+        location = packaged.find(given)
+        if not location.is_file():
             root = _results_in(given, given)
             if root.resolve() == RESULTS.resolve():
                 raise ConfigError(f"config: reuse: {given}: holds this project's own cache; expected another folder")
             return cls(given, root)
-        root = UNPACKED / checksum(given)[:16]
+        root = UNPACKED / checksum(location)[:16]
         if not root.is_dir():
             with open_results(given) as folder, replacing(root) as new:
                 results = _results_in(folder, given)
@@ -103,7 +105,11 @@ class RunStore:
 
     def as_given(self, message: str) -> str:
         """Return a message that names the files of an archive by the archive, and not by its unpacked copy."""
-        return message.replace(str(self.root), str(self.given / RESULTS)) if self.given.is_file() else message
+        return (
+            message.replace(str(self.root), str(self.given / RESULTS))
+            if self.root.is_relative_to(UNPACKED)
+            else message
+        )
 
     @contextmanager
     def reading(self) -> Iterator[None]:
