@@ -173,7 +173,9 @@ evidence: $(VENV)/.ready ## regenerate docs/evidence from the runs in recorded/,
 		$(OUTAGEFL) report recorded --output "$$scratch" >/dev/null && \
 		$(call write_evidence,paper,docs/evidence,$(PAPER_FIGURES)) && \
 		$(call write_evidence,full_cpu,docs/evidence/full_cpu,fedswe/dynamics/accuracy_over_time) && \
-		cp "$$scratch/report.html" docs/evidence/report.html
+		cp "$$scratch/report.html" docs/evidence/report.html && \
+		$(OUTAGEFL) report recorded/benchmark.tar.xz --output "$$scratch/benchmark" >/dev/null && \
+		cp "$$scratch"/benchmark/results/*/benchmark/table.csv "$$scratch"/benchmark/results/*/benchmark/figure.png docs/evidence/benchmark
 	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_evidence.py
 	@PYTHONPATH=workflow $(VENV)/bin/python docs/write_results.py
 

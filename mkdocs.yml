@@ -46,6 +46,7 @@ nav:
   - Explanation:
       - The recorded report: docs/evidence/report.html
       - docs/evidence/README.md
+      - docs/evidence/benchmark.md
       - docs/evidence/design.md
       - docs/explanation/sfg.md
       - docs/explanation/dflaa.md
