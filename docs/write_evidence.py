@@ -22,6 +22,7 @@ from outagefl.analysis.report.shipped import CLAIMS, SHIPPED, shipped_folders
 from outagefl.analysis.report.summary.papers import claims_of_scales
 from outagefl.analysis.tables.standard.claims import sort_claims
 from outagefl.analysis.tables.standard.contents import COMPLETE, CONTENTS, NOT_TRAINED, PARTIAL, Entry, read_contents
+from outagefl.analysis.tables.standard.leaderboard import first_groups, for_readers, read_leaderboard
 from outagefl.analysis.wording.claims import format_level, format_number, unit
 from outagefl.analysis.wording.outcomes import describe_outcome
 from outagefl.analysis.wording.papers import place_of
@@ -31,7 +32,7 @@ from outagefl.study.display import label
 from outagefl.study.formats.result import NamedResult
 from outagefl.study.styles import styles_of, use_styles
 
-PAGES = (packaged.ROOT / "README.md", SHIPPED / "README.md")
+PAGES = (packaged.ROOT / "README.md", SHIPPED / "README.md", SHIPPED / "benchmark.md")
 PLACE = re.compile(r"(<!-- table: ([^\n]+) -->\n).*?(<!-- end -->)", re.DOTALL)
 
 Rows = Iterator[list[str]]
@@ -132,6 +133,17 @@ def claims(study: str, *others: str) -> Rows:
         ]
 
 
+def leaderboard(file: str) -> Rows:
+    """A leaderboard in docs/evidence, with a heading row for each engine, and its first groups in bold."""
+    tidy = read_leaderboard(SHIPPED / file)
+    shown = for_readers(tidy)
+    texts = shown.mask(first_groups(tidy, shown) != "", "**" + shown + "**")
+    yield ["method", *texts.columns]
+    for engine, rows in texts.groupby(level=0, sort=False):
+        yield [f"*{engine}*", *[""] * texts.shape[1]]
+        yield from rows.droplevel(0).reset_index().to_numpy().tolist()
+
+
 def _locate(name: str) -> tuple[Path, str]:
     """Split a name such as ``full_cpu/fedswe`` into the folder of the evidence and the study."""
     folder, _, study = name.rpartition("/")
@@ -185,6 +197,7 @@ def _table(place: re.Match[str]) -> str:
         "result": result,
         "scores": scores,
         "claims": claims,
+        "leaderboard": leaderboard,
     }
     kind, *arguments = place[2].split()
     heading, *rows = kinds[kind](*arguments)

@@ -71,7 +71,7 @@ def tabulate_leaderboard(cells: Cells) -> Table:
         f"{cells.score.title} of {scoring} over the {runs.last_rounds(cells.analysis.tail)}, as the mean of "
         f"{wording.count_seeds(tidy)}. {wording.GROUPS}"
     )
-    return Table(tidy, shown, caption, _marks(tidy, shown), list(_notes(tidy)))
+    return Table(tidy, shown, caption, first_groups(tidy, shown), list(_notes(tidy)))
 
 
 def for_readers(tidy: pd.DataFrame) -> pd.DataFrame:
@@ -97,8 +97,8 @@ def _in_order(tidy: pd.DataFrame) -> list[str]:
     return [method for wanted in wording.ENGINES for engine, method in best_first if engine == wanted]
 
 
-def _marks(tidy: pd.DataFrame, shown: pd.DataFrame) -> pd.DataFrame:
-    """Mark the methods of each engine's first group."""
+def first_groups(tidy: pd.DataFrame, shown: pd.DataFrame) -> pd.DataFrame:
+    """Return the marks for a table from ``for_readers``, which make each engine's first group bold."""
     first_group = tidy.groupby(["setting", "engine"])["group"].transform("min")
     marked = tidy[tidy["group"] == first_group].assign(mark=BOLD)
     marks = marked.pivot(index="method", columns="setting", values="mark")
