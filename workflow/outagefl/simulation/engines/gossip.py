@@ -334,7 +334,7 @@ def _exchange_messages(
     packets = [exchange.send(turn) for turn in turns]
     state.bytes_sent += sum(exchange.size(packet) for sent in packets for packet in sent.values())
     for receiver in np.flatnonzero(mixes).tolist():
-        senders = np.flatnonzero(delivered[receiver]).tolist()
+        senders = [sender for sender in np.flatnonzero(delivered[receiver]).tolist() if receiver in packets[sender]]
         inbox = [Delivery(sender, float(weights[receiver, sender]), packets[sender][receiver]) for sender in senders]
         state.models[receiver] = exchange.merge(turns[receiver], inbox)
 

@@ -95,7 +95,7 @@ def fill(receiver: Tensor, sent: Tensor, arrived: NDArray[np.bool_], chunk: int)
     """
     if arrived.all():
         return sent
-    mask = torch.from_numpy(np.repeat(arrived, chunk)[: len(receiver)]).to(receiver.device)
+    mask = torch.from_numpy(np.repeat(arrived, min(chunk, len(receiver)))[: len(receiver)]).to(receiver.device)
     return torch.where(mask, sent, receiver)
 
 
@@ -148,5 +148,5 @@ def merge(
     rows = [receiver, *(rows[place] for place in used)]
     by_chunk = torch.from_numpy(np.vstack([1 - taken.sum(axis=0), taken[used]])).to(receiver)
     merged = receiver.new_empty(len(receiver)) if out is None else out
-    add(rows, by_chunk, chunk, merged)
+    add(rows, by_chunk, min(chunk, len(receiver)), merged)  # a chunk may be far larger, to lose whole messages
     return merged

@@ -17,16 +17,18 @@ from torch import Tensor
 
 from outagefl.data.global_random import seeded
 from outagefl.errors import RuleError, TrainingError, unknown
+from outagefl.simulation.local.message_check import MERGES_A_CHANGE, MessageCheck, is_change
+from outagefl.simulation.local.message_forms import MODEL, by_receiver, merged_model, with_tensors
 from outagefl.simulation.local.returned import copied_state, named_tensors, not_finite, tensors_in
-from outagefl.simulation.rules.checks import require_array
+from outagefl.simulation.local.watched import WatchedEntries, WatchedMessage, WatchedPeer
 from outagefl.simulation.rules.peer_view import PeerMessage, PeerView
 from outagefl.simulation.rules.rule_hooks import PeerHooks, declared_bytes
 from outagefl.simulation.training.devices import torch_seed
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.network import FlatNetwork, parts
 
-MODEL = "model"
 BUFFERS = "(buffers)"
+CHECKED_MERGES = 2  # of each client. Once a change has replaced a model, the two look alike.
 
 Packet = dict[str, Tensor]
 
@@ -91,22 +93,26 @@ class Exchange:
         self._is_shared[width:] &= sends_buffers
         # The places in a row that each of these entries of a packet covers.
         self._places = {MODEL: _places(self._is_shared, 0, width), BUFFERS: _places(self._is_shared, width, None)}
+        self._warnings = trainer.warnings
+        self._merges = [0] * len(neighbours)  # how often each client's merge of some messages was checked
+        self._check = None  # whole models, which a rule without send_message sends, survive any loss
+        if hooks.send_message:
+            self._check = MessageCheck(self._warn, len(neighbours), has_merge=bool(hooks.merge_messages))
 
     def send(self, turn: Turn) -> dict[int, Packet]:
-        """Return a client's packet for each of its receivers. Raise RuleError for a message that cannot be used."""
+        """Return a client's packet for each receiver that gets one. Raise RuleError for an unusable message."""
         if not turn.receivers:
             return {}
         if self.hooks.send_message is None:
-            return dict.fromkeys(turn.receivers, self._packet(turn.row[: self._width], turn))
+            entries = self._entries(turn.row[: self._width], turn)
+            return dict.fromkeys(turn.receivers, self._packet(entries, turn))
         with self._peer("send_message", turn) as peer:
-            returned = self.hooks.send_message(peer)
-            if not isinstance(returned, list):
-                return dict.fromkeys(turn.receivers, self._packet(returned, turn))
-            if len(returned) != len(turn.receivers):
-                raise RuleError(
-                    f"expected a message for each of {len(turn.receivers)} receivers, found {len(returned)}"
-                )
-            return {other: self._packet(each, turn) for other, each in zip(turn.receivers, returned, strict=True)}
+            messages = self._messages(self.hooks.send_message(peer), turn)
+            assert self._check is not None
+            self._check.sent(peer, turn.row[: self._width], messages)
+        distinct = {id(message): message for message in messages.values()}
+        packets = {key: self._packet(message, turn) for key, message in distinct.items()}
+        return {receiver: packets[id(message)] for receiver, message in messages.items()}
 
     def size(self, packet: Packet) -> int:
         """Return the bytes that a packet counts as."""
@@ -128,15 +134,43 @@ class Exchange:
             merged.add_(row, alpha=delivery.weight)
             messages.append(message)
         if self.hooks.merge_messages is not None:
-            with self._peer("merge_messages", turn) as peer:
-                model = self.hooks.merge_messages(peer, messages)
-                require_array(MODEL, model, Tensor, (self._width,))
-                inputs = [values for each in deliveries for values in each.packet.values()]
-                _require_finite(model, [turn.row, *inputs], turn)
-                merged[: self._width] = model.detach()
+            merged[: self._width] = self._own_merge(turn, deliveries, messages, merged[: self._width])
         return torch.where(self._is_shared, merged, turn.row)
 
-    def _packet(self, returned: object, turn: Turn) -> Packet:
+    def _own_merge(
+        self, turn: Turn, deliveries: Sequence[Delivery], messages: list[PeerMessage], average: Tensor
+    ) -> Tensor:
+        """Return the parameters that the rule makes of the messages, whose weighted ``average`` the engine has."""
+        assert self.hooks.merge_messages is not None
+        losses = list(map(_incomplete_entries, deliveries)) if self._check else []
+        with self._peer("merge_messages", turn) as peer:
+            model = merged_model(self.hooks.merge_messages(peer, [*messages]), self._width)
+            inputs = [values for each in deliveries for values in each.packet.values()]
+            _require_finite(model, [turn.row, *inputs], turn)
+            if self._check:
+                self._check.merged(peer, cast("list[WatchedMessage]", messages), losses)
+        if self._merges[turn.client] < CHECKED_MERGES:
+            self._merges[turn.client] += bool(deliveries)
+            shared = self._places[MODEL]
+            others = [each.packet[MODEL].to(average) for each in deliveries if MODEL in each.packet]
+            if is_change(model.to(average)[shared], turn.row[shared], average[shared], others):
+                self._warn(MERGES_A_CHANGE)
+        return model
+
+    def _warn(self, warning: str) -> None:
+        """Add a warning to the run's record, from which every command shows it once."""
+        if warning not in self._warnings:
+            self._warnings.append(warning)
+
+    def _messages(self, returned: object, turn: Turn) -> dict[int, Packet]:
+        """Return a copy of the rule's tensors for each receiver that gets a message."""
+        addressed = by_receiver(returned, turn.receivers, self._neighbours[turn.client])
+        if addressed is None:
+            return dict.fromkeys(turn.receivers, self._entries(returned, turn))
+        return {receiver: self._entries(message, turn) for receiver, message in addressed.items()}
+
+    def _entries(self, returned: object, turn: Turn) -> Packet:
+        returned = with_tensors(returned)
         packet = named_tensors(returned, MODEL, turn.row[: self._width], "peer.model")
         given = returned.values() if isinstance(returned, Mapping) else [returned]
         if self.hooks.upload_bytes is None and any(cast("Tensor", each).layout != torch.strided for each in given):
@@ -145,10 +179,13 @@ class Exchange:
             )
         if MODEL in packet:
             _require_finite(packet[MODEL], [turn.row], turn)
-            packet[MODEL] = packet[MODEL][self._places[MODEL]]
         elif self.hooks.merge_messages is None:
             raise RuleError(f"expected the entry {MODEL!r}, since the rule has no merge_messages, found {[*packet]}")
-        return packet | {BUFFERS: turn.row[self._places[BUFFERS]].clone()}
+        return packet
+
+    def _packet(self, entries: Packet, turn: Turn) -> Packet:
+        shared = {MODEL: entries[MODEL][self._places[MODEL]]} if MODEL in entries else {}
+        return entries | shared | {BUFFERS: turn.row[self._places[BUFFERS]].clone()}
 
     def _unpack(self, delivery: Delivery, own: Tensor) -> tuple[Tensor, PeerMessage]:
         """Return the sender's row as far as the receiver knows it, and the message that the rule gets."""
@@ -167,6 +204,9 @@ class Exchange:
             of_shared, masks[MODEL] = masks[MODEL], torch.zeros_like(content[MODEL], dtype=torch.bool)
             masks[MODEL][self._places[MODEL]] = of_shared
         del masks[BUFFERS]
+        if self._check:
+            watched = WatchedEntries(content), WatchedEntries(masks)
+            return row, WatchedMessage(delivery.sender, delivery.weight, *watched, delivery.is_new)
         return row, PeerMessage(delivery.sender, delivery.weight, content, masks, delivery.is_new)
 
     @contextmanager
@@ -174,17 +214,19 @@ class Exchange:
         """Yield the view for one of the rule's functions, and name the function and client in its errors."""
         client = turn.client
         own_seed, global_seed = (torch_seed(self._seed, function, client, turn.number, which) for which in (0, 1))
-        peer = PeerView(
+        view = WatchedPeer if self._check else PeerView
+        state = self._states.get(client, {})
+        peer = view(
             index=client,
             round=turn.number,
             model=turn.row[: self._width].clone(),
-            state=self._states.get(client, {}),
+            state=state,
             memory=self._memory,
             neighbours=tuple(self._neighbours[client]),
             receivers=turn.receivers,
             generator=torch.Generator().manual_seed(own_seed),
         )
-        owned = tensors_in(peer.state)
+        owned = tensors_in(state)
         try:
             with seeded(global_seed, turn.row.device):
                 yield peer
@@ -196,6 +238,14 @@ class Exchange:
 def numbers_of(packet: Packet) -> int:
     """Return how many numbers a packet holds."""
     return sum(each.numel() for each in packet.values())
+
+
+def _incomplete_entries(delivery: Delivery) -> set[str]:
+    """Return the names of the rule's entries of which some numbers were lost."""
+    if delivery.arrived is None or delivery.arrived.all():
+        return set()
+    masks = parts(torch.from_numpy(delivery.arrived), delivery.packet.values())
+    return {name for name, mask in zip(delivery.packet, masks, strict=True) if not mask.all()} - {BUFFERS}
 
 
 def shared_numbers(network: FlatNetwork, private_parameters: Callable[..., Any] | None) -> Tensor:

@@ -8,6 +8,7 @@ import numpy as np
 from torch import Tensor
 
 from outagefl.errors import RuleError
+from outagefl.simulation.local.watched import WatchedEntries
 from outagefl.simulation.rules.checks import require_array
 from outagefl.simulation.rules.rule_hooks import PeerHooks
 from outagefl.simulation.rules.server_rule import ServerRule
@@ -47,7 +48,9 @@ def named_tensors(returned: object, main: str, model: Tensor, example: str) -> d
         expected = f"a Tensor, such as {example}, or a dictionary of Tensors"
         raise RuleError(f"expected {expected}, found {type(returned).__name__}")
     for name, value in message.items():
-        if not isinstance(name, str) or not isinstance(value, Tensor):
+        if not isinstance(name, str):
+            raise RuleError(f"{name!r}: expected a string as the name of an entry, found {type(name).__name__}")
+        if not isinstance(value, Tensor):
             raise RuleError(f"{name!r}: expected a Tensor under a name, found {type(value).__name__}")
     tensors = {name: value.detach().to_dense().to(model.device, copy=True) for name, value in message.items()}
     if main in tensors:
@@ -83,6 +86,8 @@ def copied_state(value: object, place: str = "state", owned: set[Tensor] | None 
         return value
     if isinstance(value, list | tuple) and type(value) in (list, tuple):
         return type(value)(copied_state(each, f"{place}[{index}]", owned) for index, each in enumerate(value))
+    if isinstance(value, WatchedEntries):  # the content or the masks of a message
+        value = dict(value)
     if isinstance(value, dict) and type(value) in (dict, OrderedDict, Counter):
         entries = (
             (copied_state(key, place), copied_state(each, f"{place}[{key!r}]", owned)) for key, each in value.items()

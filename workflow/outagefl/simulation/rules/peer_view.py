@@ -1,6 +1,6 @@
 """What ``send_message`` and ``merge_messages`` of a gossip rule get, in both gossip engines."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -34,8 +34,8 @@ class PeerView:
 
 
 @dataclass(frozen=True)
-class PeerMessage:
-    """A neighbour's message. ``message["model"]`` reads an entry, which is the receiver's own copy.
+class PeerMessage(Mapping[str, Tensor]):
+    """A neighbour's message, a mapping of its content. An entry such as ``message["model"]`` is the receiver's copy.
 
     Attributes:
         sender: The client that sent it.
@@ -53,3 +53,12 @@ class PeerMessage:
 
     def __getitem__(self, name: str) -> Tensor:
         return self.content[name]
+
+    def __contains__(self, name: object) -> bool:
+        return name in self.content
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self.content)
+
+    def __len__(self) -> int:
+        return len(self.content)
