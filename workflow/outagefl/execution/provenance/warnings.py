@@ -62,7 +62,7 @@ def _of_record(record: RunRecord) -> Iterator[str]:
     if record.determinism == "warn_only":
         about_network.append("an operation is not deterministic on the GPU, so these runs may not repeat exactly")
     for warning in about_network:
-        part = "rule" if warning.startswith(LOCAL_TRAINING) else "model"
+        part = "rule" if warning.startswith((LOCAL_TRAINING, "send_message", "merge_messages")) else "model"
         yield f"{part} {record.spec[part]['kind']!r} on {record.spec['dataset']['kind']}: {warning}"
     if record.nobody_online:
         yield nobody_online(record.spec["availability"])
