@@ -33,12 +33,14 @@ def misread(settings: Mapping[str, Any], source: Path) -> bool:
     """Return whether an earlier release misread a table.
 
     Args:
-        settings: The trace's kind and options. With ``release: fff6f82`` the question is about that release, and
-            otherwise about 93484b3 and a1b42fe, for which the answer is False if they refused the table.
+        settings: The trace's kind and options. With ``release: fff6f82`` or ``9b3bc0dc`` the question is about that
+            release, and otherwise about 93484b3 and a1b42fe, for which the answer is False if they refused the table.
         source: The table's file.
     """
-    if settings.get("release") == "fff6f82":
-        return _guessed_wrongly({key: value for key, value in settings.items() if key != "release"}, source)
+    stated = {key: value for key, value in settings.items() if key != "release"}
+    questions = {"9b3bc0dc": _is_refused, "fff6f82": _guessed_wrongly}
+    if question := questions.get(settings.get("release", "")):
+        return question(stated, source)
     if settings["kind"] != "custom" or settings.keys() != {"kind", "slot_minutes", "days"}:
         return False
     slot_minutes = settings["slot_minutes"]
@@ -57,6 +59,25 @@ def misread(settings: Mapping[str, Any], source: Path) -> bool:
     except REFUSED:
         return False
     return trace is None or not np.array_equal(before, trace.state)
+
+
+def _is_refused(settings: Mapping[str, Any], source: Path) -> bool:
+    """Return whether today's reader refuses a table, so that no stored trace may hide its question.
+
+    9b3bc0dc read logs of links as logs of devices, and guessed the sense of a column of states. Every table that is
+    read today has the states that it had then.
+    """
+    if settings["kind"] != "custom":
+        return False
+    read, options = components.load("trace", settings)
+    try:
+        with faults_named(source):
+            read(source, **options)
+    except DataError:
+        return True
+    except REFUSED:  # a mistake in the options, which 9b3bc0dc refused as well
+        return False
+    return False
 
 
 def _guessed_wrongly(settings: Mapping[str, Any], source: Path) -> bool:

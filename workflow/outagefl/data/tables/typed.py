@@ -28,6 +28,7 @@ from outagefl.data.tables.unpacking import WORKBOOK_MEMBERS
 from outagefl.errors import DataError, unknown
 
 OLD_EXCEL = b"\xd0\xcf\x11\xe0"
+JSON_START = rb'\s*((\[\s*)?\{\s*"|\[\s*\[)'
 
 
 def of_binary(
@@ -61,16 +62,20 @@ def of_json(source: Path, content: bytes, score: Score, notes: list[str], texts:
 
     Records with a string under the key ``texts`` are the rows, whatever is nested beside it.
     """
-    if not re.match(rb'\s*((\[\s*)?\{\s*"|\[\s*\[)', content[:4096]):
+    if not re.match(JSON_START, content[:4096]):
         _refuse_json_lists(source, content)
+        if texts is None:  # a column of texts may hold JSON
+            _refuse_lines_above_json(source, content)
         return None
     expected = "expected a list of JSON records, or a record a line"
+    beginning = content[:SAMPLE]
     if is_by_lines := content.lstrip().startswith(b"{"):
         content = b"[" + re.sub(rb"\}(\s*\n\s*)\{", rb"},\1{", content) + b"]"
     try:
         records = json.loads(content)
     except json.JSONDecodeError as error:
         _refuse_json_lists(source, content)
+        _refuse_json_above_table(source, beginning)
         raise DataError(f"{source}: line {error.lineno}: {error.msg}; {expected}") from None
     if isinstance(records[0], list):
         require_cells(source, len(records), sum(map(len, records)))
@@ -79,6 +84,8 @@ def of_json(source: Path, content: bytes, score: Score, notes: list[str], texts:
     first = records[0]
     if not named or named == len(records) == 1:  # else values would be lost, such as the device beside each list
         records = _unwrapped(records, notes)
+    if is_by_lines and records[0] is first and len(records) > 1:
+        _refuse_record_of_settings(source, beginning, records, score)
     nested = [name for name, value in records[0].items() if isinstance(value, dict | list)]
     is_by_columns = len(nested) == len(records[0])
     has_text = isinstance(records[0].get(texts), str)
@@ -100,6 +107,53 @@ def of_json(source: Path, content: bytes, score: Score, notes: list[str], texts:
     # What wraps the records may state their unit or meaning, as a title does.
     stated = [f"{key}: {value}" for key, value in first.items() if isinstance(value, str) and key not in names]
     return replace(grid, title=", ".join([*(key for key, _ in _lists_of_records(first) if key not in names), *stated]))
+
+
+def _refuse_json_above_table(source: Path, beginning: bytes) -> None:
+    """Raise DataError for JSON objects, such as a recording's settings, above a table of another form."""
+    text = beginning.decode(errors="ignore").strip()
+    rest = text
+    with suppress(json.JSONDecodeError):
+        while rest.startswith("{"):
+            _, end = json.JSONDecoder().raw_decode(rest)
+            rest = rest[end:].lstrip()
+    above = text.removesuffix(rest)
+    is_below = "\n" in above[len(above.rstrip()) :]
+    is_text_table = "\n" in rest and not re.search(r"^\W*\{", rest, re.MULTILINE)  # else a record is damaged
+    if is_below and (is_text_table or rest.startswith("[")):
+        count = len(above.strip().splitlines())
+        raise _stray_lines(source, text, count, "is JSON that is not part of the table below")
+
+
+def _refuse_record_of_settings(source: Path, beginning: bytes, records: list[dict[str, Any]], score: Score) -> None:
+    """Raise DataError if the first record is unlike the second, which names the wanted columns."""
+    first, second = records[:2]
+    if score(list(second)) > 1 and first.keys().isdisjoint(second):
+        raise _stray_lines(source, beginning.decode(errors="ignore"), 1, "has none of the keys of the next record")
+
+
+def _refuse_lines_above_json(source: Path, content: bytes) -> None:
+    """Raise DataError for a title or comments above JSON records, which would be cut at their commas."""
+    text = content[:SAMPLE].decode(errors="ignore").lstrip()
+    lines = text.splitlines()[:TOP]
+    starts = [place for place, line in enumerate(lines) if line.lstrip().startswith(("{", "["))]
+    if not starts or not starts[0]:
+        return
+    rest = "\n".join(lines[starts[0] :]).strip()
+    is_json = re.match(JSON_START, rest.encode()) and re.search(r'"\s*:', rest)
+    has_only_json = all(re.match(r'\s*([][{}"]|$)', line) for line in rest.splitlines())
+    ends_as_json = content.rstrip().endswith((b"}", b"]"))
+    if is_json and has_only_json and ends_as_json:
+        raise _stray_lines(source, text, starts[0], "is not part of the JSON records below")
+
+
+def _stray_lines(source: Path, text: str, count: int, reason: str) -> DataError:
+    """Return the error for the first ``count`` lines of a text, which are not part of its table."""
+    first = text.strip().splitlines()[0]
+    which = "the first line" if count == 1 else f"the text in the first {count} lines"
+    return DataError(
+        f"{source}: {which} ({first[:60]!r}) {reason}; expected the file to begin with the table, so remove it"
+    )
 
 
 def _refuse_json_lists(source: Path, content: bytes) -> None:

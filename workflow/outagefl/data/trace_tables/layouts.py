@@ -7,7 +7,7 @@ import numpy as np
 
 from outagefl.data.tables.cells import Cells
 from outagefl.data.tables.delimited import TOP
-from outagefl.data.trace_tables import doubts, events, intervals, matrices, times
+from outagefl.data.trace_tables import doubts, events, intervals, links, matrices, times
 from outagefl.data.trace_tables.columns import PARTS, Columns
 from outagefl.data.trace_tables.names import is_index, is_vague_id, role_of
 from outagefl.data.trace_tables.spans import Spans
@@ -25,6 +25,7 @@ LABELS = {"times_by_devices": "time", "devices_by_times": "device"}  # what the 
 
 def read_spans(columns: Columns) -> Spans:
     """Read a table in the layout that is given, or else that its columns have."""
+    links.require_no_links(columns)
     layout = columns.options.layout or _layout(columns)
     if layout in LABELS and LABELS[layout] not in columns and _has_labels(columns):
         columns.candidates[LABELS[layout]] = [min(columns.left)]

@@ -17,7 +17,7 @@ from outagefl.data.trace_tables.events import from_slot_zero, spans_of, usual_st
 from outagefl.data.trace_tables.logs import Log
 from outagefl.data.trace_tables.names import is_index, role_of, unit_in
 from outagefl.data.trace_tables.spans import Spans
-from outagefl.data.trace_tables.states import NO_STATE, is_of_outages, looked_up, states
+from outagefl.data.trace_tables.states import NO_STATE, is_of_outages, looked_up, names_trouble, require_sense, states
 from outagefl.data.trace_tables.steps import is_steady, skips_empty_cells
 from outagefl.errors import DataError
 
@@ -75,6 +75,8 @@ def _matrix(columns: Columns) -> tuple[list[int], States, Mask]:
         table.notes.append(f"in columns such as {question!r}, 1 means offline (trace.online, trace.offline)")
     cells = table.cells(*taken)
     state = states(cells, columns.options, question).reshape(-1, len(taken))
+    if not question and all(map(names_trouble, names)):  # such as a_loss,b_loss
+        require_sense(table, cells, columns.options, names[0], of_matrix=True)
     is_empty = state == UNKNOWN
     if is_empty.any():
         is_empty &= cells.missing().reshape(state.shape)

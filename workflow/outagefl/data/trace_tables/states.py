@@ -3,6 +3,7 @@
 import re
 from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import replace
 
 import numpy as np
 import pandas as pd
@@ -10,9 +11,9 @@ import pandas as pd
 from outagefl.data.tables.cells import MISSING, Cells, plain
 from outagefl.data.tables.table import Table
 from outagefl.data.trace import OFFLINE, ONLINE, UNKNOWN, States
-from outagefl.data.trace_tables.names import OUTAGE, words
+from outagefl.data.trace_tables.names import OUTAGE, role_of, words
 from outagefl.data.trace_tables.options import Options, Value
-from outagefl.errors import InputError
+from outagefl.errors import DataError, InputError
 
 NO_STATE = 2
 MOST_LISTED = 12  # distinct values in a message
@@ -46,6 +47,17 @@ FAULTS = {"lost", "error", "fault", "dropped", "dropout", "missing", "dead", "as
 FAILURE = re.compile(
     r"fail(s|ed|ure|ing)?|fault[sy]?|errors?|timeout|crash(ed)?|broken|lost|stopped|unhealthy|critical|outage|nok|ko|bad"
 )
+# In the name of a column, these words say that yes means online. The second set leaves the sense of a name as it is.
+SIGNS_OF_LIFE = re.compile(
+    "online|available|availability|avail|uptime|up|on|connected|connection|connectivity|active|reachable|reachability"
+    "|alive|live|present|presence|awake|ok|success|successful|healthy|running|ready|responding|responded|received"
+    "|seen|heartbeat|participates|participated|participating|eligible|signal|coverage|internet|wifi|power|powered"
+    "|charging|plugged|state|status|在线"
+)
+BESIDE_A_SENSE = re.compile(
+    "was|has|had|flag|bool|mode|packets?|ping|probe|network|net|server|sensor|in|to|of|new|next|current|after"
+)
+TROUBLE = re.compile("loss(es)?|miss(ed|es)?|drops?|err|alarms?|alerts?")  # like FAILURE, but only in names of columns
 
 
 def _meanings(pairs: str, *, inverted: bool = False) -> dict[str, int]:
@@ -74,6 +86,7 @@ def of_column(table: Table, column: int, options: Options) -> States:
     """The states in a column, with a note of which values were taken for which."""
     cells = table.cells(column)
     found = states(cells, options, table.names[column])
+    require_sense(table, cells, options, table.names[column])
     told = [
         f"{len(text):,} {name} ({', '.join(map(repr, text.unique()[:4]))})"
         for name, state in {"online": ONLINE, "offline": OFFLINE, "unknown": UNKNOWN}.items()
@@ -149,6 +162,58 @@ def _is_negative(column: str) -> bool:
     if NEGATIONS.intersection(told):
         return not _is_negative(" ".join(word for word in told if word not in NEGATIONS))
     return is_of_outages(column) or bool(FAULTS.intersection(told))
+
+
+def has_certain_sense(column: str) -> bool:
+    """Return whether the name of a column of states leaves no doubt about what yes and 1 mean. So does no name."""
+    role = role_of(column)
+    if role and role[0] == "state":
+        return True
+    told = words(column)
+    senses = [word for word in told if word in FAULTS or re.fullmatch(OUTAGE, word)]
+    signs = [word for word in told if SIGNS_OF_LIFE.fullmatch(word)]
+    fillers = filter(BESIDE_A_SENSE.fullmatch, told)
+    others = set(told).difference(senses, signs, fillers, NEGATIONS, NEUTRAL)
+    is_mixed = bool(senses) and not {"online", "up", "ok", "success"}.isdisjoint(told)
+    return not told or (bool(senses or signs) and not others and not is_mixed)
+
+
+def names_trouble(text: str) -> bool:
+    """Return whether the name of a column has a word such as ``loss`` or ``error``."""
+    has_word = any(word in FAULTS or TROUBLE.fullmatch(word) for word in words(text))
+    return has_word or speaks_of_failure(text) or is_of_outages(text)
+
+
+def require_sense(table: Table, cells: Cells, options: Options, column: str, *, of_matrix: bool = False) -> None:
+    """Raise DataError for values such as 1 and 0, if neither the column's name nor the options say which is online.
+
+    The name of a column ``of_matrix`` is a device's, so it never decides.
+    """
+    pairs = [] if has_certain_sense(column) and not of_matrix else TRUTH.split()
+    if names_trouble(column):  # it may be the fault that is active
+        pairs += ["active/inactive", "present/absent"]
+    if not pairs:
+        return
+    answers = _meanings(" ".join(pairs))
+    distinct = cells[~cells.text.duplicated().to_numpy()]
+    spelt = distinct.text.map(_word)
+    given = {word for value in (*options.online, *options.offline) for word in _spellings(value)}
+    is_answer = spelt.isin(list(answers)).to_numpy()
+    is_given = spelt.isin(list(given)).to_numpy()
+    deciding = "" if of_matrix else column
+    guessed = looked_up(distinct, replace(options, online=(), offline=()), deciding)
+    agrees = (guessed == looked_up(distinct, options, deciding))[is_answer & is_given]
+    is_confirmed = len(agrees) > 0 and agrees.all()  # trace.online: 1 leaves no doubt about 0
+    if is_confirmed or is_given[is_answer].all():
+        return
+    meant = spelt.map(answers)
+    yes = ",".join(distinct.text[meant == ONLINE]) or "1"
+    no = ",".join(distinct.text[meant == OFFLINE]) or "0"
+    raise DataError(
+        f"{table.source}: the name {column!r} does not say for certain which of {listed(distinct[is_answer])} means "
+        f"online. If {yes} means that a device is offline, set trace.online: {no} and trace.offline: {yes}. If it "
+        f"means online, set trace.online: {yes} and trace.offline: {no}"
+    )
 
 
 def assume_online(table: Table, options: Options) -> list[str]:

@@ -1,0 +1,181 @@
+"""Logs of links, columns of uncertain sense and stray first lines are refused, and the advice gives the right trace."""
+
+import itertools
+import textwrap
+
+import pytest
+
+from outagefl.compat.misread_traces import misread
+from outagefl.errors import DataError
+from tests.unit.data.traces.test_trace_questions import HOURS, RIGHT, SESSIONS, File, advice, samples
+
+CONTACTS = [(0, 1, 0, 2), (1, 2, 1, 4), (0, 2, 6, 8)]  # two nodes, and the hours of start and end
+IN_CONTACT = ["11000011", "11110000", "01110011"]
+ENDS = [
+    "device,peer",
+    "node,neighbor_id",
+    "user,other_user",
+    "src,dst",
+    "source_id,target_id",
+    "sender,receiver",
+    "from,to",
+    "tx,rx",
+    "node_a,node_b",
+    "peer1,peer2",
+    "id1,id2",
+    "i,j",
+]
+
+
+@pytest.fixture
+def file(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    return File(tmp_path / "mine.csv")
+
+
+def has_new_key(file, *options):
+    return misread(file.settings(*options) | {"release": "9b3bc0dc"}, file.path)
+
+
+def refusal(file, *options):
+    with pytest.raises(DataError) as refused:
+        file.read(*options)
+    assert has_new_key(file, *options)
+    return str(refused.value)
+
+
+def links(form):
+    if form == "intervals":
+        return "start,end", [(a, b, 3600 * start, 3600 * end) for a, b, start, end in CONTACTS]
+    if form == "events":
+        ups = [(a, b, 3600 * start, "up") for a, b, start, _ in CONTACTS]
+        return "time,state", ups + [(a, b, 3600 * end, "down") for a, b, _, end in CONTACTS if end < HOURS]
+    hourly = [(a, b, hour, int(start <= hour < end)) for hour in range(HOURS) for a, b, start, end in CONTACTS]
+    if form == "samples":
+        return "time,up", [(a, b, 3600 * hour, up) for a, b, hour, up in hourly]
+    return "start,end,up", [(a, b, 3600 * hour, 3600 * hour + 3600, up) for a, b, hour, up in hourly]
+
+
+@pytest.mark.parametrize("form", ["intervals", "events", "samples", "intervals with states"])
+@pytest.mark.parametrize("ends", ENDS)
+def test_a_log_of_links_is_refused_and_its_conversion_counts_both_ends(file, ends, form):
+    header, rows = links(form)
+    file.holds(f"{ends},{header}", *rows)
+    assert "links or contacts" in refusal(file, f"device_column={ends.split(',')[0]}")
+    message = refusal(file)
+    assert "links or contacts" in message
+    exec(textwrap.dedent(message.partition("\n")[2]), {})
+    options = ["rows=changes"] if form == "events" else []
+    assert File(file.path.with_name("converted.csv")).states(*options) == IN_CONTACT
+
+
+@pytest.mark.parametrize("prefix", ["", "phone-"])
+@pytest.mark.parametrize(
+    ("header", "options"),
+    [(["device,met,start,end"], []), ([], ["device_column=column 1", "start_column=column 3", "end_column=column 4"])],
+)
+def test_links_are_known_by_their_values_under_any_name(file, prefix, header, options):
+    pairs = 6 * list(itertools.combinations(range(8), 2))
+    file.holds(*header, *((f"{prefix}{a}", f"{prefix}{b}", 0, 3600) for a, b in pairs))
+    assert "links or contacts" in refusal(file, *options)
+
+
+def test_one_end_can_be_ignored_or_both_joined(file):
+    header, rows = links("intervals")
+    file.holds(f"src,dst,{header}", *rows)
+    options = advice(refusal(file), "device_column", "ignore_columns")
+    assert file.states(*options) == ["11000011", "01110000"]
+    assert not has_new_key(file, *options)
+    assert file.states("device_column=src+dst") == ["11000000", "00000011", "01110000"]
+
+
+@pytest.mark.parametrize(
+    ("header", "further"),
+    [
+        ("device,from,to", lambda name, start: ()),
+        ("id,from,to", lambda name, start: ()),
+        ("device,start,end,tx,rx", lambda name, start: (start, 2 * start)),
+        ("id,start,end,tx,rx", lambda name, start: (start, start + 2)),
+        ("device,start,end,source,target", lambda name, start: ("wifi", f"cell{start}")),
+        ("device,start,end,peer", lambda name, start: ("server",)),
+        ("device,start,end,peer_id", lambda name, start: (f"Qm{name}",)),
+        ("device,start,end,gateway", lambda name, start: (f"g{start}",)),
+        ("device,start,end,parent", lambda name, start: ("b" if name == "a" else "a",)),
+        ("device,start,end,seen", lambda name, start: (start,)),
+    ],
+)
+def test_a_log_of_devices_with_similar_columns_is_read(file, header, further):
+    file.holds(header, *((name, 3600 * start, 3600 * end, *further(name, start)) for name, start, end in SESSIONS))
+    assert file.states() == RIGHT
+    assert not has_new_key(file)
+
+
+@pytest.mark.parametrize("names", ["a,b", "node1,node2", "0,1", "sender,receiver"])
+def test_a_matrix_of_two_devices_is_read(file, names):
+    file.holds(f"time,{names}", *((3600 * hour, RIGHT[0][hour], RIGHT[1][hour]) for hour in range(HOURS)))
+    assert sorted(file.states()) == RIGHT
+
+
+def holds_faults(file, name, yes="1", no="0"):
+    file.holds(f"node,time,{name}", *((node, 3600 * hour, no if up else yes) for node, hour, up in samples()))
+
+
+@pytest.mark.parametrize(("yes", "no"), [("1", "0"), ("True", "False")])
+@pytest.mark.parametrize("name", ["packet_loss", "fail", "missed", "timed_out", "error_free", "alarm", "value", "xq"])
+def test_a_column_of_uncertain_sense_gets_a_question(file, name, yes, no):
+    holds_faults(file, name, yes, no)
+    column = f"state_column={name}"
+    answer = advice(refusal(file, column), "online", "offline")
+    assert file.states(column, *answer) == RIGHT
+    assert not has_new_key(file, column, *answer)
+
+
+def test_half_an_answer_counts_only_if_the_other_value_is_then_right(file):
+    holds_faults(file, "packet_loss")
+    assert "trace.offline: 1" in refusal(file, "state_column=packet_loss", "online=0")
+    holds_faults(file, "value", yes="0", no="1")
+    assert file.states("state_column=value", "online=1") == RIGHT
+
+
+def test_an_active_fault_and_a_matrix_of_losses_get_the_question(file):
+    holds_faults(file, "fault", "active", "inactive")
+    assert file.states("state_column=fault", *advice(refusal(file, "state_column=fault"), "online", "offline")) == RIGHT
+    file.holds(
+        "time,a_loss,b_loss", *((3600 * hour, *(1 - int(each[hour]) for each in RIGHT)) for hour in range(HOURS))
+    )
+    assert file.states(*advice(refusal(file), "online", "offline")) == RIGHT
+
+
+@pytest.mark.parametrize(
+    ("name", "offline"),
+    [
+        *((name, "1") for name in ("down", "error", "timeout", "packet_lost", "is_failed", "no_signal")),
+        *((name, "0") for name in ("status", "link_up", "ping_ok", "is_charging", "wifi_connected", "no_error")),
+    ],
+)
+def test_a_column_of_certain_sense_is_read(file, name, offline):
+    holds_faults(file, name, yes=offline, no=str(1 - int(offline)))
+    assert file.states(f"state_column={name}") == RIGHT
+
+
+RECORD = '{"device": "a", "start": 0, "end": 3600}'
+
+
+@pytest.mark.parametrize(
+    ("above", "table", "named"),
+    [
+        ('{"location": "lab", "nodes": 2}', "device,start,end\na,0,3600", "the first line"),
+        ('{\n "location": "lab"\n}', "device;start;end\na;0;3600", "the first 3 lines"),
+        ('{"location": "lab"}', f"{RECORD}\n{RECORD}", "the first line"),
+        ('{"start": "2024"}', f"{RECORD}\n{RECORD}".replace('"start"', '"begin"'), "the first line"),
+        ('{"location": "lab"}', f"[{RECORD}]", "the first line"),
+        ('{"a": 1}\n{"b": 2}', ",device,start,end\n0,a,0,3600", "the first 2 lines"),
+        ("# exported today", f"{RECORD}\n{RECORD}", "the first line"),
+        ("Sessions\n# in seconds", f"[\n{RECORD}\n]", "the first 2 lines"),
+    ],
+)
+def test_lines_that_are_not_part_of_the_table_are_named(file, above, table, named):
+    file.path.write_text(f"{above}\n{table}\n")
+    assert f"{named} ({above.splitlines()[0]!r})" in refusal(file)
+    file.path.write_text(f"{table}\n")
+    assert file.states() == ["10000000"]
