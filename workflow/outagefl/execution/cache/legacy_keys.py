@@ -18,6 +18,7 @@ from outagefl.study.expand import canonical_json
 MARK = " read anew"  # appended to the identity of a misread file, which changes its key
 TRACE_MARK = " read anew after fff6f82"  # a trace may have had MARK in that release already
 STATED_MARK = " read anew after 7d682b77"
+ASKED_MARK = " read anew after 9b3bc0dc"
 
 # Below this concentration NumPy draws Dirichlet shares by breaking a stick, which can leave a client none at all.
 TINY_ALPHA = 0.1
@@ -42,12 +43,15 @@ def source_path(planned: Input, source: Source, already_planned: Container[str],
         already_planned: The paths of the inputs planned so far, which save searching the stored records again.
         results: The results folder.
     """
-    if _was_overridden(source, planned.what, planned.spec[planned.what]):
-        return input_path(planned, source.identity + STATED_MARK)
-    if _was_guessed_wrongly(source, planned.what, planned.spec[planned.what]):
-        return input_path(planned, source.identity + TRACE_MARK)
-    if _was_parsed_wrongly(source, planned.what, planned.spec[planned.what]):
-        return input_path(planned, source.identity + MARK)
+    marks = {
+        _was_not_questioned: ASKED_MARK,
+        _was_overridden: STATED_MARK,
+        _was_guessed_wrongly: TRACE_MARK,
+        _was_parsed_wrongly: MARK,
+    }
+    for applies, mark in marks.items():
+        if applies(source, planned.what, planned.spec[planned.what]):
+            return input_path(planned, source.identity + mark)
     own = input_path(planned, source.identity)
     if own in already_planned or not source.is_official_copy:
         return own
@@ -90,7 +94,14 @@ def was_misread(source: Source, what: str, settings: Mapping[str, Any]) -> bool:
         what: ``dataset`` or ``trace``.
         settings: The component's kind and options.
     """
-    return any(test(source, what, settings) for test in (_was_overridden, _was_guessed_wrongly, _was_parsed_wrongly))
+    tests = _was_not_questioned, _was_overridden, _was_guessed_wrongly, _was_parsed_wrongly
+    return any(test(source, what, settings) for test in tests)
+
+
+def _was_not_questioned(source: Source, what: str, settings: Mapping[str, Any]) -> bool:
+    """Return whether release 9b3bc0dc may have read a trace that is refused today, such as a log of links."""
+    is_own_trace = what == "trace" and source.name == "custom" and bool(source.local)
+    return is_own_trace and _cached_answer(source, what, {**settings, "release": "9b3bc0dc"})
 
 
 def _was_overridden(source: Source, what: str, settings: Mapping[str, Any]) -> bool:
