@@ -7,7 +7,9 @@ import pytest
 
 from outagefl.compat.misread_traces import misread
 from outagefl.errors import DataError
+from outagefl.execution.cache import legacy_keys
 from tests.unit.data.traces.test_trace_questions import HOURS, RIGHT, SESSIONS, File, advice, samples
+from tests.unit.execution.provenance.test_input_summaries import SETTINGS, planned, saved
 
 CONTACTS = [(0, 1, 0, 2), (1, 2, 1, 4), (0, 2, 6, 8)]  # two nodes, and the hours of start and end
 IN_CONTACT = ["11000011", "11110000", "01110011"]
@@ -179,3 +181,11 @@ def test_lines_that_are_not_part_of_the_table_are_named(file, above, table, name
     assert f"{named} ({above.splitlines()[0]!r})" in refusal(file)
     file.path.write_text(f"{table}\n")
     assert file.states() == ["10000000"]
+
+
+def test_a_stored_trace_of_a_log_of_links_is_not_found_again(file, monkeypatch):
+    source = saved("device,peer,start,end\na,b,0,9000\nb,c,0,3600\n")
+    settings = SETTINGS | {"empty_cells": "skip"}  # which the questions about older releases pass over
+    _, path = planned("trace", settings, source)
+    monkeypatch.setattr(legacy_keys, "_was_not_questioned", lambda *_: False)
+    assert planned("trace", settings, source)[1] != path
