@@ -41,6 +41,14 @@ PHONES_MEAN_ON = 10  # the rounds that a FLASH phone stays online, in both regim
 SAMPLE_SHAPE, SAMPLE_DRAWS = (300, 100), 30  # rounds and clients, and draws, to estimate a share online
 MODELS = {"gossip": 1, "server": 3, "events": 7}  # models held in memory per client, the optimiser's state included
 MODELS_OF_LINKS = 9  # per client, for a rule that merges: its message, and a copy for each link of a sparse graph
+# The bytes for each ordered pair of clients; benchmarks/pairs.py compares them with measured peaks. At its peak, a
+# round of synchronous gossip holds three masks and three matrices of float64, whatever the graph.
+GOSSIP_PAIR_BYTES = 3 + 3 * 8
+IPW_PAIR_BYTES = 8  # the estimates of the links
+UPDATED_MEMORY_PAIR_BYTES = 2 * 8  # for a rule with ``update_memory``: a matrix, and its product with the weights
+COMPLETE_GRAPHS = ("complete", "directed_complete")
+LINK_BYTES = {"gossip": 96, "events": 480}  # in a complete graph: the Python objects of an edge, and of its messages
+DISTANCE_BYTES = 3 * 8  # while a graph of nearest neighbours is drawn
 # The components that take time.
 COMPONENTS = ("model", "objective", "rule", "backbone", "channel", "cohort", "clock", "availability", "speeds")
 EXTRAS = ("clip_norm", "nesterov", "weight_decay")  # training options that add operations to a step
@@ -335,8 +343,32 @@ def model_bytes(spec: AnyRun, measured: NetworkCost | TimedRun) -> int:
     if spec.backbone:
         models += spec.clients
     if hasattr(spec, "rule") and components.defines(f"{spec.engine} rule", spec.rule["kind"], "merge_messages"):
-        models += spec.clients * MODELS_OF_LINKS
+        models += spec.clients * (spec.clients if _graph_of(spec) in COMPLETE_GRAPHS else MODELS_OF_LINKS)
     return models * measured["parameters"] * 4
+
+
+@accepts_mappings(spec=typed_run)
+def pair_bytes(spec: AnyRun) -> int:
+    """Return the memory that grows with the square of the clients. It is the host's, also when a GPU trains."""
+    if spec.engine == "server":
+        return 0
+    per_pair = 0
+    if spec.engine == "gossip":
+        per_pair += GOSSIP_PAIR_BYTES
+        if components.common_settings("gossip rule", spec.rule).get("ipw"):
+            per_pair += IPW_PAIR_BYTES
+        if components.defines("gossip rule", spec.rule["kind"], "update_memory"):
+            per_pair += UPDATED_MEMORY_PAIR_BYTES
+    if _graph_of(spec) in COMPLETE_GRAPHS:
+        per_pair += LINK_BYTES[spec.engine]
+    elif _graph_of(spec) == "nearest_neighbours":
+        per_pair = max(per_pair, DISTANCE_BYTES)
+    return per_pair * spec.clients**2
+
+
+def _graph_of(spec: AnyRun) -> str:
+    topology = getattr(spec, "topology", None) or {}
+    return str(topology.get("kind"))
 
 
 def run_bytes(spec: AnyRun) -> int:
@@ -410,7 +442,7 @@ class RunCost:
         steps, evaluated = run_workload(spec, samples)
         seconds = (steps * measured["step_ms"] + evaluated * measured["image_ms"]) / 1000
         models = model_bytes(spec, measured)
-        memory_mb = measured["memory_mb"] + (models + data_bytes(samples)) / 1e6
+        memory_mb = measured["memory_mb"] + (models + pair_bytes(spec) + data_bytes(samples)) / 1e6
         return cls(seconds, memory_mb, origin, model_bytes=models, disk_bytes=run_bytes(spec))
 
     def seconds(self, jobs: int = MOST_JOBS) -> float:
