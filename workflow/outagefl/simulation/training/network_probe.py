@@ -2,7 +2,6 @@
 
 import sys
 from collections.abc import Iterator
-from copy import deepcopy
 from pathlib import Path
 
 import torch
@@ -15,6 +14,7 @@ from outagefl.data.targets import NO_TARGET
 from outagefl.errors import NetworkError
 from outagefl.simulation.objective import Objective
 from outagefl.simulation.training.network import first_outputs, is_unmodified, logits_of
+from outagefl.simulation.training.network_copy import WeightViewError, copy_network
 from outagefl.simulation.training.own_functions.conventions import OwnFunction
 
 RETURNS_PROBABILITIES = (
@@ -79,12 +79,15 @@ def _is_packaged(layer: nn.Module) -> bool:
 def _on_a_copy(module: nn.Module, samples: Tensor, classes: int | None) -> Iterator[str]:
     """Try a copy of the network, and yield a warning if it mixes samples or leaves parameters without a gradient."""
     try:
-        copy = deepcopy(module, {id(each): each for each in module.parameters() if not each.requires_grad})
+        copy = copy_network(module, {id(each): each for each in module.parameters() if not each.requires_grad})
         is_mixing = _mixes_samples(copy, samples)
         copy.train().zero_grad()
         with seeded(0, samples.device), torch.enable_grad():
             returned = copy(samples.clone())
             logits_of(returned).float().sum().backward()
+    except WeightViewError as error:
+        yield f"{error}, since a view keeps the initial values here"
+        return
     except Exception:  # either the network cannot be copied, or training will report this error
         return
     if is_mixing:

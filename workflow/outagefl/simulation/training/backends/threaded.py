@@ -22,6 +22,7 @@ from torch import Tensor
 
 from outagefl.data import global_random
 from outagefl.simulation.training.backends.interface import Backend, Ids, Pixels, Setup, Work
+from outagefl.simulation.training.network_copy import Attachments
 from outagefl.simulation.training.precision import products
 from outagefl.simulation.training.proximal import Proximal
 from outagefl.simulation.training.threads import for_each, thread_count
@@ -170,6 +171,8 @@ class Threaded(Backend):
     def _copy_for(self, threads: int) -> None:
         """Create a back end for each thread. Their networks share the frozen parameters, which may be large."""
         original = self._setup.network
+        if threads > 1 and any(Attachments.of(each).has_hooks for each in original.parameters):
+            self._give_up("a parameter has a hook")  # a copy would lack it, which one task need not show
         while self._is_exact and len(self._backends) < threads:
             frozen = [each for each in original.module.parameters() if not each.requires_grad]
             shared = {id(each): each for each in (*frozen, original.state, original.trained)}
