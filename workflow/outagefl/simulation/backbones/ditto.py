@@ -10,11 +10,10 @@ Both models take their steps on the same batches. A personal model starts as the
 }
 """
 
-from copy import deepcopy
-
 from torch import Tensor, nn
 
 from outagefl.simulation.local.client_view import ClientView
+from outagefl.simulation.training.network_copy import copy_network
 
 OPTION_SCHEMA = {"pull": {"type": "number", "minimum": 0, "description": "the paper's λ; 0 is local training alone"}}
 
@@ -27,7 +26,7 @@ def local_training(module: nn.Module, client: ClientView, *, pull: float) -> Ten
         distance = sum((v - w).square().sum() for v, w in zip(personal.parameters(), received, strict=True))
         return client.loss(personal, x, y) + pull / 2 * distance
 
-    personal = personal_model(deepcopy(module), client)
+    personal = personal_model(copy_network(module), client)
     client.fit(personal, pulled_loss)
     client.state["personal"] = personal.state_dict()
 

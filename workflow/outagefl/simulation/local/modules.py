@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from copy import deepcopy
 
 import torch
 from torch import Tensor, nn
@@ -11,6 +10,7 @@ from torch.nn.modules.batchnorm import _BatchNorm
 from outagefl.errors import NetworkError, RuleError
 from outagefl.simulation.local.guarded_tensors import GuardedTensors
 from outagefl.simulation.training.network import FlatNetwork, flattened
+from outagefl.simulation.training.network_copy import copy_network
 
 
 @contextmanager
@@ -28,7 +28,7 @@ def module_with(row: Tensor, network: FlatNetwork) -> Iterator[nn.Module]:
     frozen = _frozen_parameters(network)
     shared = {name: nn.Parameter(each.data, False) for name, each in frozen.items() if type(each) is nn.Parameter}
     try:
-        module = deepcopy(network.module, {id(frozen[name]): each for name, each in shared.items()})
+        module = copy_network(network.module, {id(frozen[name]): each for name, each in shared.items()})
     except (RuntimeError, TypeError) as error:
         if "out of memory" in str(error):
             raise
