@@ -8,6 +8,9 @@ corrections:
   own-networks:
     reason: your network now keeps its own weights, frozen parameters and buffers, and its random layers are seeded
     modules: []  # execution/cache/own_networks.py selects the runs
+  network-copies:
+    reason: the copies of your network that a rule's local training gets now keep its hooks, and train its scripted layers
+    modules: []  # execution/cache/own_networks.py selects the runs
   # execution/cache/own_functions.py selects the runs of the next three.
   own-objectives:
     reason: your metrics are now computed on the whole test set, and your loss can no longer broadcast its targets
