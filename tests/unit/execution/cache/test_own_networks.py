@@ -86,3 +86,18 @@ def test_the_content_of_a_weights_file_is_part_of_the_key(tmp_path):
     assert list(code_changes(record, run)) == []
     file.write_bytes(b"second")
     assert list(code_changes(record, run)) == ["another file under model.weights"]
+
+
+@pytest.mark.parametrize(
+    ("call", "backbone", "is_corrected"),
+    [
+        ("net.weight.register_hook(halve)", {"kind": "ditto", "pull": 1}, True),
+        ("net.register_forward_hook(lambda *_: net.bias)", {"kind": "ditto", "pull": 1}, True),
+        ("net.register_forward_hook(halve)", {"kind": "ditto", "pull": 1}, False),
+        ("net.weight.register_hook(halve)", None, False),
+    ],
+)
+def test_hooks_that_copies_got_wrong_give_a_new_key(tmp_path, call, backbone, is_corrected):
+    corrections_of_source(tmp_path, f"def halve(*_): ...\ndef hook(net):\n    {call}")
+    run = spec({"kind": "own"}) | {"rule": {"kind": "fedavg_active"}, "backbone": backbone}
+    assert ("correction:network-copies" in run_revision(run)) == is_corrected

@@ -9,7 +9,7 @@ from functools import cache
 from pathlib import Path
 
 from outagefl import components
-from outagefl.execution.cache.own_networks import may_have_buffers, plugin_nodes
+from outagefl.execution.cache.own_networks import GETS_COPIES, may_have_buffers, plugin_nodes
 from outagefl.execution.cache.revisions import CORRECTION
 from outagefl.plugins import folders
 from outagefl.study.typed_run import Spec, typed_run
@@ -45,7 +45,7 @@ def _has_corrected_training(spec: Spec) -> bool:
     kind, plugins = spec["rule"]["kind"], tuple(folders())
     return _matches("server rule", kind, LOCAL_TRAINING, plugins) or (
         _matches("server rule", kind, BUFFERS, plugins)
-        and not hooks_in(spec).isdisjoint({components.LOCAL_TRAINING, "personal_model"})
+        and not GETS_COPIES.isdisjoint(hooks_in(spec))
         and may_have_buffers(spec["model"]["kind"])
     )
 

@@ -5,6 +5,7 @@
    unseeded, decayed its frozen parameters, or let server rules extrapolate its buffers. Planning imports neither
    PyTorch nor the user's code, so this is decided from the source. When in doubt the run is trained again. A network of
    plain layers with their default weights keeps its key.
+3. A correction, if a rule gets copies of it, which once mishandled hooks and scripted layers.
 """
 
 import ast
@@ -20,8 +21,13 @@ from outagefl.execution.cache.named_files import named_files
 from outagefl.execution.cache.revisions import CORRECTION, own_code
 from outagefl.plugins import PACKAGE, folders, parse_module
 from outagefl.study.typed_run import Spec
+from outagefl.study.validation.hook_conflicts import hooks_in
 
 NAME = "own-networks"  # of the correction in releases/corrections.yaml
+COPIES = "network-copies"  # likewise
+GETS_COPIES = frozenset({components.LOCAL_TRAINING, "personal_model"})  # the functions of a rule that get a copy
+PARAMETER_HOOKS = ("register_hook", "register_post_accumulate_grad_hook")
+LAYER_HOOKS = re.compile(r"register_(full_)?(forward|backward)_(pre_)?hook")
 
 # Code from any other package may do anything to a network.
 HARMLESS_IMPORTS = re.compile(r"(torch|numpy)(\.|$)|outagefl\.(?!simulation\.models\.(resnet18|residual_cnn))")
@@ -37,9 +43,30 @@ def key_of_network(spec: Spec) -> dict[str, str]:
     """Return the entries that a run's network adds to the code in its key."""
     model = spec["model"]
     entries = named_files("model", "model", model)
-    if _may_have_been_wrong(components.module_name("model", model["kind"]), tuple(folders())):
+    module, plugins = components.module_name("model", model["kind"]), tuple(folders())
+    if _may_have_been_wrong(module, plugins):
         entries[CORRECTION + NAME] = ""
+    if _was_miscopied(module, plugins) and not GETS_COPIES.isdisjoint(hooks_in(spec)):
+        entries[CORRECTION + COPIES] = ""
     return entries
+
+
+@cache
+def _was_miscopied(module: str, _plugins: tuple[Path, ...]) -> bool:
+    """Return whether a plug-in's network is scripted, or has a hook that is on a tensor or may be a closure."""
+    nodes = list(plugin_nodes(module))
+    functions = [node for node in nodes if isinstance(node, ast.FunctionDef)]
+    statements = [statement for function in functions for statement in function.body]
+    inner_nodes = [node for statement in statements for node in ast.walk(statement)]
+    closures = {node.name for node in inner_nodes if isinstance(node, ast.FunctionDef)}
+    for node in nodes:
+        match node:
+            case ast.Attribute(attr=name) if name in (*PARAMETER_HOOKS, "jit"):
+                return True
+            case ast.Call(ast.Attribute(attr=name), [hook, *_]) if LAYER_HOOKS.fullmatch(name):
+                if isinstance(hook, ast.Lambda | ast.Call) or ast.unparse(hook) in closures:
+                    return True
+    return False
 
 
 def may_have_buffers(kind: str) -> bool:
