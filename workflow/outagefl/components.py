@@ -13,16 +13,16 @@ import os
 import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
-from functools import cache
+from functools import cache, partial
 from importlib import import_module
 from pathlib import Path
 from types import ModuleType
 from typing import Any
 
-from outagefl import hooks
+from outagefl import hooks, plugins
 from outagefl.errors import ConfigError, Mistake, MistakeKind, require_known
 from outagefl.module_names import ModuleNames, names_in, names_of
-from outagefl.plugins import PACKAGE, VARIABLE, folders, is_replaceable, parse_module, places, replacements
+from outagefl.plugins import PACKAGE, folders, is_replaceable, parse_module, places, replacements
 
 # Family → its folder, the function that every module there defines, and how many arguments the caller passes.
 # If the components are the public functions of one module, the entry has that module, and None as the function.
@@ -102,18 +102,32 @@ def defined(family: str, functions: Iterable[Callable[..., Any]]) -> Iterator[No
             name, given = role_of(family, function)
             if not is_free_name(family, kind):
                 raise ConfigError(f"{family} {kind!r} exists already; expected a function with another name")
-            own[kind] = {each.name: each.default is each.empty for each in arguments[given:]}
+            options = [each for each in arguments[given:] if each.kind not in (each.VAR_POSITIONAL, each.VAR_KEYWORD)]
+            own[kind] = {each.name: each.default is each.empty for each in options}
             dotted = module_name(family, kind)
             if dotted in sys.modules:
                 imported[dotted] = sys.modules[dotted]
             module = sys.modules[dotted] = ModuleType(kind)
-            module.__file__ = function.__code__.co_filename  # error messages name this file
+            code = getattr(function_behind(function), "__code__", None)
+            module.__file__ = code.co_filename if code else __file__  # error messages name this file
             setattr(module, name, function)
         yield
     finally:
         for kind in _defined.pop(family):
             sys.modules.pop(module_name(family, kind))
         sys.modules.update(imported)
+
+
+def function_behind(given: Callable[..., Any]) -> Callable[..., Any]:
+    """Return the function whose code runs in a partial function, a bound method or a callable object."""
+    if isinstance(given, partial):
+        return function_behind(given.func)
+    if inspect.ismethod(given):
+        return function_behind(given.__func__)
+    if inspect.isroutine(given):
+        return given
+    method: Callable[..., Any] = getattr(type(given), "forward", type(given).__call__)  # as in PyTorch's modules
+    return method
 
 
 def role_of(family: str, function: Callable[..., Any]) -> tuple[str, int]:
@@ -141,7 +155,7 @@ def is_free_name(family: str, kind: str) -> bool:
 
 def lookup_state() -> str:
     """Return a text that changes when plug-ins or ``defined`` change the components, as a key for caches."""
-    return f"{os.environ.get(VARIABLE, '')}{_defined}"
+    return f"{plugins.state()}{_defined}"
 
 
 def has_defined() -> bool:

@@ -21,6 +21,7 @@ from pathlib import Path
 
 from outagefl import hooks
 from outagefl.errors import ConfigError
+from outagefl.own_modules import ignore_outdated_bytecode
 
 VARIABLE = "OUTAGEFL_PLUGINS"
 STUDY = "study.yaml"  # a folder with this file defines a study, and need not contain any module
@@ -40,10 +41,26 @@ COMPONENT_FOLDERS = (
     "analysis/theory",
 )
 
+_edits = 0  # how often ``note_possible_edits`` has been called
+
 
 def folders() -> list[Path]:
     """Return the active plug-in folders."""
     return [Path(folder) for folder in os.environ.get(VARIABLE, "").split(os.pathsep) if folder]
+
+
+def state() -> str:
+    """Return a text that changes when the active folders do, or when their files may have, as a key for caches."""
+    active = os.environ.get(VARIABLE, "")
+    return f"{active}{os.pathsep}{_edits}" if active else ""
+
+
+def note_possible_edits() -> None:
+    """Change the ``state`` and find the new files of the active plug-ins, which their user may have edited."""
+    global _edits  # noqa: PLW0603
+    _edits += 1
+    for folder in filter(Path.is_dir, folders()):
+        _extend_packages(folder)
 
 
 def use(named: Iterable[str], base: Path = Path()) -> None:
@@ -213,6 +230,7 @@ def check_names(path: Path, tree: ast.Module) -> None:
 
 def _extend_packages(folder: Path) -> None:
     """Add a plug-in's folders to the import paths of the matching packages of the library."""
+    ignore_outdated_bytecode()
     for package in (file.parent for file in PACKAGE.glob("*/**/__init__.py")):
         for place in filter(Path.is_dir, places(folder, str(package.relative_to(PACKAGE)))):
             path = import_module(".".join(package.relative_to(PACKAGE.parent).parts)).__path__

@@ -10,6 +10,7 @@ import sys
 import threading
 import time
 import warnings
+from functools import partial
 
 import joblib
 import numpy as np
@@ -89,6 +90,22 @@ def test_workers_tune_and_train_the_users_objects_to_the_same_bits_and_their_out
     pd.testing.assert_frame_equal(
         both.metrics, outagefl.compare(half_life, cores=1, **options).metrics, check_exact=True
     )
+
+
+@pytest.mark.slow
+def test_workers_get_partial_functions_and_the_hooks_of_parameters_and_of_all_modules(at_once, tmp_path):
+    def half_life(view, *, base, caller):
+        is_worker_else_wait(caller, tmp_path / "mark")
+        return base ** view.gap(view.lag)
+
+    rule = partial(half_life, base=0.5, caller=os.getpid())
+    network = torch.nn.Linear(4, 2)
+    network.weight.register_hook(lambda gradient: gradient + network.weight.detach())
+    x = np.random.default_rng(0).normal(size=(300, 4))
+    options = SMALL | {"model": network, "dataset": (x, (x[:, 0] > 0) * 1)}
+    with torch.nn.modules.module.register_module_forward_hook(lambda _layer, _inputs, outputs: 2 * outputs):
+        both, alone = (outagefl.compare(rule, cores=cores, **options).metrics for cores in (2, 1))
+    pd.testing.assert_frame_equal(both, alone, check_exact=True)
 
 
 @pytest.mark.slow

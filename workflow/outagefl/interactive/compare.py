@@ -33,8 +33,10 @@ from outagefl.execution.provenance.warnings import warning_lines
 from outagefl.execution.replayed_trace import read_replayed_trace, short_run_warning
 from outagefl.execution.training.train_job import make_inputs, train_missing
 from outagefl.files import checksum
+from outagefl.interactive.isolation import isolated, unload_edited_helpers
 from outagefl.interactive.joining import borrowed_methods, joining_layer
 from outagefl.interactive.objects import GivenObjects
+from outagefl.interactive.own_rules import named_rules, rule_notes, watching_state
 from outagefl.interactive.parallel import train_plan
 from outagefl.interactive.result import CompareResult, with_kept_files
 from outagefl.interactive.table import described_summary
@@ -50,10 +52,11 @@ from outagefl.study.settings import ExperimentAnalysis, ResolvedStudy, Settings
 from outagefl.study.slots import availability_rows
 from outagefl.study.styles import styles_of, use_styles
 from outagefl.study.typed_run import Spec
-from outagefl.study.validation.determinism_lint import function_notes, plugin_notes
+from outagefl.study.validation.determinism_lint import plugin_notes
 
 TRIAL = "trial"  # the name of the experiment
 GIVEN = "given"  # the name of the preset that selects the model and data set of the call
+CALLER = 3  # the ``stacklevel`` of the user's call within ``compare``, whose decorator counts too
 # The default methods of the packaged studies: plain averaging and the paper's method. Other studies use all theirs.
 METHODS = {"sfg": ("dfedavg", "sfg_cut"), "fedswe": ("fedavg_active", "fedswe_km"), "dflaa": ("soft_dsgd", "dflaa")}
 # Scale quick has long schedules, at which a run takes seconds. An interactive call shortens them, since tuning trains
@@ -82,6 +85,7 @@ SHORT: dict[str, dict[str, Any]] = {
 }
 
 
+@isolated()
 def compare(
     *rules: Callable[..., Any],
     methods: Sequence[str] | None = None,
@@ -104,13 +108,14 @@ def compare(
     whatever looks wrong in your data or network.
 
     On a CPU, several runs train at once, in worker processes that get copies of your rules and model. The results do
-    not depend on the number of cores, or on your settings of PyTorch, which are restored afterwards.
+    not depend on the number of cores, or on your settings of PyTorch, which are restored afterwards. Every call reads
+    the study and its plug-ins as their files are now, and they are active only during the call.
 
     Args:
         *rules: Functions like those in ``simulation/rules/``, for the study's engine. A function of ``module`` is a
             rule's local training, one of ``peer`` merges messages, and other hooks such as ``memory`` are attributes. A
             function replaces a packaged rule of the same name during the call, unless one of the ``methods`` or
-            another packaged module uses that rule.
+            another packaged module uses that rule. Partial functions, methods, lambdas and callable objects work too.
         methods: The names of methods of the study or of any packaged study, whatever their engine. The first is the
             baseline. Asynchronous methods need ``round_seconds``, the length of a round, to join the others.
         seeds: The number of runs of each rule and method.
@@ -143,7 +148,9 @@ def compare(
         TrainingError: If runs have failed. The message gives the reason.
     """
     cores, device = _usable_cores(cores), _usable_device(str(device))
+    given_rules, rules = rules, tuple(named_rules(rules))
     name, declared = _load_study(study, {})
+    unload_edited_helpers()
     local_sources = {}
     if trace is not None:
         if "availability" in setting:
@@ -151,15 +158,10 @@ def compare(
         replayed = read_replayed_trace(Path(trace), options=trace_options)
         setting["availability"] = replayed.availability
         local_sources[replayed.source] = str(trace)
-    if methods is None:
-        methods = list(METHODS.get(name, declared.methods))
-    elif isinstance(methods, str):
-        methods = [methods]
+    methods = _method_names(methods, name, declared)
     if name in METHODS:
         _check_rule_names(rules, methods, name, declared)
-    rule_notes = (note for rule in rules for note in function_notes(rule))
-    for note in (*plugins.replaced_component_notes(), *plugin_notes(), *rule_notes):
-        warnings.warn(note, stacklevel=2)
+    _warn_of_code(given_rules)
     own_methods = {rule.__name__: {"rule": {"kind": rule.__name__}} for rule in rules}
     names = [*methods, *own_methods]
     short = SHORT.get(name, {})
@@ -188,13 +190,28 @@ def compare(
         members = list(expand.experiment_runs(name, content, TRIAL))
         analysis = as_model(ExperimentAnalysis, with_true_score_name(asked, (run.spec for run in members)))
         if trace is not None and (note := short_run_warning(replayed, availability_rows(members[0].spec))):
-            warnings.warn(note, stacklevel=2)
+            warnings.warn(note, stacklevel=CALLER)
         score = Score.of(common_objective(members, "objective").score)
         if "tune" in experiment and not score.is_percent and not has_margin(content, TRIAL):  # else there is no verdict
             raise ConfigError(missing_margin(MARGIN, score))
-        index = _train(members, plan, Path(folder), trace, given, cores, device)
+        with watching_state(given_rules, CALLER):
+            index = _train(members, plan, Path(folder), trace, given, cores, device)
         with use_styles(styles_of([settings.content])):
             return with_kept_files(_results(index, Path(folder), analysis), index, Path(folder))
+
+
+def _method_names(asked: Sequence[str] | None, name: str, study: ResolvedStudy) -> Sequence[str]:
+    """Return the methods that were asked for, or else the default ones of the study."""
+    if asked is None:
+        return list(METHODS.get(name, study.methods))
+    return [asked] if isinstance(asked, str) else asked
+
+
+def _warn_of_code(rules: Sequence[Callable[..., Any]]) -> None:
+    """Warn of what looks wrong in the rules and in the active plug-ins."""
+    of_rules = dict.fromkeys(note for rule in rules for note in rule_notes(rule))
+    for note in (*plugins.replaced_component_notes(), *plugin_notes(), *of_rules):
+        warnings.warn(note, stacklevel=CALLER + 1)
 
 
 def _search(tune: object, engines: Sequence[str]) -> dict[str, Any]:
@@ -294,7 +311,7 @@ def _train(
 def _warn(lines: Sequence[str]) -> None:
     """Issue warnings at the place where the user has called ``compare``."""
     for line in lines:
-        warnings.warn(line.removeprefix("warning: "), stacklevel=4)
+        warnings.warn(line.removeprefix("warning: "), stacklevel=CALLER + 2)
 
 
 def _figures_for(specs: Sequence[Spec], analysis: ExperimentAnalysis) -> list[str]:

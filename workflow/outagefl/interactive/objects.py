@@ -3,7 +3,6 @@
 import inspect
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
-from copy import deepcopy
 from dataclasses import dataclass, field, replace
 from importlib import import_module
 from typing import Any, Self
@@ -11,6 +10,8 @@ from typing import Any, Self
 import numpy as np
 import pandas as pd
 from torch import Tensor, nn
+from torch.autograd.graph import get_gradient_edge
+from torch.nn.parameter import is_lazy
 from torch.utils.data import Dataset, IterableDataset
 
 from outagefl import components
@@ -21,6 +22,7 @@ from outagefl.data.targets import Targets
 from outagefl.errors import ConfigError, DataError
 from outagefl.interactive.own_objective import as_objective
 from outagefl.simulation.objective import Objective, objective_of
+from outagefl.simulation.training.network_copy import copy_network
 
 Build = Callable[[SampleShape, int], nn.Module]
 
@@ -152,7 +154,7 @@ def _copying_builder(model: nn.Module) -> Build:
     original = _copy(model)
 
     def given_network(_sample_shape: SampleShape, _classes: int) -> nn.Module:
-        return deepcopy(original)
+        return copy_network(original)
 
     return given_network
 
@@ -162,14 +164,29 @@ def _tensors(network: nn.Module) -> set[Tensor]:
 
 
 def _copy(network: nn.Module) -> nn.Module:
+    for name, parameter in network.named_parameters():
+        if _has_node_hook(parameter):
+            raise ConfigError(
+                f"model: {name} has a hook on its node of the autograd graph, which cannot be copied; expected a hook "
+                "from the parameter's register_hook or register_post_accumulate_grad_hook"
+            )
     try:
-        return deepcopy(network).cpu()
+        return copy_network(network).cpu()
     except (RuntimeError, TypeError) as error:
         reason = " ".join(str(error).split())
         raise ConfigError(
             f"model: {type(network).__name__} cannot be copied ({reason:.120}); expected a module that copy.deepcopy "
             "accepts, or a function build(sample_shape, classes) that constructs it"
         ) from error
+
+
+def _has_node_hook(parameter: nn.Parameter) -> bool:
+    """Return whether the node that accumulates a parameter's gradient has a hook. Only a handle reveals the others."""
+    if is_lazy(parameter) or not parameter.requires_grad or parameter.is_inference():
+        return False
+    node = get_gradient_edge(parameter).node
+    with node.register_hook(print) as after, node.register_prehook(print) as before:
+        return any(len(handle.hooks_dict_ref() or ()) > 1 for handle in (after, before))
 
 
 def _targets_of(objective: Any, study: Mapping[str, Any]) -> Targets | None:

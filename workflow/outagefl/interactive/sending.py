@@ -2,22 +2,26 @@
 
 import marshal
 import sys
-import sysconfig
 from pathlib import Path
 from types import CodeType, ModuleType
 from typing import Any
 
 import cloudpickle
+from torch import nn
 
-INSTALLATION_FOLDERS = frozenset({"site-packages", "dist-packages"})
+from outagefl.own_modules import is_own_path
+from outagefl.simulation.training.network_copy import Attachments, attach
 
 
 class _Pickler(cloudpickle.Pickler):  # type: ignore[misc]
-    """Keeps the file names of functions, which cloudpickle drops. Errors and warnings name the user's file by them."""
+    """Keeps what cloudpickle drops: the hooks of parameters, and the file names of functions, which messages show."""
 
     def reducer_override(self, value: object) -> Any:
         if isinstance(value, CodeType):
             return marshal.loads, (marshal.dumps(value),)
+        if isinstance(value, nn.Parameter) and Attachments.of(value).has_hooks:
+            # As a state, the hooks are restored after the parameter, to which they may refer.
+            return type(value), (value.data,), Attachments.of(value), None, None, attach
         return super().reducer_override(value)
 
 
@@ -47,6 +51,4 @@ def _is_own(name: str, module: object) -> bool:
     file = attributes.get("__file__")
     if not isinstance(file, str) or not file.endswith(".py") or attributes.get("__name__") != name:
         return False
-    path = Path(file)
-    is_installed = not INSTALLATION_FOLDERS.isdisjoint(path.parts) or path.is_relative_to(sysconfig.get_path("stdlib"))
-    return path.is_absolute() and not is_installed
+    return Path(file).is_absolute() and is_own_path(file)

@@ -26,6 +26,7 @@ from typing import Any, NamedTuple
 
 import cloudpickle
 import numpy as np
+from torch.nn.modules import module as torch_module
 
 from outagefl.execution.cache.keys import PlannedRun
 from outagefl.execution.orchestration.fork_server import ONE_THREAD
@@ -40,6 +41,7 @@ Setup = Callable[[], AbstractContextManager[object]]
 
 SETUP_FILE = "setup.pickle"
 SHARES_FILE = "threads.json"
+GLOBAL_HOOKS = "_global_"  # the prefix of the variables in which PyTorch keeps the hooks for all modules
 
 
 class WorkerError(Exception):
@@ -69,7 +71,8 @@ def train_run(path: str, run: PlannedRun, root: Path) -> str:
 
 def save_setup(setup: Setup, root: Path) -> None:
     """Save the user's code for the workers, with the settings of this process that may change what it computes."""
-    sending.save((setup, np.geterr()), root / SETUP_FILE)
+    global_hooks = {name: hooks for name, hooks in vars(torch_module).items() if name.startswith(GLOBAL_HOOKS)}
+    sending.save((setup, np.geterr(), global_hooks), root / SETUP_FILE)
 
 
 class Worker:
@@ -165,7 +168,8 @@ def serve() -> None:
 
     try:
         with open(root / SETUP_FILE, "rb") as stream:
-            setup, float_errors = pickle.load(stream)
+            setup, float_errors, global_hooks = pickle.load(stream)
+        vars(torch_module).update(global_hooks)
         np.seterr(**float_errors)
         _forward_output(send)
         with setup(), using_threads(partial(ThreadShares(root / SHARES_FILE).read, name)):
