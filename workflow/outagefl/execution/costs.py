@@ -355,9 +355,10 @@ def pair_bytes(spec: AnyRun) -> int:
     per_pair = 0
     if spec.engine == "gossip":
         per_pair += GOSSIP_PAIR_BYTES
-        if components.common_settings("gossip rule", spec.rule).get("ipw"):
+        rule = getattr(spec, "rule", {"kind": "dfedavg"})  # released callers may price a spec without a rule
+        if components.common_settings("gossip rule", rule).get("ipw"):
             per_pair += IPW_PAIR_BYTES
-        if components.defines("gossip rule", spec.rule["kind"], "update_memory"):
+        if components.defines("gossip rule", rule["kind"], "update_memory"):
             per_pair += UPDATED_MEMORY_PAIR_BYTES
     if _graph_of(spec) in COMPLETE_GRAPHS:
         per_pair += LINK_BYTES[spec.engine]
