@@ -21,7 +21,6 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
-import numpy as np
 import pandas as pd
 import torch
 from threadpoolctl import threadpool_limits
@@ -29,9 +28,10 @@ from threadpoolctl import threadpool_limits
 from outagefl import components
 from outagefl.conversion import accepts_mappings
 from outagefl.data import image_data
-from outagefl.errors import InputError, NetworkError, OutageflError, RuleError, SelectionError
+from outagefl.errors import NetworkError, OutageflError, RuleError, SelectionError
 from outagefl.plugins import PACKAGE
 from outagefl.simulation.engines.common import NONE, Checkpoint
+from outagefl.simulation.scenario.contracts.of_run import conforming
 from outagefl.simulation.scenario.inputs import load_array, load_partition
 from outagefl.simulation.training.determinism import deterministically
 from outagefl.simulation.training.devices import keep_freed_memory, resolve
@@ -102,9 +102,7 @@ def _execute(
     has_real_samples: bool,
 ) -> pd.DataFrame:
     run, _ = components.load("engine", {"kind": spec.engine})
-    loaded = {what: read(what, path) for what, path in files.items()}
-    if "probability" in loaded and not np.isfinite(loaded["probability"]).all():  # stored by an earlier release
-        raise InputError(f"{files['probability']}: has probabilities that are not finite; delete it and run again")
+    loaded = conforming(spec, {what: read(what, path) for what, path in files.items()})
     with _named(NetworkError, "model", spec.model["kind"]), _named(RuleError, f"{spec.engine} rule", spec.rule["kind"]):
         trainer = make_trainer(spec, loaded.pop("dataset"), loaded.pop("partition"), device, backend)
         on_trainer(trainer)

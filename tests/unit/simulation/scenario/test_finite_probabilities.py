@@ -48,8 +48,8 @@ def test_a_plug_in_that_gives_no_number_is_named(tmp_path):
 
 
 def test_stored_probabilities_that_are_no_numbers_are_refused(tmp_path):
-    inputs.save_array(tmp_path / "p.npz", np.array([[np.nan]]))
-    with pytest.raises(InputError, match=r"p\.npz: .*not finite; delete it"):
+    inputs.save_array(tmp_path / "p.npz", np.full((SPEC["rounds"], SPEC["clients"]), np.nan))
+    with pytest.raises(InputError, match="probability: client 0 has the probability nan"):
         execute(SPEC | {"engine": "server"}, {"probability": tmp_path / "p.npz"}, "cpu", print)
 
 

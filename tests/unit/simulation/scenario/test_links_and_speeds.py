@@ -151,7 +151,7 @@ OF_DAY = {"kind": "coupled", "of": DAY, "coupling": 1, "communities": {"kind": "
             r"speeds.intervals: \[\] .*a list of 1 or more numbers above 0: ",
         ),
         ({"channel": {"kind": "gilbert_elliott", "mean_burst": 0}}, "channel.mean_burst: 0 .*1 or more: mean number"),
-        ({"engine": "gossip"}, "topology.kind: 'directed_erdos_renyi' .*a kind of undirected graph"),
+        ({"engine": "gossip"}, "topology.kind: 'directed_erdos_renyi' .*undirected graph; only the engine events"),
         ({"engine": "gossip", "topology": RING, "availability": DAY}, "availability.low: 0.95 .*at most .*high, 0.9"),
         ({"engine": "gossip", "topology": RING, "availability": OF_DAY}, "availability.of.low: 0.95 .*at most .*, 0.9"),
         ({"rule": {"kind": "dflaa", "tau": 0}}, "rule.tau: 0 .*a number above 0: virtual seconds"),

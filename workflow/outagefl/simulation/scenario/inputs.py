@@ -13,7 +13,7 @@ probability  the partition, if labels matter         probability of being online
 availability probabilities, a trace, communities …   who is online when, bool (rounds, N)
 ============ ======================================= ==========================================================
 
-All ``create_…`` functions take the same arguments:
+Every value passes its contract (``contracts``) before it is stored. All ``create_…`` functions take the same arguments:
 
 - ``spec`` holds the input's settings under the input's name, and ``clients``, ``rounds`` and ``seed`` if it needs them.
 - ``needs`` holds the files of the inputs that it is made from, by their names or by the options that describe them.
@@ -30,11 +30,15 @@ from numpy.typing import NDArray
 
 from outagefl import components
 from outagefl.data import image_data, storage
-from outagefl.errors import InputError
 from outagefl.randomness import generator
 from outagefl.simulation.scenario import fedawe_draws
+from outagefl.simulation.scenario.contracts import arrays
+from outagefl.simulation.scenario.contracts.graph import as_edges
+from outagefl.simulation.scenario.contracts.partition import as_partition
+from outagefl.simulation.scenario.contracts.values import made_by
 from outagefl.simulation.scenario.groups import grouped
 from outagefl.simulation.scenario.partitions import Partition
+from outagefl.study.validation.declarations import is_directed
 
 Spec = Mapping[str, Any]
 Files = Mapping[str, Path]
@@ -90,7 +94,7 @@ def load_partition(path: Path | str) -> Partition:
     )
 
 
-def _drawn(what: str, spec: Spec, *arguments: Any) -> Any:
+def drawn_by_component(what: str, spec: Spec, *arguments: Any) -> Any:
     """Call the spec's component of the family ``what`` with these arguments and that family's generator."""
     draw, options = components.load(what, spec[what])
     return draw(*arguments, generator(spec["seed"], what), **options)
@@ -107,29 +111,40 @@ def draw_partition(spec: Spec, data: image_data.PreparedData) -> Partition:
     own = components.signatures("partition")[spec["partition"]["kind"]]
     by, quantiles = (None if name in own else options.pop(name, None) for name in ("by", "quantiles"))
     rng = generator(spec["seed"], "partition")
-    partition: Partition = split(grouped(data, by, quantiles), spec["clients"], rng, **options)
-    return partition
+    drawn = split(grouped(data, by, quantiles), spec["clients"], rng, **options)
+    with made_by("partition", spec["partition"]):
+        return as_partition(drawn, data, spec["clients"])
 
 
 def create_topology(spec: Spec, needs: Files, target: Path) -> None:
     """Draw a graph."""
-    save_array(target, _drawn("topology", spec, spec["clients"]))
+    graph = drawn_by_component("topology", spec, spec["clients"])
+    with made_by("topology", spec["topology"]):
+        edges = as_edges(graph, spec["clients"], is_directed=is_directed(spec["topology"]["kind"]))
+    save_array(target, edges)
 
 
 def create_links(spec: Spec, needs: Files, target: Path) -> None:
     """Draw the loss rates for the edges of the ``topology``."""
-    save_array(target, _drawn("links", spec, len(load_array(needs["topology"]))))
+    edges = len(load_array(needs["topology"]))
+    losses = drawn_by_component("links", spec, edges)
+    with made_by("links", spec["links"]):
+        save_array(target, arrays.as_losses(losses, edges))
 
 
 def create_speeds(spec: Spec, needs: Files, target: Path) -> None:
     """Draw the clients' activation intervals."""
-    save_array(target, _drawn("speeds", spec, spec["clients"]))
+    intervals = drawn_by_component("speeds", spec, spec["clients"])
+    with made_by("speeds", spec["speeds"]):
+        save_array(target, arrays.as_speeds(intervals, spec["clients"]))
 
 
 def create_devices(spec: Spec, needs: Files, target: Path) -> None:
     """Draw the clients' compute speeds and bandwidths; ``needs`` holds the file of a ``device_table``."""
     speeds, options = components.load("devices", spec["devices"])
-    save_array(target, speeds(spec["clients"], generator(spec["seed"], "devices"), **{**options, **needs}))
+    devices = speeds(spec["clients"], generator(spec["seed"], "devices"), **{**options, **needs})
+    with made_by("devices", spec["devices"]):
+        save_array(target, arrays.as_devices(devices, spec["clients"]))
 
 
 def create_communities(spec: Spec, needs: Files, target: Path) -> None:
@@ -145,8 +160,9 @@ def create_communities(spec: Spec, needs: Files, target: Path) -> None:
 def create_probability(spec: Spec, needs: Files, target: Path) -> None:
     """Compute every client's probability of being online over the rounds."""
     matrix, options = components.load("probability", spec["probability"])
-    probabilities = matrix(spec["rounds"], **{**options, "base": base_probabilities(spec, needs)})
-    _require_finite(probabilities, f"availability.probability {spec['probability']['kind']!r}")
+    computed = matrix(spec["rounds"], **{**options, "base": base_probabilities(spec, needs)})
+    with made_by("availability.probability", spec["probability"]):
+        probabilities = arrays.as_probability(computed, spec["rounds"], spec["clients"])
     partition = load_partition(needs["partition"]) if needs else None
     if partition is None or partition.stream is None or partition.mix is None:
         save_array(target, probabilities)
@@ -159,16 +175,9 @@ def base_probabilities(spec: Spec, needs: Files) -> NDArray[np.float64]:
     """Return each client's base probability p_i, (N,). ``needs`` holds the partition if p_i depends on labels."""
     base, options = components.load("base", spec["probability"]["base"])
     partition = load_partition(needs["partition"]) if needs else None
-    probabilities: NDArray[np.float64] = base(spec["clients"], partition, spec["seed"], **options)
-    _require_finite(probabilities, f"availability.probability.base {spec['probability']['base']['kind']!r}")
-    return probabilities
-
-
-def _require_finite(probabilities: NDArray[np.float64], origin: str) -> None:
-    """Raise InputError for a probability that is not a finite number, since its client would never be online."""
-    if len(wrong := np.argwhere(~np.isfinite(probabilities))):
-        value = np.asarray(probabilities)[tuple(wrong[0])]
-        raise InputError(f"{origin}: client {wrong[0][-1]} has the probability {value}, expected a number from 0 to 1")
+    computed = base(spec["clients"], partition, spec["seed"], **options)
+    with made_by("availability.probability.base", spec["probability"]["base"]):
+        return arrays.as_base(computed, spec["clients"])
 
 
 def create_availability(spec: Spec, needs: Files, target: Path) -> None:
@@ -177,6 +186,5 @@ def create_availability(spec: Spec, needs: Files, target: Path) -> None:
     # An availability that is derived from another one must not reuse that one's random numbers.
     rng = generator(spec["seed"], "assignment" if "of" in needs else "availability")
     online = matrix(spec["rounds"], spec["clients"], rng, **{**options, **needs})
-    if not online.any():
-        log.warning("nobody is online in any of the %d rounds", spec["rounds"])
-    save_array(target, online)
+    with made_by("availability", spec["availability"]):
+        save_array(target, arrays.as_availability(online, spec["rounds"], spec["clients"]))

@@ -53,26 +53,32 @@ class Partition:
 
 
 def check_partition(partition: Partition, data: PreparedData, clients: int, *, own_tests: bool = True) -> None:
-    """Raise InputError unless every client has training images of ``data``, and test images if any client has some.
+    """Raise InputError unless every client has training samples, and all indices point into ``data``.
 
     Args:
         partition: The partition to check.
         data: The data set that it divides.
         clients: The expected number of clients.
-        own_tests: Whether the engine tests each client on its own samples. If not, these are not checked.
+        own_tests: Whether the engine tests each client on its own samples. Then all have some, or none has.
     """
+    _check_split("train", partition.train, len(data.y_train), clients, may_be_empty=False)
     if own_tests:
         _require_tests_of_users(partition, data)
-    splits = [("train", partition.train, data.y_train), ("test", partition.test, data.y_test)]
-    for split, parts, labels in splits if own_tests and any(map(len, partition.test)) else splits[:1]:
-        if len(parts) != clients:
-            raise InputError(f"partition: found {len(parts)} clients in the {split} split, expected {clients}")
-        for client, images in enumerate(parts):
-            if not len(images):
-                raise InputError(f"partition: client {client} has no {split} image, expected at least one")
-            if images.min() < 0 or images.max() >= len(labels):
-                found, last = f"{images.min()} to {images.max()}", len(labels) - 1
-                raise InputError(f"partition: client {client} has {split} images {found}, expected 0 to {last}")
+    if any(map(len, partition.test)):
+        _check_split("test", partition.test, len(data.y_test), clients, may_be_empty=not own_tests)
+
+
+def _check_split(split: str, parts: Sequence[Indices], samples: int, clients: int, *, may_be_empty: bool) -> None:
+    if len(parts) != clients:
+        raise InputError(f"partition: found {len(parts)} clients in the {split} split, expected {clients}")
+    for client, images in enumerate(parts):
+        if not len(images) and not may_be_empty:
+            raise InputError(f"partition: client {client} has no {split} image, expected at least one")
+        if len(images) and (images.min() < 0 or images.max() >= samples):
+            raise InputError(
+                f"partition: client {client} has {split} images {images.min()} to {images.max()}, expected 0 to "
+                f"{samples - 1}, which are the positions in data.y_{split}"
+            )
 
 
 def _require_tests_of_users(partition: Partition, data: PreparedData) -> None:

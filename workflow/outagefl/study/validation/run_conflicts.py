@@ -28,7 +28,7 @@ def find_conflicts(spec: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     if spec["engine"] == "events":
         yield from _time_conflicts(spec)
     elif spec.get("topology") and is_directed(spec["topology"]["kind"]):
-        yield "topology.kind", "a kind of undirected graph"
+        yield "topology.kind", "a kind of undirected graph; only the engine events takes a directed one"
     yield from _graph_conflicts(spec.get("topology") or {}, spec["clients"])
     yield from _outage_conflicts(spec)
     yield from fleet_conflicts(spec)
