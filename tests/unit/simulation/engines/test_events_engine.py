@@ -12,7 +12,6 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from outagefl.data.image_data import PreparedData
-from outagefl.errors import InputError
 from outagefl.simulation.engines import events
 from outagefl.simulation.engines.events import activate, aggregate, process_events, send, start
 from outagefl.simulation.engines.messages import Network
@@ -261,11 +260,3 @@ def test_the_released_clock_evaluates_after_events(data: PreparedData) -> None:
 def test_edges_of_the_network(data: PreparedData, change: dict[str, Any]) -> None:
     table = run(data, **change)
     assert np.isfinite(table["value"]).all()
-
-
-def test_inputs_must_fit(data: PreparedData) -> None:
-    trainer = stacked.make_trainer(SPEC, data, Partition((np.arange(80),) * NODES, (np.arange(0),) * NODES), "cpu")
-    with pytest.raises(InputError, match=r"links: found float64 of shape \(3,\), expected"):
-        events.run(SPEC, trainer, RING, np.zeros(3), np.ones(NODES), print)
-    with pytest.raises(InputError, match="expected two different clients"):
-        run(data, topology=np.array([[0, 0]]))

@@ -17,7 +17,6 @@ its last messages in its neighbours' inboxes stay, and grow older.
 import math
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from functools import partial
 from heapq import heapify, heappop, heappush
 from typing import Any
 
@@ -26,7 +25,6 @@ import pandas as pd
 from numpy.typing import NDArray
 from torch import Tensor
 
-from outagefl import components
 from outagefl.conversion import accepts_mappings
 from outagefl.randomness import generator
 from outagefl.simulation.engines import common
@@ -39,6 +37,7 @@ from outagefl.simulation.local.personal import PERSONAL, require_own_tests
 from outagefl.simulation.rules.checks import require_memory
 from outagefl.simulation.rules.inbox_view import InboxView, Memory, evenly
 from outagefl.simulation.rules.rule_hooks import PeerHooks, hooks_of
+from outagefl.simulation.scenario.contracts.arrays import load_channel
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.study.spec import EventsRun
 from outagefl.study.validation.declarations import is_directed
@@ -97,12 +96,9 @@ def run(
         probability: The probabilities that availability was drawn from, if any. No gossip rule uses them.
 
     Raises:
-        InputError: An input does not fit the spec.
+        InputError: Nodes are to be tested on samples of their own, but have none.
     """
     nodes, horizon = spec.clients, spec.seconds
-    common.check_edges(topology, nodes)
-    common.check_array("links", links, np.float64, len(topology))
-    common.check_array("speeds", speeds, np.float64, nodes)
     evaluation, objective = spec.evaluation, common.objective(trainer)
     always = [name for name in METRICS if name not in common.COSTS]
     common.metric_names([*always, *common.requested_metrics(evaluation, objective)], objective)  # raises for a clash
@@ -173,7 +169,6 @@ def _activations(spec: EventsRun, speeds: Floats, availability: NDArray[np.bool_
     rows = spec.rounds or math.ceil(spec.seconds / spec.round_seconds)
     if availability is None:
         availability = np.ones((rows, spec.clients), dtype=bool)
-    common.check_array("availability", availability, np.bool_, rows, spec.clients)
     return Activations(speeds, availability, spec.round_seconds, at_once=not spec.rounds)
 
 
@@ -237,8 +232,7 @@ def make_network(spec: EventsRun, topology: NDArray[np.int64], links: Floats, le
         targets[source][target] = loss
         if both_ways:
             targets[target][source] = loss
-    received, options = components.load("channel", spec.channel)
-    return Network(targets, partial(received, **options), spec.chunk, length, spec.fill_at, spec.seed)
+    return Network(targets, load_channel(spec.channel), spec.chunk, length, spec.fill_at, spec.seed)
 
 
 def process_events(
