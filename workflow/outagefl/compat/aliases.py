@@ -125,6 +125,9 @@ RESTORED = {
     **_moved("execution.costs", "compat.costs", "Costs recorded_costs"),
     "execution.costs.GPU_SPEEDUP": "compat.constants.GPU_SPEEDUP",
     "execution.disk_use": "execution.costs",
+    **_moved("simulation.engines.common", "compat.input_checks", "check_array check_edges"),
+    **{f"execution.training.{old}_inputs.quietly": "execution.quiet.quietly" for old in ("scratch", "trial")},
+    "engines.checks.check_edges": "compat.input_checks.check_edges",
 }
 MOVED = {
     **RESTORED,
@@ -549,8 +552,8 @@ REPLACED = {
     "inputs.communities.fluid": "simulation.scenario.communities.fluid",
     # 93484b3: only statistics of claims and engines used these, and plug-ins of these kinds are not read
     "analysis.contrast": "analysis.stats.contrasts",
-    "engines.checks.check_availability": "simulation.engines.common.check_array",
-    "engines.checks.check_probability": "simulation.engines.common.check_array",
+    "engines.checks.check_availability": "simulation.scenario.contracts.arrays.as_availability",
+    "engines.checks.check_probability": "simulation.scenario.contracts.arrays.as_probability",
     "engines.checks.check_partition": "simulation.scenario.partitions.check_partition",
     "engines.event_simulation": "simulation.engines.events",
     "training.stacked.trainer_class": "simulation.training.stacked.trainer_class",

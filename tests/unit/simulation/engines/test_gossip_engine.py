@@ -19,7 +19,6 @@ from torch import nn
 
 from outagefl import components
 from outagefl.data.image_data import PreparedData
-from outagefl.errors import InputError
 from outagefl.randomness import generator
 from outagefl.simulation.engines import gossip
 from outagefl.simulation.engines.gossip import adjacency
@@ -394,33 +393,3 @@ def test_a_run_that_diverges_counts_as_guessing_and_its_lags_go_on(
     independent_of_models = ["online", "lag", "age", "self_weight", "neighbours"]
     tables = [table[table["metric"].isin(independent_of_models)].reset_index(drop=True) for table in (found, healthy)]
     pd.testing.assert_frame_equal(tables[0], tables[1], check_exact=True, check_categorical=False)
-
-
-@pytest.mark.parametrize(
-    ("changes", "message"),
-    [
-        ({"availability": AVAILABLE[:5]}, r"availability: .*\(5, 3\), expected bool of shape \(7, 3\)"),
-        ({"availability": AVAILABLE.astype(float)}, "availability: found float64"),
-        ({"topology": np.array([[0, 3]])}, r"topology: .*edge \[0, 3\].*expected.*different clients.*0 to 2"),
-        ({"topology": np.array([[1, 1]])}, r"topology: found edge \[1, 1\]"),
-        ({"topology": np.array([0, 1])}, r"topology: found edges of shape \(2,\)"),
-        ({"partition": make_partition(4)}, "partition: .*4 clients.*train.*expected 3"),
-        (
-            {"partition": Partition(make_partition(3).train, (np.arange(3), np.arange(0), np.arange(3)))},
-            "partition: client 1 has no test image",
-        ),
-        (
-            {"partition": Partition((np.arange(3), np.arange(3), np.arange(91)), make_partition(3).test)},
-            "partition: client 2 .*train.*0 to 90.*expected 0 to 89",
-        ),
-    ],
-)
-def test_inputs_that_do_not_fit_are_refused(changes: dict[str, Any], message: str) -> None:
-    inputs = {"partition": make_partition(3), "topology": TRIANGLE, "availability": AVAILABLE} | changes
-    with pytest.raises(InputError, match=message):
-        gossip.run(
-            make_spec(),
-            stacked.make_trainer(make_spec(), DATA, inputs.pop("partition"), "cpu"),
-            **inputs,
-            report=lambda *_: None,
-        )

@@ -7,7 +7,6 @@ import pandas as pd
 import pytest
 
 from outagefl.data.image_data import PreparedData
-from outagefl.errors import InputError
 from outagefl.simulation.engines import server
 from outagefl.simulation.engines.common import due
 from outagefl.simulation.scenario.partitions import Partition
@@ -135,11 +134,6 @@ def test_with_nobody_at_all_the_model_stays(data: PreparedData) -> None:
     assert found["accuracy"].nunique() == 1
     assert found["consensus_error"].dropna().eq(0).all()
     assert found["online"].eq(0).all()
-
-
-def test_inputs_must_fit(data: PreparedData) -> None:
-    with pytest.raises(InputError, match="availability"):
-        play(data, np.ones((ROUNDS, CLIENTS + 1), dtype=bool))
 
 
 @pytest.mark.parametrize(

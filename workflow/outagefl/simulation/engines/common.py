@@ -1,4 +1,4 @@
-"""Parts that all engines share: checks of inputs, the table of metrics, diverged training and checkpoints."""
+"""Parts that all engines share: the table of metrics, diverged training and checkpoints."""
 
 import logging
 import math
@@ -10,7 +10,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from outagefl.errors import ConfigError, InputError, TrainingError
+from outagefl.errors import ConfigError, TrainingError
 from outagefl.randomness import generator
 from outagefl.simulation.metric_info import recorded_names
 from outagefl.simulation.objective import Objective, objective_of
@@ -23,27 +23,6 @@ CONSENSUS = "consensus_distance"
 log = logging.getLogger(__name__)
 
 Trainer: TypeAlias = Any  # a LocalTrainer, which the analysis must not import through this module
-
-
-# Checks that a run's inputs match its spec
-
-
-def check_array(what: str, array: NDArray[Any], dtype: type, *shape: int) -> None:
-    """Raise InputError unless the input named ``what`` has this type of numbers and this shape."""
-    if array.shape != shape or array.dtype != dtype:
-        expected = f"{np.dtype(dtype)} of shape {shape}"
-        raise InputError(f"{what}: found {array.dtype} of shape {array.shape}, expected {expected}")
-
-
-def check_edges(edges: NDArray[np.int64], clients: int) -> None:
-    """Raise InputError unless ``edges`` has the shape (E, 2) and each edge joins two different clients."""
-    if edges.ndim != 2 or edges.shape[1] != 2:
-        raise InputError(f"topology: found edges of shape {edges.shape}, expected (E, 2)")
-    wrong = edges[((edges < 0) | (edges >= clients)).any(axis=1) | (edges[:, 0] == edges[:, 1])]
-    if len(wrong):
-        raise InputError(
-            f"topology: found edge {wrong[0].tolist()}, expected two different clients of 0 to {clients - 1}"
-        )
 
 
 # Metrics

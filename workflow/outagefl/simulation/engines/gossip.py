@@ -113,13 +113,9 @@ def run(
         links: The probability that each edge is down in a round, (E,), if links fail.
 
     Raises:
-        InputError: An input does not fit the spec.
+        InputError: Clients are to be tested on samples of their own, but have none.
     """
     rounds, clients = spec.rounds, spec.clients
-    common.check_array("availability", availability, np.bool_, rounds, clients)
-    common.check_edges(topology, clients)
-    if links is not None:
-        common.check_array("links", links, np.float64, len(topology))
     if spec.evaluated == PERSONAL:
         require_own_tests(trainer.partition)
     rule, hooks = load_rule(spec.rule), PeerHooks.load("gossip rule", spec.rule, spec.backbone)

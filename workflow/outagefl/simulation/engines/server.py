@@ -123,11 +123,10 @@ def run(
         topology: The graph that the availability was drawn from, if any. No server rule uses it.
 
     Raises:
-        InputError: An input does not fit the spec, or no update could ever arrive.
+        InputError: Clients lack the test samples that they are to be tested on, or no update could ever arrive.
     """
     rounds, clients, dataset = spec.rounds, spec.clients, trainer.data
     objective = common.objective(trainer)
-    _check_inputs(spec, availability, probability, devices)
     if spec.evaluated == PERSONAL:
         require_own_tests(trainer.partition)
     rule = load_rule(spec.rule, spec.backbone)
@@ -252,20 +251,6 @@ def _finish(
         "participations": (state.fleet.participations(state.trained) if state.fleet else state.trained).astype(float),
     }
     return common.with_final_values(table, final)
-
-
-def _check_inputs(
-    spec: ServerRun,
-    availability: NDArray[np.bool_],
-    probability: NDArray[np.float64] | None,
-    devices: NDArray[np.float64] | None,
-) -> None:
-    rows = spec.slots if spec.devices else spec.rounds
-    common.check_array("availability", availability, np.bool_, rows, spec.clients)
-    if probability is not None:
-        common.check_array("probability", probability, np.float64, rows, spec.clients)
-    if spec.devices:
-        common.check_array("devices", np.asarray(devices), np.float64, spec.clients, 3)
 
 
 @dataclass

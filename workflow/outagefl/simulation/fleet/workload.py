@@ -5,7 +5,6 @@ from dataclasses import dataclass
 import numpy as np
 from numpy.typing import NDArray
 
-from outagefl.errors import InputError
 from outagefl.simulation.rules.server_rule import BYTES_PER_NUMBER
 from outagefl.simulation.training.batches import batches_per_epoch
 from outagefl.study.spec import Training
@@ -51,9 +50,6 @@ def workload_of(
         numbers: How many numbers a message holds.
         devices: The clients' speeds as ``scenario.devices`` draws them, (m, 3), or None.
         upload_bytes: The size of what a client sends, if it differs from the size of a download.
-
-    Raises:
-        InputError: A speed is not a finite, positive number.
     """
     keep_rest = training.order == "whole_epochs"
     per_epoch = np.array([batches_per_epoch(n, training.batch_size, keep_rest=keep_rest) for n in sizes.tolist()])
@@ -63,9 +59,6 @@ def workload_of(
     if devices is None:
         none = np.zeros(len(sizes))
         return Workload(training.steps, steps, samples, message_bytes, none, none + 1, none, upload_bytes)
-    if len(wrong := np.flatnonzero(~(np.isfinite(devices) & (devices > 0)).all(axis=1))):
-        found = devices[wrong[0]].tolist()
-        raise InputError(f"devices: client {wrong[0]} has the speeds {found}, expected finite numbers above 0")
     download = message_bytes / (BYTES_PER_MEGABIT * devices[:, 1])
     upload = (upload_bytes or message_bytes) / (BYTES_PER_MEGABIT * devices[:, 2])
     return Workload(

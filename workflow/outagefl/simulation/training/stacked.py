@@ -10,7 +10,7 @@ from outagefl import components
 from outagefl.conversion import accepts_mappings
 from outagefl.data.image_data import PreparedData
 from outagefl.simulation.objective import objective_of
-from outagefl.simulation.scenario.partitions import Partition, check_partition
+from outagefl.simulation.scenario.partitions import Partition
 from outagefl.simulation.training.backends.autograd import Autograd
 from outagefl.simulation.training.backends.interface import Backend, Setup
 from outagefl.simulation.training.backends.stacked import Stacked, require_support
@@ -19,7 +19,7 @@ from outagefl.simulation.training.initialisation import initial_model
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.recognition.chain import UnsupportedError
 from outagefl.simulation.training.scoring import has_fast_loss
-from outagefl.study.spec import RUNS, ServerRun
+from outagefl.study.spec import RUNS
 from outagefl.study.typed_run import AnyRun, typed_run
 
 
@@ -88,14 +88,7 @@ def network_builder(spec: AnyRun, data: PreparedData) -> Callable[[], nn.Module]
 def make_trainer(
     spec: AnyRun, data: PreparedData, partition: Partition, device: str, backend: str = "auto"
 ) -> LocalTrainer:
-    """Build a run's trainer with its initial model, on the ``device`` cpu, cuda or auto.
-
-    Raises:
-        InputError: The partition does not fit the data set or the number of clients.
-    """
-    # A server leaves out the clients without test samples, and has no setting evaluated in a partial spec.
-    own_tests = not isinstance(spec, ServerRun) and spec.evaluated == "personal"
-    check_partition(partition, data, spec.clients, own_tests=own_tests)
+    """Build a run's trainer with its initial model, on the ``device`` cpu, cuda or auto."""
     module = network_builder(spec, data)()
     on = resolve(device)
     backend = backend_for(spec, backend)
