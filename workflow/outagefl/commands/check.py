@@ -24,8 +24,9 @@ from outagefl.execution.cache.plan import Plan
 from outagefl.execution.gpu.room import require_room
 from outagefl.execution.project import Project, main_settings
 from outagefl.execution.provenance import input_summaries
+from outagefl.execution.quiet import quietly
 from outagefl.execution.replayed_trace import read_trace
-from outagefl.execution.training.scratch_inputs import ScratchInputs, line_in_plugin, quietly
+from outagefl.execution.training.scratch_inputs import ScratchInputs, line_in_plugin
 from outagefl.study.config import parse_scalars
 from outagefl.study.display import counted
 from outagefl.study.folders import FULL_SCALE, StudyLocator

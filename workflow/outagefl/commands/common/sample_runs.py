@@ -32,7 +32,8 @@ from outagefl.execution.costs import (
     timing_key,
 )
 from outagefl.execution.orchestration.job_log import format_error
-from outagefl.execution.training.scratch_inputs import ScratchInputs, quietly
+from outagefl.execution.quiet import quietly
+from outagefl.execution.training.scratch_inputs import ScratchInputs
 from outagefl.execution.training.tiny_round import probe_spec
 from outagefl.simulation.engines.common import Checkpoint
 from outagefl.simulation.run import execute, read_input

@@ -10,16 +10,19 @@ from outagefl.data.notes import format_count
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.provenance import input_summaries
 from outagefl.execution.provenance.records import REUSED_FROM
+from outagefl.execution.provenance.scenario_warnings import ScenarioWarnings
 from outagefl.execution.store.conflicts import first_conflicts
 from outagefl.execution.store.run_folder import record_if_readable
 from outagefl.execution.store.run_record import RunRecord
 from outagefl.simulation.metric_info import joined_warnings
+from outagefl.simulation.scenario.contracts.doubts import NOBODY_ONLINE
 
 
 def warning_lines(plan: Plan, root: Path, *, with_assumptions: bool = False) -> list[str]:
-    """Return a line for each different warning about the user's data and runs, from the results folder ``root``."""
+    """Return a line for each different warning about the user's data, scenarios and runs below ``root``."""
     records = _records(plan.runs, root)
-    of_runs = (f"warning: {warning}" for warning in (*of_records(records.values()), *_divergence(plan, records)))
+    found = [*ScenarioWarnings().new(plan, root), *of_records(records.values()), *_divergence(plan, records)]
+    of_runs = (f"warning: {warning}" for warning in found)
     return list(dict.fromkeys([*input_summaries.warnings(plan, root, with_assumptions=with_assumptions), *of_runs]))
 
 
@@ -49,7 +52,7 @@ def describe_reuse(records: Sequence[RunRecord]) -> list[str]:
 
 def nobody_online(availability: Mapping[str, Any]) -> str:
     """Return the warning about an availability, given by its settings, under which no client is ever online."""
-    return f"availability {availability['kind']!r}: for some seeds nobody is online in any round, so nothing is trained"
+    return f"availability {availability['kind']!r}: {NOBODY_ONLINE.text}"
 
 
 def of_records(records: Iterable[RunRecord]) -> list[str]:

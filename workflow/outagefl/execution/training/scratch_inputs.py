@@ -1,12 +1,6 @@
 """The inputs that ``outagefl check`` tries: those in the results folder, and otherwise copies in a temporary folder."""
 
-import io
-import logging
 import os
-import sys
-import warnings
-from collections.abc import Iterator
-from contextlib import contextmanager, redirect_stdout
 from pathlib import Path
 from traceback import extract_tb
 
@@ -28,6 +22,7 @@ class ScratchInputs:
     writers. Its images have a single pixel, which is enough to draw partitions.
 
     Attributes:
+        folders: The results folder and the temporary one.
         placeholders: The image shape of each data set that was replaced, by the placeholder's folder.
         replaced: The names of the sources that were replaced.
         absent: The names of the sources that are not downloaded and that the catalog does not describe.
@@ -36,6 +31,7 @@ class ScratchInputs:
     def __init__(self, results: Path, scratch: Path) -> None:
         """Read stored inputs from the folder ``results``, and write all others below ``scratch``."""
         self._results, self._scratch = results, scratch
+        self.folders = (results, scratch)
         self._outcomes: dict[str, Path | BaseException | None] = {}
         self.placeholders: dict[Path, tuple[int, ...]] = {}
         self.replaced: set[str] = set()
@@ -104,19 +100,6 @@ def _placeholder(name: str, published: Images) -> image_data.DataSplits:
         names = tuple(map(str, range(published.writers)))
         writers = image_data.Writers(names, of_train, np.arange(counts[1]) % published.writers)
     return image_data.DataSplits(name, list(map(str, range(published.classes))), train, test, writers=writers)
-
-
-@contextmanager
-def quietly() -> Iterator[None]:
-    """Keep logs, warnings and prints out of the report, and Python's byte code out of the plug-ins' folders."""
-    wrote_no_byte_code, sys.dont_write_bytecode = sys.dont_write_bytecode, True
-    logging.disable(logging.WARNING)
-    try:
-        with redirect_stdout(io.StringIO()), warnings.catch_warnings(action="ignore"):
-            yield
-    finally:
-        logging.disable(logging.NOTSET)
-        sys.dont_write_bytecode = wrote_no_byte_code
 
 
 def line_in_plugin(error: BaseException | None) -> str:

@@ -19,10 +19,12 @@ import pandas as pd
 from outagefl import components
 from outagefl.data import image_data
 from outagefl.errors import OutageflError
-from outagefl.execution.cache.keys import PlannedRun
+from outagefl.execution.cache.keys import INPUTS, Input, PlannedRun, input_modules
 from outagefl.execution.cache.plan import Plan, with_needs
-from outagefl.execution.provenance.warnings import nobody_online
-from outagefl.execution.training.scratch_inputs import ScratchInputs, line_in_plugin, quietly
+from outagefl.execution.cache.revisions import own_code
+from outagefl.execution.provenance.scenario_warnings import ScenarioWarnings
+from outagefl.execution.quiet import quietly
+from outagefl.execution.training.scratch_inputs import ScratchInputs, line_in_plugin
 from outagefl.execution.training.tiny_round import (
     TinyData,
     WarningCollector,
@@ -34,8 +36,10 @@ from outagefl.execution.training.tiny_round import (
 )
 from outagefl.simulation.fleet.feasibility import describe_durations
 from outagefl.simulation.fleet.scheduler import timing_of
+from outagefl.simulation.run import read_input
+from outagefl.simulation.scenario.contracts.arrays import load_channel
+from outagefl.simulation.scenario.contracts.of_run import conforming
 from outagefl.simulation.scenario.inputs import load_array, load_partition
-from outagefl.simulation.scenario.partitions import check_partition
 from outagefl.simulation.training.stacked import describe_backends, make_trainer, network_builder, why_plain
 from outagefl.simulation.training.undefined_scores import check_score
 from outagefl.study.expand import canonical_json
@@ -46,6 +50,7 @@ from outagefl.study.validation.determinism_lint import ADVICE
 from outagefl.study.validation.hook_conflicts import hooks_in
 
 CLIENTS = 3
+CHUNKS = 20  # of the message with which a channel is tried at a run's highest loss rate
 POPULATION = 12  # of a run with a cohort, so that there are more candidates than it takes
 MOST_NUMBERS = 50_000_000  # in the models of all clients, when a rule that failed is tried again at its real size
 PLAIN_RULES = {"gossip": "dfedavg", "server": "fedavg_active", "events": "swift_adaptive"}
@@ -75,7 +80,7 @@ class SmokeTests:
     Attributes:
         counts: How many data sets, scenarios, networks and rules were tried, by these plural nouns.
         mistakes: One line for each cause of a failure.
-        warnings: One line for each suspicious network, and for each round that diverged or was not repeatable.
+        warnings: One line for each suspicious scenario or network, and each round that diverged or did not repeat.
         notes: One line for each setting with devices, on how long its rounds take.
         backends: For each network, the back ends that will train it, with the reason for autograd.
         untrained: The networks that were tried with random weights, because their own are not downloaded yet.
@@ -87,6 +92,8 @@ class SmokeTests:
         self._tried: set[str] = set()
         self._working: dict[str, str] = {}  # the networks that have trained, with their fastest back ends
         self._causes: set[Hashable] = set()
+        self._failed_inputs: set[str] = set()
+        self._scenarios = ScenarioWarnings()
         self._tiny_data = cache(self._read_tiny_data)
         self.counts = Counter(dict.fromkeys(("data sets", "scenarios", "networks", "rules"), 0))
         self.mistakes: list[str] = []
@@ -96,7 +103,10 @@ class SmokeTests:
         self.untrained: set[str] = set()
 
     def try_plan(self, plan: Plan) -> None:
-        """Make the inputs of one seed for each setting, and run a round with each network and each rule."""
+        """Make the inputs of each setting, and run a round with each network and each rule.
+
+        The scenarios of a plug-in are drawn for every seed, and all others for one.
+        """
         with quietly():
             seen: set[str] = set()
             for run in [*plan.runs.values(), *(search.first[0] for search in plan.searches.values())]:
@@ -107,9 +117,11 @@ class SmokeTests:
                 for path, member in experiment.members:
                     if member.seed == experiment.members[0][1].seed:
                         self._try_run(plan, replace(plan.runs[path], spec=member.spec, method=member.method))
+            self.warnings += self._scenarios.new(plan, *self._inputs.folders)
 
     def _try_run(self, plan: Plan, real: PlannedRun) -> None:
         run = replace(real, spec=probe_spec(real.spec))
+        self._try_scenario(plan, run)
         tiny = self._data_of(plan, run)
         if tiny and run.spec["model"] != candidate_specs(real.spec)[0]["model"]:
             self.untrained.add(run.spec["model"]["name"])
@@ -139,36 +151,49 @@ class SmokeTests:
             cause = (type(error), line) if line else text
             if cause not in self._causes:
                 self._causes.add(cause)
-                self.mistakes.append(f"{place}: {text}" + (f" ({line})" if line else ""))
+                self.mistakes.append(_located(place, text) + (f" ({line})" if line else ""))
 
     def _try_input(self, plan: Plan, path: str, study: str) -> None:
-        made_from = [{**plan.inputs[each].spec, "seed": None} for each in with_needs(plan, path)]
-        if not self._is_new("input", made_from):
+        chain = with_needs(plan, path)  # in the order of dependence, so that the first failure names the culprit
+        setting = canonical_json([{**plan.inputs[each].spec, "seed": None} for each in chain])
+        is_first_seed = self._is_new("input", setting)
+        if setting in self._failed_inputs or not (is_first_seed or own_code(input_modules(plan.inputs[path]))):
             return
-        for each in with_needs(plan, path):  # in the order of dependence, so that the first failure names the culprit
+        self._failed_inputs.add(setting)
+        for each in chain:
             planned = plan.inputs[each]
             place = f"studies.{study}: {planned.what} {planned.spec[planned.what]['kind']!r}"
             if planned.what == "partition":
                 place += f" of {self._name_of(plan.inputs[planned.needs['dataset']].spec['dataset'])}"
             with self._noted(place):
-                file = self._inputs.file(plan, each)
-                if file and each == path:
-                    self._check_input(plan, path, file)
+                if self._inputs.file(plan, each) and each == path:
+                    self._failed_inputs.remove(setting)
+                    if is_first_seed:
+                        self._count(planned)
 
     def _name_of(self, dataset: Spec) -> str:
         kind = str(dataset["kind"])
         return f"random images in place of {kind}" if kind in self._inputs.replaced else kind
 
-    def _check_input(self, plan: Plan, path: str, file: Path) -> None:
-        """Count an input that has been made. A partition gets the check that it would get when a run starts."""
-        planned = plan.inputs[path]
+    def _count(self, planned: Input) -> None:
         if planned.source or planned.what != "dataset":  # a validation split is no data set of its own
             self.counts["data sets" if planned.what == "dataset" else "scenarios"] += 1
-        if planned.what == "availability" and not load_array(file).any():
-            warning = nobody_online(planned.spec["availability"])
-            self.warnings += [warning] if self._is_new("warning", warning) else []
-        if planned.what == "partition" and (folder := self._inputs.file(plan, planned.needs["dataset"])):
-            check_partition(load_partition(file), image_data.load(folder), planned.spec["clients"])
+
+    def _try_scenario(self, plan: Plan, run: PlannedRun) -> None:
+        """Put a run's real inputs through the checks with which the run begins, and send a message over its channel."""
+        paths = {what: path for what, path in run.inputs.items() if path in plan.inputs}
+        described = [run.spec.get(field) for field in ("engine", "evaluated", "channel")]
+        if not self._is_new("scenario", paths, described):
+            return
+        with self._noted(f"studies.{run.spec['study']}"):
+            files = {what: self._inputs.file(plan, path) for what, path in paths.items()}
+            if files["dataset"] is None:
+                return
+            inputs = conforming(run.settings, {what: read_input(what, file) for what, file in files.items() if file})
+            if run.spec.get("channel"):
+                losses = inputs["links"]
+                highest = float(losses[losses < 1].max(initial=0))
+                load_channel(run.spec["channel"])(CHUNKS, highest, np.random.default_rng(0))
 
     def _data_of(self, plan: Plan, run: PlannedRun) -> TinyData | None:
         """Return a few of a run's samples, or None if its data set is absent or its inputs have failed."""
@@ -298,6 +323,13 @@ class SmokeTests:
         is_own = components.is_plugin(family, kind)
         if is_own and not metrics.equals(again()) and self._is_new("differs", str(file)):
             self.warnings.append(f"{place} ({file}): repeating a round gives different numbers, {ADVICE}")
+
+
+def _located(place: str, text: str) -> str:
+    """Join a place and a message, which may begin with the component that the place names already."""
+    component, _, cause = text.partition(": ")
+    is_repeated = component.startswith(tuple(INPUTS)) and component.endswith("'") and component in place
+    return f"{place}: {cause if is_repeated else text}"
 
 
 def _needs_network(spec: Spec) -> bool:
