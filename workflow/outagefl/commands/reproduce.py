@@ -34,6 +34,7 @@ from outagefl.execution.cache.fingerprint import step_code
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.project import Project
 from outagefl.execution.provenance.records import require_readable
+from outagefl.execution.provenance.scenario_warnings import ScenarioWarnings
 from outagefl.execution.provenance.steps import Step, write_record
 from outagefl.execution.provenance.warnings import closing_lines
 from outagefl.execution.selection.budget import hours_unit
@@ -92,7 +93,12 @@ def _train_and_report(launch: Launch, plan: Plan, arguments: argparse.Namespace)
     if not settings.is_rehearsal and (planned := list(describe_planned_claims(settings, plan, registry))):
         show("\n".join(["Headline comparisons, and the seeds of their interim analyses:", *planned]))
     calibration = EarlyCalibration(project, plan, RESULTS)
-    while not (status := launch.attempt(plan, warnings=calibration.warnings).status):
+    scenarios = ScenarioWarnings()
+
+    def new_warnings() -> list[str]:
+        return [*scenarios.new(plan, RESULTS), *calibration.warnings()]
+
+    while not (status := launch.attempt(plan, warnings=new_warnings).status):
         # With --until or a target of the user's, the stored answers may be those of another configuration.
         is_trained = all(is_finished(RESULTS / path) for path in plan.runs)
         if not is_trained or (arguments.options and pending(project, str(project.results / "report.html"))):
@@ -104,7 +110,8 @@ def _train_and_report(launch: Launch, plan: Plan, arguments: argparse.Namespace)
     if not status:
         show_results(project.results)
         for warning in (*closing_lines(plan, RESULTS, project.warnings), *_runs_without_updates(plan)):
-            show(warning)
+            if warning.removeprefix("warning: ") not in scenarios.given:
+                show(warning)
     return status
 
 

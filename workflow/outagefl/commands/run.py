@@ -2,6 +2,7 @@
 
 import argparse
 import json
+import sys
 from pathlib import Path
 from typing import Any
 
@@ -10,6 +11,7 @@ from outagefl.errors import ConfigError, MistakesError
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.gpu.devices import one_gpu
 from outagefl.execution.provenance.records import check_format
+from outagefl.execution.provenance.scenario_warnings import ScenarioWarnings
 from outagefl.study.resolve import (
     TUNING,
     check_spec,
@@ -77,6 +79,8 @@ def run_spec(
     plan = Plan(catalog)
     run = plan.runs[plan.add_run(spec)]
     make_inputs(plan, output, device, {what: path for what, path in given.items() if path}, backend)
+    for warning in ScenarioWarnings().new(plan, output):
+        print(f"outagefl: warning: {warning}", file=sys.stderr)
     train("run", run, output, device, backend=backend)
 
 
