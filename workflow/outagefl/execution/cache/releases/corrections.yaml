@@ -21,3 +21,6 @@ corrections:
   last-evaluation:
     reason: an asynchronous run that ends between two evaluations is now evaluated at its end too
     modules: []  # execution/cache/keys.py selects the runs
+  scenario-contracts:
+    reason: an edge that your graph lists twice is now one link, and loss rates and probabilities outside 0 to 1 are refused
+    modules: []  # execution/cache/corrected_scenarios.py selects the inputs
