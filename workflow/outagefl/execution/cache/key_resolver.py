@@ -8,6 +8,7 @@ from outagefl.data.catalog import Source
 from outagefl.errors import ConfigError, unknown
 from outagefl.execution.cache.collisions import require_same
 from outagefl.execution.cache.content_keys import DataKeys, data_keys
+from outagefl.execution.cache.corrected_scenarios import scenario_mark
 from outagefl.execution.cache.keys import (
     INPUTS,
     SOURCED,
@@ -157,7 +158,7 @@ class KeyResolver:
             raise ConfigError(f"config/sources.yaml: {unknown('source', source, self.catalog)}")
         own_spec = {key: spec[key] for key in (what, *INPUTS[what].fields)}
         mark = probability_mark(spec) if what == "probability" else ""
-        question = (repr((own_spec, needs, mark)), data_key)
+        question = (repr((own_spec, needs, mark, bool(spec.get("links")))), data_key)
         if question in self._input_paths:
             return self._input_paths[question]
 
@@ -169,7 +170,7 @@ class KeyResolver:
         elif source:
             path = source_path(planned, self.catalog[source], self.inputs, RESULTS)
         else:
-            path = input_path(planned, mark)
+            path = input_path(planned, mark or scenario_mark(planned, spec, RESULTS))
         first = self.inputs.setdefault(path, planned)
         require_same(path, first.made_from, planned.made_from)
         self._input_paths[question] = path

@@ -4,7 +4,8 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from outagefl.execution.cache.keys import HOOK, Input, PlannedRun, input_modules, run_revision
+from outagefl.execution.cache.corrected_scenarios import MARK
+from outagefl.execution.cache.keys import HOOK, Input, PlannedRun, input_modules, input_path, run_revision
 from outagefl.execution.cache.legacy_keys import was_misread
 from outagefl.execution.cache.named_files import FILE
 from outagefl.execution.cache.plan import Plan, with_needs
@@ -92,6 +93,8 @@ def _input_changes(record: RunRecord, run: PlannedRun, plan: Plan) -> Iterator[s
     for planned in (plan.inputs[path] for path in behind if path not in record.inputs.values()):
         if misread := misreading(planned, plan):
             yield misread
+        if input_path(planned, MARK) in behind:
+            yield _correction(MARK)
         modules = input_modules(planned)
         yield from (_correction(name) for name in revision(modules, planned.spec) if name.startswith(CORRECTION))
         yield from (f"own code: {name}" for name in own_code(modules))
