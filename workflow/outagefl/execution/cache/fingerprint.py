@@ -49,6 +49,7 @@ HELPERS = (
     "plugins",
     "spelling",
     "study",
+    "study.lookup",
     "study.spec",
     "study.typed_run",
     "study.validation",
