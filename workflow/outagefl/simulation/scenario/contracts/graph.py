@@ -1,6 +1,6 @@
 """The contract of a topology: an array (edges, 2) in which each link between two different clients occurs once."""
 
-from collections.abc import Iterator, Mapping, MappingView, Set
+from collections.abc import Iterator, Mapping, Set, ValuesView
 from typing import Any
 
 import numpy as np
@@ -32,10 +32,10 @@ def as_edges(value: Any, clients: int, *, is_directed: bool) -> Edges:
     array = numbers(_as_rows(value), EXPECTED)
     pairs = whole_numbers(_pairs_in(array, clients, is_directed=is_directed), "clients")
     _require_clients(pairs, clients)
-    edges = pairs[pairs[:, 0] != pairs[:, 1]]
+    edges: Edges = pairs[pairs[:, 0] != pairs[:, 1]]
     ends = edges if is_directed else np.sort(edges, axis=1)
     _, first = np.unique(ends[:, 0] * clients + ends[:, 1], return_index=True)
-    return edges[np.sort(first)]
+    return edges.take(np.sort(first), axis=0)
 
 
 def _pairs_of_networkx(graph: Any, *, is_directed: bool) -> list[Any]:
@@ -55,7 +55,7 @@ def _as_rows(value: Any) -> Any:
         return value
     if isinstance(value, set | frozenset):
         value = listed(value)
-    if isinstance(value, list | tuple | Set | Iterator | MappingView):
+    if isinstance(value, list | tuple | Set | Iterator | ValuesView):
         return [listed(pair) for pair in value]
     return value
 

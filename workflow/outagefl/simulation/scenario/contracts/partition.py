@@ -1,6 +1,6 @@
 """The contract of a partition: every client has indices of training samples, and may have some of test samples."""
 
-from collections.abc import Iterator, Mapping, MappingView, Sequence
+from collections.abc import Iterator, Mapping, Sequence, ValuesView
 from dataclasses import replace
 from typing import Any
 
@@ -42,7 +42,7 @@ def _as_parts(parts: Any, split: str, samples: int, clients: int) -> tuple[Indic
         if others:
             raise InputError(f"expected the clients 0 to {clients - 1} as keys of {split}, found {others[0]!r}")
         parts = [parts[client] for client in range(len(parts))]
-    is_ordered = isinstance(parts, Sequence | Iterator | MappingView) or getattr(parts, "ndim", 0) > 0
+    is_ordered = isinstance(parts, Sequence | Iterator | ValuesView) or getattr(parts, "ndim", 0) > 0
     if not is_ordered:
         raise InputError(f"expected {EXPECTED}, found {described(parts)}")
     return tuple(_as_indices(part, f"{split} indices of client {k}", samples) for k, part in enumerate(parts))

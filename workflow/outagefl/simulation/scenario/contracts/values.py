@@ -1,7 +1,7 @@
 """What all contracts share: reading a component's value as an array, and naming the component in errors."""
 
 import reprlib
-from collections.abc import Iterator, Mapping, MappingView, Set
+from collections.abc import Iterator, Mapping, Set, ValuesView
 from contextlib import contextmanager, suppress
 from typing import Any
 
@@ -45,7 +45,7 @@ def _plain(value: Any) -> Any:
         return value.detach().cpu().to_dense().numpy()
     if hasattr(value, "toarray"):  # a sparse matrix
         return value.toarray()
-    return list(value) if isinstance(value, Iterator | MappingView) else value
+    return list(value) if isinstance(value, Iterator | ValuesView) else value
 
 
 def listed(collection: Any) -> Any:
