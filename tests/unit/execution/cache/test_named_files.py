@@ -11,21 +11,16 @@ from outagefl.commands.run import read_spec
 from outagefl.data.catalog import sources
 from outagefl.errors import ConfigError
 from outagefl.execution.cache import keys
+from outagefl.execution.cache.key_resolver import KeyResolver
 from outagefl.execution.cache.plan import Plan
+from outagefl.execution.store.run_store import RunStore
 from outagefl.execution.training import train_job
 from outagefl.packaged import CONFIG
+from tests.support.own_components import SIGNATURES, own_component
 from tests.unit.execution.training.test_train_job import SPEC, planned, rule
 from tests.unit.test_plugins import write
 
 pytestmark = pytest.mark.usefixtures("no_plugins")
-
-PLUGINS = {
-    "model": ("simulation/models", "build(shape, classes"),
-    "rule": ("simulation/rules/gossip", "scores(view"),
-    "objective": ("simulation/objectives", "objective(*"),
-    "partition": ("simulation/scenario/partition", "split(data, clients, rng"),
-    "topology": ("simulation/scenario/topology", "edges(clients, rng"),
-}
 
 
 @pytest.fixture(autouse=True)
@@ -34,17 +29,18 @@ def project(tmp_path, monkeypatch):
     write(tmp_path, {"weights/shards/a.bin": "first", "weights/config.json": "{}", "results/runs/x": ""})
 
 
-def path_with(field, value, declarations=""):
-    """The path of a run in which the plug-in for a field has this value as an option."""
-    folder, signature = PLUGINS[field]
+def spec_with(field, value, declarations=""):
+    """A spec in which the plug-in for a field has this value as an option."""
     if not plugins.folders():
-        source = f"{declarations}\ndef {signature}, option=None): ..."
-        plugins.use([str(write(Path.cwd() / "mine", {f"{folder}/own.py": source}))])
-    plan = Plan(sources(CONFIG / "sources.yaml", {}))
-    return plan.add_run(SPEC | {field: {"kind": "own", "option": value}})
+        plugins.use([str(own_component(Path.cwd() / "mine", field, "option=None", declarations))])
+    return SPEC | {field: {"kind": "own", "option": value}}
 
 
-@pytest.mark.parametrize("field", PLUGINS)
+def path_with(field, value, declarations="", stores=()):
+    return Plan(sources(CONFIG / "sources.yaml", {}), stores=stores).add_run(spec_with(field, value, declarations))
+
+
+@pytest.mark.parametrize("field", SIGNATURES)
 @pytest.mark.parametrize("value", ["weights", "weights/shards/a.bin", ["x", {"path": "weights"}]])
 def test_other_content_gives_another_key_even_with_the_same_size_and_time(tmp_path, field, value):
     file = tmp_path / "weights/shards/a.bin"
@@ -55,6 +51,44 @@ def test_other_content_gives_another_key_even_with_the_same_size_and_time(tmp_pa
     assert path_with(field, value) != before
     file.write_text("first")
     assert path_with(field, value) == before
+
+
+@pytest.mark.parametrize("field", SIGNATURES)
+def test_the_spelling_of_a_path_is_no_part_of_a_key(tmp_path, field):
+    (tmp_path / "link").symlink_to(tmp_path / "weights/shards/a.bin")
+    write(tmp_path, {"copy.dat": "first"})
+    spellings = ["weights/shards/a.bin", "./weights/shards/a.bin", str(tmp_path / "weights/shards/a.bin"), "link"]
+    plan = Plan(sources(CONFIG / "sources.yaml", {}))
+    assert len({plan.add_run(spec_with(field, [each])) for each in (*spellings, "copy.dat")}) == 1
+    assert not [path for path in plan.inputs if "weights" in path]
+
+
+def test_empty_folders_are_told_apart_by_their_names(tmp_path):
+    for name in ("train", "test"):
+        (tmp_path / name).mkdir()
+    assert path_with("rule", "train") != path_with("rule", "test")
+
+
+def test_the_name_of_an_input_has_no_folder_of_this_machine(tmp_path):
+    plan = Plan(sources(CONFIG / "sources.yaml", {}))
+    plan.add_run(spec_with("topology", str(tmp_path / "weights"), 'UNTRACKED = ("option",)'))
+    assert any(path.startswith("inputs/topology/own-weights-s0-") for path in plan.inputs)
+
+
+@pytest.mark.parametrize("field", ["rule", "topology"])
+@pytest.mark.parametrize("place", ["results", "theirs"])
+def test_a_run_whose_key_has_the_path_of_its_file_is_still_found(tmp_path, field, place):
+    spec = spec_with(field, "weights/shards/a.bin")
+    (_, earlier) = KeyResolver(sources(CONFIG / "sources.yaml", {})).under_all_keys(keys.PlannedRun(spec, {}))
+    key = keys.short_hash({"code": keys.run_revision(spec), "format": 1, "inputs": earlier.inputs, "spec": spec})
+    path = f"{keys.run_stem(spec)}-s0-{key}"
+    assert path != path_with(field, "weights/shards/a.bin")
+    write(tmp_path / place / path, {"run.json": json.dumps({"spec": spec}), "metrics.parquet": ""})
+    write(tmp_path, {"renamed.bin": "first", "other.bin": "other"})
+    stores = (RunStore.at(tmp_path / "theirs"),)
+    assert path_with(field, "weights/shards/a.bin", stores=stores) == path
+    assert path_with(field, "renamed.bin", stores=stores) == path
+    assert path_with(field, "other.bin", stores=stores) != path
 
 
 def test_names_and_links_count_but_hidden_files_do_not(tmp_path):

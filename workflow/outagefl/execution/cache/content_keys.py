@@ -62,12 +62,14 @@ class DataKeys:
             those from the checksum of a file.
         note: What the user should know before anything trains, or an empty string.
         files: The files behind the further ``paths``.
+        content: What identifies its decoded content, or an empty string if it cannot be decoded.
     """
 
     planned: Input
     paths: tuple[str, ...]
     note: str = ""
     files: tuple[KnownFile, ...] = ()
+    content: str = ""
 
 
 @dataclass(frozen=True)
@@ -120,7 +122,7 @@ def _keys(
         for each in dict.fromkeys(earlier)
         if each not in ("", identity)
     ]
-    return DataKeys(planned, (path, *(each.path for each in files)), files=tuple(files))
+    return DataKeys(planned, (path, *(each.path for each in files)), files=tuple(files), content=identity)
 
 
 def _as_read(planned: Input) -> Input:

@@ -31,7 +31,7 @@ OWN_SOURCE = Path(__file__).read_bytes()  # part of every cached digest, which a
 API = "outagefl.api"
 SCRIPT = "script:"  # the prefix that distinguishes scripts from modules
 # No number depends on these modules, so editing them recomputes nothing. They move bytes, find functions, word errors
-# or declare a run's fields. Whatever the declarations contribute to a run, defaults included, is part of its spec.
+# or declare a run's fields. The defaults of these fields are part of its spec, or enter its key through ``defaults``.
 HELPERS = (
     "api",
     "compat",

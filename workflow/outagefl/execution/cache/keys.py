@@ -6,17 +6,20 @@ under its key is never out of date, and a run is trained again exactly when one 
 """
 
 import hashlib
+import os
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from outagefl import components
+from outagefl.execution.cache.defaults import changed_defaults_of_input, changed_defaults_of_run
 from outagefl.execution.cache.fingerprint import closure
-from outagefl.execution.cache.named_files import named_files
+from outagefl.execution.cache.named_files import FILE, Spelling, as_hashed, named_files
 from outagefl.execution.cache.own_functions import corrections_of_functions
 from outagefl.execution.cache.own_networks import key_of_network
 from outagefl.execution.cache.revisions import CORRECTION, revision
+from outagefl.execution.provenance.local_paths import PATH_BEGINNINGS, map_texts
 from outagefl.study.expand import canonical_json
 from outagefl.study.resolve import HOLDOUT, choice_of, chosen_option, nested_components, walk_components
 from outagefl.study.typed_run import AnyRun, Spec, typed_run
@@ -73,12 +76,14 @@ class Input:
         spec: The part of a run's spec that it depends on.
         needs: The paths of the inputs that it is made from, by the names under which its function expects them.
         source: For a data set or trace, the name of its source in the catalog.
+        spelling: If its key is one that an earlier release made from the paths of its files, those paths.
     """
 
     what: str
     spec: Spec
     needs: dict[str, str]
     source: str | None
+    spelling: Spelling | None = None
 
     @property
     def made_from(self) -> Spec:
@@ -94,11 +99,13 @@ class PlannedRun:
         spec: Its settings in the form that is hashed. ``settings`` is the typed form.
         inputs: The paths of its inputs below the results folder, by kind.
         method: Its method's name in the first experiment that has it, for messages. A tuning trial has none.
+        spelling: If its key is one that an earlier release made from the paths of its files, those paths.
     """
 
     spec: Spec
     inputs: dict[str, str]
     method: str = ""
+    spelling: Spelling | None = None
 
     @property
     def settings(self) -> AnyRun:
@@ -114,16 +121,23 @@ def run_path(run: PlannedRun) -> str:
 def paths_of_seeds(runs: Sequence[PlannedRun]) -> Iterator[str]:
     """Yield the ``run_path`` of runs whose specs differ only in the seed. Their code is looked up once."""
     spec = runs[0].spec
-    failing = "availability" if "availability" in spec else "links"
-    outages = [settings for family, settings in walk_components(failing, spec[failing]) if family in INPUTS]
-    slug = _slug(spec["rule"], spec["dataset"], *outages)
+    folder = run_stem(spec)
+    hashed = as_hashed(spec, runs[0].spelling)
     # The key is the ``short_hash`` of code, format, inputs and spec. The code is most of that JSON text, so it is
     # serialised once for all seeds and joined to the rest, which saves 5 % of the time of planning.
     beginning = canonical_json({"code": run_revision(spec), "format": FORMAT}).removesuffix("}")
     for run in runs:
-        rest = canonical_json({"inputs": run.inputs, "spec": run.spec}).removeprefix("{")
+        seed = run.spec["seed"]
+        rest = canonical_json({"inputs": run.inputs, "spec": {**hashed, "seed": seed}}).removeprefix("{")
         key = _hash_of_text(f"{beginning},{rest}")
-        yield f"runs/{spec['study']}/{slug}-s{run.spec['seed']}-{key}"
+        yield f"{folder}-s{seed}-{key}"
+
+
+def run_stem(spec: Spec) -> str:
+    """Return the beginning of a run's path, without its seed and its key."""
+    failing = "availability" if "availability" in spec else "links"
+    outages = [settings for family, settings in walk_components(failing, spec[failing]) if family in INPUTS]
+    return f"runs/{spec['study']}/{_slug(spec['rule'], spec['dataset'], *outages)}"
 
 
 def input_path(planned: Input, source_identity: str = "") -> str:
@@ -134,11 +148,11 @@ def input_path(planned: Input, source_identity: str = "") -> str:
         source_identity: For a data set or trace, what identifies the files or the content of its source.
             For other inputs, a mark of ``legacy_keys``.
     """
-    spec, settings = planned.spec, planned.spec[planned.what]
-    code = revision(input_modules(planned), spec)
-    for family, part in _input_components(planned):
-        code = code | named_files(family, family, part)
+    spec, code = as_hashed(planned.spec, planned.spelling), input_revision(planned)
     key = short_hash({"format": FORMAT, "spec": spec, "needs": planned.needs, "code": code, "source": source_identity})
+    settings = spec[planned.what]
+    if planned.spelling is None:
+        settings = map_texts(settings, _in_slug)
     options = [value for name, value in settings.items() if name != "kind"]
     if HOLDOUT in spec:
         options += [HOLDOUT, spec[HOLDOUT]]
@@ -149,15 +163,36 @@ def input_path(planned: Input, source_identity: str = "") -> str:
     return f"inputs/{planned.what}/{slug}-{key}{INPUTS[planned.what].suffix}"
 
 
-def choice_path(spec: Spec, trials: tuple[str, ...]) -> str:
+def _in_slug(_key: str, text: str) -> str:
+    """Return what a path shows of an option's text. It is shared, so it names no folder of the user's machine."""
+    if text.startswith(FILE):
+        return "file"
+    return os.path.basename(text) if text.startswith(PATH_BEGINNINGS) else text
+
+
+def input_revision(planned: Input) -> dict[str, str]:
+    """Return the part of an input's key that represents its code, and the files that its options name."""
+    entries = revision(input_modules(planned), planned.spec) | changed_defaults_of_input(planned.spec)
+    for family, part in _input_components(planned):
+        entries |= named_files(family, family, part)
+    return entries
+
+
+def choice_revision(spec: Spec) -> dict[str, str]:
+    """Return the part of the key of a run's tuned hyperparameters that represents the code which chooses them."""
+    return revision(SEARCH_MODULES if "axes" in choice_of(spec) else CHOICE_MODULES, spec)
+
+
+def choice_path(spec: Spec, trials: tuple[str, ...], spelling: Spelling | None = None) -> str:
     """Return the path of the file that holds a run's tuned hyperparameters.
 
     Args:
         spec: The run whose hyperparameters are tuned.
         trials: The paths of the validation runs that are known in advance.
+        spelling: That of the trials.
     """
-    settings, option = choice_of(spec), chosen_option(spec)
-    code = revision(SEARCH_MODULES if "axes" in settings else CHOICE_MODULES, spec)
+    settings, option = choice_of(as_hashed(spec, spelling)), chosen_option(spec)
+    code = choice_revision(spec)
     key = short_hash({"format": FORMAT, "choice": settings, "runs": trials, "code": code})
     tuned = (option, settings) if option else ("tuned",)
     return f"choices/{spec['study']}/{_slug(spec['rule'], *tuned, spec['dataset'])}-{key}.json"
@@ -189,6 +224,7 @@ def run_code(spec: Spec) -> dict[str, str]:
 def run_revision(spec: Spec) -> dict[str, str]:
     """Return the part of a run's key that represents its code, and the files that its components' options name."""
     entries = revision(_run_modules(spec), spec) | key_of_network(spec) | corrections_of_functions(spec)
+    entries |= changed_defaults_of_run(spec)
     entries |= named_files("rule", f"{spec['engine']} rule", spec["rule"])
     if spec["engine"] != "server":
         defined = components.module_names(f"{spec['engine']} rule", spec["rule"]["kind"]).defined

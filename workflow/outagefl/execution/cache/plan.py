@@ -170,6 +170,16 @@ class Plan:
         read = {path for search in searches for path in self.searches[search].inputs}
         return self._with_all_needs(read)
 
+    def inputs_behind(self, run: str) -> set[str]:
+        """Return all inputs that a run's key depends on, including those of its tuning trials."""
+        tuning = self.runs[run].inputs.get("choice", "")
+        trials = self.choices[tuning].runs if tuning in self.choices else ()
+        return self.inputs_of_runs([run, *trials]) | self.inputs_of_searches(self.searches.keys() & {tuning})
+
+    def content_of(self, path: str) -> str:
+        """Return what identifies the content of the source behind a data set or trace."""
+        return self._keys.contents[path]
+
     def _with_all_needs(self, inputs: Iterable[str]) -> set[str]:
         return {each for path in inputs for each in with_needs(self, path)}
 

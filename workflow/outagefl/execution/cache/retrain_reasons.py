@@ -4,11 +4,13 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
+from outagefl.execution.cache.defaults import DEFAULT
 from outagefl.execution.cache.keys import HOOK, Input, PlannedRun, input_modules, run_revision
 from outagefl.execution.cache.legacy_keys import was_misread
 from outagefl.execution.cache.named_files import FILE
 from outagefl.execution.cache.plan import Plan, with_needs
 from outagefl.execution.cache.revisions import CORRECTION, corrections, own_code, revision
+from outagefl.execution.provenance.local_paths import without_local_paths
 from outagefl.execution.provenance.steps import differing_keys, listed
 from outagefl.execution.store.run_folder import is_trained_here, record_if_readable
 from outagefl.execution.store.run_record import RunRecord
@@ -47,7 +49,7 @@ def _records_by_settings(paths: Iterable[str], root: Path) -> dict[str, list[Run
 
 
 def _settings_of(spec: Spec) -> str:
-    return canonical_json(without_keep(spec))
+    return canonical_json(without_local_paths(without_keep(spec)))
 
 
 def _reasons(record: RunRecord, run: PlannedRun, plan: Plan) -> list[str]:
@@ -60,9 +62,10 @@ def code_changes(record: RunRecord, run: PlannedRun) -> Iterator[str]:
     changed = differing_keys(now, record.revision)
     yield from (_correction(name) for name in changed if name.startswith(CORRECTION))
     yield from (f"another file under {name.removeprefix(FILE)}" for name in changed if name.startswith(FILE))
+    yield from (f"another default of {name.removeprefix(DEFAULT)}" for name in changed if name.startswith(DEFAULT))
     hooks = [name.removeprefix(HOOK) for name in changed if name.startswith(HOOK) and name in now]
     yield from (f"the rule's {name} was not called in the stored run" for name in hooks)
-    edited = [name for name in changed if not name.startswith((CORRECTION, FILE, HOOK))]
+    edited = [name for name in changed if not name.startswith((CORRECTION, DEFAULT, FILE, HOOK))]
     if edited:
         since = f" since commit {record.commit[:8]}" if record.commit else ""
         yield f"other code{since}: {listed(edited, 8)}"

@@ -1,7 +1,7 @@
 """The two ways in which a plan tunes hyperparameters: on a grid, or by a search over ranges."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from outagefl.execution.cache.keys import PlannedRun, run_path
@@ -50,7 +50,5 @@ class RangeSearch:
 
     def runs(self, trial: Mapping[str, Any]) -> dict[str, PlannedRun]:
         """Return the runs of one trial by path, in the order of the seeds. ``trial`` maps dotted keys to values."""
-        runs = [
-            PlannedRun({**with_value(run.spec, trial), HOLDOUT: run.spec[HOLDOUT]}, run.inputs) for run in self.first
-        ]
+        runs = [replace(run, spec={**with_value(run.spec, trial), HOLDOUT: run.spec[HOLDOUT]}) for run in self.first]
         return {run_path(run): run for run in runs}

@@ -16,6 +16,7 @@ from outagefl.data.notes import format_names
 from outagefl.errors import DataError, OutageflError
 from outagefl.execution.cache.fingerprint import Code, planned_digests
 from outagefl.execution.orchestration.job_log import format_error, logged
+from outagefl.execution.provenance.local_paths import without_local_paths
 from outagefl.execution.provenance.records import checksum, environment, with_checksum
 from outagefl.files import RESULTS, wait_for_file, write_json
 from outagefl.study.config import differences
@@ -118,13 +119,17 @@ class Step:
     @property
     def settings(self) -> dict[str, Any]:
         """The parameters that the record stores as settings, in the form that they have after reading it back."""
+        return dict(without_local_paths(self._given_settings))
+
+    @property
+    def _given_settings(self) -> dict[str, Any]:
         settings = {key: value for key, value in self.params.items() if key not in NOT_SETTINGS}
         return dict(json.loads(json.dumps(settings)))
 
     @property
     def settings_digest(self) -> str:
         """A digest of the settings and of the inputs' names. It does not depend on the location of the project."""
-        content = json.dumps([self.settings, sorted(_recorded_names(self, CURRENT))], sort_keys=True)
+        content = json.dumps([self._given_settings, sorted(_recorded_names(self, CURRENT))], sort_keys=True)
         return hashlib.sha256(content.encode()).hexdigest()
 
 

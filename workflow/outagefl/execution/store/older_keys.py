@@ -1,7 +1,8 @@
 """Find a run under the keys that earlier releases gave it.
 
-Earlier releases named a data set after the checksum of its file, and today it is named after its content. So one run
-may have several keys (see ``cache.content_keys``). The key under which most work is already done is the one to use.
+Earlier releases named a data set after the checksum of its file, and hashed the path of a file that an option names.
+Today both count by their content. So one run may have several keys (see ``cache.content_keys`` and
+``cache.named_files``). The key under which most work is already done is the one to use.
 """
 
 from collections.abc import Iterable, Sequence
@@ -9,8 +10,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from outagefl.execution.provenance.records import RUN_RECORD
-from outagefl.execution.store.run_folder import checkpoint_file, is_trained_here
+from outagefl.execution.store.run_folder import checkpoint_file, is_trained_here, record_if_readable
 from outagefl.execution.store.run_store import RunStore
+from outagefl.study.typed_run import Spec
 
 
 @dataclass(frozen=True)
@@ -68,6 +70,18 @@ def _work_done(paths: RunPaths, results: Path, stores: Sequence[RunStore]) -> _W
 
 def _has_begun(run: str, results: Path) -> bool:
     return checkpoint_file(results, run).exists() or is_trained_here(results / run)
+
+
+def specs_with_hashed_paths(stem: str, roots: Iterable[Path]) -> list[Spec]:
+    """Return the specs of the runs in some results folders whose keys may depend on how they wrote their paths.
+
+    Args:
+        stem: The beginning of the runs' paths, from ``cache.keys.run_stem``.
+        roots: The results folders.
+    """
+    folders = [folder for root in roots for folder in sorted(root.glob(f"{stem}-s*"))]
+    records = filter(None, map(record_if_readable, folders))
+    return [record.spec for record in records if record.files is None]
 
 
 def has_run_made_from(inputs: Iterable[str], results: Path, name_pattern: str = "*") -> bool:

@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from typing import TYPE_CHECKING, Any, Self
 
+from outagefl.execution.provenance.local_paths import without_local_paths
 from outagefl.execution.provenance.records import FORMAT, REUSED_FROM, UNRECORDED_VERSION, WHOLE_METRICS
 from outagefl.study.typed_run import Spec
 
@@ -18,7 +19,8 @@ class RunRecord:
     Earlier releases recorded less. A key that a stored record lacks has the default of its field.
 
     Attributes:
-        spec: The run's settings, in the form that is hashed.
+        spec: The run's settings, without the paths of the user's machine.
+        files: The checksum of each file that its options name, by dotted key. None up to release 0.4.0.
         inputs: The paths of its inputs below the results folder, by kind.
         choice: The result of tuning on validation seeds, if the run has tuned values.
         objective: The names, units and directions of its metrics. See ``simulation.metric_info``.
@@ -60,6 +62,7 @@ class RunRecord:
     """
 
     spec: Spec = field(default_factory=dict)
+    files: Mapping[str, str] | None = None
     inputs: Mapping[str, str] = field(default_factory=dict)
     choice: "Choice | None" = None
     objective: Mapping[str, Any] | None = None
@@ -109,6 +112,8 @@ class RunRecord:
     def to_json(self) -> dict[str, Any]:
         """Return the content of ``run.json`` in today's format, without its checksum."""
         content = {key: getattr(self, name) for name, key in _KEYS.items()}
+        for key in ("spec", "warnings"):
+            content[key] = without_local_paths(content[key])
         for mark in (WHOLE_METRICS, REUSED_FROM):  # only copies have these keys
             if content[mark] is None:
                 del content[mark]
