@@ -24,6 +24,7 @@ from outagefl.errors import DataError, InfeasibleError, OutageflError, TrainingE
 from outagefl.execution.cache.collisions import require_stored_as
 from outagefl.execution.cache.jobs import batching_key
 from outagefl.execution.cache.keys import PlannedRun, run_code, run_path, run_revision
+from outagefl.execution.cache.named_files import files_of
 from outagefl.execution.cache.plan import Plan, make_input
 from outagefl.execution.cache.unfinished import total_rounds
 from outagefl.execution.gpu.fast_path import FastPath, GpuLostError, needs_check
@@ -227,6 +228,7 @@ def train(
         sums = checksums(path, new / RUN_METRICS, run, root)
         record = RunRecord(
             spec=run.spec,
+            files=files_of(run.spec),
             inputs=run.inputs,
             choice=choice,
             objective=objective,
