@@ -24,6 +24,7 @@ from outagefl.analysis.wording.papers import place_of
 from outagefl.commands.common.arguments import add_folder, given_settings, results_folder, show
 from outagefl.conversion import as_model
 from outagefl.execution.project import main_settings
+from outagefl.execution.provenance.local_paths import without_local_paths
 from outagefl.execution.provenance.records import Records
 from outagefl.execution.provenance.steps import describe_changes, listed
 from outagefl.execution.selection.entries import OnlyEntry
@@ -65,7 +66,7 @@ def stored_folder(arguments: argparse.Namespace) -> Path:
     if not arguments.results and (folder / "config.yaml").is_file():
         stored = read_yaml(folder / "config.yaml").get("overrides") or {}
         asked = parse_scalars(main_settings(given_settings(arguments))).get("overrides") or {}
-        if changed := list(describe_changes(stored, asked)):
+        if changed := list(describe_changes(stored, without_local_paths(asked))):
             show(
                 f"These results have other overrides ({listed(changed)}); `outagefl reproduce` brings them up to date."
             )

@@ -11,6 +11,7 @@ from outagefl.analysis.steps.planning import plan_results, refuse_removed_result
 from outagefl.commands.common.arguments import RESULTS, add_config, given_settings, show
 from outagefl.commands.common.launch import pending
 from outagefl.errors import ConfigError, DataError, unknown
+from outagefl.execution.cache.collisions import with_paths_of
 from outagefl.execution.cache.fingerprint import planned_digests
 from outagefl.execution.cache.jobs import metrics_file
 from outagefl.execution.cache.keys import PlannedRun
@@ -141,7 +142,7 @@ def _files_of(target: str | None, plan: Plan, scale: str, files: Collection[str]
 
 def differences(record: RunRecord, run: PlannedRun) -> list[str]:
     """The settings, code and inputs in which a run differs from a finished one, given by its ``run.json``."""
-    lines = [*describe_changes(record.spec, run.spec), *code_changes(record, run)]
+    lines = [*describe_changes(with_paths_of(run.spec, record.spec), run.spec), *code_changes(record, run)]
     if inputs := differing_keys(run.inputs, record.inputs):
         lines.append(f"other inputs: {', '.join(inputs)}")
     if "dataset" in inputs and record.data_note:

@@ -32,6 +32,7 @@ from outagefl.analysis.measurements.differences import (
 )
 from outagefl.data.notes import marks_stand_in, typed_notes
 from outagefl.errors import ConfigError
+from outagefl.execution.provenance.local_paths import without_local_paths
 from outagefl.study.display import label
 from outagefl.study.expand import ExperimentRun, StudyContent, analysis_of, experiment_runs
 from outagefl.study.lookup import get_dotted, without_option
@@ -245,7 +246,7 @@ def _nearest_run(run: ExperimentRun, full: Iterable[ExperimentRun]) -> Experimen
 def run_differences(run: ExperimentRun, full: ExperimentRun) -> list[Difference]:
     """List the differences between our run and the paper's. A tuned hyperparameter counts as one difference."""
     ours = {**without_mark(run.spec), "training": DEFAULTS | run.spec["training"], "seed": full.seed}
-    papers = without_mark(full.spec)
+    ours, papers = without_local_paths([ours, without_mark(full.spec)])  # a stored spec has none
     unpublished = Unpublished.of_spec(full.spec)
     keys = tuned_keys(ours)
     found = [_tuning_difference(key, ours, unpublished) for key in keys]
