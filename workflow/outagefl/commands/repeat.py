@@ -17,6 +17,7 @@ from outagefl.commands.common.arguments import RESULTS, add_config, given_settin
 from outagefl.commands.run import read_spec
 from outagefl.data.catalog import Source
 from outagefl.errors import ConfigError, DataError
+from outagefl.execution.cache.named_files import with_paths_from
 from outagefl.execution.cache.plan import Plan, with_needs
 from outagefl.execution.gpu.devices import one_gpu
 from outagefl.execution.project import Project
@@ -49,7 +50,8 @@ def execute(arguments: argparse.Namespace) -> int:
     require_output_outside(output, RESULTS)
     project = Project.resolve(given_settings(arguments))
     plan = Plan(project.catalog)
-    path = plan.add_run(_spec_to_repeat(folder))
+    spec = with_paths_from(project.resolved.content, _spec_to_repeat(folder), _require_run(folder).files or {})
+    path = plan.add_run(spec)
     if is_finished(output / path):
         earlier = _require_run(output / path)
         show(
