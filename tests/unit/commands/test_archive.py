@@ -167,3 +167,16 @@ def test_the_archive_has_the_sources_of_the_package_the_user_and_the_plugins(pro
         assert list(yaml.safe_load(packed.read("plugins/mine/sources.yaml"))) == ["sensors"]
     assert main_catalog["both"]["title"] == "user"
     assert main_catalog["digits"]["bundled"]
+
+
+def test_an_option_loses_its_path_outside_the_project(project):
+    write("mine/study.yaml", f"setting: {{rule: {{kind: own, paths: ['{project.parent}/my data/trust.npy']}}}}")
+    pack(project / "results", "quick", Path("results.zip"), with_inputs=False, given={"plugins": ["mine"]})
+    with zipfile.ZipFile("results.zip") as packed:
+        assert yaml.safe_load(packed.read("plugins/mine/study.yaml"))["setting"]["rule"]["paths"] == ["trust.npy"]
+
+
+def test_a_plugin_whose_code_has_a_path_outside_the_project_is_not_packed(project):
+    write("mine/simulation/rules/gossip/own.py", f"def scores(view, path='{project.parent}/trust.npy'): ...")
+    with pytest.raises(DataError, match=r"own\.py: contains the local path .*trust\.npy"):
+        pack(project / "results", "quick", Path("results.zip"), with_inputs=False, given={"plugins": ["mine"]})

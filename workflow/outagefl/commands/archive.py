@@ -14,6 +14,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
+import yaml
+
 from outagefl import packaged, plugins
 from outagefl.commands.common.arguments import add_folder, given_settings, results_folder, show
 from outagefl.commands.common.signals import sigterm_as_interrupt
@@ -21,6 +23,7 @@ from outagefl.commands.verify import SHOWN, check, format_faults, unfinished
 from outagefl.errors import ConfigError, DataError
 from outagefl.execution.orchestration.results_lock import lock_results
 from outagefl.execution.project import LOCAL, main_settings, merge_layers
+from outagefl.execution.provenance.local_paths import require_no_local_path, without_local_paths
 from outagefl.execution.provenance.records import KEPT, Records
 from outagefl.execution.store.lineage import Lineage
 from outagefl.files import replacing
@@ -36,6 +39,7 @@ PROJECT = (
 BINARY = {".parquet", ".png", ".pdf", ".npy", ".npz"}
 OF_A_STUDY = (plugins.STUDY, "claims.yaml", "README.md", "scales/*.yaml", "published/*.csv")
 MAIN = "config/config.yaml"
+WITH_OPTIONS = (MAIN, f"config/{LOCAL}", "config/studies/", "config/scales/", "plugins/")  # where runs are declared
 WORKFLOW = "workflow/Snakefile"
 
 
@@ -84,9 +88,17 @@ def pack(results: Path, scale: str, target: Path, *, with_inputs: bool, given: M
         data = content if isinstance(content, bytes) else content.read_bytes()
         if Path(path).suffix not in BINARY:
             _require_no_path(path, data, results.parent)
+            if _is_users_own(path, content):
+                require_no_local_path(path, data)
         sums += f"{hashlib.sha256(data).hexdigest()}  {path}\n"
     with replacing(target) as new:
         _crate(scale, {**files, "SHA256SUMS": sums.encode()}).write_zip(new)
+
+
+def _is_users_own(path: str, content: Path | bytes) -> bool:
+    """Return whether a file of the archive comes from the user. The package's own have paths only as examples."""
+    is_added = path.startswith("config/") and not (packaged.ROOT / path).is_file()
+    return is_added or isinstance(content, bytes) or path.startswith(("results/", "plugins/"))
 
 
 def _require_studies(resolved: Path, files: Mapping[str, Any]) -> None:
@@ -147,7 +159,18 @@ def _project_files(project: Path, given: Mapping[str, Any]) -> dict[str, Path | 
         portable = {**replace_paths_by_names(content), "local": {}, "plugins": list(places.values())}
         portable.pop("reuse", None)
         files[path] = dump(portable).encode()
-    return files
+    return files | dict(_without_paths_in_options(files, project))
+
+
+def _without_paths_in_options(files: Mapping[str, Path | bytes], project: Path) -> Iterator[tuple[str, bytes]]:
+    """Yield the studies and configurations whose options have paths of this machine, written as records have them."""
+    for path, file in files.items():
+        if not path.startswith(WITH_OPTIONS) or not path.endswith(".yaml"):
+            continue
+        content = read_yaml(file, may_be_empty=True) if isinstance(file, Path) else yaml.safe_load(file)
+        recorded = without_local_paths(content, project)
+        if recorded != content:
+            yield path, dump(recorded).encode()
 
 
 def _names_local_paths(configuration: dict[str, Any]) -> bool:

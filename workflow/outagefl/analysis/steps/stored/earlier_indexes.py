@@ -6,7 +6,7 @@ import pandas as pd
 
 from outagefl.analysis.measurements.runs import factors, read_index
 from outagefl.analysis.steps.planning import PARTIAL
-from outagefl.analysis.steps.stored.listings import ListedRun, Listing, Setup, cell_digest, cell_of, data_behind
+from outagefl.analysis.steps.stored.listings import ListedRun, Listing, Setup, cell_of
 from outagefl.execution.provenance.records import Records
 from outagefl.execution.store.folders import LISTINGS
 from outagefl.execution.store.run_store import RunStore
@@ -35,8 +35,8 @@ def earlier_listings(store: RunStore, scale: str) -> Iterator[Listing]:
                 own = further[(further["study"] == study) & (further["experiment"] == name)]
                 index = pd.concat([index, own.reindex(columns=index.columns)])
             rows, cells = _rows_and_cells(index, store)
-            only, data = settings.get("only") or [], data_behind(rows, records)
-            yield Listing(setup, name, record.content["started"], only, cells, not is_partial, rows, data)
+            only = settings.get("only") or []
+            yield Listing(setup, name, record.content["started"], only, cells, not is_partial, rows)
 
 
 def _read(records: Records, path: str) -> pd.DataFrame | None:
@@ -54,5 +54,5 @@ def _rows_and_cells(index: pd.DataFrame, store: RunStore) -> tuple[list[ListedRu
         levels = {name: row[name] for name in names}
         cell = cell_of(ExperimentRun(levels, row["method"], row["seed"], run.spec))
         rows.append(ListedRun(cell, int(row["seed"]), row["run"]))
-        cells[cell] = cell_digest(run.spec, run.revision)
+        cells[cell] = ""  # its runs' records say all that is known of it
     return rows, cells

@@ -27,6 +27,7 @@ from outagefl.study.config import read_yaml
 from outagefl.study.expand import StudyContent
 from outagefl.study.settings import RecordedSettings, Settings
 from outagefl.study.theory_checks import declared_checks
+from outagefl.study.typed_run import Spec
 
 PUBLISHED = ("published", "curves")  # keys of an analysis that name files
 
@@ -50,6 +51,7 @@ class Stored:
         self.records = self.store.records
         self.project = folder.parent.parent
         self._read_runs: dict[str, RunRecord] = {}  # each was verified when it was first read
+        self._specs_of_cells: dict[tuple[str, ...], Spec] = {}
         self.notes: list[str] = []
         self._later: set[tuple[str, str]] = set()  # study and name of the theory checks that were added since
         has_listings = is_recorded(folder.parent) and any(folder.glob(f"{LISTINGS}/*/*.json"))
@@ -159,7 +161,10 @@ class Stored:
         names = factors(index)
         for row in index.to_dict("records"):
             levels = {name: row[name] for name in names}
-            spec = self._verified_run(row["run"]).spec
+            own = self._verified_run(row["run"]).spec
+            # The seeds of a cell must be found together, even if they wrote the paths of their files differently.
+            cell = (row["study"], row["experiment"], *levels.values(), row["method"])
+            spec = {**self._specs_of_cells.setdefault(cell, own), "seed": row["seed"]}
             runs.append((row["run"], expand.ExperimentRun(levels, row["method"], row["seed"], spec)))
         return runs
 

@@ -14,27 +14,14 @@ from pathlib import Path
 from typing import Any, Self
 
 from outagefl.errors import DataError
-from outagefl.execution.cache.content_keys import known_files
-from outagefl.execution.cache.keys import SOURCED, short_hash
-from outagefl.execution.provenance.records import (
-    CHECKSUM_KEY,
-    InvalidRecordError,
-    Records,
-    cache_entry,
-    metrics_file,
-    read_sealed,
-    with_checksum,
-)
+from outagefl.execution.cache.keys import short_hash
+from outagefl.execution.provenance.records import CHECKSUM_KEY, InvalidRecordError, read_sealed, with_checksum
 from outagefl.execution.store.folders import LISTINGS
-from outagefl.execution.store.lineage import INPUTS, Lineage
 from outagefl.files import write_json
 from outagefl.study.expand import ExperimentRun
 from outagefl.study.resolve import seeds_of
-from outagefl.study.typed_run import Spec
 
 OF_SELECTION = ("only", "budget", "unavailable", "left_out", "reuse")  # keys that only say which runs were trained
-# The keys of an experiment that change no run.
-NOT_TRAINING = ("factors", "methods", "seeds", "title", "analysis", "method_settings", "skip", "audit", "appendix")
 
 
 @dataclass(frozen=True)
@@ -90,10 +77,11 @@ class Listing:
         experiment: The experiment's name.
         written: When it was made, in ISO format.
         only: The selection that was given, with those of the listings that it has replaced. If empty, all is selected.
-        cells: The ``cell_digest`` of each cell, trained or not, in the experiment's order.
+        cells: The ``identity.cell_digest`` of each cell, trained or not, in the experiment's order.
         has_all_cells: Whether these are all cells of the experiment. Earlier releases recorded only trained ones.
         rows: The runs, including those with the further seeds of interim analyses.
-        data: The data sets and traces behind the runs, from ``data_behind``.
+        ingredients: For each trained cell, the ``identity.unrecorded_ingredients``. None up to release 0.4.0.
+        data: The keys of the data sets and traces, which those releases listed instead. They only enter its name.
     """
 
     setup: Setup
@@ -103,7 +91,8 @@ class Listing:
     cells: dict[str, str]
     has_all_cells: bool
     rows: list[ListedRun]
-    data: dict[str, str]
+    ingredients: dict[str, dict[str, str]] | None = None
+    data: dict[str, str] | None = None
 
     @property
     def name(self) -> str:
@@ -131,36 +120,11 @@ class Listing:
         """Whether it has all runs of the experiment."""
         return self.has_all_cells and self.finished_cells == self.cells.keys()
 
-    def agrees_with(self, other: Self) -> bool:
-        """Return whether the runs of both may stand in one table: they have the same data, settings and code."""
-        if self.name != other.name or _differ(self.data, other.data):
-            return False
-        trained = {row.cell for row in (*self.rows, *other.rows)}
-        if shared := trained & self.cells.keys() & other.cells.keys():
-            return all(self.cells[cell] == other.cells[cell] for cell in shared)
-        return not _differ(self._definitions(), other._definitions())
-
-    def _definitions(self) -> dict[str, Any]:
-        """Return what defines its runs, for listings whose overrides have left them no cell in common."""
-        study, declared = self.setup.content, self.declared
-        definitions = {
-            "setting": study["setting"],
-            "experiment": {key: value for key, value in declared.items() if key not in NOT_TRAINING},
-            "factors": list(declared.get("factors", {})),
-        }
-        method_settings = declared.get("method_settings", {})
-        for name in declared["methods"]:
-            definitions[f"method {name}"] = [study["methods"].get(name), method_settings.get(name)]
-        for factor, presets in study.get("presets", {}).items():
-            for name, preset in presets.items():
-                definitions[f"{factor} {name}"] = preset
-        return definitions
-
     def covers(self, other: Self) -> bool:
         """Return whether the other listing adds no run to this one, and finishes no further cell or experiment."""
         has_runs = set(other.rows) <= set(self.rows) and set(other.seeds) <= set(self.seeds)
         finishes_as_much = other.finished_cells <= self.finished_cells and (self.is_whole or not other.is_whole)
-        return has_runs and finishes_as_much and self.agrees_with(other)
+        return has_runs and finishes_as_much and self.name == other.name
 
     @cached_property
     def file(self) -> Path:
@@ -168,7 +132,8 @@ class Listing:
         return Path(LISTINGS, self.setup.study, f"{self.experiment}-{short_hash(self._content())}.json")
 
     def _content(self) -> dict[str, Any]:
-        plain = {key: getattr(self, key) for key in ("experiment", "written", "only", "cells", "has_all_cells", "data")}
+        keys = ("experiment", "written", "only", "cells", "has_all_cells", "ingredients", "data")
+        plain = {key: getattr(self, key) for key in keys if getattr(self, key) is not None}
         return {"setup": self.setup.file, **plain, "rows": [vars(row) for row in self.rows]}
 
     def write(self, folder: Path) -> None:
@@ -178,33 +143,9 @@ class Listing:
         write_json(folder / self.file, with_checksum(self._content()))
 
 
-def _differ(one: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
-    return any(one[key] != other[key] for key in one.keys() & other.keys())
-
-
 def cell_of(run: ExperimentRun) -> str:
     """Return a run's factor levels and method as a JSON object, with the columns of an index as its keys."""
     return json.dumps({**run.factors, "method": run.method})
-
-
-def cell_digest(spec: Spec, revision: Mapping[str, str]) -> str:
-    """Return a digest of the settings and the code that the runs of one cell share."""
-    return short_hash([{**spec, "seed": None}, revision])
-
-
-def data_behind(rows: Iterable[ListedRun], records: Records) -> dict[str, str]:
-    """Return the cache key of each data set and trace that some runs have read, by its path without the key."""
-    by_content = {file.path: file.same_as for file in known_files(records.results)}
-    folders = tuple(f"{INPUTS}{what}/" for what in SOURCED)
-    keys = {}
-    lineage = Lineage.of(records, [metrics_file(row.run) for row in rows])
-    for path, record in lineage.records.items():
-        is_derived = record and any(each.startswith(INPUTS) for each in record.inputs)
-        if path.startswith(folders) and not is_derived:
-            entry = cache_entry(path)
-            name, _, key = by_content.get(entry, entry).rpartition("-")
-            keys[name] = key
-    return keys
 
 
 def read_listings(folder: Path) -> Iterator[Listing]:

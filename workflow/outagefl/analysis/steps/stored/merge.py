@@ -4,11 +4,13 @@ import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import reduce
+from itertools import product, starmap
 from pathlib import Path
 from typing import Any
 
 from outagefl.analysis.steps.planning import PARTIAL
 from outagefl.analysis.steps.stored.earlier_indexes import earlier_listings
+from outagefl.analysis.steps.stored.identity import RecordedIdentities
 from outagefl.analysis.steps.stored.listings import ListedRun, Listing, Setup, joined, read_listings
 from outagefl.data.notes import format_count, format_names
 from outagefl.execution.selection.entries import OnlyEntry
@@ -71,7 +73,7 @@ def merge(listings: Sequence[Listing], results: Path) -> MergedScale:
     by_name: dict[str, list[Listing]] = {}
     for listing in sorted(listings, key=lambda each: (each.written, each.file), reverse=True):
         by_name.setdefault(listing.name, []).append(listing)
-    experiments = {name: _largest_experiment(own, removed, notes) for name, own in by_name.items()}
+    experiments = _largest_experiments(by_name, RecordedIdentities(results), removed, notes)
     notes += _notes_on_unpaired_runs(experiments)
     used = [listing for each in experiments.values() for listing in each.listings]
     # A listing that fills no cell yet does not change how the finished runs are analysed.
@@ -112,27 +114,36 @@ def _selection(listing: Listing, setups: Iterable[Setup]) -> list[str]:
     return [entry for entry in listing.only if OnlyEntry.parse(entry).study_or_group not in others]
 
 
-def _largest_experiment(listings: Sequence[Listing], removed: set[str], notes: list[str]) -> _MergedExperiment:
-    """Merge the group of agreeing listings that has most runs, and add a note for each listing of the others."""
-    candidates = [_experiment(group, removed) for group in _agreeing_groups(listings)]
-    largest = max(candidates, key=lambda each: len(each.members))
-    shown = {row.run for row in largest.rows}
+def _largest_experiments(
+    by_name: Mapping[str, list[Listing]], identities: RecordedIdentities, removed: set[str], notes: list[str]
+) -> dict[str, _MergedExperiment]:
+    """Merge each experiment's group of agreeing listings that has most runs, and add a note for each other listing."""
+    groups = [group for listings in by_name.values() for group in _agreeing_groups(listings, identities)]
+    candidates = [_experiment(group, removed) for group in groups]
+    candidates.sort(key=lambda each: len(each.members), reverse=True)
+    chosen: dict[str, _MergedExperiment] = {}
+    left_out: list[Listing] = []
     for candidate in candidates:
-        if candidate is largest:
-            continue
-        for listing in candidate.listings:
-            count = format_count(len({row.run for row in listing.rows} - shown), "run")
-            reason = "for other settings, code or data than the rest"
-            notes.append(f"Left out of {listing.name}, {reason}: {count} of {listing.file}.")
-    return largest
+        name = candidate.listings[0].name
+        accepted = [listing for each in chosen.values() for listing in each.listings]
+        if name not in chosen and all(starmap(identities.fit_one_study, product(candidate.listings, accepted))):
+            chosen[name] = candidate
+        else:
+            left_out += candidate.listings
+    for listing in left_out:
+        shown = {row.run for row in chosen[listing.name].rows} if listing.name in chosen else set()
+        count = format_count(len({row.run for row in listing.rows} - shown), "run")
+        reason = "for other settings, code or data than the rest"
+        notes.append(f"Left out of {listing.name}, {reason}: {count} of {listing.file}.")
+    return {name: chosen[name] for name in by_name if name in chosen}
 
 
-def _agreeing_groups(listings: Iterable[Listing]) -> list[list[Listing]]:
+def _agreeing_groups(listings: Iterable[Listing], identities: RecordedIdentities) -> list[list[Listing]]:
     """Put each listing into the first group with whose listings it agrees."""
     groups: list[list[Listing]] = []
     for listing in listings:
         for group in groups:
-            if all(map(listing.agrees_with, group)):
+            if all(identities.agree(listing, other) for other in group):
                 group.append(listing)
                 break
         else:

@@ -13,22 +13,14 @@ from pathlib import Path
 from outagefl.analysis.steps.kinds.claims import ClaimsStep
 from outagefl.analysis.steps.kinds.configuration import ConfigurationStep
 from outagefl.analysis.steps.planning import plan_results
+from outagefl.analysis.steps.stored.identity import cell_digest, unrecorded_ingredients
 from outagefl.analysis.steps.stored.index_files import write_indexes
-from outagefl.analysis.steps.stored.listings import (
-    ListedRun,
-    Listing,
-    Setup,
-    add_listings,
-    cell_digest,
-    cell_of,
-    data_behind,
-)
+from outagefl.analysis.steps.stored.listings import ListedRun, Listing, Setup, add_listings, cell_of
 from outagefl.analysis.steps.stored.merge import listings_of, merge
 from outagefl.errors import ConfigError
-from outagefl.execution.cache.keys import run_revision
 from outagefl.execution.cache.plan import Plan, make_plan
 from outagefl.execution.project import RESULTS, Project
-from outagefl.execution.provenance.records import Records
+from outagefl.execution.provenance.local_paths import require_no_local_path, without_local_paths
 from outagefl.execution.selection.narrow import finished_plan
 from outagefl.execution.store.conflicts import first_conflicts
 from outagefl.execution.store.copies import write_recorded
@@ -63,8 +55,8 @@ def record_scale(project: Project, target: Path) -> Coverage:
 
     Raises:
         ConfigError: No run is finished.
-        DataError: A run or tuning result does not match its provenance record, and there is no intact copy. Nothing has
-            been written.
+        DataError: A run or tuning result does not match its provenance record, and there is no intact copy. Or a
+            path of this machine would be recorded. Nothing has been written.
     """
     cache, recorded = RunStore.at(RESULTS), RunStore.at(target)
     sources = [cache, *project.stores]
@@ -78,6 +70,10 @@ def record_scale(project: Project, target: Path) -> Coverage:
         )
     for run in present.difference(*finished.values()):
         recorded.verified(run)
+    new = list(_listings(project, plan, present))
+    for listing in new:
+        content = json.dumps([list(listing.cells), listing.only, vars(listing.setup)])
+        require_no_local_path(f"the experiment {listing.name}", content.encode())
     added = _add_runs([source.lineage(finished[source]) for source in sources], target)
     for file in plan.known_files:
         file.write(target)
@@ -86,7 +82,6 @@ def record_scale(project: Project, target: Path) -> Coverage:
         cache.records.copy(filter(None, [requests, cache.records.record_file(requests)]), target)
 
     recorded = RunStore.at(target)  # opened again, to see what has been added
-    new = list(_listings(project, plan, present, recorded.records))
     listings = add_listings(target / project.scale, listings_of(recorded, project.scale), new)
     conflicts = recorded.conflicts(sorted(present))
     notes = [f"warning: {each}" for each in first_conflicts(conflicts)]
@@ -110,6 +105,9 @@ def _add_runs(lineages: Sequence[Lineage], target: Path) -> int:
     """Record runs with their tuning results, trials and the records of their inputs. Return how many were written."""
     for lineage in lineages:
         lineage.verify()
+        for path in lineage.files(with_inputs=False):
+            if path.endswith(".json"):
+                require_no_local_path(path, lineage.source.at(path).read_bytes())
     mark_as_recorded(target)
     written: list[bool] = []
     for lineage in lineages:
@@ -117,27 +115,29 @@ def _add_runs(lineages: Sequence[Lineage], target: Path) -> int:
     return sum(written)
 
 
-def _listings(project: Project, plan: Plan, present: set[str], records: Records) -> Iterator[Listing]:
+def _listings(project: Project, plan: Plan, present: set[str]) -> Iterator[Listing]:
     settings = project.resolved
     finished = finished_plan(plan, settings, claims_by_study(settings, project.shelf), present)
     steps = plan_results(settings, replace(plan, experiments=finished.experiments), project.folder).values()
     (claims,) = (step for step in steps if isinstance(step, ClaimsStep))
     (configuration,) = (step for step in steps if isinstance(step, ConfigurationStep))
-    setups = {study: Setup.of(study, configuration.settings, claims.claims, claims.full) for study in settings.studies}
+    declared = without_local_paths([configuration.settings, claims.claims, claims.full])
+    setups = {study: Setup.of(study, *declared) for study in settings.studies}
     listed = _to_list(plan, finished.experiments, present)
     for experiment in (each for name, each in plan.experiments.items() if name in listed):
-        specs = {cell_of(run): run.spec for _, run in experiment.members}
+        runs = {cell_of(run): path for path, run in experiment.members}
         members = (*experiment.members, *experiment.more)
         rows = [ListedRun(cell_of(run), run.seed, path) for path, run in members if path in present]
+        trained = {row.cell: row.run for row in rows}
         yield Listing(
             setups[experiment.study],
             experiment.name,
             written=datetime.now(UTC).isoformat(timespec="microseconds"),
             only=list(settings.only),
-            cells={cell: cell_digest(spec, run_revision(spec)) for cell, spec in specs.items()},
+            cells={cell: cell_digest(plan, path) for cell, path in runs.items()},
             has_all_cells=True,
             rows=rows,
-            data=data_behind(rows, records),
+            ingredients={cell: unrecorded_ingredients(plan, path) for cell, path in trained.items()},
         )
 
 
