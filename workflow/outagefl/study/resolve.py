@@ -138,7 +138,8 @@ def _is_idle_when_offline(spec: Mapping[str, Any]) -> bool:
     """Return whether a gossip run's ``offline`` amounts to ``idle``. Without outages, every valid mode does."""
     if spec.get("availability") == {"kind": "always"}:
         return spec.get("offline") in get_args(RUNS["gossip"].model_fields["offline"].annotation)
-    return spec.get("offline") == "idle" == RUNS["gossip"].model_fields["offline"].default
+    default: str = RUNS["gossip"].model_fields["offline"].default
+    return spec.get("offline") == "idle" and default == "idle"
 
 
 def _with_ordered_keep(spec: dict[str, Any]) -> dict[str, Any]:
