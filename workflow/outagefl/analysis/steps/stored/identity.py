@@ -223,7 +223,7 @@ def _ingredients_in_records(inputs: Iterable[Record]) -> dict[str, str]:
 
     They have the digests of plug-ins, but not the checksums of files. What was made from a file stands for it.
     """
-    ingredients = {}
+    ingredients: dict[str, str] = {}
     library = table("current").keys() | table("baseline").keys()
     for record in inputs:
         spec = record.content["settings"]["spec"]
