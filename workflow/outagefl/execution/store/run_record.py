@@ -20,7 +20,7 @@ class RunRecord:
 
     Attributes:
         spec: The run's settings, without the paths of the user's machine.
-        files: The checksum of each file that its options name, by dotted key. None up to release 0.4.0.
+        files: The checksum of each file that its options name, by dotted key, if any. Releases up to 0.4.0 lack it.
         inputs: The paths of its inputs below the results folder, by kind.
         choice: The result of tuning on validation seeds, if the run has tuned values.
         objective: The names, units and directions of its metrics. See ``simulation.metric_info``.
@@ -114,7 +114,7 @@ class RunRecord:
         content = {key: getattr(self, name) for name, key in _KEYS.items()}
         for key in ("spec", "warnings"):
             content[key] = without_local_paths(content[key])
-        for mark in (WHOLE_METRICS, REUSED_FROM):  # only copies have these keys
+        for mark in ("files", WHOLE_METRICS, REUSED_FROM):  # most runs name no files, and are no copies
             if content[mark] is None:
                 del content[mark]
         return content

@@ -228,7 +228,7 @@ def train(
         sums = checksums(path, new / RUN_METRICS, run, root)
         record = RunRecord(
             spec=run.spec,
-            files=files_of(run.spec),
+            files=files_of(run.spec) or None,
             inputs=run.inputs,
             choice=choice,
             objective=objective,
