@@ -113,13 +113,9 @@ def run(
         links: The probability that each edge is down in a round, (E,), if links fail.
 
     Raises:
-        InputError: An input does not fit the spec.
+        InputError: Clients are to be tested on samples of their own, but have none.
     """
     rounds, clients = spec.rounds, spec.clients
-    common.check_array("availability", availability, np.bool_, rounds, clients)
-    common.check_edges(topology, clients)
-    if links is not None:
-        common.check_array("links", links, np.float64, len(topology))
     if spec.evaluated == PERSONAL:
         require_own_tests(trainer.partition)
     rule, hooks = load_rule(spec.rule), PeerHooks.load("gossip rule", spec.rule, spec.backbone)
@@ -334,7 +330,7 @@ def _exchange_messages(
     packets = [exchange.send(turn) for turn in turns]
     state.bytes_sent += sum(exchange.size(packet) for sent in packets for packet in sent.values())
     for receiver in np.flatnonzero(mixes).tolist():
-        senders = np.flatnonzero(delivered[receiver]).tolist()
+        senders = [sender for sender in np.flatnonzero(delivered[receiver]).tolist() if receiver in packets[sender]]
         inbox = [Delivery(sender, float(weights[receiver, sender]), packets[sender][receiver]) for sender in senders]
         state.models[receiver] = exchange.merge(turns[receiver], inbox)
 

@@ -8,6 +8,9 @@ corrections:
   own-networks:
     reason: your network now keeps its own weights, frozen parameters and buffers, and its random layers are seeded
     modules: []  # execution/cache/own_networks.py selects the runs
+  network-copies:
+    reason: the copies of your network that a rule's local training gets now keep its hooks, and train its scripted layers
+    modules: []  # execution/cache/own_networks.py selects the runs
   # execution/cache/own_functions.py selects the runs of the next three.
   own-objectives:
     reason: your metrics are now computed on the whole test set, and your loss can no longer broadcast its targets
@@ -21,3 +24,6 @@ corrections:
   last-evaluation:
     reason: an asynchronous run that ends between two evaluations is now evaluated at its end too
     modules: []  # execution/cache/keys.py selects the runs
+  scenario-contracts:
+    reason: an edge that your graph lists twice is now one link, and loss rates and probabilities outside 0 to 1 are refused
+    modules: []  # execution/cache/corrected_scenarios.py selects the inputs
