@@ -32,6 +32,7 @@ _OF_ALL_RUNS: dict[str, object] = {
     "training.weight_decay": 0,
     "training.precision": "float32",
     "evaluation.images": None,
+    "evaluation.after": 0,
     "evaluation.costs": False,
     "evaluation.consensus": False,
 }
